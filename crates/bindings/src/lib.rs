@@ -125,11 +125,7 @@ pub fn open(
 #[wasm_bindgen(js_name = steadyProduce)]
 #[must_use]
 pub fn steady_produce(brokers: i32, partitions: i32, seconds: u32) -> f64 {
-    let workload = Workload::start(Shape {
-        brokers,
-        partitions,
-        ..Shape::default()
-    });
+    let workload = Workload::start(Shape { brokers, partitions, ..Shape::default() });
     let (mut world, mut load) = (workload.history.world().clone(), workload.load);
     fast_forward(&mut world, &mut load, Micros(1_000_000 * u64::from(seconds))).steps as f64
 }
@@ -176,43 +172,22 @@ fn asked(question: &Question) -> Option<AskedQuestion> {
     let broker = || question.broker().map(|broker| broker as i32);
     let n = || question.n().map(|n| n as u32);
     Some(match question.kind().as_str() {
-        "record" => AskedQuestion::Record {
-            partition: partition()?,
-            offset: offset()?,
-        },
-        "readable" => AskedQuestion::Readable {
-            consumer: question.consumer()?,
-            partition: partition()?,
-            offset: offset()?,
-        },
-        "acknowledgement" => AskedQuestion::Acknowledgement {
-            producer: question.producer()?,
-            n: n()?,
-        },
-        "loss" => AskedQuestion::Loss {
-            producer: question.producer()?,
-            n: n()?,
-        },
-        "high-watermark" => AskedQuestion::HighWatermark {
-            partition: partition()?,
-            broker: broker(),
-        },
-        "leadership" => AskedQuestion::Leadership {
-            partition: partition()?,
-        },
-        "membership" => AskedQuestion::Membership {
-            partition: partition()?,
-            broker: broker()?,
-        },
+        "record" => AskedQuestion::Record { partition: partition()?, offset: offset()? },
+        "readable" => {
+            AskedQuestion::Readable { consumer: question.consumer()?, partition: partition()?, offset: offset()? }
+        }
+        "acknowledgement" => AskedQuestion::Acknowledgement { producer: question.producer()?, n: n()? },
+        "loss" => AskedQuestion::Loss { producer: question.producer()?, n: n()? },
+        "high-watermark" => AskedQuestion::HighWatermark { partition: partition()?, broker: broker() },
+        "leadership" => AskedQuestion::Leadership { partition: partition()? },
+        "membership" => AskedQuestion::Membership { partition: partition()?, broker: broker()? },
         "parked" => AskedQuestion::Parked { key: question.key()? },
         "message" => AskedQuestion::Message { key: question.key()? },
         "producer" => AskedQuestion::Producer { node: question.node()? },
         "consumer" => AskedQuestion::Consumer { node: question.node()? },
         "session" => AskedQuestion::Session { broker: broker()? },
         "metadata" => AskedQuestion::Metadata { broker: broker()? },
-        "refusal" => AskedQuestion::Refusal {
-            position: question.position()? as u64,
-        },
+        "refusal" => AskedQuestion::Refusal { position: question.position()? as u64 },
         "last-refusal" => AskedQuestion::LastRefusal { node: question.node()? },
         _ => return None,
     })
@@ -285,10 +260,7 @@ impl Session {
     #[must_use]
     pub fn lanes(&self, edges: &[f64], per_mark: u32, full: &[u32], others: &[u32]) -> JsValue {
         let edges = edges.chunks_exact(2).map(|edge| (edge[0] as i64, whole(edge[1])));
-        let columns = Columns {
-            edges: edges.collect(),
-            per_mark,
-        };
+        let columns = Columns { edges: edges.collect(), per_mark };
         out(&self.showing.lanes(&columns, full, others))
     }
 
@@ -300,9 +272,7 @@ impl Session {
     /// The same run once more. Each goes its own way from here.
     #[must_use]
     pub fn fork(&self) -> Session {
-        Session {
-            showing: self.showing.clone(),
-        }
+        Session { showing: self.showing.clone() }
     }
 
     pub fn board(&mut self, position: f64, seen: &Seen) -> JsValue {

@@ -26,10 +26,7 @@ fn the_digest_of_a_value_is_that_of_other_machines() {
         Digest::of(&Shape::Text("high watermark".into())),
         Digest::of(&Shape::Numbers(vec![-1, 42, 45], Some(3))),
     ];
-    assert_eq!(
-        found,
-        [13122864960179561183, 12258851937816840624, 12465919290142972572]
-    );
+    assert_eq!(found, [13122864960179561183, 12258851937816840624, 12465919290142972572]);
 }
 
 #[wasm_bindgen_test]

@@ -2,10 +2,7 @@
 //!
 //! Wall time enters here and nowhere else in the engine's crates; it is measured, never fed back into a run.
 
-#![allow(
-    clippy::disallowed_types,
-    reason = "a measurement needs a clock; no run depends on it"
-)]
+#![allow(clippy::disallowed_types, reason = "a measurement needs a clock; no run depends on it")]
 #![allow(clippy::float_arithmetic, reason = "figures for people")]
 
 use std::time::Instant;
@@ -30,10 +27,7 @@ pub fn budget(mut line: impl FnMut(String)) {
         small.per_second / 1e6
     ));
     line(format!("  of these idle\t{:.0} %\t", small.idle_share * 100.0));
-    line(format!(
-        "  records acknowledged\t{:.0}/s\t",
-        small.acknowledged_per_second
-    ));
+    line(format!("  records acknowledged\t{:.0}/s\t", small.acknowledged_per_second));
     let middle = rate(12, 48);
     line(format!(
         "engine, steady produce, 12 brokers × 48 partitions\t{:.2} M steps/s\t≥ 1.0 M steps/s",
@@ -53,29 +47,17 @@ struct Rate {
 }
 
 fn rate(brokers: i32, partitions: i32) -> Rate {
-    let shape = Shape {
-        brokers,
-        partitions,
-        ..Shape::default()
-    };
+    let shape = Shape { brokers, partitions, ..Shape::default() };
     let mut workload = Workload::start(shape);
     workload.produce_for(Micros(2 * SECOND));
     let mut world = workload.history.world().clone();
     let mut load = workload.load.clone();
     let probe = fast_forward(&mut world, &mut load, Micros(SECOND));
     let length = Micros(SECOND * (STEPS_PER_STRETCH / probe.steps.max(1)).max(1));
-    let mut best = Rate {
-        per_second: 0.0,
-        idle_share: 0.0,
-        acknowledged_per_second: 0.0,
-    };
+    let mut best = Rate { per_second: 0.0, idle_share: 0.0, acknowledged_per_second: 0.0 };
     for _ in 0..STRETCHES {
         let begin = Instant::now();
-        let Figures {
-            steps,
-            idle_steps,
-            acknowledged,
-        } = fast_forward(&mut world, &mut load, length);
+        let Figures { steps, idle_steps, acknowledged } = fast_forward(&mut world, &mut load, length);
         let seconds = begin.elapsed().as_secs_f64();
         if steps as f64 / seconds > best.per_second {
             best = Rate {
@@ -107,19 +89,10 @@ fn seeks(line: &mut impl FnMut(String)) {
         })
         .collect();
     times.sort_by(f64::total_cmp);
-    line(format!(
-        "seek in 10 model minutes, p50\t{:.1} ms\t≤ 3 ms",
-        times[times.len() / 2]
-    ));
-    line(format!(
-        "seek in 10 model minutes, p99\t{:.1} ms\t≤ 16 ms",
-        times[times.len() * 99 / 100]
-    ));
+    line(format!("seek in 10 model minutes, p50\t{:.1} ms\t≤ 3 ms", times[times.len() / 2]));
+    line(format!("seek in 10 model minutes, p99\t{:.1} ms\t≤ 16 ms", times[times.len() * 99 / 100]));
     if let Some(bytes) = resident_bytes() {
-        line(format!(
-            "  process with that history in memory\t{:.1} MB\t≤ 32 MB",
-            bytes as f64 / 1e6
-        ));
+        line(format!("  process with that history in memory\t{:.1} MB\t≤ 32 MB", bytes as f64 / 1e6));
     }
 }
 

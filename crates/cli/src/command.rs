@@ -90,11 +90,7 @@ fn play(name: &str, every_step: bool) -> Outcome {
 
 fn check(files: &[&str]) -> Outcome {
     let wrong: Vec<String> = files.iter().filter_map(|file| check_one(file).err()).collect();
-    if wrong.is_empty() {
-        Ok(())
-    } else {
-        Err(wrong.join("\n"))
-    }
+    if wrong.is_empty() { Ok(()) } else { Err(wrong.join("\n")) }
 }
 
 /// What the story expects, and every invariant on the way. What is found because a rule is switched off is printed.
@@ -105,15 +101,9 @@ fn check_one(file: &str) -> Outcome {
     for (at, finding) in runner.history.track().findings() {
         println!("{file}: {}", finding_text(world, *at, finding));
     }
-    let texts: Vec<String> = found
-        .iter()
-        .map(|(at, finding)| format!("{file}: {}", finding_text(world, *at, finding)))
-        .collect();
-    if texts.is_empty() {
-        Ok(())
-    } else {
-        Err(texts.join("\n"))
-    }
+    let texts: Vec<String> =
+        found.iter().map(|(at, finding)| format!("{file}: {}", finding_text(world, *at, finding))).collect();
+    if texts.is_empty() { Ok(()) } else { Err(texts.join("\n")) }
 }
 
 fn bless() -> Outcome {

@@ -25,28 +25,18 @@ struct Options {
 }
 
 fn options(words: &[&str]) -> Result<Options, String> {
-    let mut options = Options {
-        from: 1,
-        seeds: 200,
-        plan: Plan::default(),
-    };
+    let mut options = Options { from: 1, seeds: 200, plan: Plan::default() };
     let mut words = words.iter();
     while let Some(word) = words.next() {
         let value = words.next().ok_or(format!("{word} wants a value"))?;
-        let number = || {
-            value
-                .parse::<u64>()
-                .map_err(|_| format!("{word}: {value} is not a whole number"))
-        };
+        let number = || value.parse::<u64>().map_err(|_| format!("{word}: {value} is not a whole number"));
         match *word {
             "--seeds" => options.seeds = number()?,
             "--from" => options.from = number()?,
             "--minutes" => options.plan.length = number()?.min(50) * 60_000_000,
             "--without" => options.plan.without = value.split(',').map(rule).collect::<Result<_, _>>()?,
             _ => {
-                return Err(format!(
-                    "{word}: --seeds, --from, --minutes and --without are what there is"
-                ));
+                return Err(format!("{word}: --seeds, --from, --minutes and --without are what there is"));
             }
         }
     }
@@ -56,9 +46,7 @@ fn options(words: &[&str]) -> Result<Options, String> {
 fn rule(name: &str) -> Result<&'static str, String> {
     let known = Rule::ALL.iter().find(|rule| rule.name() == name);
     let names = || Rule::ALL.iter().map(|rule| rule.name()).collect::<Vec<_>>().join(", ");
-    known
-        .map(|rule| rule.name())
-        .ok_or_else(|| format!("no rule is called {name}; there are {}", names()))
+    known.map(|rule| rule.name()).ok_or_else(|| format!("no rule is called {name}; there are {}", names()))
 }
 
 pub fn fuzz(words: &[&str]) -> Result<(), String> {
@@ -78,21 +66,14 @@ pub fn fuzz(words: &[&str]) -> Result<(), String> {
         ran.steps as f64 / seconds / 1e6,
         ran.found.len()
     );
-    if ran.found.is_empty() {
-        Ok(())
-    } else {
-        Err("not everything holds".into())
-    }
+    if ran.found.is_empty() { Ok(()) } else { Err("not everything holds".into()) }
 }
 
 pub fn mutations(words: &[&str]) -> Result<(), String> {
     let Options { from, seeds, plan } = options(words)?;
     let mut unnoticed = Vec::new();
     for mutation in &MUTATIONS {
-        let plan = Plan {
-            without: mutation.rules.to_vec(),
-            ..plan.clone()
-        };
+        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
         let ran = run(from, seeds, &plan, 1);
         let rules = mutation.rules.join(", ");
         match ran.found.first() {
@@ -111,11 +92,7 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
             }
         }
     }
-    if unnoticed.is_empty() {
-        Ok(())
-    } else {
-        Err(format!("not noticed: {}", unnoticed.join(", ")))
-    }
+    if unnoticed.is_empty() { Ok(()) } else { Err(format!("not noticed: {}", unnoticed.join(", "))) }
 }
 
 struct Ran {
@@ -127,11 +104,7 @@ struct Ran {
 /// Walks seeds until all are walked or so many have found something.
 fn run(from: u64, seeds: u64, plan: &Plan, enough: usize) -> Ran {
     let next = AtomicU64::new(from);
-    let ran = Mutex::new(Ran {
-        seeds: 0,
-        steps: 0,
-        found: Vec::new(),
-    });
+    let ran = Mutex::new(Ran { seeds: 0, steps: 0, found: Vec::new() });
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..threads {

@@ -64,8 +64,7 @@ async fn carry_out(words: &[&str]) -> Outcome<()> {
 
 pub fn name_of(story: &str) -> String {
     let path = PathBuf::from(story);
-    path.file_stem()
-        .map_or(story.to_string(), |stem| stem.to_string_lossy().into_owned())
+    path.file_stem().map_or(story.to_string(), |stem| stem.to_string_lossy().into_owned())
 }
 
 /// A story of the lab's own, a case, a story of the project, or one in a file.
@@ -74,9 +73,7 @@ pub fn story_text(story: &str) -> Outcome<String> {
     match kept.iter().find_map(|path| fs::read_to_string(path).ok()) {
         Some(text) => Ok(text),
         None => {
-            let others = [LAB_STORIES, CASES]
-                .map(|folder| names_in(folder, "story").unwrap_or_default())
-                .concat();
+            let others = [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
             text_of(story, &others).map_err(LabError)
         }
     }
@@ -105,11 +102,7 @@ async fn run(story: &str) -> Outcome<()> {
     fs::write(&kept, recording.print()).map_err(|error| LabError(format!("{}: {error}", kept.display())))?;
     println!();
     let comparison = with_engine(&recording, None).map_err(|error| {
-        LabError(format!(
-            "recorded in {}, but the engine cannot do it: {}",
-            kept.display(),
-            error.0
-        ))
+        LabError(format!("recorded in {}, but the engine cannot do it: {}", kept.display(), error.0))
     })?;
     let said = report(&recording, &comparison);
     println!("recorded in {}", kept.display());
@@ -157,29 +150,17 @@ fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
         return Ok(());
     }
     let not_so = expectations(recording);
-    let (expected, differences): (Vec<_>, Vec<_>) = comparison
-        .differences
-        .iter()
-        .partition(|difference| difference.is_expected());
+    let (expected, differences): (Vec<_>, Vec<_>) =
+        comparison.differences.iter().partition(|difference| difference.is_expected());
     println!(
         "{} fields of what Kafka did compared with the engine, {} differ",
         comparison.fields(),
         differences.len() + expected.len()
     );
     for (field, count) in &comparison.compared {
-        let differ = comparison
-            .differences
-            .iter()
-            .filter(|difference| difference.field.ends_with(field.as_str()))
-            .count();
-        println!(
-            "  {count:5} {field}{}",
-            if differ > 0 {
-                format!(", {differ} differ")
-            } else {
-                String::new()
-            }
-        );
+        let differ =
+            comparison.differences.iter().filter(|difference| difference.field.ends_with(field.as_str())).count();
+        println!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
     }
     for (kind, count) in &comparison.left_out {
         println!("  {count:5} not compared: {kind}, because {}", kind.why());
@@ -189,10 +170,7 @@ fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
     }
     match (differences.len(), not_so) {
         (0, 0) => Ok(()),
-        (0, _) => Err(LabError(format!(
-            "{}: not everything the story expects is so on Kafka",
-            comparison.story
-        ))),
+        (0, _) => Err(LabError(format!("{}: not everything the story expects is so on Kafka", comparison.story))),
         _ => Err(LabError(format!("{}: the engine differs from Kafka", comparison.story))),
     }
 }
@@ -210,10 +188,7 @@ fn compare(files: &[&str]) -> Outcome<()> {
         let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
         let recording = Recording::parse(&text).map_err(|error| LabError(format!("{file}: {error}")))?;
         let header = &recording.header;
-        println!(
-            "{}: Apache Kafka {}, recorded {}",
-            header.story, header.kafka, header.date
-        );
+        println!("{}: Apache Kafka {}, recorded {}", header.story, header.kafka, header.date);
         let comparison = with_engine(&recording, None).map_err(|error| LabError(format!("{file}: {}", error.0)))?;
         if let Err(error) = report(&recording, &comparison) {
             wrong.push(error.0);

@@ -18,10 +18,9 @@ pub fn unknown(what: &str, name: &str, known: &[String]) -> String {
         None => format!("no {what}"),
     };
     match near.is_empty() {
-        true if known.len() > MANY => format!(
-            "there is {kind} {name}, and none of the {} has nearly that name",
-            known.len()
-        ),
+        true if known.len() > MANY => {
+            format!("there is {kind} {name}, and none of the {} has nearly that name", known.len())
+        }
         true => format!("there is {kind} {name}; there are {}", known.join(", ")),
         false => format!("there is {kind} {name}; near it there is {}", near.join(", ")),
     }
@@ -34,10 +33,7 @@ fn near<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
     let words: Vec<&str> = name.split('_').filter(|word| word.len() > 2).collect();
     let mut found: Vec<(usize, usize, &str)> = Vec::new();
     for other in known {
-        let shared = words
-            .iter()
-            .filter(|word| other.split('_').any(|own| own == **word))
-            .count();
+        let shared = words.iter().filter(|word| other.split('_').any(|own| own == **word)).count();
         let distance = strsim::levenshtein(&name, other);
         if distance <= name.len() / 3 || 2 * shared > words.len() {
             found.push((words.len() - shared, distance, other));
@@ -52,9 +48,7 @@ fn near<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
 pub fn names_in(folder: &str, extension: &str) -> std::io::Result<Vec<String>> {
     let paths = fs::read_dir(folder)?.filter_map(|entry| Some(entry.ok()?.path()));
     let wanted = paths.filter(|path| path.extension().is_some_and(|found| found == extension));
-    let mut names: Vec<String> = wanted
-        .filter_map(|path| Some(path.file_stem()?.to_str()?.to_string()))
-        .collect();
+    let mut names: Vec<String> = wanted.filter_map(|path| Some(path.file_stem()?.to_str()?.to_string())).collect();
     names.sort();
     Ok(names)
 }
@@ -64,23 +58,15 @@ mod tests {
     use super::*;
 
     fn known() -> Vec<String> {
-        [
-            "the_life_of_a_batch",
-            "acks_all_waits",
-            "two_divergent_tails_meet",
-            "longest_log_does_not_win",
-        ]
-        .map(String::from)
-        .to_vec()
+        ["the_life_of_a_batch", "acks_all_waits", "two_divergent_tails_meet", "longest_log_does_not_win"]
+            .map(String::from)
+            .to_vec()
     }
 
     #[test]
     fn a_name_with_a_slip_is_found() {
         assert_eq!(near("the_live_of_a_batch", &known()), ["the_life_of_a_batch"]);
-        assert_eq!(
-            near("stories/The-Life-of-a-Batch.story", &known()),
-            ["the_life_of_a_batch"]
-        );
+        assert_eq!(near("stories/The-Life-of-a-Batch.story", &known()), ["the_life_of_a_batch"]);
         assert_eq!(near("divergent_tails", &known()), ["two_divergent_tails_meet"]);
         assert!(near("zookeeper", &known()).is_empty());
     }

@@ -45,11 +45,7 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
         failed.extend(each(&kafka, &stories, record_one).await?);
     }
     if again {
-        let stories: Vec<String> = stories
-            .iter()
-            .filter(|story| !failed.contains(story))
-            .cloned()
-            .collect();
+        let stories: Vec<String> = stories.iter().filter(|story| !failed.contains(story)).cloned().collect();
         let _load = Load::on_every_core();
         failed.extend(each(&kafka, &stories, record_again).await?);
     }
@@ -74,9 +70,7 @@ async fn each<F>(kafka: &Kafka, stories: &[String], what: impl Fn(Kafka, String)
 where
     F: Future<Output = Outcome<String>> + Send + 'static,
 {
-    let at_once = std::thread::available_parallelism()
-        .map_or(1, usize::from)
-        .min(MOST_AT_ONCE);
+    let at_once = std::thread::available_parallelism().map_or(1, usize::from).min(MOST_AT_ONCE);
     let mut waiting = stories.iter();
     let mut running = JoinSet::new();
     let mut failed = Vec::new();

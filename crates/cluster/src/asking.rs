@@ -37,9 +37,7 @@ const ID_POLL: Duration = Duration::from_millis(50);
 
 /// `orders.placed-0` → `orders.placed`, 0.
 pub fn partition_of(name: &str) -> Outcome<(&str, i32)> {
-    let found = name
-        .rsplit_once('-')
-        .and_then(|(topic, number)| Some((topic, number.parse().ok()?)));
+    let found = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse().ok()?)));
     found.ok_or_else(|| LabError(format!("{name} is no partition")))
 }
 
@@ -61,17 +59,13 @@ pub async fn produce(
     numbered: Option<Numbered>,
 ) -> Outcome<Value> {
     let (topic, number) = partition_of(partition)?;
-    let data = PartitionProduceData::default()
-        .with_index(number)
-        .with_records(Some(batch(records, numbered)?));
+    let data = PartitionProduceData::default().with_index(number).with_records(Some(batch(records, numbered)?));
     let request = ProduceRequest::default()
         .with_transactional_id(None)
         .with_acks(acks)
         .with_timeout_ms(timeout_ms)
         .with_topic_data(vec![
-            TopicProduceData::default()
-                .with_name(topic_name(topic))
-                .with_partition_data(vec![data]),
+            TopicProduceData::default().with_name(topic_name(topic)).with_partition_data(vec![data]),
         ]);
     if acks == 0 {
         let closed = tell(port, 12, &request).await;
@@ -82,10 +76,7 @@ pub async fn produce(
     }
     let asking = async {
         let answer = ask(port, 12, &request).await?;
-        let part = answer
-            .responses
-            .first()
-            .and_then(|topic| topic.partition_responses.first());
+        let part = answer.responses.first().and_then(|topic| topic.partition_responses.first());
         let part = part.ok_or_else(|| LabError("an empty answer to Produce".into()))?;
         let mut json = json!({"error": error_name(part.error_code), "base_offset": part.base_offset});
         if part.current_leader.leader_epoch >= 0 {
@@ -109,14 +100,7 @@ pub struct Reading<'a> {
 
 impl Reading<'_> {
     pub fn at(offset: i64) -> Self {
-        Reading {
-            offset,
-            epoch: None,
-            rack: None,
-            max_wait_ms: 0,
-            min_bytes: 0,
-            read_committed: false,
-        }
+        Reading { offset, epoch: None, rack: None, max_wait_ms: 0, min_bytes: 0, read_committed: false }
     }
 }
 
@@ -137,11 +121,7 @@ pub async fn fetch(port: u16, partition: &str, reading: Reading<'_>) -> Outcome<
         .with_isolation_level(i8::from(reading.read_committed))
         .with_session_epoch(-1)
         .with_rack_id(text(reading.rack.unwrap_or_default()))
-        .with_topics(vec![
-            FetchTopic::default()
-                .with_topic(topic_name(topic))
-                .with_partitions(vec![part]),
-        ]);
+        .with_topics(vec![FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![part])]);
     let begin = Instant::now();
     let answer = ask(port, 12, &request).await?;
     let waited = begin.elapsed().as_millis() as i64;
@@ -174,11 +154,7 @@ pub async fn list_offsets(port: u16, partition: &str, reader: i32, at: i64, epoc
         .with_timestamp(at);
     let request = ListOffsetsRequest::default()
         .with_replica_id(BrokerId(reader))
-        .with_topics(vec![
-            ListOffsetsTopic::default()
-                .with_name(topic_name(topic))
-                .with_partitions(vec![part]),
-        ]);
+        .with_topics(vec![ListOffsetsTopic::default().with_name(topic_name(topic)).with_partitions(vec![part])]);
     let answer = ask(port, 7, &request).await?;
     let part = answer.topics.first().and_then(|topic| topic.partitions.first());
     let part = part.ok_or_else(|| LabError("an empty answer to ListOffsets".into()))?;
@@ -196,12 +172,8 @@ async fn epoch_end_offset(port: u16, partition: &str, epoch: i32, current_epoch:
         .with_partition(number)
         .with_current_leader_epoch(current_epoch)
         .with_leader_epoch(epoch);
-    let topic = OffsetForLeaderTopic::default()
-        .with_topic(topic_name(topic))
-        .with_partitions(vec![part]);
-    let request = OffsetForLeaderEpochRequest::default()
-        .with_replica_id(BrokerId(DEBUGGING))
-        .with_topics(vec![topic]);
+    let topic = OffsetForLeaderTopic::default().with_topic(topic_name(topic)).with_partitions(vec![part]);
+    let request = OffsetForLeaderEpochRequest::default().with_replica_id(BrokerId(DEBUGGING)).with_topics(vec![topic]);
     let answer = ask(port, 4, &request).await?;
     let part = answer.topics.first().and_then(|topic| topic.partitions.first());
     let part = part.ok_or_else(|| LabError("an empty answer to OffsetForLeaderEpoch".into()))?;
@@ -237,22 +209,8 @@ pub async fn init_producer_id(port: u16) -> Outcome<(i64, i16)> {
 /// What one request says, for every act that is one; None for the others. `port` is the asked broker's, or any live one's.
 pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
     Ok(Some(match act {
-        Act::CreateTopic {
-            topic,
-            assignment,
-            config,
-            ..
-        } => create_topic(port, topic, assignment, config).await?,
-        Act::Fetch {
-            partition,
-            offset,
-            epoch,
-            rack,
-            max_wait_ms,
-            min_bytes,
-            read_committed,
-            ..
-        } => {
+        Act::CreateTopic { topic, assignment, config, .. } => create_topic(port, topic, assignment, config).await?,
+        Act::Fetch { partition, offset, epoch, rack, max_wait_ms, min_bytes, read_committed, .. } => {
             let reading = Reading {
                 offset: *offset,
                 epoch: *epoch,
@@ -263,36 +221,23 @@ pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
             };
             or_disconnected(fetch(port, partition, reading).await)
         }
-        Act::ListOffsets {
-            partition, at, epoch, ..
-        } => or_disconnected(list_offsets(port, partition, CONSUMER, *at, *epoch).await),
-        Act::EpochEndOffset {
-            partition,
-            epoch,
-            current_epoch,
-            ..
-        } => or_disconnected(epoch_end_offset(port, partition, *epoch, *current_epoch).await),
-        Act::DeleteRecords {
-            partition,
-            before,
-            timeout_ms,
-            ..
-        } => delete_records(port, partition, *before, *timeout_ms).await?,
-        Act::Elect {
-            unclean,
-            partition: Some(partition),
-        } => elect(port, partition, *unclean).await?,
+        Act::ListOffsets { partition, at, epoch, .. } => {
+            or_disconnected(list_offsets(port, partition, CONSUMER, *at, *epoch).await)
+        }
+        Act::EpochEndOffset { partition, epoch, current_epoch, .. } => {
+            or_disconnected(epoch_end_offset(port, partition, *epoch, *current_epoch).await)
+        }
+        Act::DeleteRecords { partition, before, timeout_ms, .. } => {
+            delete_records(port, partition, *before, *timeout_ms).await?
+        }
+        Act::Elect { unclean, partition: Some(partition) } => elect(port, partition, *unclean).await?,
         Act::Reassign { partition, replicas } => reassign(port, partition, replicas.as_deref()).await?,
-        Act::ReassignPlan {
-            plan,
-            allow_replication_factor_change,
-            ..
-        } => operating::reassign_plan(port, plan, *allow_replication_factor_change).await?,
-        Act::CreatePartitions {
-            topic,
-            count,
-            assignment,
-        } => operating::create_partitions(port, topic, *count, assignment.as_deref()).await?,
+        Act::ReassignPlan { plan, allow_replication_factor_change, .. } => {
+            operating::reassign_plan(port, plan, *allow_replication_factor_change).await?
+        }
+        Act::CreatePartitions { topic, count, assignment } => {
+            operating::create_partitions(port, topic, *count, assignment.as_deref()).await?
+        }
         Act::Unregister { broker } => operating::unregister(port, *broker).await?,
         Act::Config { topic, set } => config(port, topic.as_deref(), set).await?,
         _ => return Ok(None),
@@ -310,40 +255,27 @@ async fn create_topic(
             .with_partition_index(n as i32)
             .with_broker_ids(brokers.iter().map(|id| BrokerId(*id)).collect())
     });
-    let configs = config.iter().map(|(name, value)| {
-        CreatableTopicConfig::default()
-            .with_name(text(name))
-            .with_value(Some(text(value)))
-    });
+    let configs = config
+        .iter()
+        .map(|(name, value)| CreatableTopicConfig::default().with_name(text(name)).with_value(Some(text(value))));
     let topic = CreatableTopic::default()
         .with_name(topic_name(topic))
         .with_num_partitions(-1)
         .with_replication_factor(-1)
         .with_assignments(assignments.collect())
         .with_configs(configs.collect());
-    let request = CreateTopicsRequest::default()
-        .with_timeout_ms(ADMIN_TIMEOUT_MS)
-        .with_topics(vec![topic]);
+    let request = CreateTopicsRequest::default().with_timeout_ms(ADMIN_TIMEOUT_MS).with_topics(vec![topic]);
     let answer = ask(port, 7, &request).await?;
-    let topic = answer
-        .topics
-        .first()
-        .ok_or_else(|| LabError("an empty answer to CreateTopics".into()))?;
+    let topic = answer.topics.first().ok_or_else(|| LabError("an empty answer to CreateTopics".into()))?;
     Ok(json!({"error": error_name(topic.error_code)}))
 }
 
 async fn delete_records(port: u16, partition: &str, before: i64, timeout_ms: i32) -> Outcome<Value> {
     let (topic, number) = partition_of(partition)?;
-    let part = DeleteRecordsPartition::default()
-        .with_partition_index(number)
-        .with_offset(before);
+    let part = DeleteRecordsPartition::default().with_partition_index(number).with_offset(before);
     let request = DeleteRecordsRequest::default()
         .with_timeout_ms(timeout_ms)
-        .with_topics(vec![
-            DeleteRecordsTopic::default()
-                .with_name(topic_name(topic))
-                .with_partitions(vec![part]),
-        ]);
+        .with_topics(vec![DeleteRecordsTopic::default().with_name(topic_name(topic)).with_partitions(vec![part])]);
     let answer = ask(port, 2, &request).await?;
     let part = answer.topics.first().and_then(|topic| topic.partitions.first());
     let part = part.ok_or_else(|| LabError("an empty answer to DeleteRecords".into()))?;
@@ -352,18 +284,13 @@ async fn delete_records(port: u16, partition: &str, before: i64, timeout_ms: i32
 
 async fn elect(port: u16, partition: &str, unclean: bool) -> Outcome<Value> {
     let (topic, number) = partition_of(partition)?;
-    let partitions = TopicPartitions::default()
-        .with_topic(topic_name(topic))
-        .with_partitions(vec![number]);
+    let partitions = TopicPartitions::default().with_topic(topic_name(topic)).with_partitions(vec![number]);
     let request = ElectLeadersRequest::default()
         .with_election_type(i8::from(unclean))
         .with_topic_partitions(Some(vec![partitions]))
         .with_timeout_ms(ADMIN_TIMEOUT_MS);
     let answer = ask(port, 2, &request).await?;
-    let part = answer
-        .replica_election_results
-        .first()
-        .and_then(|topic| topic.partition_result.first());
+    let part = answer.replica_election_results.first().and_then(|topic| topic.partition_result.first());
     Ok(match part {
         Some(part) => json!({"error": error_name(part.error_code), "message": message(part.error_message.clone())}),
         None => json!({"error": error_name(answer.error_code), "message": null}),
@@ -373,16 +300,10 @@ async fn elect(port: u16, partition: &str, unclean: bool) -> Outcome<Value> {
 async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> Outcome<Value> {
     let (topic, number) = partition_of(partition)?;
     let replicas = replicas.map(|replicas| replicas.iter().map(|id| BrokerId(*id)).collect());
-    let part = ReassignablePartition::default()
-        .with_partition_index(number)
-        .with_replicas(replicas);
+    let part = ReassignablePartition::default().with_partition_index(number).with_replicas(replicas);
     let request = AlterPartitionReassignmentsRequest::default()
         .with_timeout_ms(ADMIN_TIMEOUT_MS)
-        .with_topics(vec![
-            ReassignableTopic::default()
-                .with_name(topic_name(topic))
-                .with_partitions(vec![part]),
-        ]);
+        .with_topics(vec![ReassignableTopic::default().with_name(topic_name(topic)).with_partitions(vec![part])]);
     let answer = ask(port, 0, &request).await?;
     let part = answer.responses.first().and_then(|topic| topic.partitions.first());
     Ok(match part {

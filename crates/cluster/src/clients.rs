@@ -173,9 +173,7 @@ impl Clients {
                 (None, _) if count == 1 => 0,
                 (None, Some(key)) => partition_for_key(key.as_bytes(), count),
                 (None, None) => {
-                    return Err(LabError(
-                        "a record without key goes to a partition by chance: name one".into(),
-                    ));
+                    return Err(LabError("a record without key goes to a partition by chance: name one".into()));
                 }
             };
             let partition = format!("{}-{number}", produce.topic);
@@ -209,10 +207,7 @@ impl Clients {
         fact: &str,
     ) -> Result<Found, (NotChecked, Option<&'static str>)> {
         if fact == "saved" {
-            return Err((
-                NotChecked::Unseen,
-                Some("the lab's consumers save only where a story says so"),
-            ));
+            return Err((NotChecked::Unseen, Some("the lab's consumers save only where a story says so")));
         }
         let consumer = self.consumers.get(name);
         let Some((consumer, position)) = consumer.and_then(|known| Some((known, *known.positions.get(partition)?)))
@@ -228,9 +223,7 @@ impl Clients {
 
     /// Whether a producer has something that is not acknowledged.
     pub fn is_waiting(&self, name: &str) -> bool {
-        self.producers
-            .get(name)
-            .is_some_and(|producer| !producer.batches.is_empty())
+        self.producers.get(name).is_some_and(|producer| !producer.batches.is_empty())
     }
 
     pub fn have_work(&self, lab: &Lab) -> bool {
@@ -277,11 +270,7 @@ impl Producer {
         batch.tried = true;
         if let (Some((producer_id, producer_epoch)), None, true) = (self.id, batch.numbered, self.idempotent) {
             let next = self.next.entry(batch.partition.clone()).or_default();
-            batch.numbered = Some(Numbered {
-                producer_id,
-                producer_epoch,
-                sequence: *next,
-            });
+            batch.numbered = Some(Numbered { producer_id, producer_epoch, sequence: *next });
             *next += batch.records.len() as i32;
         }
     }
@@ -399,12 +388,7 @@ fn settle(teller: &mut Teller<'_>, name: &str, at: usize, n: u32, result: &Value
 
 /// Takes the answers that have come to requests left open.
 pub async fn collect(teller: &mut Teller<'_>) -> Outcome<()> {
-    let answered = teller
-        .lab
-        .open()
-        .into_iter()
-        .filter(|(_, answered)| *answered)
-        .map(|(n, _)| n);
+    let answered = teller.lab.open().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
     for of in answered.collect::<Vec<_>>() {
         let owner = teller.clients().producers.iter().find_map(|(name, producer)| {
             let at = producer.batches.iter().position(|batch| batch.open == Some(of))?;
@@ -435,20 +419,11 @@ pub async fn consume(teller: &mut Teller<'_>, name: &str, partition: &str, from:
     }
     let position = match from {
         StartPosition::Offset(offset) => offset.0,
-        StartPosition::Saved => teller.clients().consumers[name]
-            .saved
-            .get(partition)
-            .copied()
-            .unwrap_or(0),
+        StartPosition::Saved => teller.clients().consumers[name].saved.get(partition).copied().unwrap_or(0),
         StartPosition::Earliest => 0,
         StartPosition::Latest => {
             let to = leader(teller.lab, partition)?.ok_or_else(|| LabError(format!("{partition} has no leader")))?;
-            let act = Act::ListOffsets {
-                partition: partition.into(),
-                to,
-                at: -1,
-                epoch: None,
-            };
+            let act = Act::ListOffsets { partition: partition.into(), to, at: -1, epoch: None };
             teller.act(act).await?["offset"].as_i64().unwrap_or(0)
         }
     };
@@ -463,12 +438,7 @@ pub async fn read(teller: &mut Teller<'_>) -> Outcome<()> {
         .clients()
         .consumers
         .iter()
-        .flat_map(|(name, consumer)| {
-            consumer
-                .positions
-                .keys()
-                .map(|partition| (name.clone(), partition.clone()))
-        })
+        .flat_map(|(name, consumer)| consumer.positions.keys().map(|partition| (name.clone(), partition.clone())))
         .collect();
     for (name, partition) in positions {
         // Once to be sent to another replica, once to read, once to find that there is no more.
@@ -485,14 +455,8 @@ async fn read_once(teller: &mut Teller<'_>, name: &str, partition: &str) -> Outc
     let leader = leader(teller.lab, partition)?;
     let consumer = &teller.clients().consumers[name];
     let (rack, read_committed) = (consumer.rack.clone(), consumer.read_committed);
-    let (offset, preferred) = (
-        consumer.positions[partition],
-        consumer.preferred.get(partition).copied(),
-    );
-    let Some(to) = preferred
-        .filter(|id| teller.lab.processes.state(*id) == "up")
-        .or(leader)
-    else {
+    let (offset, preferred) = (consumer.positions[partition], consumer.preferred.get(partition).copied());
+    let Some(to) = preferred.filter(|id| teller.lab.processes.state(*id) == "up").or(leader) else {
         return Ok(false);
     };
     let act = Act::Fetch {
@@ -518,9 +482,7 @@ async fn read_once(teller: &mut Teller<'_>, name: &str, partition: &str) -> Outc
     if let Some(high_watermark) = answer["hw"].as_i64() {
         consumer.high_watermarks.insert(partition.into(), high_watermark);
     }
-    let last = answer["records"]
-        .as_array()
-        .and_then(|records| records.last()?[0].as_i64());
+    let last = answer["records"].as_array().and_then(|records| records.last()?[0].as_i64());
     match last {
         Some(last) => {
             consumer.positions.insert(partition.into(), last + 1);

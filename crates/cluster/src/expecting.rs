@@ -41,10 +41,7 @@ impl Engine {
             Command::Cluster(cluster) => Some(cluster.seed),
             _ => None,
         });
-        Engine {
-            runner: Some(Runner::new(seed.unwrap_or(1))),
-            rules_off: false,
-        }
+        Engine { runner: Some(Runner::new(seed.unwrap_or(1))), rules_off: false }
     }
 
     /// Carries a line out. What a line expects is asked for separately.
@@ -52,16 +49,9 @@ impl Engine {
         if let Command::Rule { on, .. } = &line.command {
             self.rules_off |= !on;
         }
-        let expects = matches!(
-            line.command,
-            Command::Expect(_) | Command::ExpectFinding(_) | Command::ExpectPrinted(_)
-        );
-        if !expects
-            && self
-                .runner
-                .as_mut()
-                .is_some_and(|runner| runner.line(line, false).is_err())
-        {
+        let expects =
+            matches!(line.command, Command::Expect(_) | Command::ExpectFinding(_) | Command::ExpectPrinted(_));
+        if !expects && self.runner.as_mut().is_some_and(|runner| runner.line(line, false).is_err()) {
             self.runner = None;
         }
     }
@@ -70,11 +60,7 @@ impl Engine {
     pub fn has_fenced(&self, broker: i32) -> bool {
         let image = self.runner.as_ref().and_then(|runner| {
             let cluster = &runner.history.world().cluster;
-            cluster
-                .metadata()?
-                .brokers
-                .get(&BrokerId(broker))
-                .map(|known| known.fenced)
+            cluster.metadata()?.brokers.get(&BrokerId(broker)).map(|known| known.fenced)
         });
         image == Some(true)
     }
@@ -85,10 +71,7 @@ impl Engine {
             return Default::default();
         };
         let mut later = runner.clone();
-        let settle = StoryLine {
-            command: Command::Settle { max: ARRIVAL },
-            ..line.clone()
-        };
+        let settle = StoryLine { command: Command::Settle { max: ARRIVAL }, ..line.clone() };
         // What does not come to rest by then is looked at as it is.
         let _ = later.line(&settle, false);
         [by_name(condition, runner), by_name(condition, &later)]
@@ -99,10 +82,7 @@ impl Engine {
         let Some(mut later) = self.runner.clone() else {
             return false;
         };
-        let second = StoryLine {
-            command: Command::Run(1_000_000),
-            ..line.clone()
-        };
+        let second = StoryLine { command: Command::Run(1_000_000), ..line.clone() };
         (0..AHEAD).any(|_| {
             later.line(&second, false).is_ok()
                 && by_name(condition, &later).get(name).is_some_and(|there| there == found)
@@ -148,28 +128,20 @@ pub fn questions(condition: &Condition, lines: &[Line]) -> Vec<Act> {
     if replica.state != "up" {
         return Vec::new();
     }
-    let asks = condition
-        .facts
-        .iter()
-        .filter_map(|(spec, wanted)| match (spec.name, wanted) {
-            ("role", _) => Some(Act::ListOffsets {
-                partition: name.clone(),
-                to: *broker,
-                at: -1,
-                epoch: None,
-            }),
-            ("epoch", Wanted::Numbers(from, to)) if from == to => Some(Act::Fetch {
-                partition: name.clone(),
-                to: *broker,
-                offset: replica.leo,
-                epoch: i32::try_from(*from).ok(),
-                rack: None,
-                max_wait_ms: 0,
-                min_bytes: 0,
-                read_committed: false,
-            }),
-            _ => None,
-        });
+    let asks = condition.facts.iter().filter_map(|(spec, wanted)| match (spec.name, wanted) {
+        ("role", _) => Some(Act::ListOffsets { partition: name.clone(), to: *broker, at: -1, epoch: None }),
+        ("epoch", Wanted::Numbers(from, to)) if from == to => Some(Act::Fetch {
+            partition: name.clone(),
+            to: *broker,
+            offset: replica.leo,
+            epoch: i32::try_from(*from).ok(),
+            rack: None,
+            max_wait_ms: 0,
+            min_bytes: 0,
+            read_committed: false,
+        }),
+        _ => None,
+    });
     asks.collect()
 }
 
@@ -189,18 +161,10 @@ pub fn judge(
     let seen: Vec<(&str, &Wanted, Seen)> = condition
         .facts
         .iter()
-        .map(|(spec, wanted)| {
-            (
-                spec.name,
-                wanted,
-                observed.see(&condition.subject, spec.name, spec.kind, wanted),
-            )
-        })
+        .map(|(spec, wanted)| (spec.name, wanted, observed.see(&condition.subject, spec.name, spec.kind, wanted)))
         .collect();
     let met = |wanted: &Wanted, found: &Seen| found.as_ref().is_ok_and(|found| wanted.is_met_by(found));
-    let all_met = seen
-        .iter()
-        .all(|(_, wanted, found)| found.is_err() || met(wanted, found));
+    let all_met = seen.iter().all(|(_, wanted, found)| found.is_err() || met(wanted, found));
     let [now, later] = match all_met {
         true => Default::default(),
         false => engine.unmet(line, condition),
@@ -248,12 +212,7 @@ pub fn judge(
             },
         },
     });
-    Expect {
-        n,
-        line: line.at.0,
-        text: line.text.clone(),
-        facts: facts.collect(),
-    }
+    Expect { n, line: line.at.0, text: line.text.clone(), facts: facts.collect() }
 }
 
 fn passing(found: &str, engine: &str) -> String {
@@ -313,11 +272,7 @@ impl Observed<'_> {
                 in_session()?;
                 self.replica(*broker, &partition.to_string(), name, wanted)
             }
-            Subject::Record {
-                broker,
-                partition,
-                offset,
-            } => {
+            Subject::Record { broker, partition, offset } => {
                 in_session()?;
                 let record = last_look(self.lines, &partition.to_string());
                 let held = record.and_then(|record| record.on.get(&broker.unwrap_or(record.leader)));
@@ -337,11 +292,7 @@ impl Observed<'_> {
         let replica = record.and_then(|record| record.on.get(&broker));
         let up = replica.is_some_and(|replica| replica.state == "up");
         let asked = |wanted: &dyn Fn(&Act) -> bool| {
-            let since_look = self
-                .lines
-                .iter()
-                .rev()
-                .take_while(|line| !matches!(line, Line::Look(_)));
+            let since_look = self.lines.iter().rev().take_while(|line| !matches!(line, Line::Look(_)));
             let mut acts = since_look.filter_map(|line| match line {
                 Line::Act(played) if wanted(&played.act) => played.result["error"].as_str(),
                 _ => None,
@@ -453,15 +404,13 @@ impl Observed<'_> {
             },
             "message" if result["error"] == "NONE" => Found::Nothing,
             "message" if result.get("message").is_none() => return unseen("the lab does not keep this message"),
-            "message" => result["message"]
-                .as_str()
-                .map_or(Found::Nothing, |text| Found::Text(text.into())),
+            "message" => result["message"].as_str().map_or(Found::Nothing, |text| Found::Text(text.into())),
             "base-offset" => number(&result["base_offset"]),
             "low-watermark" => number(&result["low_watermark"]),
             "last-stable-offset" => number(&result["last_stable_offset"]),
-            "records" => result["records"]
-                .as_array()
-                .map_or(Found::Nothing, |records| Found::Number(records.len() as i64)),
+            "records" => {
+                result["records"].as_array().map_or(Found::Nothing, |records| Found::Number(records.len() as i64))
+            }
             "leader" => {
                 let hint = result["current_leader"][0].as_i64();
                 Found::Broker(hint.and_then(|id| i32::try_from(id).ok()).filter(|id| *id >= 0))
@@ -520,10 +469,7 @@ mod tests {
 
     #[test]
     fn a_line_s_comment_says_that_it_is_not_for_the_lab() {
-        assert_eq!(
-            not_for_the_lab("expect t-0 hw=2   # Lab: a step ends first"),
-            Some("a step ends first")
-        );
+        assert_eq!(not_for_the_lab("expect t-0 hw=2   # Lab: a step ends first"), Some("a step ends first"));
         assert_eq!(not_for_the_lab("expect t-0 hw=2   # the second"), None);
     }
 }

@@ -19,7 +19,5 @@ pub async fn unless_interrupted<T>(doing: impl Future<Output = Outcome<T>>) -> O
 }
 
 fn interrupted<T>(by: &str) -> Outcome<T> {
-    Err(LabError(format!(
-        "interrupted by {by}; nothing of the cluster is left running"
-    )))
+    Err(LabError(format!("interrupted by {by}; nothing of the cluster is left running")))
 }

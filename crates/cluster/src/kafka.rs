@@ -20,13 +20,7 @@ const LOCK_POLL: Duration = Duration::from_millis(100);
 /// Of every lab's cluster.
 pub const CLUSTER_ID: &str = "SGlnaHdhdGVyLWxhYi0wMQ";
 /// What a small node needs. Flags that change the memory layout would make the class archives useless.
-pub const JVM: [&str; 5] = [
-    "-Xmx256m",
-    "-Xms64m",
-    "-XX:+UseSerialGC",
-    "-XX:TieredStopAtLevel=1",
-    "-Xshare:auto",
-];
+pub const JVM: [&str; 5] = ["-Xmx256m", "-Xms64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto"];
 
 const LOG4J: &str = r#"<Configuration status="WARN"><Appenders><Console name="out"><PatternLayout pattern="%d{HH:mm:ss,SSS} %p %m (%c{1})%n"/></Console></Appenders>
 <Loggers><Root level="INFO"><AppenderRef ref="out"/></Root></Loggers></Configuration>
@@ -46,10 +40,7 @@ impl Kafka {
         let java = java().await?;
         let cache = cache_folder()?.join(format!("kafka-{VERSION}"));
         let cannot = |what: &dyn fmt::Display| {
-            format!(
-                "Kafka cannot be kept in {} ({what}); XDG_CACHE_HOME may name another folder",
-                cache.display()
-            )
+            format!("Kafka cannot be kept in {} ({what}); XDG_CACHE_HOME may name another folder", cache.display())
         };
         fs::create_dir_all(&cache).map_err(|error| LabError(cannot(&error)))?;
         let lock = File::create(cache.join("lock")).map_err(|error| LabError(cannot(&error)))?;
@@ -117,10 +108,7 @@ impl Kafka {
         if !output.status.success() || !new.join(&broker).exists() {
             let _ = fs::remove_dir_all(&new);
             let said = String::from_utf8_lossy(&output.stdout);
-            return Err(LabError(format!(
-                "Maven could not get Kafka {VERSION} ({}):\n{said}",
-                output.status
-            )));
+            return Err(LabError(format!("Maven could not get Kafka {VERSION} ({}):\n{said}", output.status)));
         }
         // Class archives are of the jars they were made of.
         let _ = fs::remove_dir_all(&libs);
@@ -164,12 +152,7 @@ impl Kafka {
             tool.args(["--feature", "eligible.leader.replicas.version=0"]);
         }
         tool.arg("-c").arg(&properties);
-        let output = tool
-            .stdin(Stdio::null())
-            .kill_on_drop(true)
-            .output()
-            .await
-            .doing("java")?;
+        let output = tool.stdin(Stdio::null()).kill_on_drop(true).output().await.doing("java")?;
         let written = folder.join("data/bootstrap.checkpoint");
         if !output.status.success() || !written.exists() {
             let said = String::from_utf8_lossy(&output.stdout);
@@ -228,18 +211,14 @@ async fn java() -> Outcome<PathBuf> {
         None => "java".into(),
     };
     let asking = Command::new(&java).arg("-version").kill_on_drop(true).output();
-    let output = asking
-        .await
-        .map_err(|error| LabError(format!("Java is missing ({}: {error}): {get}.", java.display())))?;
+    let output =
+        asking.await.map_err(|error| LabError(format!("Java is missing ({}: {error}): {get}.", java.display())))?;
     let said = String::from_utf8_lossy(&output.stderr).into_owned();
     match major_version(&said) {
         Some(version) if version >= 17 => Ok(java),
         _ => {
             let first = said.lines().next().unwrap_or("no Java");
-            Err(LabError(format!(
-                "Kafka {VERSION} needs Java 17, {} is {first}: {get}.",
-                java.display()
-            )))
+            Err(LabError(format!("Kafka {VERSION} needs Java 17, {} is {first}: {get}.", java.display())))
         }
     }
 }

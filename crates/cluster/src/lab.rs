@@ -48,10 +48,7 @@ pub fn properties() -> BTreeMap<String, String> {
         ("replica.fetch.wait.max.ms", "100"),
         ("replica.high.watermark.checkpoint.interval.ms", "200"),
         ("replica.lag.time.max.ms", "5000"),
-        (
-            "replica.selector.class",
-            "org.apache.kafka.common.replica.RackAwareReplicaSelector",
-        ),
+        ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"),
         ("replica.socket.timeout.ms", "600000"),
         ("share.coordinator.state.topic.replication.factor", "1"),
         ("transaction.state.log.replication.factor", "1"),
@@ -109,17 +106,11 @@ impl Lab {
             while !self.lists(node, &brokers).await {
                 for node in self.processes.nodes() {
                     if self.processes.state(node) == "down" {
-                        return Err(LabError(format!(
-                            "node {node} ended{}",
-                            self.processes.last_words(node)
-                        )));
+                        return Err(LabError(format!("node {node} ended{}", self.processes.last_words(node))));
                     }
                 }
                 if begin.elapsed() > 2 * PATIENCE {
-                    return Err(LabError(format!(
-                        "broker {node} is not ready{}",
-                        self.processes.last_words(node)
-                    )));
+                    return Err(LabError(format!("broker {node} is not ready{}", self.processes.last_words(node))));
                 }
                 sleep(POLL).await;
             }
@@ -167,17 +158,8 @@ impl Lab {
     /// The controller that leads the quorum, as the others say.
     pub async fn active_controller(&mut self) -> Outcome<i32> {
         let port = self.any_port()?;
-        let arguments = [
-            "--bootstrap-server",
-            &format!("127.0.0.1:{port}"),
-            "describe",
-            "--status",
-        ]
-        .map(String::from);
-        let said = self
-            .processes
-            .tool("org.apache.kafka.tools.MetadataQuorumCommand", &arguments)
-            .await?;
+        let arguments = ["--bootstrap-server", &format!("127.0.0.1:{port}"), "describe", "--status"].map(String::from);
+        let said = self.processes.tool("org.apache.kafka.tools.MetadataQuorumCommand", &arguments).await?;
         let line = said.lines().find_map(|line| line.strip_prefix("LeaderId:"));
         let id = line.and_then(|id| id.trim().parse().ok());
         id.ok_or_else(|| LabError(format!("the quorum says:\n{said}")))
@@ -187,15 +169,7 @@ impl Lab {
     pub async fn act(&mut self, n: u32, act: &Act) -> Outcome<Value> {
         let port = |lab: &Self, broker: &i32| lab.processes.client_port(*broker);
         match act {
-            Act::Produce {
-                partition,
-                to,
-                acks,
-                records,
-                timeout_ms,
-                patience_ms,
-                numbered,
-            } => {
+            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered } => {
                 let (port, partition, records) = (port(self, to), partition.clone(), records.clone());
                 let (acks, limit, numbered) = (*acks, *timeout_ms, *numbered);
                 let mut asking =
@@ -210,10 +184,7 @@ impl Lab {
                 return Ok(json!({"open": true}));
             }
             Act::Answer { of } => {
-                let asking = self
-                    .open
-                    .remove(of)
-                    .ok_or_else(|| LabError(format!("no request {of} is open")))?;
+                let asking = self.open.remove(of).ok_or_else(|| LabError(format!("no request {of} is open")))?;
                 return asking.await.map_err(|error| LabError(error.to_string()))?;
             }
             Act::Fetch { to, .. }
@@ -311,10 +282,7 @@ impl Lab {
                 return Ok(());
             }
             if begin.elapsed() > PATIENCE || self.processes.state(node) == "down" {
-                return Err(LabError(format!(
-                    "broker {node} does not come back{}",
-                    self.processes.last_words(node)
-                )));
+                return Err(LabError(format!("broker {node} does not come back{}", self.processes.last_words(node))));
             }
             sleep(POLL).await;
         }
@@ -329,10 +297,7 @@ impl Lab {
         let port = self.any_port()?;
         let server = format!("127.0.0.1:{port}");
         let arguments = ["--bootstrap-server", &server, "--describe", "--topic", topic].map(String::from);
-        let said = self
-            .processes
-            .tool("org.apache.kafka.tools.TopicCommand", &arguments)
-            .await?;
+        let said = self.processes.tool("org.apache.kafka.tools.TopicCommand", &arguments).await?;
         Ok(said.into())
     }
 

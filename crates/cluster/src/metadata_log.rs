@@ -53,10 +53,7 @@ impl MetadataLog {
     }
 
     fn topic_of(&self, id: Uuid) -> Option<String> {
-        self.topics
-            .iter()
-            .find(|(_, known)| **known == id)
-            .map(|(name, _)| name.clone())
+        self.topics.iter().find(|(_, known)| **known == id).map(|(name, _)| name.clone())
     }
 
     fn replay(&mut self, mut bytes: Bytes) -> Option<()> {
@@ -67,14 +64,12 @@ impl MetadataLog {
             REGISTER_BROKER => {
                 let broker = int(fields)?;
                 self.brokers.insert(broker, true);
-                self.changes
-                    .push(json!({"rec": "RegisterBrokerRecord", "broker": broker}));
+                self.changes.push(json!({"rec": "RegisterBrokerRecord", "broker": broker}));
             }
             UNREGISTER_BROKER => {
                 let broker = int(fields)?;
                 self.brokers.remove(&broker);
-                self.changes
-                    .push(json!({"rec": "UnregisterBrokerRecord", "broker": broker}));
+                self.changes.push(json!({"rec": "UnregisterBrokerRecord", "broker": broker}));
             }
             BROKER_REGISTRATION_CHANGE => self.broker_changed(fields)?,
             TOPIC => {
@@ -121,11 +116,7 @@ impl MetadataLog {
             debug_assert_eq!(directories.len(), replicas.len());
         }
         let tags = tags(fields)?;
-        let list = |tag: u32| {
-            tags.get(&tag)
-                .and_then(|bytes| ints(&mut bytes.clone()))
-                .unwrap_or_default()
-        };
+        let list = |tag: u32| tags.get(&tag).and_then(|bytes| ints(&mut bytes.clone())).unwrap_or_default();
         let partition = Partition {
             leader,
             leader_epoch,
@@ -136,16 +127,12 @@ impl MetadataLog {
             isr,
             elr: list(1),
             last_known_elr: list(2),
-            recovery: tags
-                .get(&0)
-                .and_then(|bytes| bytes.first())
-                .map_or(0, |byte| i32::from(*byte)),
+            recovery: tags.get(&0).and_then(|bytes| bytes.first()).map_or(0, |byte| i32::from(*byte)),
             on: BTreeMap::new(),
         };
         let name = format!("{topic}-{number}");
         let after = after(&partition);
-        self.changes
-            .push(json!({"rec": "PartitionRecord", "partition": name, "->": after}));
+        self.changes.push(json!({"rec": "PartitionRecord", "partition": name, "->": after}));
         self.partitions.insert((topic, number), partition);
         Some(())
     }
@@ -193,8 +180,7 @@ impl MetadataLog {
                 partition.last_known_elr.clear();
                 partition.partition_epoch += 1;
                 let name = format!("{topic}-{number}");
-                self.changes
-                    .push(json!({"rec": "ClearElrRecord", "partition": name, "->": after(partition)}));
+                self.changes.push(json!({"rec": "ClearElrRecord", "partition": name, "->": after(partition)}));
             }
         }
     }

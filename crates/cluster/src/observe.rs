@@ -43,9 +43,7 @@ impl Lab {
             if before != after {
                 since = Instant::now();
                 if begin.elapsed() > PATIENCE {
-                    return Err(LabError(format!(
-                        "the cluster does not come to rest: {before:?} became {after:?}"
-                    )));
+                    return Err(LabError(format!("the cluster does not come to rest: {before:?} became {after:?}")));
                 }
             }
             last = now;
@@ -93,21 +91,12 @@ impl Lab {
                 replica.leo = live["offset"].as_i64().unwrap_or(replica.leo);
             }
             let start = list_offsets(port, partition, crate::asking::DEBUGGING, EARLIEST, None).await;
-            start_offset = start
-                .ok()
-                .and_then(|start| start["offset"].as_i64())
-                .filter(|start| *start > 0);
+            start_offset = start.ok().and_then(|start| start["offset"].as_i64()).filter(|start| *start > 0);
             replica.hw = high_watermark(port, partition, start_offset.unwrap_or(0)).await;
         }
         // A segment is deleted as a whole, some time after its records are gone for everybody.
-        let start = start_offset
-            .or_else(|| disk::log_start(&self.processes.data(broker), topic, number))
-            .unwrap_or(0);
-        replica.log = records
-            .iter()
-            .map(disk::entry)
-            .filter(|entry| entry.0 >= start)
-            .collect();
+        let start = start_offset.or_else(|| disk::log_start(&self.processes.data(broker), topic, number)).unwrap_or(0);
+        replica.log = records.iter().map(disk::entry).filter(|entry| entry.0 >= start).collect();
         Ok(replica)
     }
 
@@ -124,16 +113,8 @@ impl Lab {
             line,
             partitions,
             changes: log.changes[changes..].to_vec(),
-            proposals: proposals[proposed..]
-                .iter()
-                .map(|proposal| proposal.json.clone())
-                .collect(),
-            fetches: news
-                .into_iter()
-                .filter(|(at, _)| *at >= fetches)
-                .map(|(_, json)| json)
-                .take(FETCHES)
-                .collect(),
+            proposals: proposals[proposed..].iter().map(|proposal| proposal.json.clone()).collect(),
+            fetches: news.into_iter().filter(|(at, _)| *at >= fetches).map(|(_, json)| json).take(FETCHES).collect(),
             ms: ms(),
         })
     }
@@ -168,9 +149,7 @@ fn news(exchanges: &[Exchange]) -> Vec<(usize, Value)> {
             }
             let hw = answered["hw"].as_i64().unwrap_or(-1);
             let moved = told.insert((exchange.from, exchange.to, name), hw) != Some(hw);
-            let records = answered["records"]
-                .as_array()
-                .is_some_and(|records| !records.is_empty());
+            let records = answered["records"].as_array().is_some_and(|records| !records.is_empty());
             if moved || records || answered["error"] != "NONE" || !answered["diverging"].is_null() {
                 let mut answered = answered.clone();
                 if let Some(records) = answered["records"].as_array() {

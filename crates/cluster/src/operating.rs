@@ -22,13 +22,9 @@ pub async fn create_partitions(port: u16, topic: &str, count: i32, assignment: O
         let one = |brokers: &Vec<i32>| CreatePartitionsAssignment::default().with_broker_ids(ids(brokers));
         all.iter().map(one).collect()
     });
-    let topic = CreatePartitionsTopic::default()
-        .with_name(topic_name(topic))
-        .with_count(count)
-        .with_assignments(assignments);
-    let request = CreatePartitionsRequest::default()
-        .with_timeout_ms(ADMIN_TIMEOUT_MS)
-        .with_topics(vec![topic]);
+    let topic =
+        CreatePartitionsTopic::default().with_name(topic_name(topic)).with_count(count).with_assignments(assignments);
+    let request = CreatePartitionsRequest::default().with_timeout_ms(ADMIN_TIMEOUT_MS).with_topics(vec![topic]);
     let answer = ask(port, 3, &request).await?;
     let created = answer.results.into_iter().next();
     let created = created.ok_or_else(|| LabError("an empty answer to CreatePartitions".into()))?;
@@ -44,15 +40,12 @@ pub async fn reassign_plan(
     let mut topics: BTreeMap<&str, Vec<ReassignablePartition>> = BTreeMap::new();
     for (name, replicas) in plan {
         let (topic, number) = partition_of(name)?;
-        let part = ReassignablePartition::default()
-            .with_partition_index(number)
-            .with_replicas(replicas.as_deref().map(ids));
+        let part =
+            ReassignablePartition::default().with_partition_index(number).with_replicas(replicas.as_deref().map(ids));
         topics.entry(topic).or_default().push(part);
     }
     let topics = topics.into_iter().map(|(topic, partitions)| {
-        ReassignableTopic::default()
-            .with_name(topic_name(topic))
-            .with_partitions(partitions)
+        ReassignableTopic::default().with_name(topic_name(topic)).with_partitions(partitions)
     });
     let request = AlterPartitionReassignmentsRequest::default()
         .with_timeout_ms(ADMIN_TIMEOUT_MS)

@@ -87,14 +87,8 @@ impl Processes {
         let folder = std::env::temp_dir().join(format!("highwater-lab-{}-{number}", std::process::id()));
         let ports = Ports::claim()?;
         fs::create_dir(&folder).doing(folder.display())?;
-        let mut processes = Processes {
-            kafka: kafka.clone(),
-            plan,
-            ports,
-            running: BTreeMap::new(),
-            watchdog: None,
-            folder,
-        };
+        let mut processes =
+            Processes { kafka: kafka.clone(), plan, ports, running: BTreeMap::new(), watchdog: None, folder };
         processes.watchdog = Some(watchdog(&processes.folder)?);
         for node in processes.nodes() {
             processes.format(node)?;
@@ -103,12 +97,7 @@ impl Processes {
     }
 
     pub fn nodes(&self) -> Vec<i32> {
-        self.plan
-            .controllers
-            .iter()
-            .chain(&self.plan.brokers)
-            .copied()
-            .collect()
+        self.plan.controllers.iter().chain(&self.plan.brokers).copied().collect()
     }
 
     /// Where clients reach a broker: never through the gate.
@@ -147,11 +136,7 @@ impl Processes {
         let elr = self.plan.properties.get(ELR_VERSION).is_none_or(|level| level != "0");
         fs::copy(self.kafka.bootstrap_checkpoint(elr), data.join("bootstrap.checkpoint"))
             .doing("bootstrap.checkpoint")?;
-        let text: String = self
-            .properties(node)
-            .iter()
-            .map(|(name, value)| format!("{name}={value}\n"))
-            .collect();
+        let text: String = self.properties(node).iter().map(|(name, value)| format!("{name}={value}\n")).collect();
         fs::write(self.node_folder(node).join("server.properties"), text).doing("server.properties")
     }
 
@@ -159,11 +144,7 @@ impl Processes {
         let mut properties = self.plan.properties.clone();
         properties.remove(ELR_VERSION);
         let mut set = |name: &str, value: String| properties.insert(name.into(), value);
-        let voters = self
-            .plan
-            .controllers
-            .iter()
-            .map(|id| format!("{id}@127.0.0.1:{}", self.gate_port(*id)));
+        let voters = self.plan.controllers.iter().map(|id| format!("{id}@127.0.0.1:{}", self.gate_port(*id)));
         set("node.id", node.to_string());
         set("controller.quorum.voters", voters.collect::<Vec<_>>().join(","));
         set("controller.listener.names", "CONTROLLER".into());
@@ -179,10 +160,7 @@ impl Processes {
             let client = format!("CLIENT://127.0.0.1:{}", self.client_port(node));
             set("process.roles", "broker".into());
             set("listeners", format!("{client},REPLICATION://127.0.0.1:{inner}"));
-            set(
-                "advertised.listeners",
-                format!("{client},REPLICATION://127.0.0.1:{gate}"),
-            );
+            set("advertised.listeners", format!("{client},REPLICATION://127.0.0.1:{gate}"));
             set("inter.broker.listener.name", "REPLICATION".into());
             if let Some(rack) = self.plan.racks.get(&node) {
                 set("broker.rack", rack.clone());
@@ -192,15 +170,9 @@ impl Processes {
     }
 
     pub fn start(&mut self, node: i32) -> Outcome<()> {
-        let role = if node >= FIRST_CONTROLLER {
-            "controller"
-        } else {
-            "broker"
-        };
+        let role = if node >= FIRST_CONTROLLER { "controller" } else { "broker" };
         let archive = self.kafka.archive(role);
-        let archive = archive
-            .exists()
-            .then(|| format!("-XX:SharedArchiveFile={}", archive.display()));
+        let archive = archive.exists().then(|| format!("-XX:SharedArchiveFile={}", archive.display()));
         self.start_with(node, archive)
     }
 
@@ -211,11 +183,7 @@ impl Processes {
 
     fn start_with(&mut self, node: i32, option: Option<String>) -> Outcome<()> {
         let folder = self.node_folder(node);
-        let out = fs::OpenOptions::new()
-            .create(true)
-            .append(true)
-            .open(folder.join("out.log"))
-            .doing("out.log")?;
+        let out = fs::OpenOptions::new().create(true).append(true).open(folder.join("out.log")).doing("out.log")?;
         let java = self.kafka.command();
         // The process names itself before it becomes a JVM: whoever is left to end it knows it, or it does not begin.
         let child = Command::new("sh")
@@ -260,18 +228,12 @@ impl Processes {
     }
 
     fn signal(&self, node: i32, signal: Signal) -> Outcome<()> {
-        let process = self
-            .running
-            .get(&node)
-            .ok_or_else(|| LabError(format!("node {node} is down")))?;
+        let process = self.running.get(&node).ok_or_else(|| LabError(format!("node {node} is down")))?;
         kill(Pid::from_raw(process.child.id() as i32), signal).doing(format!("signal to node {node}"))
     }
 
     pub fn crash(&mut self, node: i32) -> Outcome<()> {
-        let process = self
-            .running
-            .get_mut(&node)
-            .ok_or_else(|| LabError(format!("node {node} is down")))?;
+        let process = self.running.get_mut(&node).ok_or_else(|| LabError(format!("node {node} is down")))?;
         process.child.kill().and_then(|()| process.child.wait()).doing("kill")?;
         self.gone(node);
         Ok(())
@@ -322,10 +284,7 @@ impl Processes {
         let output = tool.output().await.doing(class)?;
         match output.status.success() {
             true => Ok(String::from_utf8_lossy(&output.stdout).into_owned()),
-            false => Err(LabError(format!(
-                "{class}: {}",
-                String::from_utf8_lossy(&output.stdout)
-            ))),
+            false => Err(LabError(format!("{class}: {}", String::from_utf8_lossy(&output.stdout)))),
         }
     }
 }

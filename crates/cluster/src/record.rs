@@ -40,12 +40,7 @@ pub struct Tape {
 
 impl Tape {
     fn new(watch: Option<fn(&Line)>) -> Self {
-        Tape {
-            watch,
-            lines: Vec::new(),
-            number: 0,
-            begun: Instant::now(),
-        }
+        Tape { watch, lines: Vec::new(), number: 0, begun: Instant::now() }
     }
 
     /// The number of the next act or wait.
@@ -82,10 +77,7 @@ impl Tape {
 fn head(text: &str) -> BTreeMap<String, String> {
     let lines = text.lines().filter_map(|line| line.trim().strip_prefix("# Lab:"));
     let words = lines.flat_map(|line| line.split_whitespace());
-    words
-        .filter_map(|word| word.split_once('='))
-        .map(|(name, value)| (name.into(), value.into()))
-        .collect()
+    words.filter_map(|word| word.split_once('=')).map(|(name, value)| (name.into(), value.into())).collect()
 }
 
 /// What the story's cluster line asks for beyond the lab's own settings.
@@ -129,11 +121,7 @@ fn plan(line: &ClusterLine, story: &Story, text: &str) -> Outcome<Plan> {
 /// `1 controller and 3 brokers`
 fn in_words(plan: &Plan) -> String {
     let counted = |count: usize, one: &str| format!("{count} {one}{}", if count == 1 { "" } else { "s" });
-    format!(
-        "{} and {}",
-        counted(plan.controllers.len(), "controller"),
-        counted(plan.brokers.len(), "broker")
-    )
+    format!("{} and {}", counted(plan.controllers.len(), "controller"), counted(plan.brokers.len(), "broker"))
 }
 
 /// Whether followers lose their leader and nothing else. The session of a broker cut off from everything ends first, long before
@@ -159,11 +147,7 @@ pub fn told(name: &str, text: &str) -> Outcome<Story> {
     let mistakes = [mistakes, mistakes_in_comments(text)].concat();
     if !mistakes.is_empty() {
         return Err(LabError(
-            mistakes
-                .iter()
-                .map(|mistake| format!("{name}: {mistake}"))
-                .collect::<Vec<_>>()
-                .join("\n"),
+            mistakes.iter().map(|mistake| format!("{name}: {mistake}")).collect::<Vec<_>>().join("\n"),
         ));
     }
     let story = Story::parse(text).doing(name)?;
@@ -202,10 +186,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     }
     let told = Teller::new(&mut lab, &mut tape, &story).tell(&story, text).await;
     told.map_err(|error| LabError(format!("{name}, {error}")))?;
-    tape.write(Line::End(End {
-        ms: tape.ms(),
-        again_under_load: None,
-    }));
+    tape.write(Line::End(End { ms: tape.ms(), again_under_load: None }));
     let header = Header {
         format: FORMAT,
         story: name.into(),
@@ -219,26 +200,18 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         left_out: left_out(&story),
         properties: plan.properties,
     };
-    Ok(Recording {
-        header,
-        lines: tape.lines,
-    })
+    Ok(Recording { header, lines: tape.lines })
 }
 
 /// Writes into a recording what differed when its story was recorded again under load.
 pub fn note_again(recording: &mut Recording, comparison: &Comparison) {
     let mut differed: BTreeMap<String, u32> = BTreeMap::new();
     for difference in &comparison.differences {
-        *differed
-            .entry(format!("{}: {}", difference.point, difference.field))
-            .or_default() += 1;
+        *differed.entry(format!("{}: {}", difference.point, difference.field)).or_default() += 1;
     }
     for line in &mut recording.lines {
         if let Line::End(end) = line {
-            end.again_under_load = Some(Again {
-                fields: comparison.fields(),
-                differed: differed.clone(),
-            });
+            end.again_under_load = Some(Again { fields: comparison.fields(), differed: differed.clone() });
         }
     }
 }

@@ -49,12 +49,8 @@ fn encoded<R: Request>(version: i16, request: &R) -> Bytes {
         .with_request_api_version(version)
         .with_correlation_id(1)
         .with_client_id(Some(StrBytes::from_static_str("highwater-lab")));
-    header
-        .encode(&mut body, R::header_version(version))
-        .expect("the header has nothing a version lacks");
-    request
-        .encode(&mut body, version)
-        .expect("the request has nothing its version lacks");
+    header.encode(&mut body, R::header_version(version)).expect("the header has nothing a version lacks");
+    request.encode(&mut body, version).expect("the request has nothing its version lacks");
     let mut framed = BytesMut::with_capacity(body.len() + 4);
     framed.put_i32(body.len() as i32);
     framed.extend_from_slice(&body);
@@ -102,9 +98,7 @@ pub fn topic_name(name: &str) -> TopicName {
 /// Key and value of each record, as one batch.
 pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numbered>) -> Outcome<Bytes> {
     // A producer whose newest record is a day old is forgotten when a broker starts.
-    let now = SystemTime::now()
-        .duration_since(UNIX_EPOCH)
-        .map_or(0, |time| time.as_millis() as i64);
+    let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis() as i64);
     let bytes = |text: &Option<String>| text.as_ref().map(|text| Bytes::from(text.clone()));
     let record = |(n, (key, value)): (usize, &(Option<String>, Option<String>))| Record {
         transactional: false,
@@ -123,10 +117,7 @@ pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numb
         headers: IndexMap::new(),
     };
     let records: Vec<Record> = records.iter().enumerate().map(record).collect();
-    let options = RecordEncodeOptions {
-        version: 2,
-        compression: Compression::None,
-    };
+    let options = RecordEncodeOptions { version: 2, compression: Compression::None };
     let mut encoded = BytesMut::new();
     RecordBatchEncoder::encode(&mut encoded, &records, &options).doing("record batch")?;
     Ok(encoded.freeze())

@@ -59,13 +59,10 @@ impl Lab {
             _ => "",
         };
         let of_topic = log.partitions.iter().filter(|((topic, _), _)| topic == grown);
-        let assigned: Vec<Vec<BrokerId>> = of_topic
-            .map(|(_, partition)| partition.replicas.iter().copied().map(BrokerId).collect())
-            .collect();
-        let moving = log
-            .partitions
-            .values()
-            .any(|partition| !(partition.adding.is_empty() && partition.removing.is_empty()));
+        let assigned: Vec<Vec<BrokerId>> =
+            of_topic.map(|(_, partition)| partition.replicas.iter().copied().map(BrokerId).collect()).collect();
+        let moving =
+            log.partitions.values().any(|partition| !(partition.adding.is_empty() && partition.removing.is_empty()));
         let additional = !matches!(**act, Act::ReassignPlan { additional: false, .. });
         let command = request(act).and_then(|request| admin::command(&request, &assigned, moving && additional));
         command.ok_or_else(|| LabError(format!("no tool does {act:?}")))

@@ -39,8 +39,7 @@ fn ids(ids: &[i32]) -> String {
 
 fn settings(set: &std::collections::BTreeMap<String, Option<String>>) -> String {
     let set = set.iter();
-    set.map(|(name, value)| format!(" {name}={}", value.as_deref().unwrap_or_default()))
-        .collect()
+    set.map(|(name, value)| format!(" {name}={}", value.as_deref().unwrap_or_default())).collect()
 }
 
 fn placed(assignment: &[Vec<i32>]) -> String {
@@ -54,37 +53,18 @@ fn acks(acks: i16) -> String {
 
 fn done(act: &Act) -> String {
     match act {
-        Act::CreateTopic {
-            topic,
-            assignment,
-            config,
-            ..
-        } => {
+        Act::CreateTopic { topic, assignment, config, .. } => {
             let config = config.iter().map(|(name, value)| (name.clone(), Some(value.clone())));
-            format!(
-                "topic {topic} assignment={}{}",
-                placed(assignment),
-                settings(&config.collect())
-            )
+            format!("topic {topic} assignment={}{}", placed(assignment), settings(&config.collect()))
         }
-        Act::CreatePartitions {
-            topic,
-            count,
-            assignment,
-        } => {
+        Act::CreatePartitions { topic, count, assignment } => {
             let assigned = assignment.iter().map(|all| format!(" assignment={}", placed(all)));
             format!("{topic} gets {count} partitions{}", assigned.collect::<String>())
         }
         Act::Unregister { broker } => format!("unregister {}", node(*broker)),
         // Its command and what it printed come with the result.
         Act::Tool(_) => "a tool".into(),
-        Act::Produce {
-            partition,
-            to,
-            acks: wanted,
-            records,
-            ..
-        } => {
+        Act::Produce { partition, to, acks: wanted, records, .. } => {
             let (count, acks) = (records.len(), acks(*wanted));
             format!(
                 "{} asked to append {count} record{} to {partition}, acks={acks}",
@@ -93,9 +73,7 @@ fn done(act: &Act) -> String {
             )
         }
         Act::Answer { of } => format!("the answer to act {of}"),
-        Act::Fetch {
-            partition, to, offset, ..
-        } => format!("{} asked for {partition} from {offset}", node(*to)),
+        Act::Fetch { partition, to, offset, .. } => format!("{} asked for {partition} from {offset}", node(*to)),
         Act::ListOffsets { partition, to, at, .. } => {
             let at = match at {
                 -1 => "latest".into(),
@@ -104,12 +82,12 @@ fn done(act: &Act) -> String {
             };
             format!("{} asked for the {at} offset of {partition}", node(*to))
         }
-        Act::EpochEndOffset {
-            partition, to, epoch, ..
-        } => format!("{} asked where epoch {epoch} of {partition} ends", node(*to)),
-        Act::DeleteRecords {
-            partition, to, before, ..
-        } => format!("{} asked to delete records of {partition} before {before}", node(*to)),
+        Act::EpochEndOffset { partition, to, epoch, .. } => {
+            format!("{} asked where epoch {epoch} of {partition} ends", node(*to))
+        }
+        Act::DeleteRecords { partition, to, before, .. } => {
+            format!("{} asked to delete records of {partition} before {before}", node(*to))
+        }
         Act::Crash { node: of } => format!("crash {}", node(*of)),
         Act::Stop { node: of } => format!("stop {}", node(*of)),
         Act::Start { node: of } => format!("start {}", node(*of)),
@@ -152,11 +130,7 @@ fn answered(result: &Value) -> String {
     match result {
         Value::Null => String::new(),
         Value::String(text) => {
-            let lines: Vec<String> = text
-                .trim_end()
-                .lines()
-                .map(|line| format!("\n{INDENT}{line}"))
-                .collect();
+            let lines: Vec<String> = text.trim_end().lines().map(|line| format!("\n{INDENT}{line}")).collect();
             lines.concat()
         }
         Value::Object(fields) if fields.contains_key("connection_closed") => match fields["connection_closed"] {
@@ -172,21 +146,16 @@ fn answered(result: &Value) -> String {
         Value::Object(fields) if fields.get("open") == Some(&Value::Bool(true)) => " → not answered yet".into(),
         Value::Object(fields) => {
             let error = fields.get("error").and_then(Value::as_str);
-            let rest = fields
-                .iter()
-                .filter(|(name, value)| *name != "error" && is_news(name, value));
+            let rest = fields.iter().filter(|(name, value)| *name != "error" && is_news(name, value));
             let words =
-                error
-                    .map(String::from)
-                    .into_iter()
-                    .chain(rest.map(|(name, value)| match (name.as_str(), value) {
-                        ("records", Value::Array(records)) => match records.len() {
-                            1 => "1 record".into(),
-                            count => format!("{count} records"),
-                        },
-                        (name, Value::String(text)) => format!("{}: {text}", name.replace('_', " ")),
-                        (name, value) => format!("{} {}", name.replace('_', " "), short(value)),
-                    }));
+                error.map(String::from).into_iter().chain(rest.map(|(name, value)| match (name.as_str(), value) {
+                    ("records", Value::Array(records)) => match records.len() {
+                        1 => "1 record".into(),
+                        count => format!("{count} records"),
+                    },
+                    (name, Value::String(text)) => format!("{}: {text}", name.replace('_', " ")),
+                    (name, value) => format!("{} {}", name.replace('_', " "), short(value)),
+                }));
             format!(" → {}", words.collect::<Vec<_>>().join(", "))
         }
         other => format!(" → {}", short(other)),
@@ -202,14 +171,11 @@ fn looked(look: &Look) -> String {
 }
 
 fn stands(name: &str, partition: &Partition) -> String {
-    let replicas = partition
-        .on
-        .iter()
-        .map(|(id, replica)| match (replica.state.as_str(), replica.hw.as_i64()) {
-            ("up", Some(hw)) => format!("b{id} {}/{hw}", replica.leo),
-            ("up", None) => format!("b{id} {}, {}", replica.leo, replica.hw.as_str().unwrap_or("no hw")),
-            (state, _) => format!("b{id} {}, {state}", replica.leo),
-        });
+    let replicas = partition.on.iter().map(|(id, replica)| match (replica.state.as_str(), replica.hw.as_i64()) {
+        ("up", Some(hw)) => format!("b{id} {}/{hw}", replica.leo),
+        ("up", None) => format!("b{id} {}, {}", replica.leo, replica.hw.as_str().unwrap_or("no hw")),
+        (state, _) => format!("b{id} {}, {state}", replica.leo),
+    });
     let leader = match partition.leader {
         id if id >= 0 => id.to_string(),
         _ => "none".into(),
@@ -231,9 +197,7 @@ fn stands(name: &str, partition: &Partition) -> String {
 fn wanted(want: &Want) -> String {
     match want {
         Want::Partition { partition, facts } => {
-            let facts = facts
-                .iter()
-                .map(|(name, value)| format!(" {}={value}", name.replace('_', "-")));
+            let facts = facts.iter().map(|(name, value)| format!(" {}={value}", name.replace('_', "-")));
             format!("{partition}{}", facts.collect::<String>())
         }
         Want::Rest => "nothing moves".into(),

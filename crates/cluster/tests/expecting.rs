@@ -16,9 +16,7 @@ use scenario::story::Story;
 fn recorded() -> Vec<(String, String, Recording)> {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let entries = fs::read_dir(crates.join("lab/recordings")).expect("there are recordings");
-    let mut paths: Vec<_> = entries
-        .map(|entry| entry.expect("a folder can be read").path())
-        .collect();
+    let mut paths: Vec<_> = entries.map(|entry| entry.expect("a folder can be read").path()).collect();
     paths.retain(|path| path.extension().is_some_and(|extension| extension == "jsonl"));
     paths.sort();
     let story_of = |name: &str| {
@@ -52,19 +50,14 @@ fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
             Line::Expect(expect) => expect.line,
             Line::Header(_) | Line::End(_) => u32::MAX,
         };
-        let so_far = recording
-            .lines
-            .iter()
-            .take_while(|recorded| at(recorded) <= line.at.0)
-            .count();
+        let so_far = recording.lines.iter().take_while(|recorded| at(recorded) <= line.at.0).count();
         let lines = &recording.lines[..so_far];
         let since_look = lines.iter().rev().take_while(|line| !matches!(line, Line::Look(_)));
         let moves = |line: &Line| match line {
             Line::Expect(_) => false,
-            Line::Act(played) => !matches!(
-                played.act,
-                Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }
-            ),
+            Line::Act(played) => {
+                !matches!(played.act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. })
+            }
             _ => true,
         };
         let observed = Observed {
@@ -99,10 +92,7 @@ fn what_stories_expect_is_so_in_the_recordings() {
 #[test]
 fn what_is_not_so_is_told() {
     let stories = recorded();
-    let (_, text, recording) = stories
-        .iter()
-        .find(|(name, ..)| name == "the_life_of_a_batch")
-        .expect("it is recorded");
+    let (_, text, recording) = stories.iter().find(|(name, ..)| name == "the_life_of_a_batch").expect("it is recorded");
     let cases = [
         (
             "expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=42",
@@ -114,11 +104,7 @@ fn what_is_not_so_is_told() {
             "epoch=1 isr=1,2 leo=43 hw=41",
             "epoch is 0, in the playground too, isr is 1,2,3, in the playground too, leo is 42, in the playground too, hw is 42, in the playground too",
         ),
-        (
-            "expect orders.placed-0@44 key=ord-1044",
-            "expect orders.placed-0@44 key=ord-1043",
-            "key is ord-1044",
-        ),
+        ("expect orders.placed-0@44 key=ord-1044", "expect orders.placed-0@44 key=ord-1043", "key is ord-1044"),
         (
             "leo=46 epochs=0@0,1@45\nrun until orders.placed-0 isr",
             "leo=46 epochs=0@0,1@44\nrun until orders.placed-0 isr",
@@ -128,11 +114,7 @@ fn what_is_not_so_is_told() {
     for (right, otherwise, told) in cases {
         assert!(text.contains(right), "{right}");
         let judged = judged(&text.replacen(right, otherwise, 1), recording);
-        let failed: Vec<String> = judged
-            .iter()
-            .filter(|expect| expect.failed())
-            .map(ToString::to_string)
-            .collect();
+        let failed: Vec<String> = judged.iter().filter(|expect| expect.failed()).map(ToString::to_string).collect();
         assert_eq!(failed.len(), 1, "{failed:?}");
         assert!(failed[0].contains(&format!("not so: {told}")), "{}", failed[0]);
     }

@@ -13,15 +13,11 @@ use scenario::story::Story;
 fn stories() -> Vec<Story> {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
     let folders = ["scenario/stories", "scenario/cases", "lab/stories"];
-    let entries = folders
-        .iter()
-        .flat_map(|folder| fs::read_dir(crates.join(folder)).expect("a folder of stories"));
+    let entries = folders.iter().flat_map(|folder| fs::read_dir(crates.join(folder)).expect("a folder of stories"));
     let paths = entries.map(|entry| entry.expect("a folder can be read").path());
     let stories = paths.filter(|path| path.extension().is_some_and(|extension| extension == "story"));
     let texts = stories.map(|path| fs::read_to_string(path).expect("a story can be read"));
-    texts
-        .map(|text| Story::parse(&text).expect("a story without mistakes"))
-        .collect()
+    texts.map(|text| Story::parse(&text).expect("a story without mistakes")).collect()
 }
 
 #[test]
@@ -39,10 +35,8 @@ fn the_grammar_says_of_a_real_cluster_what_the_lab_does() {
             *(if is_not_done { &mut entry.2 } else { &mut entry.1 }) += 1;
         }
     }
-    let wrong: Vec<_> = found
-        .iter()
-        .filter(|(_, (said, done, not_done))| if *said { *done == 0 } else { *not_done == 0 })
-        .collect();
+    let wrong: Vec<_> =
+        found.iter().filter(|(_, (said, done, not_done))| if *said { *done == 0 } else { *not_done == 0 }).collect();
     assert!(wrong.is_empty(), "(said, done, not done): {wrong:?}");
 }
 
@@ -89,14 +83,6 @@ fn every_mistake_of_a_story_has_its_place() {
         "{}",
         lines[0]
     );
-    assert!(
-        lines[1].starts_with("mine: line 5, column 12: leadr cannot be asked"),
-        "{}",
-        lines[1]
-    );
-    assert!(
-        lines[2].starts_with("mine: line 6, Act: {\"do\":\"crush\"}: unknown variant"),
-        "{}",
-        lines[2]
-    );
+    assert!(lines[1].starts_with("mine: line 5, column 12: leadr cannot be asked"), "{}", lines[1]);
+    assert!(lines[2].starts_with("mine: line 6, Act: {\"do\":\"crush\"}: unknown variant"), "{}", lines[2]);
 }

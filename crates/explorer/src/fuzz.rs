@@ -19,10 +19,7 @@ pub struct Plan {
 
 impl Default for Plan {
     fn default() -> Self {
-        Plan {
-            length: 600_000_000,
-            without: Vec::new(),
-        }
+        Plan { length: 600_000_000, without: Vec::new() }
     }
 }
 
@@ -63,12 +60,7 @@ pub fn fuzz(seed: u64, plan: &Plan) -> Outcome {
     Outcome {
         steps: world.cluster.steps,
         digest: world.state_digest(),
-        found: found.map(|(position, what, text)| Found {
-            position,
-            what,
-            story: walk.story(seed, &text),
-            text,
-        }),
+        found: found.map(|(position, what, text)| Found { position, what, story: walk.story(seed, &text), text }),
     }
 }
 
@@ -86,10 +78,7 @@ fn walked(seed: u64, plan: &Plan) -> (Walk, Result<(), StoryError>) {
 
 /// Seeds and digests of short walks, one a line: equal on every machine.
 pub fn digests() -> String {
-    let plan = Plan {
-        length: 60_000_000,
-        ..Plan::default()
-    };
+    let plan = Plan { length: 60_000_000, ..Plan::default() };
     let line = |seed| format!("{seed} {:016x}\n", fuzz(seed, &plan).digest);
     (1..=20).map(line).collect()
 }

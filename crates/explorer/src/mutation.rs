@@ -9,44 +9,16 @@ pub struct Mutation {
 }
 
 pub static MUTATIONS: [Mutation; 9] = [
-    Mutation {
-        number: "M-01",
-        rules: &["truncation-by-epoch"],
-    },
-    Mutation {
-        number: "M-02",
-        rules: &["divergence-names-epoch"],
-    },
-    Mutation {
-        number: "M-03",
-        rules: &["fetch-fenced-by-leader-epoch", "records-of-known-epochs"],
-    },
-    Mutation {
-        number: "M-04",
-        rules: &["joins-from-epoch-start"],
-    },
-    Mutation {
-        number: "M-05",
-        rules: &["joins-from-high-watermark"],
-    },
-    Mutation {
-        number: "M-06",
-        rules: &["unknown-follower-holds-high-watermark"],
-    },
-    Mutation {
-        number: "M-07",
-        rules: &["leaving-member-holds-high-watermark"],
-    },
-    Mutation {
-        number: "M-08",
-        rules: &["joining-member-holds-high-watermark"],
-    },
+    Mutation { number: "M-01", rules: &["truncation-by-epoch"] },
+    Mutation { number: "M-02", rules: &["divergence-names-epoch"] },
+    Mutation { number: "M-03", rules: &["fetch-fenced-by-leader-epoch", "records-of-known-epochs"] },
+    Mutation { number: "M-04", rules: &["joins-from-epoch-start"] },
+    Mutation { number: "M-05", rules: &["joins-from-high-watermark"] },
+    Mutation { number: "M-06", rules: &["unknown-follower-holds-high-watermark"] },
+    Mutation { number: "M-07", rules: &["leaving-member-holds-high-watermark"] },
+    Mutation { number: "M-08", rules: &["joining-member-holds-high-watermark"] },
     Mutation {
         number: "M-09",
-        rules: &[
-            "isr-members-are-current",
-            "proposes-current-incarnation",
-            "fetch-from-current-incarnation",
-        ],
+        rules: &["isr-members-are-current", "proposes-current-incarnation", "fetch-from-current-incarnation"],
     },
 ];

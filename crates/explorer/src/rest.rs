@@ -31,11 +31,7 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
     // One that was changed under way may add and remove the same broker, as in Kafka: it can only be cancelled.
     for picture in walk.pictures() {
         let record = &picture.record;
-        if record
-            .adding_replicas
-            .iter()
-            .any(|broker| record.removing_replicas.contains(broker))
-        {
+        if record.adding_replicas.iter().any(|broker| record.removing_replicas.contains(broker)) {
             walk.must(format!("reassign cancel {}", picture.name()));
         }
     }
@@ -75,20 +71,14 @@ pub(crate) fn verdict(world: &World) -> Option<String> {
     for partition in cluster.partitions() {
         let record = cluster.registration(partition)?;
         if !record.adding_replicas.is_empty() || !record.removing_replicas.is_empty() {
-            return Some(format!(
-                "L-6: the reassignment of partition {} hangs",
-                partition.partition
-            ));
+            return Some(format!("L-6: the reassignment of partition {} hangs", partition.partition));
         }
         let last_known = record.last_known_elr.iter().filter(|_| record.elr.is_empty());
         let mut able = candidates(record)
             .chain(last_known)
             .filter(|broker| image.is_active(**broker) && cluster.node(NodeId::Broker(**broker)).is_some());
         if let (None, Some(able)) = (record.leader, able.next()) {
-            return Some(format!(
-                "L-7: partition {} has no leader though {able} could lead it",
-                partition.partition
-            ));
+            return Some(format!("L-7: partition {} has no leader though {able} could lead it", partition.partition));
         }
     }
     None

@@ -118,9 +118,7 @@ impl Walk {
 
     /// A producer with acks=all, mostly idempotent, one with acks=1, and a consumer.
     fn clients(&mut self) {
-        let (delivery, request) = self
-            .dice
-            .pick(&[(30_000, 10_000), (30_000, 10_000), (8_000, 2_000), (3_000, 1_500)]);
+        let (delivery, request) = self.dice.pick(&[(30_000, 10_000), (30_000, 10_000), (8_000, 2_000), (3_000, 1_500)]);
         self.patience = request * 1_000;
         let mut settings = format!("delivery.timeout.ms={delivery} request.timeout.ms={request}");
         // One record to a batch: more of them are in flight.
@@ -223,9 +221,7 @@ impl Walk {
         let count = self.dice.pick(&[1, 1, 1, 2, 3]);
         let first = self.sent;
         self.sent += count;
-        self.must(format!(
-            "produce t k{{n}} first={first} count={count} partition={partition} from={from}{acks}"
-        ));
+        self.must(format!("produce t k{{n}} first={first} count={count} partition={partition} from={from}{acks}"));
     }
 
     pub fn world(&self) -> &World {
@@ -284,9 +280,7 @@ impl Walk {
 
     /// All of them.
     pub fn pictures(&self) -> Vec<Picture> {
-        (0..self.partitions)
-            .map(|partition| self.picture_of(partition))
-            .collect()
+        (0..self.partitions).map(|partition| self.picture_of(partition)).collect()
     }
 
     pub fn picture_of(&self, partition: u64) -> Picture {
@@ -305,9 +299,7 @@ impl Walk {
     /// Where a segment of a replica may end.
     pub fn batch_ends(&self, broker: BrokerId, partition: u64) -> Vec<i64> {
         let log = self.world().cluster.log(broker, self.id_in(self.world(), partition));
-        log.map_or(Vec::new(), |log| {
-            log.batches().map(|batch| batch.next_offset().0).collect()
-        })
+        log.map_or(Vec::new(), |log| log.batches().map(|batch| batch.next_offset().0).collect())
     }
 
     fn id_in(&self, world: &World, partition: u64) -> TopicPartition {

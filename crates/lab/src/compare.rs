@@ -36,13 +36,7 @@ impl Difference {
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Difference {
-            story,
-            point,
-            field,
-            kafka,
-            ours,
-        } = self;
+        let Difference { story, point, field, kafka, ours } = self;
         write!(f, "{story}, {point}, {field}: Kafka has {kafka}, ours is {ours}")
     }
 }
@@ -221,12 +215,7 @@ impl Comparing {
             let line = format!("printed line {}", n + 1);
             self.named("tool: printed line", &line, &json!(kafka.get(n)), &json!(ours.get(n)));
         }
-        self.named(
-            "tool: printed line",
-            "lines printed",
-            &json!(kafka.len()),
-            &json!(ours.len()),
-        );
+        self.named("tool: printed line", "lines printed", &json!(kafka.len()), &json!(ours.len()));
     }
 
     /// A Fetch let through by hand: what was asked, and all that was answered.
@@ -331,18 +320,8 @@ impl Comparing {
             let of = |field: &str| format!("{name} on b{broker}, {field}");
             self.named("process state", &of("state"), &json!(kafka.state), &json!(ours.state));
             self.named("log", &of("log"), &json!(kafka.log), &json!(ours.log));
-            self.named(
-                "log end offset",
-                &of("log end offset"),
-                &json!(kafka.leo),
-                &json!(ours.leo),
-            );
-            self.named(
-                "leader epochs",
-                &of("leader epochs"),
-                &json!(kafka.epochs),
-                &json!(ours.epochs),
-            );
+            self.named("log end offset", &of("log end offset"), &json!(kafka.leo), &json!(ours.leo));
+            self.named("leader epochs", &of("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
             self.leave_out(TimeDependent::HighWatermarkCheckpoint);
             if kafka.hw.is_number() {
                 self.named("high watermark", &of("high watermark"), &kafka.hw, &ours.hw);
@@ -360,10 +339,7 @@ fn names<'a>(objects: &[&'a Value]) -> BTreeSet<&'a str> {
 /// What `kafka-topics --describe` printed, without the topic's id and the outer blanks.
 fn without_topic_id(text: &str) -> Vec<String> {
     let line = |line: &str| {
-        let columns = line
-            .trim()
-            .split('\t')
-            .filter(|column| !column.starts_with("TopicId: "));
+        let columns = line.trim().split('\t').filter(|column| !column.starts_with("TopicId: "));
         columns.collect::<Vec<_>>().join("\t")
     };
     text.trim().lines().map(line).collect()
@@ -378,10 +354,7 @@ mod tests {
         let fenced = |fenced: bool| json!({"rec": "BrokerRegistrationChangeRecord", "broker": 2, "fenced": fenced});
         let registered = || json!({"rec": "RegisterBrokerRecord", "broker": 2});
         let left = |changes: &[Value]| without_second_fencing(changes, &mut BTreeMap::new());
-        assert_eq!(
-            left(&[registered(), registered(), fenced(false)]),
-            [registered(), fenced(false)]
-        );
+        assert_eq!(left(&[registered(), registered(), fenced(false)]), [registered(), fenced(false)]);
         let twice = [registered(), fenced(false), fenced(true), registered(), fenced(false)];
         assert_eq!(left(&twice), twice);
         assert_eq!(left(&[fenced(true), fenced(true)]), [fenced(true)]);

@@ -33,10 +33,7 @@ impl Outcome {
     }
 
     fn agree(&self) -> u32 {
-        let differ = self
-            .compared
-            .as_ref()
-            .map_or(0, |comparison| comparison.differences.len());
+        let differ = self.compared.as_ref().map_or(0, |comparison| comparison.differences.len());
         self.fields() - differ as u32
     }
 
@@ -54,10 +51,7 @@ pub fn summary(outcomes: &[Outcome]) -> String {
     let fields: u32 = outcomes.iter().map(Outcome::fields).sum();
     let agree: u32 = outcomes.iter().map(Outcome::agree).sum();
     let versions = versions(outcomes);
-    let paused = outcomes
-        .iter()
-        .filter(|outcome| outcome.compared.is_ok() && !outcome.is_exact())
-        .count();
+    let paused = outcomes.iter().filter(|outcome| outcome.compared.is_ok() && !outcome.is_exact()).count();
     let paused = match paused {
         0 => String::new(),
         1 => ", of which one pauses a process and is not compared".into(),
@@ -110,11 +104,7 @@ fn row(outcome: &Outcome) -> String {
     let (fields, agree) = match &outcome.compared {
         Ok(comparison) if !comparison.is_exact() => {
             let kind = TimeDependent::PausedProcess;
-            let _ = write!(
-                row,
-                "<p>Not exact, and nothing of it is compared: {}.</p>",
-                escaped(kind.why())
-            );
+            let _ = write!(row, "<p>Not exact, and nothing of it is compared: {}.</p>", escaped(kind.why()));
             ("–".into(), "–".into())
         }
         Ok(comparison) => {
@@ -147,12 +137,7 @@ fn details(comparison: &Comparison) -> String {
         let _ = write!(html, "<li>{} {}</li>", grouped(*count), escaped(field));
     }
     for (kind, count) in &comparison.left_out {
-        let _ = write!(
-            html,
-            "<li class=\"left\">{} not: {}</li>",
-            grouped(*count),
-            escaped(kind.what())
-        );
+        let _ = write!(html, "<li class=\"left\">{} not: {}</li>", grouped(*count), escaped(kind.what()));
     }
     html.push_str("</ul></details>");
     for difference in &comparison.differences {
@@ -166,10 +151,8 @@ fn twice(again: Option<&Again>) -> String {
         None => "once".into(),
         Some(Again { fields, differed }) if differed.is_empty() => format!("{} fields, the same", grouped(*fields)),
         Some(Again { fields, differed }) => {
-            let names: Vec<String> = differed
-                .iter()
-                .map(|(field, count)| format!("{} {}", grouped(*count), escaped(field)))
-                .collect();
+            let names: Vec<String> =
+                differed.iter().map(|(field, count)| format!("{} {}", grouped(*count), escaped(field))).collect();
             format!("{} fields, not the same: {}", grouped(*fields), names.join(", "))
         }
     }
@@ -186,12 +169,8 @@ fn fields_by_name(outcomes: &[Outcome]) -> String {
         "<h2>What a field is</h2>\n<table>\n<thead><tr><th scope=\"col\">Compared</th><th scope=\"col\" class=\"n\">In all</th></tr></thead>\n<tbody>\n",
     );
     for (field, count) in all {
-        let _ = writeln!(
-            html,
-            "<tr><th scope=\"row\">{}</th><td class=\"n\">{}</td></tr>",
-            escaped(field),
-            grouped(count)
-        );
+        let _ =
+            writeln!(html, "<tr><th scope=\"row\">{}</th><td class=\"n\">{}</td></tr>", escaped(field), grouped(count));
     }
     html.push_str("</tbody>\n</table>\n");
     html
@@ -222,10 +201,7 @@ fn left_out(outcomes: &[Outcome]) -> String {
 }
 
 fn versions(outcomes: &[Outcome]) -> String {
-    let versions: BTreeSet<&str> = outcomes
-        .iter()
-        .map(|outcome| outcome.recording.header.kafka.as_str())
-        .collect();
+    let versions: BTreeSet<&str> = outcomes.iter().map(|outcome| outcome.recording.header.kafka.as_str()).collect();
     versions.into_iter().collect::<Vec<_>>().join(" and ")
 }
 
@@ -248,16 +224,11 @@ fn grouped(number: u32) -> String {
 
 fn capital(text: &str) -> String {
     let mut letters = text.chars();
-    letters
-        .next()
-        .map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
+    letters.next().map_or(String::new(), |first| first.to_uppercase().chain(letters).collect())
 }
 
 fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;")
-        .replace('<', "&lt;")
-        .replace('>', "&gt;")
-        .replace('"', "&quot;")
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }
 
 const ABOUT: &str = "<p>A story is run on processes of Apache Kafka on one machine, with a gate between them that can hold each Fetch, and all \

@@ -97,12 +97,7 @@ impl Expect {
     pub fn of_the_engine(&self) -> Expect {
         let mut ours = self.clone();
         for fact in &mut ours.facts {
-            if let Checked::Seen {
-                so: false,
-                found,
-                engine,
-            } = &mut fact.checked
-            {
+            if let Checked::Seen { so: false, found, engine } = &mut fact.checked {
                 *found = engine.clone().unwrap_or_else(|| fact.wanted.clone());
             }
         }
@@ -139,11 +134,7 @@ impl fmt::Display for Expect {
 
 fn not_so(fact: &Fact) -> Option<String> {
     match &fact.checked {
-        Checked::Seen {
-            so: false,
-            found,
-            engine,
-        } => {
+        Checked::Seen { so: false, found, engine } => {
             let found = if found.is_empty() { "empty" } else { found };
             let too = match engine {
                 Some(engine) if engine == found => ", in the playground too".into(),
@@ -184,42 +175,23 @@ mod tests {
     use crate::recording::Line;
 
     fn fact(fact: &str, wanted: &str, checked: Checked) -> Fact {
-        Fact {
-            fact: fact.into(),
-            wanted: wanted.into(),
-            checked,
-        }
+        Fact { fact: fact.into(), wanted: wanted.into(), checked }
     }
 
     fn seen(so: bool, found: &str, engine: Option<&str>) -> Checked {
-        Checked::Seen {
-            so,
-            found: found.into(),
-            engine: engine.map(String::from),
-        }
+        Checked::Seen { so, found: found.into(), engine: engine.map(String::from) }
     }
 
     fn expect(facts: Vec<Fact>) -> Expect {
-        Expect {
-            n: 3,
-            line: 12,
-            text: "expect t-0 leader=2 flushed=0".into(),
-            facts,
-        }
+        Expect { n: 3, line: 12, text: "expect t-0 leader=2 flushed=0".into(), facts }
     }
 
     #[test]
     fn a_line_says_whether_it_is_so_and_what_was_not_checked() {
-        let unseen = || Checked::Not {
-            not_checked: NotChecked::Unseen,
-            why: Some("no file has it".into()),
-        };
+        let unseen = || Checked::Not { not_checked: NotChecked::Unseen, why: Some("no file has it".into()) };
         let said = |facts| expect(facts).to_string();
         let head = "line 12, expect t-0 leader=2 flushed=0: ";
-        assert_eq!(
-            said(vec![fact("leader", "2", seen(true, "2", None))]),
-            format!("{head}so on Kafka")
-        );
+        assert_eq!(said(vec![fact("leader", "2", seen(true, "2", None))]), format!("{head}so on Kafka"));
         assert_eq!(
             said(vec![
                 fact("leader", "2", seen(false, "3", None)),
@@ -228,10 +200,7 @@ mod tests {
             ]),
             format!("{head}not so: leader is 3; flushed, leader-knows not checked: no file has it")
         );
-        assert_eq!(
-            said(vec![fact("flushed", "0", unseen())]),
-            format!("{head}flushed not checked: no file has it")
-        );
+        assert_eq!(said(vec![fact("flushed", "0", unseen())]), format!("{head}flushed not checked: no file has it"));
         assert_eq!(
             said(vec![fact("elr", "2", seen(false, "", Some("3")))]),
             format!("{head}not so: elr is empty, in the playground 3")
@@ -240,19 +209,10 @@ mod tests {
 
     #[test]
     fn lines_are_counted_by_what_became_of_them() {
-        let time = Checked::Not {
-            not_checked: NotChecked::ModelTime,
-            why: None,
-        };
+        let time = Checked::Not { not_checked: NotChecked::ModelTime, why: None };
         let lines = [
-            expect(vec![
-                fact("hw", "4", seen(true, "4", None)),
-                fact("at", "1s", time.clone()),
-            ]),
-            expect(vec![
-                fact("hw", "4", seen(true, "4", None)),
-                fact("leo", "4", seen(false, "5", None)),
-            ]),
+            expect(vec![fact("hw", "4", seen(true, "4", None)), fact("at", "1s", time.clone())]),
+            expect(vec![fact("hw", "4", seen(true, "4", None)), fact("leo", "4", seen(false, "5", None))]),
             expect(vec![fact("at", "1s", time)]),
         ];
         let tally = Tally::of(&lines);

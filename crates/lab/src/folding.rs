@@ -72,11 +72,8 @@ fn replica_unfolded(before: &Fields, told: &Fields) -> Fields {
 
 /// By name, what is new of each; null for what is gone.
 fn each(before: &Fields, now: &Fields, fold: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
-    let mut told: Fields = before
-        .keys()
-        .filter(|name| !now.contains_key(*name))
-        .map(|name| (name.clone(), Value::Null))
-        .collect();
+    let mut told: Fields =
+        before.keys().filter(|name| !now.contains_key(*name)).map(|name| (name.clone(), Value::Null)).collect();
     for (name, value) in now {
         let new = match (before.get(name), value) {
             (Some(Value::Object(before)), Value::Object(now)) => Value::Object(fold(before, now)),

@@ -108,10 +108,8 @@ mod tests {
 
     #[test]
     fn followers_may_join_in_any_order() {
-        let (mut kafka, mut ours) = (
-            [joined(1, &[1, 2]), joined(1, &[1, 2, 3])],
-            [joined(1, &[1, 3]), joined(1, &[1, 2, 3])],
-        );
+        let (mut kafka, mut ours) =
+            ([joined(1, &[1, 2]), joined(1, &[1, 2, 3])], [joined(1, &[1, 3]), joined(1, &[1, 2, 3])]);
         assert_eq!(without_order_of_joining(&mut kafka, &mut ours), 1);
         assert_eq!(kafka, ours);
         assert_eq!(kafka[0]["isr"], 2);
@@ -119,10 +117,8 @@ mod tests {
 
     #[test]
     fn who_is_in_at_the_end_counts() {
-        let (mut kafka, mut ours) = (
-            [joined(1, &[1, 2]), joined(1, &[1, 2, 4])],
-            [joined(1, &[1, 3]), joined(1, &[1, 2, 3])],
-        );
+        let (mut kafka, mut ours) =
+            ([joined(1, &[1, 2]), joined(1, &[1, 2, 4])], [joined(1, &[1, 3]), joined(1, &[1, 2, 3])]);
         without_order_of_joining(&mut kafka, &mut ours);
         assert_ne!(kafka, ours);
     }
@@ -130,18 +126,9 @@ mod tests {
     #[test]
     fn leaving_and_other_epochs_are_compared_as_they_are() {
         let cases = [
-            (
-                [joined(1, &[1, 2]), joined(1, &[1])],
-                [joined(1, &[1, 3]), joined(1, &[1])],
-            ),
-            (
-                [joined(1, &[1, 2]), joined(2, &[1, 2, 3])],
-                [joined(1, &[1, 3]), joined(2, &[1, 2, 3])],
-            ),
-            (
-                [joined(1, &[1, 2]), joined(1, &[1, 2])],
-                [joined(1, &[1, 3]), joined(1, &[1, 3])],
-            ),
+            ([joined(1, &[1, 2]), joined(1, &[1])], [joined(1, &[1, 3]), joined(1, &[1])]),
+            ([joined(1, &[1, 2]), joined(2, &[1, 2, 3])], [joined(1, &[1, 3]), joined(2, &[1, 2, 3])]),
+            ([joined(1, &[1, 2]), joined(1, &[1, 2])], [joined(1, &[1, 3]), joined(1, &[1, 3])]),
         ];
         for (mut kafka, mut ours) in cases {
             assert_eq!(without_order_of_joining(&mut kafka, &mut ours), 0);
@@ -155,27 +142,16 @@ mod tests {
         let unfenced = json!({"rec": "BrokerRegistrationChangeRecord", "broker": 1, "fenced": false});
         let changes = [registers(1), registers(2), registers(1), unfenced, registers(1)];
         let kept = without_second_fencing(&changes, &mut BTreeMap::new());
-        assert_eq!(
-            kept,
-            [&changes[0], &changes[1], &changes[3], &changes[4]].map(Value::clone)
-        );
+        assert_eq!(kept, [&changes[0], &changes[1], &changes[3], &changes[4]].map(Value::clone));
     }
 
     #[test]
     fn a_proposal_repeated_by_its_leader_is_a_retry() {
         let proposal = |broker: i32, isr: &[i32]| json!({"broker": broker, "partition": "t-0", "new_isr": isr});
-        let sent = [
-            proposal(1, &[1]),
-            proposal(2, &[2]),
-            proposal(1, &[1]),
-            proposal(1, &[1, 2]),
-        ];
+        let sent = [proposal(1, &[1]), proposal(2, &[2]), proposal(1, &[1]), proposal(1, &[1, 2])];
         let mut last = BTreeMap::new();
         let kept = without_repeats(&sent, &mut last);
         assert_eq!(kept, [proposal(1, &[1]), proposal(2, &[2]), proposal(1, &[1, 2])]);
-        assert!(
-            without_repeats(&sent[3..], &mut last).is_empty(),
-            "also in the next look"
-        );
+        assert!(without_repeats(&sent[3..], &mut last).is_empty(), "also in the next look");
     }
 }

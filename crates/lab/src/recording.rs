@@ -228,9 +228,7 @@ fn json(line: &Line) -> String {
 /// Whether a controller's record is like this. The order of brokers means nothing.
 pub fn has_facts(record: &Partition, facts: &BTreeMap<String, Value>) -> bool {
     let record = serde_json::to_value(record).unwrap_or_default();
-    facts
-        .iter()
-        .all(|(name, wanted)| in_order(&record[name]) == in_order(wanted))
+    facts.iter().all(|(name, wanted)| in_order(&record[name]) == in_order(wanted))
 }
 
 fn in_order(value: &Value) -> Value {

@@ -78,13 +78,12 @@ impl Tool {
                 exclude_internal: wanted.exclude_internal,
             },
             Printed::ReassignmentList => Tool::ReassignList,
-            Printed::ReassignmentVerify(plan) => Tool::ReassignVerify {
-                plan: plan.iter().map(|(name, ids)| (name.to_string(), ids.clone())).collect(),
-            },
-            Printed::ReassignmentGenerate { topics, brokers } => Tool::ReassignGenerate {
-                topics: topics.clone(),
-                brokers: brokers.clone(),
-            },
+            Printed::ReassignmentVerify(plan) => {
+                Tool::ReassignVerify { plan: plan.iter().map(|(name, ids)| (name.to_string(), ids.clone())).collect() }
+            }
+            Printed::ReassignmentGenerate { topics, brokers } => {
+                Tool::ReassignGenerate { topics: topics.clone(), brokers: brokers.clone() }
+            }
             Printed::Answer(_) | Printed::ConsoleProducer(_) | Printed::ConsoleConsumer { .. } => return None,
         })
     }
@@ -92,23 +91,13 @@ impl Tool {
     /// The same in the console's words; None if it makes a request.
     pub fn printed(&self) -> Option<Printed> {
         Some(match self {
-            Tool::Describe {
-                topic,
-                only,
-                exclude_internal,
-                from,
-            } => Printed::Describe(Described {
+            Tool::Describe { topic, only, exclude_internal, from } => Printed::Describe(Described {
                 topic: topic.clone(),
                 only: only.as_deref().and_then(Only::named),
                 exclude_internal: *exclude_internal,
                 from: *from,
             }),
-            Tool::GetOffsets {
-                topic,
-                partition,
-                time,
-                exclude_internal,
-            } => Printed::GetOffsets(offsets::Wanted {
+            Tool::GetOffsets { topic, partition, time, exclude_internal } => Printed::GetOffsets(offsets::Wanted {
                 topic: topic.clone(),
                 partition: *partition,
                 time: time.as_deref().and_then(offsets::Time::read).unwrap_or_default(),
@@ -118,18 +107,14 @@ impl Tool {
             Tool::ReassignVerify { plan } => {
                 let name = |name: &String| {
                     let NamedPartition { topic, partition } = named(name)?;
-                    Some(PartitionName {
-                        topic: topic.to_string(),
-                        partition,
-                    })
+                    Some(PartitionName { topic: topic.to_string(), partition })
                 };
                 let plan = plan.iter().filter_map(|(of, ids)| Some((name(of)?, ids.clone())));
                 Printed::ReassignmentVerify(plan.collect())
             }
-            Tool::ReassignGenerate { topics, brokers } => Printed::ReassignmentGenerate {
-                topics: topics.clone(),
-                brokers: brokers.clone(),
-            },
+            Tool::ReassignGenerate { topics, brokers } => {
+                Printed::ReassignmentGenerate { topics: topics.clone(), brokers: brokers.clone() }
+            }
             Tool::Ask { .. } => return None,
         })
     }
@@ -137,29 +122,22 @@ impl Tool {
     /// Files that its command names, by name.
     pub fn files(&self) -> BTreeMap<&'static str, String> {
         let plan_file = |plan: Vec<(String, Vec<i32>)>| {
-            let plan: Vec<(NamedPartition, Vec<BrokerId>)> = plan
-                .into_iter()
-                .filter_map(|(name, ids)| Some((named(&name)?, brokers(&ids))))
-                .collect();
+            let plan: Vec<(NamedPartition, Vec<BrokerId>)> =
+                plan.into_iter().filter_map(|(name, ids)| Some((named(&name)?, brokers(&ids)))).collect();
             let text = reassignment::json(plan.iter().map(|(of, ids)| (&*of.topic, of.partition, ids.as_slice())));
             BTreeMap::from([("plan.json", text)])
         };
         match self {
             Tool::ReassignVerify { plan } => plan_file(plan.clone().into_iter().collect()),
             Tool::ReassignGenerate { topics, .. } => {
-                let topics: Vec<String> = topics
-                    .iter()
-                    .map(|topic| format!("{{\"topic\":\"{topic}\"}}"))
-                    .collect();
+                let topics: Vec<String> = topics.iter().map(|topic| format!("{{\"topic\":\"{topic}\"}}")).collect();
                 let text = format!("{{\"version\":1,\"topics\":[{}]}}", topics.join(","));
                 BTreeMap::from([("topics.json", text)])
             }
             Tool::Ask { act } => match &**act {
                 // A cancellation says of each partition where it shall not be any more; Kafka reads only which partitions.
                 Act::ReassignPlan { plan, .. } => {
-                    let plan = plan
-                        .iter()
-                        .map(|(name, ids)| (name.clone(), ids.clone().unwrap_or_default()));
+                    let plan = plan.iter().map(|(name, ids)| (name.clone(), ids.clone().unwrap_or_default()));
                     plan_file(plan.collect())
                 }
                 _ => BTreeMap::new(),
@@ -172,10 +150,7 @@ impl Tool {
 /// `orders.placed-0` → topic and number.
 pub fn named(partition: &str) -> Option<NamedPartition> {
     let (topic, number) = partition.rsplit_once('-')?;
-    Some(NamedPartition {
-        topic: topic.into(),
-        partition: number.parse().ok()?,
-    })
+    Some(NamedPartition { topic: topic.into(), partition: number.parse().ok()? })
 }
 
 fn brokers(ids: &[i32]) -> Vec<BrokerId> {
@@ -185,38 +160,25 @@ fn brokers(ids: &[i32]) -> Vec<BrokerId> {
 /// What the engine's controller is asked for an act, if the act is such a request.
 pub fn request(act: &Act) -> Option<Request> {
     Some(match act {
-        Act::CreateTopic {
-            topic,
-            assignment,
-            partitions,
-            replication_factor,
-            config,
-        } => Request::CreateTopics(CreateTopicsRequest {
-            topics: vec![CreatableTopic {
-                name: topic.as_str().into(),
-                placement: match assignment.is_empty() {
-                    false => Placement::Assignment(assignment.iter().map(|ids| brokers(ids)).collect()),
-                    true => Placement::Automatic {
-                        partitions: partitions.unwrap_or(-1),
-                        replication_factor: replication_factor.unwrap_or(-1),
+        Act::CreateTopic { topic, assignment, partitions, replication_factor, config } => {
+            Request::CreateTopics(CreateTopicsRequest {
+                topics: vec![CreatableTopic {
+                    name: topic.as_str().into(),
+                    placement: match assignment.is_empty() {
+                        false => Placement::Assignment(assignment.iter().map(|ids| brokers(ids)).collect()),
+                        true => Placement::Automatic {
+                            partitions: partitions.unwrap_or(-1),
+                            replication_factor: replication_factor.unwrap_or(-1),
+                        },
                     },
-                },
-                configs: config
-                    .iter()
-                    .map(|(name, value)| (name.as_str().into(), value.as_str().into()))
-                    .collect(),
-            }],
-        }),
-        Act::CreatePartitions {
-            topic,
-            count,
-            assignment,
-        } => Request::CreatePartitions(CreatePartitionsRequest {
+                    configs: config.iter().map(|(name, value)| (name.as_str().into(), value.as_str().into())).collect(),
+                }],
+            })
+        }
+        Act::CreatePartitions { topic, count, assignment } => Request::CreatePartitions(CreatePartitionsRequest {
             topic: topic.as_str().into(),
             count: *count,
-            assignments: assignment
-                .as_ref()
-                .map(|all| all.iter().map(|ids| brokers(ids)).collect()),
+            assignments: assignment.as_ref().map(|all| all.iter().map(|ids| brokers(ids)).collect()),
         }),
         Act::Elect { unclean, partition } => Request::ElectLeaders(ElectLeadersRequest {
             election: match unclean {
@@ -229,24 +191,17 @@ pub fn request(act: &Act) -> Option<Request> {
             },
         }),
         Act::Reassign { partition, replicas } => reassigning([(partition, replicas)], true)?,
-        Act::ReassignPlan {
-            plan,
-            allow_replication_factor_change,
-            ..
-        } => reassigning(plan, *allow_replication_factor_change)?,
+        Act::ReassignPlan { plan, allow_replication_factor_change, .. } => {
+            reassigning(plan, *allow_replication_factor_change)?
+        }
         Act::Config { topic, set } => Request::AlterConfigs(AlterConfigsRequest {
             resource: match topic {
                 Some(topic) => ConfigResource::Topic(topic.as_str().into()),
                 None => ConfigResource::Cluster,
             },
-            configs: set
-                .iter()
-                .map(|(name, value)| (name.as_str().into(), value.as_deref().map(Into::into)))
-                .collect(),
+            configs: set.iter().map(|(name, value)| (name.as_str().into(), value.as_deref().map(Into::into))).collect(),
         }),
-        Act::Unregister { broker } => Request::UnregisterBroker(UnregisterBrokerRequest {
-            broker: BrokerId(*broker),
-        }),
+        Act::Unregister { broker } => Request::UnregisterBroker(UnregisterBrokerRequest { broker: BrokerId(*broker) }),
         _ => return None,
     })
 }
@@ -257,15 +212,10 @@ fn reassigning<'a>(
 ) -> Option<Request> {
     let mut partitions = Vec::new();
     for (name, replicas) in plan {
-        partitions.push(ReassignablePartition {
-            partition: named(name)?,
-            replicas: replicas.as_deref().map(brokers),
-        });
+        partitions.push(ReassignablePartition { partition: named(name)?, replicas: replicas.as_deref().map(brokers) });
     }
-    Some(Request::AlterPartitionReassignments(
-        AlterPartitionReassignmentsRequest {
-            allow_replication_factor_change,
-            partitions,
-        },
-    ))
+    Some(Request::AlterPartitionReassignments(AlterPartitionReassignmentsRequest {
+        allow_replication_factor_change,
+        partitions,
+    }))
 }

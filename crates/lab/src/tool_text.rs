@@ -72,16 +72,8 @@ fn without(line: &str, start: &str, ends: &[char]) -> Option<String> {
 
 /// `"log_dirs":["/lab/n1","any"]` → `"log_dirs":["…","any"]`
 fn without_folders(line: &str) -> Option<String> {
-    let parts: Vec<String> = line
-        .split('"')
-        .map(|part| {
-            if part.starts_with('/') {
-                "…".into()
-            } else {
-                part.to_string()
-            }
-        })
-        .collect();
+    let parts: Vec<String> =
+        line.split('"').map(|part| if part.starts_with('/') { "…".into() } else { part.to_string() }).collect();
     let kept = parts.join("\"");
     (kept != line).then_some(kept)
 }
@@ -136,25 +128,14 @@ mod tests {
     fn only_what_differs_by_nature_is_left_out() {
         check(
             "kafka-topics.sh --describe",
-            &[
-                "Topic: t\tTopicId: HJ37jYWfQRuutMHhPzBkRA\tPartitionCount: 1",
-                "\tTopic: t\tPartition: 0",
-            ],
+            &["Topic: t\tTopicId: HJ37jYWfQRuutMHhPzBkRA\tPartitionCount: 1", "\tTopic: t\tPartition: 0"],
             &["Topic: t\tPartitionCount: 1", "\tTopic: t\tPartition: 0"],
             &[TimeDependent::TopicId],
         );
         check(
             "kafka-topics.sh --describe",
-            &[
-                "\tTopic: u\tPartition: 0",
-                "\tTopic: t\tPartition: 1",
-                "\tTopic: t\tPartition: 2",
-            ],
-            &[
-                "\tTopic: t\tPartition: 1",
-                "\tTopic: t\tPartition: 2",
-                "\tTopic: u\tPartition: 0",
-            ],
+            &["\tTopic: u\tPartition: 0", "\tTopic: t\tPartition: 1", "\tTopic: t\tPartition: 2"],
+            &["\tTopic: t\tPartition: 1", "\tTopic: t\tPartition: 2", "\tTopic: u\tPartition: 0"],
             &[TimeDependent::OrderOfTopics],
         );
         check(
@@ -183,9 +164,6 @@ mod tests {
     fn a_tool_that_says_so_has_failed() {
         assert_eq!(exit(&["Error while executing topic command : no"]), 1);
         assert_eq!(exit(&["Successfully started"]), 0);
-        assert_eq!(
-            exit(&["Skip getting offsets for topic-partition t-0 due to error: x"]),
-            0
-        );
+        assert_eq!(exit(&["Skip getting offsets for topic-partition t-0 due to error: x"]), 0);
     }
 }

@@ -26,10 +26,7 @@ fn is_kept(file: &str, as_it_should_be: impl Fn(&str) -> String) {
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &wanted).expect("the file can be written");
     } else {
-        assert!(
-            found == wanted,
-            "{file} is not what the recordings say: BLESS=1 cargo test -p lab --test conformance"
-        );
+        assert!(found == wanted, "{file} is not what the recordings say: BLESS=1 cargo test -p lab --test conformance");
     }
 }
 

@@ -11,29 +11,14 @@ use replication::base::rule::Rule;
 const NOTICED: &[(&str, Rule)] = &[
     ("a_divergent_tail_is_cut_fetch_by_fetch", Rule::TruncationByEpoch),
     ("two_divergent_tails_meet", Rule::DivergenceNamesEpoch),
-    (
-        "a_leader_cut_from_the_controller_is_a_zombie",
-        Rule::FetchFencedByLeaderEpoch,
-    ),
+    ("a_leader_cut_from_the_controller_is_a_zombie", Rule::FetchFencedByLeaderEpoch),
     ("stopped_one_by_one_and_started_again", Rule::MinIsrHoldsHighWatermark),
     ("stopped_one_by_one_and_started_again", Rule::FullIsrEmptiesElr),
-    (
-        "all_killed_and_the_last_known_leader_leads",
-        Rule::UncleanShutdownLeavesElr,
-    ),
+    ("all_killed_and_the_last_known_leader_leads", Rule::UncleanShutdownLeavesElr),
     ("an_unclean_election_by_command", Rule::UncleanElectionNeedsConsent),
-    (
-        "a_pending_expansion_holds_the_high_watermark",
-        Rule::JoiningMemberHoldsHighWatermark,
-    ),
-    (
-        "a_pending_shrink_does_not_move_the_high_watermark",
-        Rule::LeavingMemberHoldsHighWatermark,
-    ),
-    (
-        "a_new_leader_with_an_older_high_watermark",
-        Rule::UnknownFollowerHoldsHighWatermark,
-    ),
+    ("a_pending_expansion_holds_the_high_watermark", Rule::JoiningMemberHoldsHighWatermark),
+    ("a_pending_shrink_does_not_move_the_high_watermark", Rule::LeavingMemberHoldsHighWatermark),
+    ("a_new_leader_with_an_older_high_watermark", Rule::UnknownFollowerHoldsHighWatermark),
 ];
 
 #[test]
@@ -95,11 +80,7 @@ fn every_story_of_the_lab_can_be_read() {
         if path.extension().is_some_and(|extension| extension == "story") {
             let text = std::fs::read_to_string(&path).expect("a story can be read");
             let mistakes = scenario::story::Story::mistakes(&text);
-            wrong.extend(
-                mistakes
-                    .into_iter()
-                    .map(|mistake| format!("{}: {mistake}", path.display())),
-            );
+            wrong.extend(mistakes.into_iter().map(|mistake| format!("{}: {mistake}", path.display())));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));

@@ -47,27 +47,16 @@ pub struct Outbox {
 impl Outbox {
     pub fn send(&mut self, from: NodeId, to: NodeId, purpose: Purpose, correlation: CorrelationId, request: Request) {
         let connection = Connection { from, to, purpose };
-        self.effects.push(Effect::Send(Envelope {
-            connection,
-            correlation,
-            body: Body::Request(request),
-        }));
+        self.effects.push(Effect::Send(Envelope { connection, correlation, body: Body::Request(request) }));
     }
 
     /// Answers a request over the connection it came by.
     pub fn reply(&mut self, connection: Connection, correlation: CorrelationId, response: Response) {
-        self.effects.push(Effect::Send(Envelope {
-            connection,
-            correlation,
-            body: Body::Response(response),
-        }));
+        self.effects.push(Effect::Send(Envelope { connection, correlation, body: Body::Response(response) }));
     }
 
     pub fn set_timer(&mut self, timer: Timer, delay: impl Into<Delay>) {
-        self.effects.push(Effect::SetTimer {
-            timer,
-            delay: delay.into(),
-        });
+        self.effects.push(Effect::SetTimer { timer, delay: delay.into() });
     }
 
     pub fn cancel_timer(&mut self, timer: Timer) {

@@ -18,19 +18,11 @@ pub fn findings(history: &mut History, seen: &mut Seen) -> Vec<(Position, Findin
     for position in 1..=history.end() {
         history.seek(position);
         let after = history.world().clone();
-        found.extend(
-            check_touched(&before, &after)
-                .into_iter()
-                .map(|finding| (position, finding)),
-        );
+        found.extend(check_touched(&before, &after).into_iter().map(|finding| (position, finding)));
         seen.look(&after);
         before = after;
     }
-    found.extend(
-        check_all(&before)
-            .into_iter()
-            .map(|finding| (before.cluster.steps, finding)),
-    );
+    found.extend(check_all(&before).into_iter().map(|finding| (before.cluster.steps, finding)));
     found
 }
 
@@ -54,16 +46,9 @@ pub fn finding_text(world: &World, position: Position, finding: &Finding) -> Str
 
 /// What was found, as one phrase.
 pub fn found_text(cluster: &Cluster, finding: &Finding) -> String {
-    let brokers: Vec<String> = finding
-        .brokers
-        .iter()
-        .map(|broker| node_name(cluster, NodeId::Broker(*broker)))
-        .collect();
-    let facts: Vec<String> = finding
-        .facts
-        .iter()
-        .map(|(name, value)| format!("{name}={value}"))
-        .collect();
+    let brokers: Vec<String> =
+        finding.brokers.iter().map(|broker| node_name(cluster, NodeId::Broker(*broker))).collect();
+    let facts: Vec<String> = finding.facts.iter().map(|(name, value)| format!("{name}={value}")).collect();
     format!(
         "{} does not hold for {} ({}): {}",
         finding.invariant,

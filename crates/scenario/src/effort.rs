@@ -66,9 +66,6 @@ fn units(cluster: &Cluster) -> u64 {
 /// Records handed over that have not been sent.
 fn pending(producer: &Producer) -> usize {
     let queues = producer.accumulator().queues().values();
-    let queued: usize = queues
-        .flat_map(|queue| &queue.batches)
-        .map(|batch| batch.records().len())
-        .sum();
+    let queued: usize = queues.flat_map(|queue| &queue.batches).map(|batch| batch.records().len()).sum();
     producer.calls().len() + queued
 }

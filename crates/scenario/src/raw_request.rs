@@ -23,14 +23,7 @@ const NO_LIMIT: i32 = i32::MAX;
 /// The request that a line asks for, sent by `sender`.
 pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, request: &RawRequest) -> Request {
     match request {
-        RawRequest::Produce {
-            acks,
-            timeout,
-            records,
-            numbered,
-            transactional,
-            corrupt,
-        } => {
+        RawRequest::Produce { acks, timeout, records, numbered, transactional, corrupt } => {
             let batch = RecordBatch {
                 producer: numbered.map(|numbered| numbered.producer),
                 base_sequence: numbered.map_or(NO_SEQUENCE, |numbered| numbered.base_sequence),
@@ -44,55 +37,42 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
                 batches: vec![(partition, batch)],
             })
         }
-        RawRequest::WriteTxnMarkers {
-            producer,
-            marker,
-            transaction_version,
-        } => Request::WriteTxnMarkers(WriteTxnMarkersRequest {
-            markers: vec![WritableTxnMarker {
-                producer: *producer,
-                marker: *marker,
-                transaction_version: *transaction_version,
-                partitions: vec![partition],
-            }],
-        }),
-        RawRequest::Fetch {
-            offset,
-            epoch,
-            isolation,
-            debugging,
-            max_wait,
-            min_bytes,
-        } => Request::Fetch(FetchRequest {
-            reader: match debugging {
-                true => Reader::Debugging,
-                false => Reader::Consumer {
-                    isolation: *isolation,
-                    rack: None,
+        RawRequest::WriteTxnMarkers { producer, marker, transaction_version } => {
+            Request::WriteTxnMarkers(WriteTxnMarkersRequest {
+                markers: vec![WritableTxnMarker {
+                    producer: *producer,
+                    marker: *marker,
+                    transaction_version: *transaction_version,
+                    partitions: vec![partition],
+                }],
+            })
+        }
+        RawRequest::Fetch { offset, epoch, isolation, debugging, max_wait, min_bytes } => {
+            Request::Fetch(FetchRequest {
+                reader: match debugging {
+                    true => Reader::Debugging,
+                    false => Reader::Consumer { isolation: *isolation, rack: None },
                 },
-            },
-            max_wait: Millis(*max_wait),
-            min_bytes: *min_bytes as i32,
-            max_bytes: NO_LIMIT,
-            begins_session: true,
-            partitions: vec![FetchPartition {
-                partition,
-                fetch_offset: Offset(*offset),
-                current_leader_epoch: epoch.map(LeaderEpoch),
-                last_fetched_epoch: None,
-                log_start_offset: Offset::UNKNOWN,
-                partition_max_bytes: NO_LIMIT,
-            }],
-        }),
+                max_wait: Millis(*max_wait),
+                min_bytes: *min_bytes as i32,
+                max_bytes: NO_LIMIT,
+                begins_session: true,
+                partitions: vec![FetchPartition {
+                    partition,
+                    fetch_offset: Offset(*offset),
+                    current_leader_epoch: epoch.map(LeaderEpoch),
+                    last_fetched_epoch: None,
+                    log_start_offset: Offset::UNKNOWN,
+                    partition_max_bytes: NO_LIMIT,
+                }],
+            })
+        }
         RawRequest::DeleteRecords { before, timeout } => Request::DeleteRecords(DeleteRecordsRequest {
             timeout: Millis(*timeout),
             partitions: vec![(partition, Offset(*before))],
         }),
         RawRequest::ListOffsets { at, epoch, isolation } => Request::ListOffsets(ListOffsetsRequest {
-            reader: Reader::Consumer {
-                isolation: *isolation,
-                rack: None,
-            },
+            reader: Reader::Consumer { isolation: *isolation, rack: None },
             partitions: vec![ListOffsetsPartition {
                 partition,
                 current_leader_epoch: epoch.map(LeaderEpoch),
@@ -104,11 +84,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
 
 /// The records in one batch, numbered after what this client sent before.
 fn batch(world: &World, sender: ClientId, records: &Records) -> RecordBatch {
-    let sent = world
-        .ghosts
-        .senders
-        .get(&sender)
-        .map_or(0, |sender| sender.records.len() as u32);
+    let sent = world.ghosts.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);
     let timestamp = world.cluster.now.as_millis();
     let records = (sent..).zip(records.texts()).map(|(n, (key, value))| Record {
         id: RecordId { producer: sender, n },

@@ -37,10 +37,7 @@ pub fn node_name(cluster: &Cluster, id: NodeId) -> String {
     match id {
         NodeId::Broker(id) => id.to_string(),
         NodeId::Controller(id) => id.to_string(),
-        NodeId::Client(id) => cluster
-            .clients
-            .get(usize::from(id.0))
-            .map_or("client".into(), ToString::to_string),
+        NodeId::Client(id) => cluster.clients.get(usize::from(id.0)).map_or("client".into(), ToString::to_string),
     }
 }
 
@@ -108,22 +105,13 @@ fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History,
         Subject::Partition(of) => partition(cluster, of).and_then(|partition| partition_fact(cluster, partition, name)),
         Subject::Server(server) => node(cluster, server).and_then(|id| server_fact(cluster, id, name)),
         Subject::Producer(producer) => cluster.client_named(producer).map(|id| producer_fact(world, id, name)),
-        Subject::Position {
-            consumer,
-            partition: of,
-        } => cluster
-            .client_named(consumer)
-            .and_then(|consumer| position_fact(world, consumer, of, name)),
-        Subject::Record {
-            broker,
-            partition: of,
-            offset,
-        } => {
+        Subject::Position { consumer, partition: of } => {
+            cluster.client_named(consumer).and_then(|consumer| position_fact(world, consumer, of, name))
+        }
+        Subject::Record { broker, partition: of, offset } => {
             let record = || {
                 let partition = partition(cluster, of)?;
-                let broker = broker
-                    .map(BrokerId)
-                    .or_else(|| cluster.registration(partition)?.leader)?;
+                let broker = broker.map(BrokerId).or_else(|| cluster.registration(partition)?.leader)?;
                 record_fact(cluster, broker, partition, Offset(*offset), name)
             };
             record()
@@ -159,17 +147,13 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         "flushed" => return log.map(|log| offset(log.recovery_point())),
         "epochs" => {
             let entries = log?.epochs.entries().iter();
-            return Some(Found::Epochs(
-                entries.map(|entry| (entry.epoch.0, entry.start_offset.0)).collect(),
-            ));
+            return Some(Found::Epochs(entries.map(|entry| (entry.epoch.0, entry.start_offset.0)).collect()));
         }
         _ => {}
     }
     let replica = cluster.replica(broker, partition);
     match name {
-        "role" => Some(Found::Text(
-            role(replica.map_or(Role::Offline, |replica| replica.role)).into(),
-        )),
+        "role" => Some(Found::Text(role(replica.map_or(Role::Offline, |replica| replica.role)).into())),
         "epoch" => Some(Found::Number(i64::from(replica?.leader_epoch.0))),
         "hw" => Some(offset(replica?.high_watermark)),
         "last-stable-offset" => last_stable_offset(cluster, broker, partition).map(offset),
@@ -258,25 +242,11 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> Found {
         return fact;
     }
     let Some(sender) = world.ghosts.senders.get(&id) else {
-        return if name == "error" {
-            Found::Nothing
-        } else {
-            Found::Number(0)
-        };
+        return if name == "error" { Found::Nothing } else { Found::Number(0) };
     };
-    let told = || {
-        sender
-            .batches
-            .iter()
-            .filter_map(|batch| Some((batch, batch.told?.outcome)))
-    };
+    let told = || sender.batches.iter().filter_map(|batch| Some((batch, batch.told?.outcome)));
     let records = |wanted: fn(&Outcome) -> bool| {
-        Found::Number(
-            told()
-                .filter(|(_, outcome)| wanted(outcome))
-                .map(|(batch, _)| i64::from(batch.records))
-                .sum(),
-        )
+        Found::Number(told().filter(|(_, outcome)| wanted(outcome)).map(|(batch, _)| i64::from(batch.records)).sum())
     };
     match name {
         "sent" => Found::Number(sender.records.len() as i64),
@@ -318,10 +288,7 @@ fn position_fact(world: &World, id: ClientId, partition: &PartitionName, name: &
     let Node::Consumer(consumer) = world.cluster.node(NodeId::Client(id))? else {
         return None;
     };
-    let named = NamedPartition {
-        topic: partition.topic.as_str().into(),
-        partition: partition.partition,
-    };
+    let named = NamedPartition { topic: partition.topic.as_str().into(), partition: partition.partition };
     let assigned = consumer.assigned().get(&named)?;
     let position = assigned.position().map(|position| position.offset);
     match name {
@@ -339,13 +306,8 @@ pub fn record_at(
     wanted: Offset,
 ) -> Option<(&RecordBatch, &Record)> {
     let log = cluster.log(broker, partition)?;
-    let batch = log
-        .batches_from(wanted)
-        .next()
-        .filter(|batch| batch.base_offset <= wanted)?;
-    let record = batch
-        .records
-        .get(usize::try_from(wanted.0 - batch.base_offset.0).ok()?)?;
+    let batch = log.batches_from(wanted).next().filter(|batch| batch.base_offset <= wanted)?;
+    let record = batch.records.get(usize::try_from(wanted.0 - batch.base_offset.0).ok()?)?;
     Some((batch, record))
 }
 
@@ -385,11 +347,7 @@ pub fn transaction_result(result: TransactionResult) -> &'static str {
 
 fn answer_fact(answer: &Answer, name: &str) -> Found {
     let without = |what: &str| {
-        if name == "error" {
-            Found::Text(what.into())
-        } else {
-            Found::Nothing
-        }
+        if name == "error" { Found::Text(what.into()) } else { Found::Nothing }
     };
     let response = match answer {
         Answer::Response(response) => response,
@@ -403,9 +361,7 @@ fn answer_fact(answer: &Answer, name: &str) -> Found {
         Response::DeleteRecords(response) => response.partitions.first().map(|p| (p.error, None)),
         Response::WriteTxnMarkers(response) => {
             let marker = response.markers.first();
-            marker
-                .and_then(|marker| marker.partitions.first())
-                .map(|(_, error)| (*error, None))
+            marker.and_then(|marker| marker.partitions.first()).map(|(_, error)| (*error, None))
         }
         _ => told(response).first().map(|(error, _)| (*error, None)),
     }
@@ -418,27 +374,22 @@ fn answer_fact(answer: &Answer, name: &str) -> Found {
         }
         ("error", _) => error.map_or(Found::Nothing, |error| Found::Text(error.name().into())),
         ("leader", _) => Found::Broker(hint.flatten().and_then(|hint| hint.leader).map(|id| id.0)),
-        ("base-offset", Response::Produce(response)) => response
-            .partitions
-            .first()
-            .map_or(Found::Nothing, |p| offset(p.base_offset)),
-        ("hw", Response::Fetch(response)) => response
-            .partitions
-            .first()
-            .map_or(Found::Nothing, |p| offset(p.high_watermark)),
-        ("last-stable-offset", Response::Fetch(response)) => response
-            .partitions
-            .first()
-            .map_or(Found::Nothing, |p| offset(p.last_stable_offset)),
-        ("aborted", Response::Fetch(response)) => response
-            .partitions
-            .first()
-            .map_or(Found::Nothing, |p| Found::Number(p.aborted_transactions.len() as i64)),
+        ("base-offset", Response::Produce(response)) => {
+            response.partitions.first().map_or(Found::Nothing, |p| offset(p.base_offset))
+        }
+        ("hw", Response::Fetch(response)) => {
+            response.partitions.first().map_or(Found::Nothing, |p| offset(p.high_watermark))
+        }
+        ("last-stable-offset", Response::Fetch(response)) => {
+            response.partitions.first().map_or(Found::Nothing, |p| offset(p.last_stable_offset))
+        }
+        ("aborted", Response::Fetch(response)) => {
+            response.partitions.first().map_or(Found::Nothing, |p| Found::Number(p.aborted_transactions.len() as i64))
+        }
         ("records", Response::Fetch(response)) => Found::Number(response.records() as i64),
-        ("low-watermark", Response::DeleteRecords(response)) => response
-            .partitions
-            .first()
-            .map_or(Found::Nothing, |p| offset(p.low_watermark)),
+        ("low-watermark", Response::DeleteRecords(response)) => {
+            response.partitions.first().map_or(Found::Nothing, |p| offset(p.low_watermark))
+        }
         ("offset", Response::ListOffsets(response)) => {
             response.partitions.first().map_or(Found::Nothing, |p| offset(p.offset))
         }

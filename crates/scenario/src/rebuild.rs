@@ -61,9 +61,7 @@ enum Place {
 fn read(written: &[String]) -> Result<Vec<Option<Line>>, StoryError> {
     let mut declared = Declared::default();
     let numbered = (1..).zip(written);
-    numbered
-        .map(|(number, text)| line(number, text, &mut declared))
-        .collect()
+    numbered.map(|(number, text)| line(number, text, &mut declared)).collect()
 }
 
 fn place(lines: &[Option<Line>], whose: &str, name: &str) -> Result<Place, StoryError> {
@@ -108,10 +106,7 @@ fn place_of_process(lines: &[Option<Line>], cluster: usize, whose: &str) -> Plac
     let head = lines.iter().enumerate().skip(cluster + 1);
     let mut head = head.map_while(|(at, line)| match line.as_ref().map(|line| &line.command) {
         None => Some((at, false)),
-        Some(Command::Config {
-            of: ConfigOf::Process(name),
-            ..
-        }) => Some((at, name.to_string() == whose)),
+        Some(Command::Config { of: ConfigOf::Process(name), .. }) => Some((at, name.to_string() == whose)),
         Some(_) => None,
     });
     match head.find(|(_, is_it)| *is_it) {
@@ -136,12 +131,7 @@ fn settings_of(config: &ProducerConfig) -> String {
 }
 
 fn unknown(whose: &str) -> StoryError {
-    StoryError::new(
-        Code::UnknownNode,
-        (1, 1),
-        whose,
-        "no line of the story starts a process of this name",
-    )
+    StoryError::new(Code::UnknownNode, (1, 1), whose, "no line of the story starts a process of this name")
 }
 
 /// A line with another value of a key, or without it where the value is empty.
@@ -211,20 +201,14 @@ expect t-0 isr=1,2,3
             changed("", "replica.lag.time.max.ms", "5000"),
             ["cluster brokers=3 racks=a,b,c replica.lag.time.max.ms=5000  # three"]
         );
-        assert_eq!(
-            changed("", "broker.rack", "x,x,y"),
-            ["cluster brokers=3 racks=x,x,y  # three"]
-        );
+        assert_eq!(changed("", "broker.rack", "x,x,y"), ["cluster brokers=3 racks=x,x,y  # three"]);
         assert_eq!(changed("", "broker.rack", ""), ["cluster brokers=3  # three"]);
     }
 
     #[test]
     fn a_single_process_gets_a_line_after_it() {
         let text = with_setting(STORY, "b1", "replica.fetch.wait.max.ms", "100").unwrap();
-        assert_eq!(
-            text.lines().nth(2),
-            Some("config process b1 replica.fetch.wait.max.ms=100")
-        );
+        assert_eq!(text.lines().nth(2), Some("config process b1 replica.fetch.wait.max.ms=100"));
         let text = with_setting(&text, "b1", "replica.fetch.backoff.ms", "5").unwrap();
         let text = with_setting(&text, "b1", "replica.fetch.wait.max.ms", "200").unwrap();
         assert_eq!(
@@ -238,10 +222,7 @@ expect t-0 isr=1,2,3
     fn a_client_has_them_on_its_own_line_or_gets_one() {
         assert_eq!(changed("app", "linger.ms", "20"), ["producer app linger.ms=20 acks=1"]);
         assert_eq!(changed("app", "linger.ms", ""), ["producer app acks=1"]);
-        assert_eq!(
-            changed("producer", "linger.ms", "20"),
-            ["producer producer acks=1 linger.ms=20"]
-        );
+        assert_eq!(changed("producer", "linger.ms", "20"), ["producer producer acks=1 linger.ms=20"]);
         assert_eq!(
             changed("consumer", "isolation.level", "read_committed"),
             ["consumer consumer isolation.level=read_committed"]

@@ -25,21 +25,14 @@ pub fn recording(run: &mut Runner, trace_all: bool) -> String {
     let begin = run.begin.unwrap_or(Mark { position: 0, time: 0 });
     let mut moments: Vec<Position> = run.history.track().moments().map(|moment| moment.position).collect();
     moments.dedup();
-    let mut out = Writing {
-        zero: begin.time,
-        out: String::new(),
-    };
+    let mut out = Writing { zero: begin.time, out: String::new() };
     let done = run.done.clone();
     for done in done.iter().filter(|done| done.from.position >= begin.position) {
         out.line(done);
         let positions = done.from.position + 1..=done.to.position;
         let shown: Vec<Position> = match trace_all {
             true => positions.collect(),
-            false => moments
-                .iter()
-                .copied()
-                .filter(|position| positions.contains(position))
-                .collect(),
+            false => moments.iter().copied().filter(|position| positions.contains(position)).collect(),
         };
         for position in shown {
             if let Some((observed, after)) = run.history.step_at(position) {
@@ -96,38 +89,15 @@ impl Writing {
 fn happening(cluster: &Cluster, step: &Step) -> String {
     let name = |id: NodeId| node_name(cluster, id);
     match &step.happening {
-        Happening::Arrived {
-            connection,
-            direction,
-            api,
-            ..
-        } => match direction {
-            Direction::Request => format!(
-                "{} ← {} from {}",
-                name(connection.to),
-                api.name(),
-                name(connection.from)
-            ),
+        Happening::Arrived { connection, direction, api, .. } => match direction {
+            Direction::Request => format!("{} ← {} from {}", name(connection.to), api.name(), name(connection.from)),
             Direction::Response => {
-                format!(
-                    "{} ← answer to {} from {}",
-                    name(connection.from),
-                    api.name(),
-                    name(connection.to)
-                )
+                format!("{} ← answer to {} from {}", name(connection.from), api.name(), name(connection.to))
             }
         },
         Happening::Disconnected { connection, told, .. } => {
-            let other = if *told == connection.from {
-                connection.to
-            } else {
-                connection.from
-            };
-            format!(
-                "{} learns that its connection with {} is gone",
-                name(*told),
-                name(other)
-            )
+            let other = if *told == connection.from { connection.to } else { connection.from };
+            format!("{} learns that its connection with {} is gone", name(*told), name(other))
         }
         Happening::Refused { connection } => format!("{} is refused by {}", name(connection.from), name(connection.to)),
         Happening::InSocket { connection, direction } => {
@@ -138,11 +108,7 @@ fn happening(cluster: &Cluster, step: &Step) -> String {
             format!("a message waits in a socket of {}", name(receiver))
         }
         Happening::Lost { connection, .. } => {
-            format!(
-                "a message between {} and {} is lost",
-                name(connection.from),
-                name(connection.to)
-            )
+            format!("a message between {} and {} is lost", name(connection.from), name(connection.to))
         }
         Happening::TimerFired { node, timer, .. } => format!("{}: timer {timer:?}", name(*node)),
         Happening::TimerOverdue { node, timer } => format!("{}: timer {timer:?} is overdue", name(*node)),
@@ -163,15 +129,8 @@ fn ids(brokers: &[BrokerId]) -> String {
 }
 
 fn path_text(cluster: &Cluster, path: &Path) -> String {
-    let purpose = path
-        .purpose
-        .map(|purpose| format!(":{}", purpose_name(purpose)))
-        .unwrap_or_default();
-    format!(
-        "{}>{}{purpose}",
-        node_name(cluster, path.from),
-        node_name(cluster, path.to)
-    )
+    let purpose = path.purpose.map(|purpose| format!(":{}", purpose_name(purpose))).unwrap_or_default();
+    format!("{}>{}{purpose}", node_name(cluster, path.from), node_name(cluster, path.to))
 }
 
 fn condition_text(condition: &Condition) -> String {
@@ -180,11 +139,7 @@ fn condition_text(condition: &Condition) -> String {
     words.extend(condition.held.then(|| "held".to_string()));
     words.extend(condition.lose.then(|| "about to lose the next message".to_string()));
     words.extend(condition.slow.map(|by| format!("slower by {}", print_duration(by.0))));
-    if words.is_empty() {
-        "whole".into()
-    } else {
-        words.join(", ")
-    }
+    if words.is_empty() { "whole".into() } else { words.join(", ") }
 }
 
 fn plural(records: u64) -> String {
@@ -199,15 +154,7 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
     let of = |partition: &TopicPartition| partition_name(cluster, *partition);
     let some_leader = |id: &Option<BrokerId>| id.map_or("none".into(), |id| id.to_string());
     Some(match change {
-        Change::Appended {
-            broker,
-            partition,
-            base_offset,
-            next_offset,
-            epoch,
-            as_leader,
-            high_watermark,
-        } => {
+        Change::Appended { broker, partition, base_offset, next_offset, epoch, as_leader, high_watermark } => {
             let verb = if *as_leader { "appends" } else { "copies" };
             let offsets = match next_offset.0 - 1 {
                 last if last == base_offset.0 => last.to_string(),
@@ -219,71 +166,31 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
             )
         }
         Change::ReplicaDeleted { broker, partition } => format!("{broker} deletes its replica of {}", of(partition)),
-        Change::LogStartMoved {
-            broker,
-            partition,
-            from,
-            to,
-        } => format!("{broker} deletes of {}: log start {from} → {to}", of(partition)),
-        Change::Truncated {
-            broker,
-            partition,
-            from,
-            to,
-        } => format!("{broker} truncates {}: leo {from} → {to}", of(partition)),
-        Change::HighWatermarkMoved {
-            broker,
-            partition,
-            from,
-            to,
-            is_leader,
-        } => {
+        Change::LogStartMoved { broker, partition, from, to } => {
+            format!("{broker} deletes of {}: log start {from} → {to}", of(partition))
+        }
+        Change::Truncated { broker, partition, from, to } => {
+            format!("{broker} truncates {}: leo {from} → {to}", of(partition))
+        }
+        Change::HighWatermarkMoved { broker, partition, from, to, is_leader } => {
             let whose = if *is_leader { "leader" } else { "follower" };
             format!("{broker} ({whose}) {}: hw {from} → {to}", of(partition))
         }
-        Change::RoleChanged {
-            broker,
-            partition,
-            role: new,
-            epoch,
-            log_end_offset,
-            high_watermark,
-            ..
-        } => format!(
+        Change::RoleChanged { broker, partition, role: new, epoch, log_end_offset, high_watermark, .. } => format!(
             "{broker} is {} of {} in epoch {epoch}: leo {log_end_offset}, hw {high_watermark}",
             role(*new),
             of(partition)
         ),
-        Change::FollowerHeard {
-            leader,
-            follower,
-            partition,
-            knew,
-            asked_for,
-        } => {
-            format!(
-                "{leader} hears that {follower} is at {asked_for} of {} (knew {knew})",
-                of(partition)
-            )
+        Change::FollowerHeard { leader, follower, partition, knew, asked_for } => {
+            format!("{leader} hears that {follower} is at {asked_for} of {} (knew {knew})", of(partition))
         }
-        Change::IsrProposed {
-            broker,
-            partition,
-            from,
-            to,
-        } => {
+        Change::IsrProposed { broker, partition, from, to } => {
             format!("{broker} asks for isr {} → {} of {}", ids(from), ids(to), of(partition))
         }
         Change::ProposalSettled { broker, partition, isr } => {
             format!("{broker} has isr {} of {}", ids(isr), of(partition))
         }
-        Change::ProduceAnswered {
-            broker,
-            client,
-            partition,
-            error,
-            ..
-        } => {
+        Change::ProduceAnswered { broker, client, partition, error, .. } => {
             format!(
                 "{broker} answers the produce of {} to {}: {}",
                 node_name(cluster, NodeId::Client(*client)),
@@ -291,14 +198,7 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
                 error.name()
             )
         }
-        Change::DuplicateRecognised {
-            broker,
-            partition,
-            producer,
-            base_sequence,
-            last_sequence,
-            base_offset,
-        } => {
+        Change::DuplicateRecognised { broker, partition, producer, base_sequence, last_sequence, base_offset } => {
             let sequences = match base_sequence == last_sequence {
                 true => base_sequence.to_string(),
                 false => format!("{base_sequence}..{last_sequence}"),
@@ -319,14 +219,7 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
         }
         Change::IsrChanged { partition, from, to } => format!("c1 {}: isr {} → {}", of(partition), ids(from), ids(to)),
         Change::ElrChanged { partition, from, to } => format!("c1 {}: elr {} → {}", of(partition), ids(from), ids(to)),
-        Change::LeaderChanged {
-            partition,
-            from,
-            to,
-            epoch,
-            partition_epoch,
-            unclean,
-        } => {
+        Change::LeaderChanged { partition, from, to, epoch, partition_epoch, unclean } => {
             let how = if *unclean { ", unclean" } else { "" };
             format!(
                 "c1 {}: leader {} → {} in epoch {epoch}, partition epoch {}{how}",
@@ -346,10 +239,7 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
         Change::BrokerUnregistered { broker } => format!("c1 forgets {broker}"),
         Change::PartitionsAdded { topic, first, count } => {
             let name = cluster.metadata().and_then(|image| image.topic_name(*topic));
-            format!(
-                "c1 adds {count} partitions to {}, from {first} on",
-                name.map_or("?", |name| name)
-            )
+            format!("c1 adds {count} partitions to {}, from {first} on", name.map_or("?", |name| name))
         }
         Change::TopicCreated { name, partitions, .. } => format!("c1 creates {name} with {partitions} partitions"),
         Change::TopicDeleted { .. } => "c1 deletes a topic".into(),
@@ -357,22 +247,10 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
             format!("c1 sets {name}={}", value.as_deref().unwrap_or_default())
         }
         Change::Told { client, completion } => {
-            format!(
-                "{} {}",
-                node_name(cluster, NodeId::Client(*client)),
-                completion_text(cluster, completion)
-            )
+            format!("{} {}", node_name(cluster, NodeId::Client(*client)), completion_text(cluster, completion))
         }
-        Change::Saved {
-            client,
-            partition,
-            offset,
-        } => {
-            format!(
-                "{} saves {offset} of {}",
-                node_name(cluster, NodeId::Client(*client)),
-                of(partition)
-            )
+        Change::Saved { client, partition, offset } => {
+            format!("{} saves {offset} of {}", node_name(cluster, NodeId::Client(*client)), of(partition))
         }
         Change::ProcessStarted { node, .. } => format!("{} starts", node_name(cluster, *node)),
         Change::ProcessEnded { node, end } => {
@@ -390,27 +268,13 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
             format!("{broker}: {} more per append", print_duration(per_append.0))
         }
         Change::LinkChanged { path, to, .. } => format!("{} is {}", path_text(cluster, path), condition_text(to)),
-        Change::EpochAssigned {
-            broker,
-            partition,
-            epoch,
-            start_offset,
-        } if trace_all => {
-            format!(
-                "{broker} notes that epoch {epoch} of {} begins at {start_offset}",
-                of(partition)
-            )
+        Change::EpochAssigned { broker, partition, epoch, start_offset } if trace_all => {
+            format!("{broker} notes that epoch {epoch} of {} begins at {start_offset}", of(partition))
         }
         Change::FetchParked { broker, connection, .. } if trace_all => {
             format!("{broker} parks the fetch of {}", node_name(cluster, connection.from))
         }
-        Change::FetchAnswered {
-            broker,
-            reader,
-            partition,
-            records,
-            ..
-        } if trace_all => {
+        Change::FetchAnswered { broker, reader, partition, records, .. } if trace_all => {
             format!(
                 "{broker} answers the fetch of {} with {} of {}",
                 node_name(cluster, *reader),
@@ -418,13 +282,7 @@ fn change_text(cluster: &Cluster, change: &Change, trace_all: bool) -> Option<St
                 of(partition)
             )
         }
-        Change::ProduceSent {
-            client,
-            to,
-            partition,
-            records,
-            ..
-        } => {
+        Change::ProduceSent { client, to, partition, records, .. } => {
             format!(
                 "{} sends {} of {} to {to}",
                 node_name(cluster, NodeId::Client(*client)),
@@ -452,17 +310,10 @@ fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
     let of =
         |partition: &Option<TopicPartition>| partition.map_or("no partition".into(), |p| partition_name(cluster, p));
     match completion {
-        Completion::Sent {
-            records,
-            partition,
-            outcome,
-            ..
-        } => {
+        Completion::Sent { records, partition, outcome, .. } => {
             let count = plural(records.len() as u64);
             match outcome {
-                SendOutcome::Acknowledged {
-                    base_offset: Some(base),
-                } => {
+                SendOutcome::Acknowledged { base_offset: Some(base) } => {
                     format!("is told: {count} acknowledged, from {base} of {}", of(partition))
                 }
                 SendOutcome::Acknowledged { base_offset: None } => {
@@ -473,27 +324,13 @@ fn completion_text(cluster: &Cluster, completion: &Completion) -> String {
                 }
             }
         }
-        Completion::Received {
-            partition, from, next, ..
-        } => {
-            format!(
-                "reads {} from {from}, position {next}",
-                partition_name(cluster, *partition)
-            )
+        Completion::Received { partition, from, next, .. } => {
+            format!("reads {} from {from}, position {next}", partition_name(cluster, *partition))
         }
         Completion::ReadFailed { partition, .. } => format!("cannot read {}", partition_name(cluster, *partition)),
-        Completion::Answered {
-            answer: Answer::NotExpected,
-            ..
-        } => "expects no answer".into(),
-        Completion::Answered {
-            answer: Answer::Disconnected,
-            ..
-        } => "loses the connection of its request".into(),
-        Completion::Answered {
-            answer: Answer::Response(response),
-            ..
-        } => {
+        Completion::Answered { answer: Answer::NotExpected, .. } => "expects no answer".into(),
+        Completion::Answered { answer: Answer::Disconnected, .. } => "loses the connection of its request".into(),
+        Completion::Answered { answer: Answer::Response(response), .. } => {
             format!("has the answer to {}", response.api().name())
         }
     }

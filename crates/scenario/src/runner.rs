@@ -105,23 +105,14 @@ impl Runner {
     }
 
     pub fn mark(&self) -> Mark {
-        Mark {
-            position: self.history.position(),
-            time: self.history.world().cluster.now.0,
-        }
+        Mark { position: self.history.position(), time: self.history.world().cluster.now.0 }
     }
 
     /// Carries out one line.
     pub fn line(&mut self, line: &Line, by_hand: bool) -> Outcome {
         let from = self.mark();
         let printed = self.command(line)?;
-        self.done.push(Done {
-            line: line.clone(),
-            from,
-            to: self.mark(),
-            by_hand,
-            printed,
-        });
+        self.done.push(Done { line: line.clone(), from, to: self.mark(), by_hand, printed });
         Ok(())
     }
 
@@ -129,12 +120,7 @@ impl Runner {
         let at = line.at;
         match &line.command {
             Command::Cluster(cluster) => self.cluster(cluster, at),
-            Command::Topic {
-                name,
-                placement,
-                configs,
-                asked,
-            } => self.topic(name, placement, configs, asked, at),
+            Command::Topic { name, placement, configs, asked } => self.topic(name, placement, configs, asked, at),
             Command::Producer { name, config } => self.add_client(name, ClientKind::Producer((**config).clone()), at),
             Command::Consumer { name, config } => self.add_client(name, ClientKind::Consumer((**config).clone()), at),
             Command::Produce(produce) => self.produce(produce, at),
@@ -142,12 +128,7 @@ impl Runner {
                 let (client, every) = (self.client(producer, at)?, every.map(Micros));
                 self.operate(Operation::Rate { client, every }, at)
             }
-            Command::Request {
-                name,
-                to,
-                partition: of,
-                request,
-            } => {
+            Command::Request { name, to, partition: of, request } => {
                 let Some(of) = partition(&self.history.world().cluster, of) else {
                     return Err(StoryError::new(
                         Code::NotPossible,
@@ -239,15 +220,9 @@ impl Runner {
             Command::Resume(names) => self.each(names, at, Operation::Resume)?,
             Command::PowerLoss(names) => self.each(names, at, |id| Operation::PowerLoss(broker(id)))?,
             Command::LoseDisk(names) => self.each(names, at, |id| Operation::LoseDisk(broker(id)))?,
-            Command::SlowDisk { brokers, per_append } => self.each(brokers, at, |id| Operation::SlowDisk {
-                broker: broker(id),
-                per_append: Micros(*per_append),
-            })?,
-            Command::Retention {
-                broker: name,
-                partition: of,
-                below,
-            } => {
+            Command::SlowDisk { brokers, per_append } => self
+                .each(brokers, at, |id| Operation::SlowDisk { broker: broker(id), per_append: Micros(*per_append) })?,
+            Command::Retention { broker: name, partition: of, below } => {
                 let Some(partition) = partition(&self.history.world().cluster, of) else {
                     return Err(StoryError::new(
                         Code::NotPossible,
@@ -256,11 +231,7 @@ impl Runner {
                         "the controller does not know this partition yet",
                     ));
                 };
-                vec![Operation::Retention {
-                    broker: broker(self.node(name, at)?),
-                    partition,
-                    below: Offset(*below),
-                }]
+                vec![Operation::Retention { broker: broker(self.node(name, at)?), partition, below: Offset(*below) }]
             }
             Command::Isolate(names) => {
                 let ids = self.each(names, at, |id| id)?;
@@ -271,10 +242,7 @@ impl Runner {
             Command::Heal(links) => self.links(links, at)?.into_iter().map(Operation::Heal).collect(),
             Command::Slow { links, by } => {
                 let latency = Micros(*by);
-                self.links(links, at)?
-                    .into_iter()
-                    .map(|links| Operation::Slow { links, latency })
-                    .collect()
+                self.links(links, at)?.into_iter().map(|links| Operation::Slow { links, latency }).collect()
             }
             Command::Hold(links) => self.links(links, at)?.into_iter().map(Operation::Hold).collect(),
             Command::Release(links) => self.links(links, at)?.into_iter().map(Operation::Release).collect(),
@@ -284,23 +252,11 @@ impl Runner {
                 return brokers.iter().try_for_each(|name| self.restart(name, *wait, *max, at));
             }
             Command::Step { links, count } => return self.step(links, *count, at),
-            Command::Elect {
-                election,
-                partition: of,
-                asked,
-            } => return self.elect(*election, of.as_ref(), asked, at),
-            Command::CreatePartitions {
-                topic,
-                count,
-                assignment,
-                asked,
-            } => return self.create_partitions(topic, *count, assignment.as_deref(), asked, at),
-            Command::Reassign {
-                plan,
-                additional,
-                allow_replication_factor_change,
-                asked,
-            } => {
+            Command::Elect { election, partition: of, asked } => return self.elect(*election, of.as_ref(), asked, at),
+            Command::CreatePartitions { topic, count, assignment, asked } => {
+                return self.create_partitions(topic, *count, assignment.as_deref(), asked, at);
+            }
+            Command::Reassign { plan, additional, allow_replication_factor_change, asked } => {
                 let allow = *allow_replication_factor_change;
                 return self.reassign(plan, *additional, allow, asked, at);
             }
@@ -313,9 +269,7 @@ impl Runner {
             Command::Rule { rule, on } => vec![Operation::SwitchRule { rule: *rule, on: *on }],
             other => unreachable!("{other:?} is carried out elsewhere"),
         };
-        operations
-            .into_iter()
-            .try_for_each(|operation| self.operate(operation, at))
+        operations.into_iter().try_for_each(|operation| self.operate(operation, at))
     }
 
     /// One step. Every step of a run comes by here.
@@ -323,11 +277,8 @@ impl Runner {
         let world = self.history.world();
         if world.cluster.steps >= limits::STEPS || world.cluster.now.0 > limits::MODEL_TIME {
             let found = format!("{} steps, {}", world.cluster.steps, print_duration(world.cluster.now.0));
-            let expected = format!(
-                "a run has at most {} steps and {} s",
-                limits::STEPS,
-                limits::MODEL_TIME / 1_000_000
-            );
+            let expected =
+                format!("a run has at most {} steps and {} s", limits::STEPS, limits::MODEL_TIME / 1_000_000);
             return Err(StoryError::new(Code::RunTooLong, at, found, expected));
         }
         if let Err(spent) = self.effort.spend(&world.cluster) {
@@ -364,13 +315,7 @@ impl Runner {
     }
 
     fn add_client(&mut self, name: &str, kind: ClientKind, at: At) -> Outcome {
-        self.operate(
-            Operation::AddClient {
-                name: name.into(),
-                kind,
-            },
-            at,
-        )
+        self.operate(Operation::AddClient { name: name.into(), kind }, at)
     }
 
     fn implicit(&mut self, by: &Implicit, kind: ClientKind, at: At) -> Result<ClientId, StoryError> {
@@ -404,12 +349,7 @@ impl Runner {
 
     fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, refused: Option<Printout>) {
         let at = self.history.position();
-        let named = name.map(|name| NamedRequest {
-            name: name.clone(),
-            at,
-            tag,
-            refused,
-        });
+        let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, refused });
         self.memory.requests.extend(named);
     }
 
@@ -467,23 +407,11 @@ impl Runner {
     /// Starts controller and brokers, and waits until all brokers are unfenced and know each other.
     fn cluster(&mut self, line: &ClusterLine, at: At) -> Outcome {
         let id = ControllerId(1);
-        self.operate(
-            Operation::AddController {
-                id,
-                config: line.controller.clone(),
-            },
-            at,
-        )?;
+        self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
         for n in 1..=line.brokers {
             let mut config = line.broker.clone();
             config.rack = line.racks.get(n as usize - 1).cloned();
-            self.operate(
-                Operation::AddBroker {
-                    id: BrokerId(n),
-                    config,
-                },
-                at,
-            )?;
+            self.operate(Operation::AddBroker { id: BrokerId(n), config }, at)?;
         }
         self.wait(|runner| unsettled(runner.history.world()), SET_UP, Code::NotSettled, at)
     }
@@ -501,22 +429,12 @@ impl Runner {
                 let ids = |replicas: &Vec<i32>| replicas.iter().copied().map(BrokerId).collect();
                 Placement::Assignment(assignment.iter().map(ids).collect())
             }
-            TopicPlacement::Automatic {
-                partitions,
-                replication_factor,
-            } => Placement::Automatic {
-                partitions: *partitions,
-                replication_factor: *replication_factor,
-            },
+            TopicPlacement::Automatic { partitions, replication_factor } => {
+                Placement::Automatic { partitions: *partitions, replication_factor: *replication_factor }
+            }
         };
-        let configs = configs
-            .iter()
-            .map(|(name, value)| (name.as_str().into(), value.as_str().into()));
-        let topic = CreatableTopic {
-            name: name.into(),
-            placement,
-            configs: configs.collect(),
-        };
+        let configs = configs.iter().map(|(name, value)| (name.as_str().into(), value.as_str().into()));
+        let topic = CreatableTopic { name: name.into(), placement, configs: configs.collect() };
         self.administer(
             "creating the topic",
             asked,
@@ -534,10 +452,11 @@ impl Runner {
         let id = self.implicit(&produce.from, kind, at)?;
         let text = |text: Option<String>| text.map(Arc::from);
         let topic: Arc<str> = produce.topic.as_str().into();
-        let headers = produce.records.headers.iter().map(|(key, value)| Header {
-            key: key.as_str().into(),
-            value: value.as_str().into(),
-        });
+        let headers = produce
+            .records
+            .headers
+            .iter()
+            .map(|(key, value)| Header { key: key.as_str().into(), value: value.as_str().into() });
         let headers: Vec<Header> = headers.collect();
         if let Some(every) = produce.every {
             let records = &produce.records;
@@ -554,15 +473,13 @@ impl Runner {
             return self.operate(Operation::Feed { client: id, feed }, at);
         }
         let sent = self.history.world().cluster.sent_by(id);
-        let records = (sent..)
-            .zip(produce.records.texts())
-            .map(|(n, (key, value))| RecordToSend {
-                id: RecordId { producer: id, n },
-                key: text(key),
-                value: text(value),
-                headers: headers.clone(),
-                partition: produce.partition,
-            });
+        let records = (sent..).zip(produce.records.texts()).map(|(n, (key, value))| RecordToSend {
+            id: RecordId { producer: id, n },
+            key: text(key),
+            value: text(value),
+            headers: headers.clone(),
+            partition: produce.partition,
+        });
         let records = records.collect();
         self.call(id, ClientCommand::Send { topic, records }, at)
     }
@@ -644,20 +561,14 @@ impl Runner {
             let value = (!value.is_empty()).then(|| value.as_str().into());
             (name.as_str().into(), value)
         });
-        let request = AlterConfigsRequest {
-            resource,
-            configs: configs.collect(),
-        };
+        let request = AlterConfigsRequest { resource, configs: configs.collect() };
         self.administer("changing the settings", asked, Request::AlterConfigs(request), at)
     }
 
     /// Every way between this process and the brokers and the controller.
     fn servers_around(&self, id: NodeId) -> impl Iterator<Item = Links> {
         let slots = self.history.world().cluster.slots.keys();
-        let others: Vec<NodeId> = slots
-            .copied()
-            .filter(|other| *other != id && other.client().is_none())
-            .collect();
+        let others: Vec<NodeId> = slots.copied().filter(|other| *other != id && other.client().is_none()).collect();
         others.into_iter().map(move |other| Links::both(id, other))
     }
 
@@ -672,16 +583,11 @@ impl Runner {
             }],
             LinksName::Of(name) => {
                 let id = self.node(name, at)?;
-                all.into_iter()
-                    .filter(|other| *other != id)
-                    .map(|other| Links::both(id, other))
-                    .collect()
+                all.into_iter().filter(|other| *other != id).map(|other| Links::both(id, other)).collect()
             }
             LinksName::All => {
                 let pairs = all.iter().enumerate();
-                pairs
-                    .flat_map(|(n, a)| all[n + 1..].iter().map(|b| Links::both(*a, *b)))
-                    .collect()
+                pairs.flat_map(|(n, a)| all[n + 1..].iter().map(|b| Links::both(*a, *b))).collect()
             }
         })
     }
@@ -710,8 +616,7 @@ impl Runner {
         let broker = id.broker();
         let out = cluster.partitions().into_iter().filter(|partition| {
             let of = cluster.registration(*partition);
-            of.zip(broker)
-                .is_some_and(|(of, broker)| of.replicas.contains(&broker) && !of.isr.contains(&broker))
+            of.zip(broker).is_some_and(|(of, broker)| of.replicas.contains(&broker) && !of.isr.contains(&broker))
         });
         out.map(|partition| {
             let name = partition_name(cluster, partition);
@@ -729,12 +634,7 @@ impl Runner {
                 any |= !matches!(step.happening, Happening::Ineffective(_));
             }
             if !any {
-                return Err(StoryError::new(
-                    Code::NotPossible,
-                    at,
-                    "step",
-                    "a message is held on this connection",
-                ));
+                return Err(StoryError::new(Code::NotPossible, at, "step", "a message is held on this connection"));
             }
         }
         Ok(())
@@ -743,11 +643,7 @@ impl Runner {
     /// Goes on to a time. With `steps`, only so many of what is due at that very moment.
     fn run_to(&mut self, until: u64, steps: Option<u64>, at: At) -> Outcome {
         let due = |runner: &Self| runner.history.world().cluster.next_due_at().map(|at| at.0);
-        let last_before = if steps.is_some() {
-            until.saturating_sub(1)
-        } else {
-            until
-        };
+        let last_before = if steps.is_some() { until.saturating_sub(1) } else { until };
         while due(self).is_some_and(|due| due <= last_before) {
             self.advance(&Act::Due, at)?;
         }
@@ -788,14 +684,13 @@ impl Runner {
 
     fn run_until(&mut self, condition: &Condition, max: u64, at: At) -> Outcome {
         let left = |runner: &Self| unmet(condition, &runner.history, &runner.memory);
-        self.wait(left, max, Code::NeverHappened, at)
-            .map_err(|error| match error.code {
-                Code::NeverHappened => {
-                    let expected = format!("at the end of {} it was {}", print_duration(max), error.found);
-                    StoryError::new(Code::NeverHappened, at, condition.to_string(), expected)
-                }
-                _ => error,
-            })
+        self.wait(left, max, Code::NeverHappened, at).map_err(|error| match error.code {
+            Code::NeverHappened => {
+                let expected = format!("at the end of {} it was {}", print_duration(max), error.found);
+                StoryError::new(Code::NeverHappened, at, condition.to_string(), expected)
+            }
+            _ => error,
+        })
     }
 
     fn expect(&self, condition: &Condition, at: At) -> Outcome {
@@ -804,12 +699,7 @@ impl Runner {
             return Ok(());
         }
         let found = format!("{} {}", condition.subject_text, found.join(" "));
-        Err(StoryError::new(
-            Code::ExpectationFailed,
-            at,
-            found,
-            format!("expected {condition}"),
-        ))
+        Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {condition}")))
     }
 
     fn expect_finding(&self, invariants: &[&str], at: At) -> Outcome {
@@ -854,10 +744,7 @@ fn broker(id: NodeId) -> BrokerId {
 }
 
 fn named(name: &PartitionName) -> NamedPartition {
-    NamedPartition {
-        topic: name.topic.as_str().into(),
-        partition: name.partition,
-    }
+    NamedPartition { topic: name.topic.as_str().into(), partition: name.partition }
 }
 
 /// What a controller's answer says against a request.

@@ -41,11 +41,7 @@ impl Session {
         let runner = run_within(&story, effort)?;
         let (script, _) = split_recorded(text);
         let head: Vec<&str> = script.lines().take_while(|line| line.starts_with('#')).collect();
-        Ok(Session {
-            head: head.join("\n"),
-            runner,
-            declared: story.declared,
-        })
+        Ok(Session { head: head.join("\n"), runner, declared: story.declared })
     }
 
     pub fn history(&self) -> &History {
@@ -99,12 +95,7 @@ impl Session {
         let mut next = self.clone();
         next.go_back(position);
         let Some(line) = line(1, text, &mut next.declared)? else {
-            return Err(StoryError::new(
-                Code::UnknownCommand,
-                (1, 1),
-                "\"\"",
-                "a story line is right here",
-            ));
+            return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "a story line is right here"));
         };
         Session::may_be_done_by_hand(&line)?;
         next.runner.line(&line, true)?;
@@ -117,19 +108,12 @@ impl Session {
         if !matches!(line.command, Command::Begin | Command::TraceAll) {
             return Ok(());
         }
-        Err(StoryError::new(
-            Code::NotPossible,
-            line.at,
-            line.text.clone(),
-            "it belongs into the story itself",
-        ))
+        Err(StoryError::new(Code::NotPossible, line.at, line.text.clone(), "it belongs into the story itself"))
     }
 
     /// What one line did in several steps belongs together: within it means after it.
     fn between_lines(&self, position: Position) -> Position {
-        let within = self
-            .acts()
-            .find(|done| done.from.position < position && position < done.to.position);
+        let within = self.acts().find(|done| done.from.position < position && position < done.to.position);
         within.map_or(position, |done| done.to.position)
     }
 
@@ -171,11 +155,7 @@ impl Session {
 
     /// The line that goes on from the last line done to a position; none if that is where it ended.
     fn place(&mut self, position: Position) -> Option<String> {
-        let last = self
-            .runner
-            .done
-            .last()
-            .map_or(Mark { position: 0, time: 0 }, |done| done.to);
+        let last = self.runner.done.last().map_or(Mark { position: 0, time: 0 }, |done| done.to);
         if position <= last.position {
             return None;
         }
@@ -205,29 +185,13 @@ impl Session {
         runner.paces.retain(|(at, _)| at.position <= position);
         self.declared = declared(&self.runner.done);
         let declared = &self.declared;
-        self.runner
-            .memory
-            .labels
-            .retain(|name, _| declared.labels.contains(name));
+        self.runner.memory.labels.retain(|name, _| declared.labels.contains(name));
         self.runner.memory.requests.retain(|request| request.at < position);
         if let Some(text) = self.place(position) {
-            let line = line(1, &text, &mut self.declared)
-                .ok()
-                .flatten()
-                .expect("it was just written");
-            let from = self
-                .runner
-                .done
-                .last()
-                .map_or(Mark { position: 0, time: 0 }, |done| done.to);
+            let line = line(1, &text, &mut self.declared).ok().flatten().expect("it was just written");
+            let from = self.runner.done.last().map_or(Mark { position: 0, time: 0 }, |done| done.to);
             let (to, by_hand, printed) = (self.runner.mark(), true, None);
-            self.runner.done.push(Done {
-                line,
-                from,
-                to,
-                by_hand,
-                printed,
-            });
+            self.runner.done.push(Done { line, from, to, by_hand, printed });
         }
     }
 }
@@ -235,11 +199,7 @@ impl Session {
 /// What lines have declared, all together.
 fn declared(done: &[Done]) -> Declared {
     let mut declared = Declared::default();
-    for Done {
-        line: Line { text, .. },
-        ..
-    } in done
-    {
+    for Done { line: Line { text, .. }, .. } in done {
         line(1, text, &mut declared).expect("it was read before");
     }
     declared

@@ -22,12 +22,7 @@ impl Story {
     pub fn parse(text: &str) -> Result<Story, StoryError> {
         if text.len() > limits::TEXT_BYTES {
             let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
-            return Err(StoryError::new(
-                Code::TextTooLong,
-                (1, 1),
-                format!("{} bytes", text.len()),
-                expected,
-            ));
+            return Err(StoryError::new(Code::TextTooLong, (1, 1), format!("{} bytes", text.len()), expected));
         }
         let (script, recorded) = split_recorded(text);
         let mut declared = Declared::default();
@@ -35,12 +30,7 @@ impl Story {
         for (number, text) in (1..).zip(script.lines()) {
             if number as usize > limits::LINES {
                 let expected = format!("a story has at most {} lines", limits::LINES);
-                return Err(StoryError::new(
-                    Code::TextTooLong,
-                    (number, 1),
-                    "another line",
-                    expected,
-                ));
+                return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
             }
             lines.extend(line(number, text, &mut declared)?);
         }
@@ -48,12 +38,7 @@ impl Story {
             let expected = "a story begins with a line such as cluster brokers=3";
             return Err(StoryError::new(Code::NoCluster, (1, 1), "a story", expected));
         }
-        Ok(Story {
-            lines,
-            summary: summary(script),
-            declared,
-            recorded: recorded.map(String::from),
-        })
+        Ok(Story { lines, summary: summary(script), declared, recorded: recorded.map(String::from) })
     }
 
     /// Every mistake in a text that can be found without running it; none if it can be read.
@@ -96,10 +81,7 @@ pub fn split_recorded(text: &str) -> (&str, Option<&str>) {
 
 /// What the first comment begins with: its first line, and the lines that go on in the middle of a sentence.
 pub fn summary(script: &str) -> String {
-    let lines = script
-        .lines()
-        .map(str::trim_start)
-        .skip_while(|line| !line.starts_with('#'));
+    let lines = script.lines().map(str::trim_start).skip_while(|line| !line.starts_with('#'));
     let mut comments = lines.map_while(|line| line.strip_prefix('#')).map(str::trim);
     let mut summary = comments.next().unwrap_or_default().to_string();
     for more in comments.take_while(|line| line.starts_with(char::is_lowercase)) {
@@ -127,20 +109,14 @@ mod tests {
     fn a_summary_is_a_whole_sentence() {
         let of = |script: &str| summary(script);
         assert_eq!(of("\n# One line.\n# Another.\ncluster brokers=3\n"), "One line.");
-        assert_eq!(
-            of("# It goes on\n# in the next line.\n# Source: x\n"),
-            "It goes on in the next line."
-        );
+        assert_eq!(of("# It goes on\n# in the next line.\n# Source: x\n"), "It goes on in the next line.");
         assert_eq!(of("# A title\ncluster brokers=3\n# no more of it\n"), "A title");
         assert_eq!(of("cluster brokers=3\n"), "");
     }
 
     fn places(text: &str) -> Vec<(Code, u32, u32)> {
         let mistakes = Story::mistakes(text);
-        mistakes
-            .iter()
-            .map(|mistake| (mistake.code, mistake.line, mistake.column))
-            .collect()
+        mistakes.iter().map(|mistake| (mistake.code, mistake.line, mistake.column)).collect()
     }
 
     #[test]
@@ -148,11 +124,7 @@ mod tests {
         assert_eq!(places("cluster brokers=3\ntopic t\nproduce t k acks=1"), []);
         assert_eq!(
             places("cluster brokers=3\ncrash b9\n# fine\ntopic t\nproduce u k acks=1\nrun 5"),
-            [
-                (Code::UnknownBroker, 2, 7),
-                (Code::UnknownTopic, 5, 9),
-                (Code::BadValue, 6, 5)
-            ]
+            [(Code::UnknownBroker, 2, 7), (Code::UnknownTopic, 5, 9), (Code::BadValue, 6, 5)]
         );
         assert_eq!(places("# nothing"), [(Code::NoCluster, 1, 1)]);
     }
@@ -163,11 +135,7 @@ mod tests {
             places(
                 "cluster brokers=three\ntopic t assignment=1,1\nproducer app linger.ms=soon\nproduce t k from=app\ncrash b3"
             ),
-            [
-                (Code::BadValue, 1, 17),
-                (Code::BadValue, 2, 20),
-                (Code::BadValue, 3, 24)
-            ]
+            [(Code::BadValue, 1, 17), (Code::BadValue, 2, 20), (Code::BadValue, 3, 24)]
         );
     }
 

@@ -26,17 +26,8 @@ fn phrase(world: &World, what: &NotSettled) -> String {
             format!("the application of {} has {records} records to send", client(id))
         }
         NotSettled::RequestOpen(id) => format!("a request of {} is under way", client(id)),
-        NotSettled::ConsumerBehind {
-            client: id,
-            partition,
-            next,
-            high_watermark,
-        } => {
-            format!(
-                "{} is at {next} of {}, high watermark {high_watermark}",
-                client(id),
-                of(partition)
-            )
+        NotSettled::ConsumerBehind { client: id, partition, next, high_watermark } => {
+            format!("{} is at {next} of {}, high watermark {high_watermark}", client(id), of(partition))
         }
         NotSettled::TimerRuns(node, timer) => format!("{} waits: {timer:?}", node_name(cluster, node)),
         NotSettled::SessionRuns(broker) => format!("the session of {broker} is not over"),
@@ -46,23 +37,11 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         }
         NotSettled::LeaderNotActing(partition) => format!("nobody acts as leader of {}", of(partition)),
         NotSettled::ProposalPending(partition) => format!("an isr of {} is not confirmed", of(partition)),
-        NotSettled::HighWatermarkBehind {
-            partition,
-            high_watermark,
-            log_end_offset,
-        } => {
+        NotSettled::HighWatermarkBehind { partition, high_watermark, log_end_offset } => {
             format!("{} has leo {log_end_offset} and hw {high_watermark}", of(partition))
         }
-        NotSettled::ReplicaBehind {
-            broker,
-            partition,
-            log_end_offset,
-            high_watermark,
-        } => {
-            format!(
-                "{broker} has leo {log_end_offset} and hw {high_watermark} of {}",
-                of(partition)
-            )
+        NotSettled::ReplicaBehind { broker, partition, log_end_offset, high_watermark } => {
+            format!("{broker} has leo {log_end_offset} and hw {high_watermark} of {}", of(partition))
         }
         NotSettled::NotInIsr { broker, partition } => format!("{broker} is not in the isr of {}", of(partition)),
     }

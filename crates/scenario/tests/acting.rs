@@ -59,9 +59,7 @@ fn a_line_that_is_possible_for_some_only_does_nothing() {
     let mut session = open();
     act(&mut session, &["crash b1"]);
     let end = session.end();
-    let error = session
-        .act(end.position, "crash b2 b1")
-        .expect_err("b1 is down already");
+    let error = session.act(end.position, "crash b2 b1").expect_err("b1 is down already");
     assert_eq!(error.code, Code::NotPossible);
     assert_eq!(session.end(), end);
     assert!(runs(&session, 2));
@@ -88,10 +86,7 @@ fn a_running_client_gets_other_settings() {
     let mut session = open();
     act(
         &mut session,
-        &[
-            "config producer app linger.ms=200",
-            "config consumer reader isolation.level=read_committed client.rack=a",
-        ],
+        &["config producer app linger.ms=200", "config consumer reader isolation.level=read_committed client.rack=a"],
     );
     assert_eq!(value(&session, "app", "linger.ms"), "200");
     assert_eq!(value(&session, "reader", "isolation.level"), "read_committed");

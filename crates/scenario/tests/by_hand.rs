@@ -21,10 +21,7 @@ fn open(text: &str) -> Session {
 }
 
 fn open_with(text: &str, by_hand: &str) -> Result<Session, StoryError> {
-    let wanted = Wanted {
-        by_hand,
-        ..Wanted::default()
-    };
+    let wanted = Wanted { by_hand, ..Wanted::default() };
     Session::open_with(text, wanted)
 }
 
@@ -41,8 +38,7 @@ fn check_again(story: &str, session: &mut Session) -> Session {
     assert_eq!(digests[0], digests[1], "{by_hand}");
     let acts = |session: &Session| {
         let acts = session.acts();
-        acts.map(|done| (done.from, done.line.text.clone(), done.by_hand))
-            .collect::<Vec<_>>()
+        acts.map(|done| (done.from, done.line.text.clone(), done.by_hand)).collect::<Vec<_>>()
     };
     assert_eq!(acts(&again), acts(session));
     assert_eq!(again.by_hand(), by_hand);
@@ -122,11 +118,7 @@ fn another_caption_in_the_story_moves_nothing() {
 #[test]
 fn a_shipped_story_is_acted_in_at_its_captions() {
     let story = find("the_life_of_a_batch").unwrap().text;
-    let places: Vec<u64> = open(story)
-        .captions()
-        .iter()
-        .map(|caption| caption.at.position)
-        .collect();
+    let places: Vec<u64> = open(story).captions().iter().map(|caption| caption.at.position).collect();
     for position in places {
         let mut session = open(story);
         session.act(position, "crash b3").unwrap();
@@ -158,10 +150,7 @@ fn steps_without_end_come_to_the_bound_of_a_run() {
 
 #[test]
 fn one_can_be_taken_to_a_time_after_the_end_of_the_story() {
-    let wanted = Wanted {
-        until: 5_000_000,
-        ..Wanted::default()
-    };
+    let wanted = Wanted { until: 5_000_000, ..Wanted::default() };
     let mut session = Session::open_with(STORY, wanted).unwrap();
     let mut played = open(STORY);
     played.run_on(5_000_000 - 600_000);
@@ -175,10 +164,7 @@ fn a_stranger_s_run_costs_no_more_than_was_granted() {
     let large = "cluster brokers=32\ntopic t partitions=64 replication-factor=3\nbegin\nrun 30s";
     let small = "cluster brokers=3\nbegin\nrun 30s";
     let within = |text, most| {
-        let wanted = Wanted {
-            most_work: Some(most),
-            ..Wanted::default()
-        };
+        let wanted = Wanted { most_work: Some(most), ..Wanted::default() };
         Session::open_with(text, wanted).map(|_| ()).map_err(|error| error.code)
     };
     let steps = open(small).end().position;
@@ -186,22 +172,12 @@ fn a_stranger_s_run_costs_no_more_than_was_granted() {
     assert_eq!(within(small, steps - 1), Err(Code::TooMuchWork));
     let steps = open(large).end().position;
     let more = steps + steps / 2;
-    assert_eq!(
-        within(large, more),
-        Err(Code::TooMuchWork),
-        "a step of a large one is more"
-    );
-    let granted = Wanted {
-        most_work: Some(2_000),
-        ..Wanted::default()
-    };
+    assert_eq!(within(large, more), Err(Code::TooMuchWork), "a step of a large one is more");
+    let granted = Wanted { most_work: Some(2_000), ..Wanted::default() };
     let mut session = Session::open_with(small, granted).unwrap_or_else(|error| panic!("{error}"));
     session.run_on(600_000_000);
     assert!(session.end().position > 2_000, "whoever has opened it may play on");
-    let far = Wanted {
-        until: 3_000_000_000,
-        ..granted
-    };
+    let far = Wanted { until: 3_000_000_000, ..granted };
     let refused = Session::open_with(small, far).map(|_| ());
     assert_eq!(refused.map_err(|error| error.code), Err(Code::TooMuchWork));
 }
@@ -209,10 +185,7 @@ fn a_stranger_s_run_costs_no_more_than_was_granted() {
 #[test]
 fn a_story_that_comes_with_the_engine_is_not_counted_but_what_was_done_in_it_is() {
     let story = find("the_life_of_a_batch").unwrap().text;
-    let granted = Wanted {
-        most_work: Some(100),
-        ..Wanted::default()
-    };
+    let granted = Wanted { most_work: Some(100), ..Wanted::default() };
     assert!(open(story).end().position > 100);
     assert!(Session::open_with(story, granted).is_ok());
     let code = |text: &str, wanted| Session::open_with(text, wanted).map(|_| ()).map_err(|error| error.code);

@@ -30,11 +30,8 @@ fn every_case_does_what_it_expects_and_keeps_the_invariants() {
             Ok(mut runner) => {
                 let found = unexpected(&story, &mut runner.history, &mut Seen::default());
                 let world = runner.history.world();
-                wrong.extend(
-                    found
-                        .iter()
-                        .map(|(at, finding)| format!("{name}: {}", finding_text(world, *at, finding))),
-                );
+                wrong
+                    .extend(found.iter().map(|(at, finding)| format!("{name}: {}", finding_text(world, *at, finding))));
             }
         }
     }

@@ -17,10 +17,7 @@ fn check(lines: &str, expected: &str) {
 
 #[test]
 fn a_partition_is_one_line_with_tabs() {
-    check(
-        "",
-        "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: ",
-    );
+    check("", "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: ");
     check(
         "stop b3\nsettle\nstop b2\nsettle",
         "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1\tElr: 2\tLastKnownElr: ",

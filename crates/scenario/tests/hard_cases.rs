@@ -26,10 +26,7 @@ static EXCUSED: &[(u32, &str)] = &[
         1,
         "a broker that bounces without the controller's notice: with KRaft its registration fences it first; H-02 is the form that can be reached, as the specification says",
     ),
-    (
-        57,
-        "one of several log directories fails: a broker here has one, whose loss ends its process (broker.md 5.5)",
-    ),
+    (57, "one of several log directories fails: a broker here has one, whose loss ends its process (broker.md 5.5)"),
 ];
 
 /// Parts of cases that are played otherwise or not, and why.
@@ -42,18 +39,12 @@ static PARTS: &[(u32, &str)] = &[
         34,
         "without the condition \"fetched in this epoch\" (M-11): as in Kafka only a fetch makes a leader consider an expansion, so there is no rule to take away",
     ),
-    (
-        55,
-        "the rule of 3.7 to 4.2: the engine has that of 4.3 only (KAFKA-19975)",
-    ),
+    (55, "the rule of 3.7 to 4.2: the engine has that of 4.3 only (KAFKA-19975)"),
     (
         58,
         "a formatted replacement disk with another directory id: directory ids are not modelled; `lose-disk` keeps the identity",
     ),
-    (
-        60,
-        "placement is given by hand: which racks the placer chooses is tested beside StripedReplicaPlacer",
-    ),
+    (60, "placement is given by hand: which racks the placer chooses is tested beside StripedReplicaPlacer"),
 ];
 
 #[test]
@@ -62,13 +53,9 @@ fn every_hard_case_has_a_story_or_an_excuse() {
     let (cases, stories) = (named_in(&here.join("cases")), named_in(&here.join("stories")));
     let wanted = || CHAPTERS.iter().flat_map(|(_, first, last)| *first..=*last);
     let excused = |case: u32| EXCUSED.iter().any(|(excused, _)| *excused == case);
-    let missing: Vec<u32> = wanted()
-        .filter(|case| !cases.contains_key(case) && !excused(*case))
-        .collect();
+    let missing: Vec<u32> = wanted().filter(|case| !cases.contains_key(case) && !excused(*case)).collect();
     assert!(missing.is_empty(), "no story plays H-{missing:?}");
-    let idle: Vec<u32> = wanted()
-        .filter(|case| cases.contains_key(case) && excused(*case))
-        .collect();
+    let idle: Vec<u32> = wanted().filter(|case| cases.contains_key(case) && excused(*case)).collect();
     assert!(idle.is_empty(), "excused and played: H-{idle:?}");
 
     let page = page(&cases, &stories);
@@ -114,10 +101,8 @@ fn page(cases: &Files, stories: &Files) -> String {
          nor an excuse. Chapters on producers, consumers, groups, transactions and the quorum are not asked for here.\n",
     );
     for (title, first, last) in CHAPTERS {
-        let _ = write!(
-            page,
-            "\n## {title}\n\n| case | `cases/` | told on the page by `stories/` |\n| --- | --- | --- |\n"
-        );
+        let _ =
+            write!(page, "\n## {title}\n\n| case | `cases/` | told on the page by `stories/` |\n| --- | --- | --- |\n");
         for case in *first..=*last {
             let list = |files: &Files| {
                 let names = files.get(&case).into_iter().flatten();

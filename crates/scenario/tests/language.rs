@@ -39,11 +39,7 @@ fn every_mistake_has_its_code_and_place() {
         ("crash b1 now=1", Code::UnknownKey, 10),
         ("topic x assignment=1 partitions=1", Code::UnknownKey, 20),
         ("produce orders.placed k1 key=k2", Code::KeyTwice, 26),
-        (
-            "topic x min.insync.replicas=1 min.insync.replicas=2",
-            Code::KeyTwice,
-            31,
-        ),
+        ("topic x min.insync.replicas=1 min.insync.replicas=2", Code::KeyTwice, 31),
         ("run 5", Code::BadValue, 5),
         ("produce orders.placed k1 acks=2", Code::BadValue, 31),
         ("topic x assignment=1,1", Code::BadValue, 20),
@@ -83,11 +79,7 @@ fn every_mistake_has_its_code_and_place() {
         ("config producer order-service batch.size=-1", Code::OutOfBounds, 42),
         ("config producer reporting linger.ms=1", Code::UnknownClient, 17),
         ("config consumer reporting linger.ms=1", Code::UnknownKey, 27),
-        (
-            "config consumer reporting isolation.level=sometimes",
-            Code::BadValue,
-            43,
-        ),
+        ("config consumer reporting isolation.level=sometimes", Code::BadValue, 43),
         ("rule gravity off", Code::UnknownRule, 6),
         ("expect finding I-99", Code::UnknownInvariant, 16),
         ("expect finding", Code::MissingArgument, 1),
@@ -97,35 +89,14 @@ fn every_mistake_has_its_code_and_place() {
         ("say start \"Again.\"", Code::NameTaken, 5),
         ("producer p acks=1 enable.idempotence=true", Code::ConfigConflict, 1),
         ("producer p retries=0 enable.idempotence=true", Code::ConfigConflict, 1),
-        (
-            "producer p max.in.flight.requests.per.connection=6",
-            Code::ConfigConflict,
-            1,
-        ),
-        (
-            "produce orders.placed k1 from=order-service enable.idempotence=true",
-            Code::ConfigConflict,
-            1,
-        ),
-        (
-            "request produce b1 orders.placed-0 key=k1 sequence=4",
-            Code::ConfigConflict,
-            1,
-        ),
-        (
-            "request write-txn-markers b1 orders.placed-0 producer-id=1 result=perhaps",
-            Code::BadValue,
-            67,
-        ),
+        ("producer p max.in.flight.requests.per.connection=6", Code::ConfigConflict, 1),
+        ("produce orders.placed k1 from=order-service enable.idempotence=true", Code::ConfigConflict, 1),
+        ("request produce b1 orders.placed-0 key=k1 sequence=4", Code::ConfigConflict, 1),
+        ("request write-txn-markers b1 orders.placed-0 producer-id=1 result=perhaps", Code::BadValue, 67),
     ];
     for (line, code, column) in table {
         let found = error(&format!("{WORLD}{line}"));
-        assert_eq!(
-            (found.0, found.1, found.2),
-            (*code, FIRST, *column),
-            "{line}: {}",
-            found.3
-        );
+        assert_eq!((found.0, found.1, found.2), (*code, FIRST, *column), "{line}: {}", found.3);
     }
     let whole: &[(&str, Code, u32, u32)] = &[
         ("# nothing\n", Code::NoCluster, 1, 1),
@@ -135,12 +106,7 @@ fn every_mistake_has_its_code_and_place() {
     ];
     for (text, code, line, column) in whole {
         let found = error(text);
-        assert_eq!(
-            (found.0, found.1, found.2),
-            (*code, *line, *column),
-            "{text}: {}",
-            found.3
-        );
+        assert_eq!((found.0, found.1, found.2), (*code, *line, *column), "{text}: {}", found.3);
     }
     let long_line = format!("# {}", "x".repeat(limits::LINE_CHARACTERS));
     assert_eq!(error(&long_line).0, Code::LineTooLong);
@@ -156,29 +122,19 @@ fn every_mistake_has_its_code_and_place() {
         Code::RunTooLong,
         Code::TooMuchWork,
     ];
-    let tested: BTreeSet<Code> = table
-        .iter()
-        .map(|row| row.1)
-        .chain(whole.iter().map(|row| row.1))
-        .collect();
+    let tested: BTreeSet<Code> = table.iter().map(|row| row.1).chain(whole.iter().map(|row| row.1)).collect();
     let untested: Vec<&Code> = Code::ALL
         .iter()
         .filter(|code| !tested.contains(code) && !of_the_run.contains(code))
         .filter(|code| !matches!(code, Code::LineTooLong | Code::TextTooLong))
         .collect();
-    assert!(
-        untested.is_empty(),
-        "no mistake in the table has these codes: {untested:?}"
-    );
+    assert!(untested.is_empty(), "no mistake in the table has these codes: {untested:?}");
 }
 
 #[test]
 fn sentences_say_what_would_be_right() {
     let table = [
-        (
-            "crash b9",
-            "line 7, column 7: unknown broker b9; this cluster has b1, b2, b3",
-        ),
+        ("crash b9", "line 7, column 7: unknown broker b9; this cluster has b1, b2, b3"),
         (
             "expect orders.placed-0 lag=1",
             "line 7, column 24: lag cannot be asked about this subject; one can ask leader, epoch, partition-epoch, isr, elr, \
@@ -188,10 +144,7 @@ fn sentences_say_what_would_be_right() {
             "crash",
             "line 7, column 1: nothing follows crash; process is needed: a broker or controller such as b1 or c1",
         ),
-        (
-            "start b1 b9",
-            "line 7, column 10: unknown broker b9; this cluster has b1, b2, b3",
-        ),
+        ("start b1 b9", "line 7, column 10: unknown broker b9; this cluster has b1, b2, b3"),
         (
             "commit orders.placed-0 42",
             "line 7, column 24: one word too many: 42; write commit PARTITION [offset=…] [by=…]",
@@ -251,11 +204,7 @@ fn every_command_is_read() {
     let story = Story::parse(&format!("{WORLD}{lines}")).unwrap_or_else(|error| panic!("{error}"));
     let texts: Vec<&str> = story.lines.iter().map(|line| line.text.as_str()).collect();
     for spec in COMMANDS {
-        assert!(
-            texts.iter().any(|text| text.starts_with(spec.name)),
-            "{} is not in the test",
-            spec.name
-        );
+        assert!(texts.iter().any(|text| text.starts_with(spec.name)), "{} is not in the test", spec.name);
     }
 }
 
@@ -283,12 +232,7 @@ fn another_acks_is_another_producer() {
     };
     check(
         "produce orders.placed k acks=1\nproduce orders.placed k\nproduce orders.placed k acks=0\nproduce orders.placed k acks=0",
-        &[
-            ("producer", true),
-            ("producer", false),
-            ("producer-acks-0", true),
-            ("producer-acks-0", false),
-        ],
+        &[("producer", true), ("producer", false), ("producer-acks-0", true), ("producer-acks-0", false)],
     );
     check(
         "produce orders.placed k from=order-service\nproduce orders.placed k from=order-service acks=1",
@@ -334,13 +278,7 @@ fn a_producer_does_not_become_idempotent_or_cease_to_be() {
     });
     // The Java client raises a delivery timeout that nobody wrote to linger plus request timeout: 5 + 200000.
     let pair = |name: &str, value: &str| (name.to_string(), value.to_string());
-    assert_eq!(
-        settings.unwrap(),
-        [
-            pair("request.timeout.ms", "200000"),
-            pair("delivery.timeout.ms", "200005")
-        ]
-    );
+    assert_eq!(settings.unwrap(), [pair("request.timeout.ms", "200000"), pair("delivery.timeout.ms", "200005")]);
 }
 
 #[test]

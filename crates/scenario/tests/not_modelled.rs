@@ -55,19 +55,12 @@ fn list() -> String {
 #[test]
 fn every_file_that_simplifies_is_in_the_list_and_the_list_names_no_other() {
     let list = list();
-    let named: BTreeSet<String> = list
-        .split('`')
-        .filter(|word| word.ends_with(".rs"))
-        .map(String::from)
-        .collect();
+    let named: BTreeSet<String> = list.split('`').filter(|word| word.ends_with(".rs")).map(String::from).collect();
     let remarking = remarking();
     let missing: Vec<_> = remarking.difference(&named).collect();
     assert!(missing.is_empty(), "NOT_MODELLED.md does not name {missing:?}");
     let idle: Vec<_> = named.difference(&remarking).collect();
-    assert!(
-        idle.is_empty(),
-        "NOT_MODELLED.md names {idle:?}, which simplify nothing"
-    );
+    assert!(idle.is_empty(), "NOT_MODELLED.md names {idle:?}, which simplify nothing");
 }
 
 #[test]

@@ -297,12 +297,7 @@ fn a_plan_is_generated_and_nothing_moves() {
     let story = "cluster brokers=3
 topic foo assignment=1,2/2,1
 reassign generate foo brokers=3";
-    let story_of = |line: &str| {
-        format!(
-            "{}{line}",
-            story.strip_suffix("reassign generate foo brokers=3").unwrap()
-        )
-    };
+    let story_of = |line: &str| format!("{}{line}", story.strip_suffix("reassign generate foo brokers=3").unwrap());
     check(&story_of(
         "reassign generate foo brokers=3\nexpect printed \"Error: The target replication factor of 2 cannot be reached because only 1 broker(s) are registered or some \
          brokers have all their log directories cordoned.\" \"org.apache.kafka.common.errors.InvalidReplicationFactorException: \
@@ -325,11 +320,7 @@ reassign generate foo brokers=3";
             r#"{{"version":1,"partitions":[{{"topic":"foo","partition":0,"replicas":[{a},{b}],"log_dirs":["any","any"]}},{{"topic":"foo","partition":1,"replicas":[{b},{a}],"log_dirs":["any","any"]}}]}}"#
         )
     };
-    assert!(
-        [one(1, 3), one(3, 1)].iter().any(|expected| expected == lines[4]),
-        "{}",
-        lines[4]
-    );
+    assert!([one(1, 3), one(3, 1)].iter().any(|expected| expected == lines[4]), "{}", lines[4]);
     assert_eq!(lines.len(), 5);
 }
 
@@ -460,10 +451,8 @@ print shell";
         })
         .collect();
     assert_eq!(lines[..3], expected);
-    let correlations: Vec<u32> = lines[..3]
-        .iter()
-        .map(|line| word(line, "correlation id ", ' ').parse().unwrap())
-        .collect();
+    let correlations: Vec<u32> =
+        lines[..3].iter().map(|line| word(line, "correlation id ", ' ').parse().unwrap()).collect();
     assert!(correlations.is_sorted_by(|a, b| a < b), "{correlations:?}");
     assert_eq!(
         lines[3],
@@ -590,7 +579,5 @@ fn what_was_printed_is_compared_letter_by_letter_and_as_a_whole() {
 fn a_name_is_needed_to_be_refused_while_setting_up() {
     let world = "cluster brokers=1\ntopic t assignment=1\n";
     assert_eq!(mistake(&format!("{world}create-partitions t 1")), Code::NotPossible);
-    check(&format!(
-        "{world}create-partitions t 1 as=no\nexpect no error=INVALID_PARTITIONS"
-    ));
+    check(&format!("{world}create-partitions t 1 as=no\nexpect no error=INVALID_PARTITIONS"));
 }

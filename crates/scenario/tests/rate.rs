@@ -88,10 +88,7 @@ fn a_run_with_a_rate_opens_again_as_the_same_run() {
     assert_eq!(again.end(), end, "{text}");
     session.history_mut().seek(end.position);
     again.history_mut().seek(end.position);
-    assert_eq!(
-        again.history().world().state_digest(),
-        session.history().world().state_digest()
-    );
+    assert_eq!(again.history().world().state_digest(), session.history().world().state_digest());
     let acted = session.history_mut().world_at(here).cluster.now.0 - session.begin().time;
     assert_eq!(sent_at(&mut again), [0, 4_000, 8_000, acted + 10_000, acted + 20_000]);
 }

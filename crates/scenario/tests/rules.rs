@@ -86,11 +86,7 @@ const MUTATIONS: &[Mutation] = &[
     },
     Mutation {
         number: "M-09",
-        rules: &[
-            "isr-members-are-current",
-            "proposes-current-incarnation",
-            "fetch-from-current-incarnation",
-        ],
+        rules: &["isr-members-are-current", "proposes-current-incarnation", "fetch-from-current-incarnation"],
         story: "without_broker_epochs_a_restarted_broker_joins_on_old_merits",
         shows: Findings(&["I-17", "I-12"]),
     },
@@ -238,11 +234,7 @@ fn without_its_rule_each_story_turns_red() {
             }
         };
         let rules = mutation.rules.join(", ");
-        let _ = writeln!(
-            table,
-            "{} {rules}\n     {}\n     {what}",
-            mutation.number, mutation.story
-        );
+        let _ = writeln!(table, "{} {rules}\n     {}\n     {what}", mutation.number, mutation.story);
     }
     println!("{table}");
 }
@@ -268,10 +260,7 @@ fn with_its_rule_each_story_stays_green() {
         let mut found = runner.history.track().findings().to_vec();
         found.extend(findings(&mut runner.history, &mut Seen::default()));
         let world = runner.history.world();
-        let texts: Vec<String> = found
-            .iter()
-            .map(|(at, finding)| finding_text(world, *at, finding))
-            .collect();
+        let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
         assert!(texts.is_empty(), "{}:\n{}", mutation.story, texts.join("\n"));
     }
 }
@@ -279,10 +268,7 @@ fn with_its_rule_each_story_stays_green() {
 /// The catalog's last group is this table, in its order.
 #[test]
 fn the_stories_of_missing_rules_are_all_here() {
-    let listed = STORIES
-        .iter()
-        .filter(|story| story.group.is_some())
-        .map(|story| story.name);
+    let listed = STORIES.iter().filter(|story| story.group.is_some()).map(|story| story.name);
     let listed: Vec<&str> = listed.collect();
     let here: Vec<&str> = MUTATIONS.iter().map(|mutation| mutation.story).collect();
     assert_eq!(listed, here);

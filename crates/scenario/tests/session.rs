@@ -29,24 +29,11 @@ fn check_reopens(session: &mut Session) {
     let end = session.end();
     assert_eq!(again.end(), end, "{text}");
     assert_eq!(again.begin(), session.begin());
-    for position in [
-        session.begin().position,
-        (session.begin().position + end.position) / 2,
-        end.position,
-    ] {
-        assert_eq!(
-            digest(&mut again, position),
-            digest(session, position),
-            "position {position} of\n{text}"
-        );
+    for position in [session.begin().position, (session.begin().position + end.position) / 2, end.position] {
+        assert_eq!(digest(&mut again, position), digest(session, position), "position {position} of\n{text}");
     }
     assert_eq!(again.text(), text);
-    let lines = |session: &Session| {
-        session
-            .acts()
-            .map(|done| (done.from, done.line.text.clone()))
-            .collect::<Vec<_>>()
-    };
+    let lines = |session: &Session| session.acts().map(|done| (done.from, done.line.text.clone())).collect::<Vec<_>>();
     assert_eq!(lines(&again), lines(session));
 }
 
@@ -77,19 +64,9 @@ fn acting_at_the_end_leaves_nothing_behind() {
     session.act(end.position, "produce t k2 acks=1").unwrap();
     session.run_on(50_000);
     session.act(u64::MAX, "crash b1").unwrap();
-    let acts: Vec<(&str, bool)> = session
-        .acts()
-        .map(|done| (done.line.text.as_str(), done.by_hand))
-        .collect();
+    let acts: Vec<(&str, bool)> = session.acts().map(|done| (done.line.text.as_str(), done.by_hand)).collect();
     let tail = &acts[acts.len() - 3..];
-    assert_eq!(
-        tail,
-        [
-            ("produce t k1 acks=1", false),
-            ("produce t k2 acks=1", true),
-            ("crash b1", true)
-        ]
-    );
+    assert_eq!(tail, [("produce t k1 acks=1", false), ("produce t k2 acks=1", true), ("crash b1", true)]);
     check_reopens(&mut session);
 }
 

@@ -37,9 +37,7 @@ fn every_story_does_what_it_expects_and_twice_the_same() {
 fn an_outcome_does_not_depend_on_times() {
     let story = find("high_watermark_waits_for_the_slowest_in_sync_replica").unwrap();
     let digests = |seed: u32| {
-        let text = story
-            .text
-            .replace("cluster brokers=3", &format!("cluster brokers=3 seed={seed}"));
+        let text = story.text.replace("cluster brokers=3", &format!("cluster brokers=3 seed={seed}"));
         let (_, runner) = played(story.name, &text);
         let world = runner.history.world();
         (world.state_digest(), world.outcome_digest())
@@ -48,10 +46,7 @@ fn an_outcome_does_not_depend_on_times() {
     assert_ne!(first.0, second.0);
     assert_eq!(first.1, second.1);
     let other = find("a_slow_disk_makes_a_follower_lag").unwrap();
-    assert_ne!(
-        played(other.name, other.text).1.history.world().outcome_digest(),
-        first.1
-    );
+    assert_ne!(played(other.name, other.text).1.history.world().outcome_digest(), first.1);
 }
 
 #[test]
@@ -60,10 +55,7 @@ fn every_story_keeps_the_invariants() {
         let (parsed, mut runner) = played(story.name, story.text);
         let found = unexpected(&parsed, &mut runner.history, &mut Seen::default());
         let world = runner.history.world();
-        let texts: Vec<String> = found
-            .iter()
-            .map(|(at, finding)| finding_text(world, *at, finding))
-            .collect();
+        let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
         assert!(texts.is_empty(), "{}:\n{}", story.name, texts.join("\n"));
     }
 }
@@ -75,10 +67,7 @@ fn every_story_happens_as_recorded() {
         let (story, mut runner) = played(listed.name, &text);
         let happened = recording(&mut runner, story.traces_all());
         let recorded = story.recorded.unwrap_or_default();
-        let difference = recorded
-            .lines()
-            .zip(happened.lines())
-            .position(|(recorded, happened)| recorded != happened);
+        let difference = recorded.lines().zip(happened.lines()).position(|(recorded, happened)| recorded != happened);
         if let Some(line) = difference {
             let of = |text: &str| text.lines().nth(line).unwrap_or_default().to_string();
             panic!(
@@ -96,24 +85,14 @@ fn every_story_happens_as_recorded() {
 #[test]
 fn every_story_is_listed_and_says_what_it_shows() {
     let files = fs::read_dir(folder()).unwrap().map(|entry| entry.unwrap().path());
-    let files: BTreeSet<String> = files
-        .map(|path| path.file_stem().unwrap().to_str().unwrap().into())
-        .collect();
+    let files: BTreeSet<String> = files.map(|path| path.file_stem().unwrap().to_str().unwrap().into()).collect();
     let listed: BTreeSet<String> = STORIES.iter().map(|story| story.name.to_string()).collect();
     assert_eq!(files, listed);
     for story in STORIES {
         let second = story.text.lines().nth(1).unwrap_or_default();
-        assert!(
-            story.summary().ends_with(['.', '?']),
-            "{} begins with a sentence or a question",
-            story.name
-        );
+        assert!(story.summary().ends_with(['.', '?']), "{} begins with a sentence or a question", story.name);
         assert!(second.starts_with("# Source: "), "{} names its source", story.name);
-        assert!(
-            !story.text.contains("\n---\n"),
-            "{} is shipped without its recording",
-            story.name
-        );
+        assert!(!story.text.contains("\n---\n"), "{} is shipped without its recording", story.name);
     }
 }
 
@@ -123,11 +102,7 @@ fn captions_keep_to_the_voice() {
     for story in STORIES {
         for caption in played(story.name, story.text).1.captions {
             let what = format!("{}: {}", story.name, caption.id);
-            assert!(
-                caption.headline.split_whitespace().count() <= 12,
-                "{what}: {}",
-                caption.headline
-            );
+            assert!(caption.headline.split_whitespace().count() <= 12, "{what}: {}", caption.headline);
             assert!(caption.text.matches(". ").count() <= 2, "{what}: {}", caption.text);
             assert!(!caption.headline.contains('!') && !caption.text.contains('!'), "{what}");
             assert!(caption.headline.ends_with('.') && caption.text.ends_with('.'), "{what}");
@@ -172,21 +147,13 @@ fn what_a_run_refuses_has_a_code_and_a_place() {
             "line 5, column 1: still unsettled: t-0 has leo 1 and hw 0, b2 has leo 0 and hw 0 of t-0; \
              it was waited for during 1s",
         ),
-        (
-            "start b1",
-            Code::NotPossible,
-            "line 3, column 1: starting it is not possible here; it runs already",
-        ),
+        ("start b1", Code::NotPossible, "line 3, column 1: starting it is not possible here; it runs already"),
         (
             "topic u assignment=1,2,3\nrule old-session-ends-first off\ncrash b1\npause b1",
             Code::NotPossible,
             "line 6, column 1: pausing it is not possible here; it is down",
         ),
-        (
-            "crash b1\nroll b1",
-            Code::NotPossible,
-            "line 4, column 1: stopping it is not possible here; it is down",
-        ),
+        ("crash b1\nroll b1", Code::NotPossible, "line 4, column 1: stopping it is not possible here; it is down"),
         (
             "cut b2-b1:fetch\nroll b2 max=20s",
             Code::NotSettled,

@@ -27,14 +27,8 @@ static EXCUSED: &[(Vector, &str)] = &[
         ("BR", 64),
         "one of several log directories cannot be used: a broker here has one, which also holds its metadata log, and whose loss ends the process (broker.md 5.5); `lose-disk` is that",
     ),
-    (
-        ("BR", 105),
-        "a directory fails under a running broker, which goes on with the others: see BR-64",
-    ),
-    (
-        ("CT", 60),
-        "a broker reports that one of its directories is offline: see BR-64",
-    ),
+    (("BR", 105), "a directory fails under a running broker, which goes on with the others: see BR-64"),
+    (("CT", 60), "a broker reports that one of its directories is offline: see BR-64"),
 ];
 
 #[test]
@@ -42,11 +36,7 @@ fn every_vector_is_in_a_test_or_excused() {
     let top = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut carried: BTreeMap<Vector, BTreeSet<String>> = BTreeMap::new();
     for file in sources(&top.join("crates")) {
-        let place = file
-            .strip_prefix(&top)
-            .expect("it is below")
-            .to_string_lossy()
-            .replace('\\', "/");
+        let place = file.strip_prefix(&top).expect("it is below").to_string_lossy().replace('\\', "/");
         for vector in named(&fs::read_to_string(&file).expect("it is text")) {
             carried.entry(vector).or_default().insert(place.clone());
         }
@@ -58,10 +48,7 @@ fn every_vector_is_in_a_test_or_excused() {
         .map(|(kind, number)| format!("{kind}-{number:02}"))
         .collect();
     assert!(missing.is_empty(), "no test carries {}", missing.join(", "));
-    let idle: Vec<_> = EXCUSED
-        .iter()
-        .filter(|(vector, _)| carried.contains_key(vector))
-        .collect();
+    let idle: Vec<_> = EXCUSED.iter().filter(|(vector, _)| carried.contains_key(vector)).collect();
     assert!(idle.is_empty(), "excused and tested: {idle:?}");
 
     let page = page(&carried);
@@ -70,11 +57,7 @@ fn every_vector_is_in_a_test_or_excused() {
     if std::env::var("BLESS").is_ok() {
         fs::write(&path, &page).expect("it can be written");
     }
-    assert_eq!(
-        fs::read_to_string(&path).unwrap_or_default(),
-        page,
-        "run it with BLESS=1"
-    );
+    assert_eq!(fs::read_to_string(&path).unwrap_or_default(), page, "run it with BLESS=1");
 }
 
 fn sources(folder: &Path) -> Vec<PathBuf> {
@@ -97,12 +80,7 @@ fn named(text: &str) -> BTreeSet<Vector> {
     let mut found = BTreeSet::new();
     for (kind, small) in [("BR", "br_"), ("CT", "ct_"), ("CL", "cl_")] {
         for (at, _) in text.match_indices(kind) {
-            found.extend(
-                text[at + 2..]
-                    .strip_prefix('-')
-                    .and_then(number)
-                    .map(|number| (kind, number)),
-            );
+            found.extend(text[at + 2..].strip_prefix('-').and_then(number).map(|number| (kind, number)));
         }
         for line in text.lines().filter(|line| line.trim_start().starts_with("fn ")) {
             for (at, _) in line.match_indices(small) {
@@ -145,15 +123,7 @@ fn page(carried: &BTreeMap<Vector, BTreeSet<String>>) -> String {
 #[test]
 fn ranges_of_digits_and_names_are_read() {
     let text = "/// BR-07, CL-8\nfn br_39_br_40_ct_12_a_name() {}\nfn br_100_101_x()";
-    let expected: BTreeSet<Vector> = [
-        ("BR", 7),
-        ("CL", 8),
-        ("BR", 39),
-        ("BR", 40),
-        ("CT", 12),
-        ("BR", 100),
-        ("BR", 101),
-    ]
-    .into();
+    let expected: BTreeSet<Vector> =
+        [("BR", 7), ("CL", 8), ("BR", 39), ("BR", 40), ("CT", 12), ("BR", 100), ("BR", 101)].into();
     assert_eq!(named(text), expected);
 }

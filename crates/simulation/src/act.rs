@@ -151,28 +151,15 @@ pub struct Links {
 
 impl Links {
     pub fn both(a: NodeId, b: NodeId) -> Self {
-        Links {
-            from: a,
-            to: b,
-            purpose: None,
-            both_ways: true,
-        }
+        Links { from: a, to: b, purpose: None, both_ways: true }
     }
 
     pub fn one_way(from: NodeId, to: NodeId) -> Self {
-        Links {
-            from,
-            to,
-            purpose: None,
-            both_ways: false,
-        }
+        Links { from, to, purpose: None, both_ways: false }
     }
 
     #[must_use]
     pub fn only(self, purpose: Purpose) -> Self {
-        Links {
-            purpose: Some(purpose),
-            ..self
-        }
+        Links { purpose: Some(purpose), ..self }
     }
 }

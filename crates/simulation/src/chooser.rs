@@ -28,10 +28,7 @@ pub enum Topic {
     /// How long a timer runs, in µs.
     TimerLength { node: NodeId, timer: Timer },
     /// How many batches above the recovery point survive a power loss. By default none.
-    SurvivingBatches {
-        broker: BrokerId,
-        partition: TopicPartition,
-    },
+    SurvivingBatches { broker: BrokerId, partition: TopicPartition },
 }
 
 /// Answers questions. Any function is one.

@@ -18,10 +18,7 @@ pub struct Chunks<T> {
 
 impl<T> Default for Chunks<T> {
     fn default() -> Self {
-        Chunks {
-            full: Arc::default(),
-            last: Arc::default(),
-        }
+        Chunks { full: Arc::default(), last: Arc::default() }
     }
 }
 
@@ -56,11 +53,7 @@ impl<T: Clone> Chunks<T> {
     }
 
     pub fn get(&self, n: usize) -> Option<&T> {
-        self.full
-            .get(n / CHUNK)
-            .unwrap_or(&self.last)
-            .get(n % CHUNK)
-            .filter(|_| n < self.len())
+        self.full.get(n / CHUNK).unwrap_or(&self.last).get(n % CHUNK).filter(|_| n < self.len())
     }
 
     pub fn get_mut(&mut self, n: usize) -> Option<&mut T> {
@@ -103,10 +96,7 @@ mod tests {
         let mut list = Chunks::default();
         assert!(list.is_empty() && list.get(0).is_none());
         (0..128).for_each(|n| list.push(n));
-        assert_eq!(
-            (list.len(), list.get(63), list.get(127), list.get(128)),
-            (128, Some(&63), Some(&127), None)
-        );
+        assert_eq!((list.len(), list.get(63), list.get(127), list.get(128)), (128, Some(&63), Some(&127), None));
         assert!(list.iter().rev().eq((0..128).rev().collect::<Vec<_>>().iter()));
     }
 }

@@ -79,21 +79,14 @@ impl ClientTrace {
         }
         for completion in &step.completed {
             match completion {
-                Completion::Sent {
-                    records,
-                    partition,
-                    outcome,
-                    ..
-                } => {
+                Completion::Sent { records, partition, outcome, .. } => {
                     let sign = match outcome {
                         SendOutcome::Acknowledged { .. } => ClientSign::Acknowledged,
                         SendOutcome::Failed { .. } => ClientSign::Failed,
                     };
                     self.add(step, sign, *partition, records.len() as u64);
                 }
-                Completion::Received {
-                    partition, from, next, ..
-                } => {
+                Completion::Received { partition, from, next, .. } => {
                     let records = next.0.abs_diff(from.0);
                     self.add(step, ClientSign::Read, Some(*partition), records);
                 }
@@ -115,14 +108,7 @@ impl ClientTrace {
     }
 
     fn add(&mut self, step: &Step, sign: ClientSign, partition: Option<TopicPartition>, records: u64) {
-        self.marks.push(ClientMark {
-            position: step.number,
-            at: step.at,
-            sign,
-            partition,
-            records,
-            count: 1,
-        });
+        self.marks.push(ClientMark { position: step.number, at: step.at, sign, partition, records, count: 1 });
         if self.marks.len() > MARKS {
             self.thin();
         }
@@ -177,19 +163,13 @@ mod tests {
         let partition = |n| Some(TopicPartition::new(TopicId(1), n));
         let all = 40_000u64;
         for n in 0..all {
-            let sign = if n % 4 == 3 {
-                ClientSign::Refused
-            } else {
-                ClientSign::Acknowledged
-            };
+            let sign = if n % 4 == 3 { ClientSign::Refused } else { ClientSign::Acknowledged };
             trace.add(&step(n), sign, partition((n % 2) as i32), 10);
         }
         assert!(trace.marks().len() <= MARKS);
         let sum = |sign| -> (u64, u64) {
             let of = trace.marks().iter().filter(|mark| mark.sign == sign);
-            of.fold((0, 0), |(count, records), mark| {
-                (count + u64::from(mark.count), records + mark.records)
-            })
+            of.fold((0, 0), |(count, records), mark| (count + u64::from(mark.count), records + mark.records))
         };
         assert_eq!(sum(ClientSign::Refused), (all / 4, all / 4 * 10));
         assert_eq!(sum(ClientSign::Acknowledged), (all / 4 * 3, all / 4 * 30));

@@ -172,10 +172,7 @@ impl Cluster {
         let mut acts = Vec::from_iter(self.next_due());
         for link in self.network.links() {
             for direction in [Direction::Request, Direction::Response] {
-                let runs = self
-                    .slots
-                    .get(&link.receiver(direction))
-                    .is_some_and(|slot| !slot.paused);
+                let runs = self.slots.get(&link.receiver(direction)).is_some_and(|slot| !slot.paused);
                 let may_arrive = link.head_arrives_at(direction).is_some()
                     || link.lane(direction).condition.held && link.head_arrives_if_let_through(direction);
                 if runs && may_arrive {
@@ -217,18 +214,11 @@ impl Cluster {
                 Happening::Waited
             }
         };
-        Step {
-            at: self.now,
-            happening,
-            ..doing.step
-        }
+        Step { at: self.now, happening, ..doing.step }
     }
 
     pub(crate) fn moment(&self) -> Moment {
-        Moment {
-            step: self.steps,
-            at: self.now,
-        }
+        Moment { step: self.steps, at: self.now }
     }
 
     /// The earliest entry of the schedule happens.
@@ -323,11 +313,7 @@ impl Cluster {
                     self.reschedule(id, Direction::Request);
                 }
                 self.run(receiver, Input::Disconnected(connection), doing);
-                Happening::Disconnected {
-                    connection,
-                    told: receiver,
-                    because,
-                }
+                Happening::Disconnected { connection, told: receiver, because }
             }
             Content::Message(_) if !runs => {
                 link.close(receiver, false, now, doing.step.number);
@@ -354,8 +340,7 @@ impl Cluster {
     fn lose(&mut self, id: LinkId, direction: Direction, parcel: Parcel) -> Happening {
         let path = self.network.link(id).path(direction);
         self.network.change(path.into(), |condition| condition.lose = false);
-        self.network
-            .change(path.without_purpose().into(), |condition| condition.lose = false);
+        self.network.change(path.without_purpose().into(), |condition| condition.lose = false);
         self.reset(id);
         Happening::Lost {
             connection: self.network.link(id).connection,
@@ -387,11 +372,7 @@ impl Cluster {
             return Happening::TimerOverdue { node, timer };
         }
         self.run(node, Input::Timer(timer), doing);
-        Happening::TimerFired {
-            node,
-            timer,
-            because: alarm.because,
-        }
+        Happening::TimerFired { node, timer, because: alarm.because }
     }
 
     /// A running process handles an input, and what it wants is carried out.
@@ -480,11 +461,7 @@ impl Cluster {
                 Micros(self.ask(topic, least.0, most.0, decide))
             }
         };
-        let alarm = Alarm {
-            at: self.now + length,
-            seq: self.take_seq(),
-            because: self.steps,
-        };
+        let alarm = Alarm { at: self.now + length, seq: self.take_seq(), because: self.steps };
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;
         };
@@ -507,12 +484,7 @@ impl Cluster {
     /// Asks who decides, and brings the answer within bounds.
     pub(crate) fn ask(&mut self, topic: Topic, least: u64, most: u64, decide: &mut Chooser<'_>) -> u64 {
         let asked = self.asked.entry(topic).or_default();
-        let question = Question {
-            topic,
-            nth: *asked,
-            least,
-            most: most.max(least),
-        };
+        let question = Question { topic, nth: *asked, least, most: most.max(least) };
         *asked += 1;
         decide(&question).clamp(question.least, question.most)
     }
@@ -563,9 +535,7 @@ impl Cluster {
 
     /// The brokers of the cluster, running or not.
     pub fn brokers(&self) -> impl Iterator<Item = (BrokerId, &Slot)> {
-        self.slots
-            .iter()
-            .filter_map(|(id, slot)| id.broker().map(|broker| (broker, slot.as_ref())))
+        self.slots.iter().filter_map(|(id, slot)| id.broker().map(|broker| (broker, slot.as_ref())))
     }
 
     /// The client of this name.
@@ -605,13 +575,7 @@ mod tests {
         let mut cluster = Cluster::new(7);
         for name in ["a", "b"] {
             let kind = ClientKind::Admin;
-            operate(
-                &mut cluster,
-                Operation::AddClient {
-                    name: name.into(),
-                    kind,
-                },
-            );
+            operate(&mut cluster, Operation::AddClient { name: name.into(), kind });
         }
         cluster
     }
@@ -621,11 +585,7 @@ mod tests {
     }
 
     fn connection(purpose: Purpose) -> Connection {
-        Connection {
-            from: A,
-            to: B,
-            purpose,
-        }
+        Connection { from: A, to: B, purpose }
     }
 
     /// A asks B something. With `Purpose::Fetch` as a broker would; B is an admin client and never answers by itself.
@@ -790,10 +750,7 @@ mod tests {
         }
         let arrived = |happening: &Happening| matches!(happening, Happening::Arrived { .. });
         assert!(arrived(&order[0]) && arrived(&order[1]), "{order:?}");
-        assert!(
-            matches!(order[2], Happening::TimerFired { timer: t, .. } if t == timer),
-            "{order:?}"
-        );
+        assert!(matches!(order[2], Happening::TimerFired { timer: t, .. } if t == timer), "{order:?}");
     }
 
     #[test]
@@ -835,13 +792,7 @@ mod tests {
         let act = Act::Deliver(connection(Purpose::Fetch), Direction::Request);
         assert!(cluster.enabled().contains(&act));
         let step = cluster.apply(&act, &mut by_seed(7));
-        assert!(matches!(
-            step.happening,
-            Happening::Arrived {
-                correlation: CorrelationId(2),
-                ..
-            }
-        ));
+        assert!(matches!(step.happening, Happening::Arrived { correlation: CorrelationId(2), .. }));
         assert_eq!(settle(&mut cluster), [1]);
     }
 

@@ -116,10 +116,7 @@ mod tests {
             Digest::of(&Shape::Text("high watermark".into())),
             Digest::of(&Shape::Numbers(vec![-1, 42, 45], Some(3))),
         ];
-        assert_eq!(
-            found,
-            [13122864960179561183, 12258851937816840624, 12465919290142972572]
-        );
+        assert_eq!(found, [13122864960179561183, 12258851937816840624, 12465919290142972572]);
     }
 
     #[test]

@@ -49,9 +49,7 @@ impl Step {
     /// The process that acted, if it was a single one.
     pub fn actor(&self) -> Option<NodeId> {
         Some(match &self.happening {
-            Happening::Arrived {
-                connection, direction, ..
-            } => match direction {
+            Happening::Arrived { connection, direction, .. } => match direction {
                 Direction::Request => connection.to,
                 Direction::Response => connection.from,
             },

@@ -27,11 +27,9 @@ type Outcome = Result<(), Ineffective>;
 impl Cluster {
     pub(crate) fn operate<W: Watch>(&mut self, operation: &Operation, doing: &mut Doing<'_, '_, W>) -> Outcome {
         match operation {
-            Operation::AddController { id, config } => self.introduce(
-                NodeId::Controller(*id),
-                ProcessConfig::Controller(config.clone()),
-                doing,
-            ),
+            Operation::AddController { id, config } => {
+                self.introduce(NodeId::Controller(*id), ProcessConfig::Controller(config.clone()), doing)
+            }
             Operation::AddBroker { id, config } => {
                 self.introduce(NodeId::Broker(*id), ProcessConfig::Broker(config.clone()), doing)
             }
@@ -73,11 +71,7 @@ impl Cluster {
                 }
                 Ok(())
             }
-            Operation::Retention {
-                broker,
-                partition,
-                below,
-            } => {
+            Operation::Retention { broker, partition, below } => {
                 let id = NodeId::Broker(*broker);
                 if self.running(id)?.paused {
                     return Err(Ineffective::AlreadyPaused(id));
@@ -139,10 +133,7 @@ impl Cluster {
     }
 
     fn known(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {
-        self.slots
-            .get_mut(&id)
-            .map(Arc::make_mut)
-            .ok_or(Ineffective::Unknown(id))
+        self.slots.get_mut(&id).map(Arc::make_mut).ok_or(Ineffective::Unknown(id))
     }
 
     pub(crate) fn running(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {
@@ -158,10 +149,7 @@ impl Cluster {
         if self.slots.contains_key(&id) {
             return Err(Ineffective::AlreadyThere(id));
         }
-        let config = NodeConfig {
-            process,
-            rules: self.rules.clone(),
-        };
+        let config = NodeConfig { process, rules: self.rules.clone() };
         let slot = Slot {
             process: None,
             disk: Arc::new(Disk::default()),
@@ -262,10 +250,7 @@ impl Cluster {
         let mut after = (*before).clone();
         for (partition, log) in &before.logs {
             let unflushed: Vec<_> = log.batches_from(log.recovery_point()).collect();
-            let topic = Topic::SurvivingBatches {
-                broker,
-                partition: *partition,
-            };
+            let topic = Topic::SurvivingBatches { broker, partition: *partition };
             let survivors = match unflushed.len() as u64 {
                 0 => continue,
                 most => self.ask(topic, 0, most, doing.decide),
@@ -274,10 +259,7 @@ impl Cluster {
                 Some(first_lost) => first_lost.base_offset.max(log.recovery_point()),
                 None => continue,
             };
-            after
-                .log_mut(*partition)
-                .expect("it is a copy")
-                .truncate_to(end, NOTHING_EXPIRES);
+            after.log_mut(*partition).expect("it is a copy").truncate_to(end, NOTHING_EXPIRES);
         }
         doing.watch.harmed(&self.moment(), broker, &before, &after);
         self.known(id)?.disk = Arc::new(after);

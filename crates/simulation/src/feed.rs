@@ -87,11 +87,7 @@ impl Cluster {
     ) -> Result<(), Ineffective> {
         self.running(NodeId::Client(client))?;
         let number = self.take_seq();
-        let feeding = Feeding {
-            client,
-            feed: Arc::new(feed.clone()),
-            due: None,
-        };
+        let feeding = Feeding { client, feed: Arc::new(feed.clone()), due: None };
         self.feeds.insert(number, feeding);
         self.feed(number, doing);
         Ok(())

@@ -30,10 +30,7 @@ pub struct Choice {
 
 impl Choice {
     fn of(act: Act) -> Self {
-        Choice {
-            act,
-            answers: Vec::new(),
-        }
+        Choice { act, answers: Vec::new() }
     }
 
     fn is_default(&self) -> bool {
@@ -141,9 +138,7 @@ impl History {
 
     /// What was or would be chosen at a position.
     pub fn act_at(&self, position: Position) -> Act {
-        self.choices
-            .get(&position)
-            .map_or(Act::Due, |choice| choice.act.clone())
+        self.choices.get(&position).map_or(Act::Due, |choice| choice.act.clone())
     }
 
     /// Goes one step on. In the past, an act other than what happened there drops what came after.
@@ -154,11 +149,7 @@ impl History {
     pub fn advance_with(&mut self, choice: Choice) -> Step {
         let position = self.position();
         if position < self.end {
-            let known = self
-                .choices
-                .get(&position)
-                .cloned()
-                .unwrap_or_else(|| Choice::of(Act::Due));
+            let known = self.choices.get(&position).cloned().unwrap_or_else(|| Choice::of(Act::Due));
             if known == choice {
                 return self.replay_one();
             }
@@ -184,19 +175,13 @@ impl History {
         let before = self.world.clone();
         let step = self.advance(act);
         let changes = diff(&before, &self.world, &step);
-        Observed {
-            act: act.clone(),
-            step,
-            changes,
-        }
+        Observed { act: act.clone(), step, changes }
     }
 
     /// The step that led to a position, looked at closely, and the world after it. The current position stays.
     pub fn step_at(&mut self, position: Position) -> Option<(Observed, World)> {
         let mut found = None;
-        self.steps_at(&[position], &mut |observed, after| {
-            found = Some((observed, after.clone()))
-        });
+        self.steps_at(&[position], &mut |observed, after| found = Some((observed, after.clone())));
         found
     }
 
@@ -245,11 +230,7 @@ impl History {
 
     /// The same, where one more world of this run is at hand.
     fn world_from(&mut self, here: Option<&World>, position: Position) -> World {
-        let (_, checkpoint) = self
-            .checkpoints
-            .range(..=position)
-            .next_back()
-            .expect("position 0 is kept");
+        let (_, checkpoint) = self.checkpoints.range(..=position).next_back().expect("position 0 is kept");
         let candidates = [Some(checkpoint), self.near.as_ref(), Some(&self.world), here];
         let nearest = candidates
             .into_iter()
@@ -272,9 +253,7 @@ impl History {
     /// Goes to the last position whose time is not after `at`.
     pub fn seek_time(&mut self, at: SimTime) {
         let known = self.checkpoints.values().chain(self.near.as_ref()).chain([&self.world]);
-        let nearest = known
-            .filter(|world| world.cluster.now <= at)
-            .max_by_key(|world| world.cluster.steps);
+        let nearest = known.filter(|world| world.cluster.now <= at).max_by_key(|world| world.cluster.steps);
         let mut world = nearest.expect("position 0 is at time zero").clone();
         let mut notes = Notes::default();
         // The world at the last two of every so many steps: the older of them is a little before wherever this ends.
@@ -327,8 +306,7 @@ impl History {
         if let Some(mut before) = self.checks.take() {
             let step = self.replay_one();
             self.track.keep_answers(&step);
-            self.track
-                .findings_of(&step, check_step(&mut before, &step, &self.world));
+            self.track.findings_of(&step, check_step(&mut before, &step, &self.world));
             self.checks = Some(before);
             if step.number.is_multiple_of(STEPS_BETWEEN_CHECKS) {
                 self.track.findings_of(&step, check_all(&self.world));

@@ -106,10 +106,7 @@ pub(crate) fn leading_in(held: &Partition) -> Option<Leading> {
     Some(Leading {
         isr: leader.isr_state.isr().clone(),
         maximal_isr: leader.isr_state.maximal_isr(),
-        proposed_isr: leader
-            .isr_state
-            .sent()
-            .map(|sent| sent.new_isr.iter().map(|(broker, _)| *broker).collect()),
+        proposed_isr: leader.isr_state.sent().map(|sent| sent.new_isr.iter().map(|(broker, _)| *broker).collect()),
         under_min_isr: held.is_under_min_isr(leader),
         epoch_start_offset: leader.epoch_start_offset,
         followers: leader.remote_replicas.iter().map(follower).collect(),
@@ -127,12 +124,7 @@ pub fn proposes(node: &Node, partition: TopicPartition) -> bool {
 pub fn fetches_from(node: &Node, partition: TopicPartition) -> Vec<BrokerId> {
     let Node::Broker(broker) = node else { return Vec::new() };
     let pulls = |fetcher: &Fetcher| fetcher.state(partition).is_some();
-    broker
-        .fetchers
-        .iter()
-        .filter(|(_, fetcher)| pulls(fetcher))
-        .map(|(source, _)| *source)
-        .collect()
+    broker.fetchers.iter().filter(|(_, fetcher)| pulls(fetcher)).map(|(source, _)| *source).collect()
 }
 
 /// Whether a broker process considers itself running, that is registered, caught up and unfenced.
@@ -195,11 +187,9 @@ impl Cluster {
         // A session that begins is told all anew.
         let fetcher = broker(follower).and_then(|broker| broker.fetchers.get(&leader));
         let held = broker(leader).and_then(|broker| broker.partitions.get(&partition));
-        let (Some(held), Some(log), true) = (
-            held,
-            self.log(leader, partition),
-            fetcher.is_some_and(|fetcher| fetcher.in_session),
-        ) else {
+        let (Some(held), Some(log), true) =
+            (held, self.log(leader, partition), fetcher.is_some_and(|fetcher| fetcher.in_session))
+        else {
             return false;
         };
         let told = held.as_leader().and_then(|led| led.replica(follower)?.told);
@@ -230,8 +220,7 @@ impl Cluster {
 
     /// The partitions that the controller has on record.
     pub fn partitions(&self) -> Vec<TopicPartition> {
-        self.metadata()
-            .map_or(Vec::new(), |image| image.partitions.keys().copied().collect())
+        self.metadata().map_or(Vec::new(), |image| image.partitions.keys().copied().collect())
     }
 
     /// Every replica of a partition that a running process holds.

@@ -60,12 +60,7 @@ impl Path {
 
 impl From<Path> for Links {
     fn from(path: Path) -> Links {
-        Links {
-            from: path.from,
-            to: path.to,
-            purpose: path.purpose,
-            both_ways: false,
-        }
+        Links { from: path.from, to: path.to, purpose: path.purpose, both_ways: false }
     }
 }
 
@@ -148,18 +143,11 @@ impl Lane {
     fn push(&mut self, content: Content, now: SimTime, delay: Micros, service: Micros, because: u64) {
         let arrives_at = (now + delay).max(self.last_arrival) + service;
         self.last_arrival = arrives_at;
-        self.parcels.push_back(Parcel {
-            content,
-            sent_at: now,
-            arrives_at,
-            because,
-        });
+        self.parcels.push_back(Parcel { content, sent_at: now, arrives_at, because });
     }
 
     fn ends_closed(&self) -> bool {
-        self.parcels
-            .back()
-            .is_some_and(|parcel| parcel.content == Content::Closed)
+        self.parcels.back().is_some_and(|parcel| parcel.content == Content::Closed)
     }
 }
 
@@ -192,11 +180,7 @@ impl Link {
             Direction::Request => (from, to),
             Direction::Response => (to, from),
         };
-        Path {
-            from,
-            to,
-            purpose: Some(purpose),
-        }
+        Path { from, to, purpose: Some(purpose) }
     }
 
     /// The receiver is busy with a request of this connection and reads no other.
@@ -232,19 +216,13 @@ impl Link {
                 }
                 self.open = true;
                 if expects_an_answer(&envelope) {
-                    self.unanswered.push(Unanswered {
-                        correlation: envelope.correlation,
-                        delivered: false,
-                    });
+                    self.unanswered.push(Unanswered { correlation: envelope.correlation, delivered: false });
                 }
                 let service = self.service + append;
                 self.push(direction, Content::Message(envelope), now, service, because);
             }
             Direction::Response => {
-                let asked = self
-                    .unanswered
-                    .iter()
-                    .position(|u| u.correlation == envelope.correlation);
+                let asked = self.unanswered.iter().position(|u| u.correlation == envelope.correlation);
                 let Some(place) = asked else { return };
                 self.unanswered.remove(place);
                 // The next request was waiting for this answer.
@@ -347,12 +325,7 @@ fn expects_an_answer(envelope: &Envelope) -> bool {
 
 impl Network {
     pub(crate) fn new(seed: u64) -> Self {
-        Network {
-            seed,
-            links: Vec::new(),
-            index: Map::new(),
-            conditions: Map::new(),
-        }
+        Network { seed, links: Vec::new(), index: Map::new(), conditions: Map::new() }
     }
 
     /// All links ever used, in order of first use.
@@ -363,11 +336,7 @@ impl Network {
     /// Links that this network does not share with an earlier copy of it.
     pub fn links_since<'a>(&'a self, earlier: &'a Network) -> impl Iterator<Item = &'a Link> {
         let changed = |(n, link): &(usize, &Arc<Link>)| earlier.links.get(*n).is_none_or(|old| !Arc::ptr_eq(old, link));
-        self.links
-            .iter()
-            .enumerate()
-            .filter(changed)
-            .map(|(_, link)| link.as_ref())
+        self.links.iter().enumerate().filter(changed).map(|(_, link)| link.as_ref())
     }
 
     pub fn find(&self, connection: Connection) -> Option<LinkId> {
@@ -390,10 +359,7 @@ impl Network {
     /// Links that have this process at an end.
     pub(crate) fn links_of(&self, node: NodeId) -> Vec<LinkId> {
         let has_end = |link: &Link| link.connection.from == node || link.connection.to == node;
-        (0..self.links.len() as u32)
-            .map(LinkId)
-            .filter(|id| has_end(self.link(*id)))
-            .collect()
+        (0..self.links.len() as u32).map(LinkId).filter(|id| has_end(self.link(*id))).collect()
     }
 
     /// The link of this name, made at first use.
@@ -423,12 +389,7 @@ impl Network {
 
     /// The condition of one way: what was done to it by name, and what was done to the pair.
     pub fn condition_of(&self, path: Path) -> Condition {
-        let of = |purpose| {
-            self.conditions
-                .get(&Path { purpose, ..path })
-                .copied()
-                .unwrap_or_default()
-        };
+        let of = |purpose| self.conditions.get(&Path { purpose, ..path }).copied().unwrap_or_default();
         let (named, whole) = (of(path.purpose), of(None));
         Condition {
             cut: named.cut || whole.cut,
@@ -442,11 +403,7 @@ impl Network {
     /// done to all purposes of a pair is done to each purpose that has a condition of its own as well.
     pub(crate) fn change(&mut self, links: Links, change: impl Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
         for (from, to) in ways(links) {
-            let path = Path {
-                from,
-                to,
-                purpose: links.purpose,
-            };
+            let path = Path { from, to, purpose: links.purpose };
             change(self.conditions.entry(path).or_default());
             for (other, condition) in &mut self.conditions {
                 if links.purpose.is_none() && (other.from, other.to) == (from, to) && other.purpose.is_some() {
@@ -454,8 +411,7 @@ impl Network {
                 }
             }
         }
-        self.conditions
-            .retain(|_, condition| *condition != Condition::default());
+        self.conditions.retain(|_, condition| *condition != Condition::default());
         let lanes = self.lanes_of(links);
         for (id, direction) in &lanes {
             let condition = self.condition_of(self.link(*id).path(*direction));
@@ -489,10 +445,7 @@ fn packed(connection: Connection) -> (u64, u64) {
         NodeId::Broker(id) => 1 << 32 | u64::from(id.0 as u32),
         NodeId::Client(id) => 2 << 32 | u64::from(id.0),
     };
-    (
-        word(connection.from),
-        word(connection.to) << 4 | connection.purpose as u64,
-    )
+    (word(connection.from), word(connection.to) << 4 | connection.purpose as u64)
 }
 
 fn ways(links: Links) -> impl Iterator<Item = (NodeId, NodeId)> {

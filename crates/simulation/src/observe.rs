@@ -275,10 +275,7 @@ pub enum Change {
 pub fn difference(from: &[BrokerId], to: &[BrokerId]) -> (Vec<BrokerId>, Vec<BrokerId>) {
     let set = |list: &[BrokerId]| list.iter().copied().collect::<Set<_>>();
     let (before, after) = (set(from), set(to));
-    (
-        before.difference(&after).copied().collect(),
-        after.difference(&before).copied().collect(),
-    )
+    (before.difference(&after).copied().collect(), after.difference(&before).copied().collect())
 }
 
 /// What changed between two worlds, one step apart.
@@ -301,10 +298,7 @@ pub fn diff(before: &World, after: &World, step: &Step) -> Vec<Change> {
     explained_changes(step, &mut changes);
     sent_changes(before, after, step, &mut changes);
     let ends = after.ghosts.ends.iter().skip(before.ghosts.ends.len());
-    changes.extend(ends.map(|ended| Change::ProcessEnded {
-        node: ended.node,
-        end: ended.end,
-    }));
+    changes.extend(ends.map(|ended| Change::ProcessEnded { node: ended.node, end: ended.end }));
     controller_changes(before, after, &mut changes);
     link_changes(before, after, &mut changes);
     told_changes(step, &mut changes);
@@ -320,18 +314,10 @@ pub fn metadata_changes(
     let mut written: Map<TopicPartition, Arc<PartitionRegistration>> = Map::new();
     for record in records {
         match &**record {
-            MetadataRecord::RegisterBroker {
-                broker, broker_epoch, ..
-            } => changes.push(Change::BrokerRegistered {
-                broker: *broker,
-                epoch: *broker_epoch,
-            }),
-            MetadataRecord::BrokerRegistrationChange {
-                broker,
-                fenced,
-                in_controlled_shutdown,
-                ..
-            } => {
+            MetadataRecord::RegisterBroker { broker, broker_epoch, .. } => {
+                changes.push(Change::BrokerRegistered { broker: *broker, epoch: *broker_epoch })
+            }
+            MetadataRecord::BrokerRegistrationChange { broker, fenced, in_controlled_shutdown, .. } => {
                 let broker = *broker;
                 match fenced {
                     Some(true) => changes.push(Change::BrokerFenced { broker }),
@@ -359,10 +345,7 @@ pub fn metadata_changes(
                 name: name.clone(),
                 value: value.clone(),
             }),
-            MetadataRecord::Partition {
-                partition,
-                registration,
-            } => {
+            MetadataRecord::Partition { partition, registration } => {
                 if written.is_empty() && !is_created(records, partition.topic) {
                     changes.push(Change::PartitionsAdded {
                         topic: partition.topic,
@@ -403,20 +386,12 @@ fn registration_changes(
     let isr = list(|r| &r.isr);
     if isr != new.isr {
         let to = new.isr.clone();
-        changes.push(Change::IsrChanged {
-            partition,
-            from: isr.clone(),
-            to,
-        });
+        changes.push(Change::IsrChanged { partition, from: isr.clone(), to });
     }
     let elr = list(|r| &r.elr);
     if elr != new.elr {
         let to = new.elr.clone();
-        changes.push(Change::ElrChanged {
-            partition,
-            from: elr.clone(),
-            to,
-        });
+        changes.push(Change::ElrChanged { partition, from: elr.clone(), to });
     }
     if old.is_none_or(|old| old.leader_epoch != new.leader_epoch) {
         let eligible = |leader: BrokerId| old.is_none() || isr.contains(&leader) || elr.contains(&leader);
@@ -432,11 +407,7 @@ fn registration_changes(
     if let Some(old) = old
         && old.replicas != new.replicas
     {
-        changes.push(Change::ReplicasChanged {
-            partition,
-            from: old.replicas.clone(),
-            to: new.replicas.clone(),
-        });
+        changes.push(Change::ReplicasChanged { partition, from: old.replicas.clone(), to: new.replicas.clone() });
     }
 }
 
@@ -447,13 +418,7 @@ fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
     }
     let change = |why: &Why| match (why, step.actor()?) {
         (
-            Why::DuplicateBatch {
-                partition,
-                producer,
-                base_sequence,
-                last_sequence,
-                base_offset,
-            },
+            Why::DuplicateBatch { partition, producer, base_sequence, last_sequence, base_offset },
             NodeId::Broker(broker),
         ) => Some(Change::DuplicateRecognised {
             broker,
@@ -463,10 +428,9 @@ fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
             last_sequence: *last_sequence,
             base_offset: *base_offset,
         }),
-        (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => Some(Change::ProducerEpochBumped {
-            client,
-            producer: *producer,
-        }),
+        (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
+            Some(Change::ProducerEpochBumped { client, producer: *producer })
+        }
         _ => None,
     };
     changes.extend(step.explained.iter().filter_map(change));
@@ -478,10 +442,7 @@ fn told_changes(step: &Step, changes: &mut Vec<Change>) {
         return;
     };
     for completion in &step.completed {
-        changes.push(Change::Told {
-            client,
-            completion: completion.clone(),
-        });
+        changes.push(Change::Told { client, completion: completion.clone() });
     }
 }
 
@@ -507,30 +468,18 @@ fn broker_changes(broker: BrokerId, old: &Slot, new: &Slot, changes: &mut Vec<Ch
     }
     let applied = was.map_or(0, |was| was.metadata.image.end_offset);
     if applied < is.metadata.image.end_offset {
-        changes.push(Change::MetadataApplied {
-            broker,
-            from: applied,
-            to: is.metadata.image.end_offset,
-        });
+        changes.push(Change::MetadataApplied { broker, from: applied, to: is.metadata.image.end_offset });
     }
     for (key, parked) in is.produces.iter() {
         if was.is_none_or(|was| was.produces.get(key).is_none()) {
             let connection = parked.requester.connection;
-            changes.push(Change::ProduceParked {
-                broker,
-                key,
-                connection,
-            });
+            changes.push(Change::ProduceParked { broker, key, connection });
         }
     }
     for (key, parked) in is.fetches.iter() {
         if was.is_none_or(|was| was.fetches.get(key).is_none()) {
             let connection = parked.requester.connection;
-            changes.push(Change::FetchParked {
-                broker,
-                key,
-                connection,
-            });
+            changes.push(Change::FetchParked { broker, key, connection });
         }
     }
 }
@@ -550,12 +499,7 @@ fn log_changes(broker: BrokerId, partition: TopicPartition, old: &Slot, new: &Sl
     let from = before.map_or(Offset::ZERO, |log| log.log_end_offset());
     let to = after.map_or(Offset::ZERO, |log| log.log_end_offset());
     if to < from {
-        changes.push(Change::Truncated {
-            broker,
-            partition,
-            from,
-            to,
-        });
+        changes.push(Change::Truncated { broker, partition, from, to });
     }
     let replica = new.node().and_then(|node| replica_of(node, &new.disk, partition));
     let Some(log) = after else { return };
@@ -584,23 +528,14 @@ fn log_changes(broker: BrokerId, partition: TopicPartition, old: &Slot, new: &Sl
     }
     let flushed = before.map_or(Offset::ZERO, |log| log.recovery_point());
     if log.recovery_point() > flushed {
-        changes.push(Change::Flushed {
-            broker,
-            partition,
-            to: log.recovery_point(),
-        });
+        changes.push(Change::Flushed { broker, partition, to: log.recovery_point() });
     }
     let epoch = before.and_then(|log| log.epochs.entries().last());
     if let Some(entry) = log.epochs.entries().last()
         && replica.is_some_and(|replica| replica.role == Role::Leader && replica.leader_epoch == entry.epoch)
         && epoch.is_none_or(|before| before.epoch < entry.epoch)
     {
-        changes.push(Change::EpochAssigned {
-            broker,
-            partition,
-            epoch: entry.epoch,
-            start_offset: entry.start_offset,
-        });
+        changes.push(Change::EpochAssigned { broker, partition, epoch: entry.epoch, start_offset: entry.start_offset });
     }
 }
 
@@ -637,13 +572,7 @@ fn partition_changes(
     // After what moved it: a fetch, or a change of the ISR.
     let from = before.map_or(Offset::ZERO, |before| before.high_watermark);
     if from != after.high_watermark {
-        changes.push(Change::HighWatermarkMoved {
-            broker,
-            partition,
-            from,
-            to: after.high_watermark,
-            is_leader,
-        });
+        changes.push(Change::HighWatermarkMoved { broker, partition, from, to: after.high_watermark, is_leader });
     }
 }
 
@@ -681,11 +610,7 @@ fn leader_changes(broker: BrokerId, partition: TopicPartition, was: &Leader, is:
 fn sent_changes(before: &World, after: &World, step: &Step, changes: &mut Vec<Change>) {
     for link in after.cluster.network.links_since(&before.cluster.network) {
         for lane in [&link.requests, &link.responses] {
-            let sent = lane
-                .parcels
-                .iter()
-                .rev()
-                .take_while(|parcel| parcel.because == step.number);
+            let sent = lane.parcels.iter().rev().take_while(|parcel| parcel.because == step.number);
             for parcel in sent {
                 if let Content::Message(envelope) = &parcel.content {
                     message_changes(envelope, changes);
@@ -731,10 +656,7 @@ fn message_changes(envelope: &Envelope, changes: &mut Vec<Change>) {
                     broker,
                     reader,
                     partition: answer.partition,
-                    base_offset: answer
-                        .records
-                        .first()
-                        .map_or(Offset::UNKNOWN, |batch| batch.base_offset),
+                    base_offset: answer.records.first().map_or(Offset::UNKNOWN, |batch| batch.base_offset),
                     records: answer.records.iter().map(|batch| batch.records.len() as u32).sum(),
                     high_watermark: answer.high_watermark,
                     diverging_epoch: answer.diverging_epoch,
@@ -755,11 +677,7 @@ fn saved_changes(client: ClientId, old: &Slot, new: &Slot, after: &World, change
         if was.saved().get(name) != Some(saved)
             && let Some(partition) = after.cluster.partition_named(&name.topic, name.partition)
         {
-            changes.push(Change::Saved {
-                client,
-                partition,
-                offset: saved.offset,
-            });
+            changes.push(Change::Saved { client, partition, offset: saved.offset });
         }
     }
 }
@@ -774,13 +692,7 @@ fn controller_changes(before: &World, after: &World, changes: &mut Vec<Change>) 
         }
         let end = old_log.map_or(0, |old| old.len());
         let records = slot.disk.metadata_log.get(end..).unwrap_or_default();
-        let known = |partition| {
-            before
-                .ghosts
-                .partitions
-                .get(&partition)
-                .map(|ghost| ghost.registration.clone())
-        };
+        let known = |partition| before.ghosts.partitions.get(&partition).map(|ghost| ghost.registration.clone());
         changes.extend(metadata_changes(records, known));
     }
 }

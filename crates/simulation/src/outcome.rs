@@ -63,10 +63,7 @@ impl World {
     }
 
     fn named(&self, partition: TopicPartition) -> Named {
-        let topic = self
-            .cluster
-            .metadata()
-            .and_then(|image| image.topic_name(partition.topic));
+        let topic = self.cluster.metadata().and_then(|image| image.topic_name(partition.topic));
         (topic.map_or_else(String::new, ToString::to_string), partition.partition)
     }
 
@@ -101,12 +98,7 @@ impl World {
                     log_start_offset: log.log_start_offset().0,
                     log_end_offset: log.log_end_offset().0,
                     high_watermark: replica.map(|replica| replica.high_watermark.0),
-                    epochs: log
-                        .epochs
-                        .entries()
-                        .iter()
-                        .map(|e| (e.epoch.0, e.start_offset.0))
-                        .collect(),
+                    epochs: log.epochs.entries().iter().map(|e| (e.epoch.0, e.start_offset.0)).collect(),
                     batches: log
                         .batches()
                         .map(|batch| BatchOutcome {

@@ -67,9 +67,7 @@ mod tests {
         schedule.remove((SimTime(4), 4));
         schedule.remove((SimTime(4), 9));
         assert_eq!(schedule.next_at(), Some(SimTime(3)));
-        let order: Vec<Event> = std::iter::from_fn(|| schedule.take_next())
-            .map(|(_, event)| event)
-            .collect();
+        let order: Vec<Event> = std::iter::from_fn(|| schedule.take_next()).map(|(_, event)| event).collect();
         assert_eq!(order, [2, 5, 1, 3].map(event));
     }
 }

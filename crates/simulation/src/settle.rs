@@ -88,16 +88,8 @@ fn clients(world: &World, open: &mut Vec<NotSettled>) {
             open.push(NotSettled::RecordsUntold { client, records });
         }
     }
-    for feeding in world
-        .cluster
-        .feeds
-        .values()
-        .filter(|feeding| feeding.feed.every.is_some())
-    {
-        open.push(NotSettled::RecordsToSend {
-            client: feeding.client,
-            records: feeding.feed.left,
-        });
+    for feeding in world.cluster.feeds.values().filter(|feeding| feeding.feed.every.is_some()) {
+        open.push(NotSettled::RecordsToSend { client: feeding.client, records: feeding.feed.left });
     }
     for link in world.cluster.network.links() {
         if let Some(client) = link.connection.from.client()
@@ -230,10 +222,7 @@ fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<No
 /// Where a consumer will read on.
 fn position(node: &Node, image: &MetadataImage, partition: TopicPartition) -> Option<Offset> {
     let Node::Consumer(consumer) = node else { return None };
-    let named = NamedPartition {
-        topic: image.topics.get(&partition.topic)?.clone(),
-        partition: partition.partition,
-    };
+    let named = NamedPartition { topic: image.topics.get(&partition.topic)?.clone(), partition: partition.partition };
     let assigned = consumer.assigned().get(&named)?;
     assigned.position().map(|position| position.offset)
 }

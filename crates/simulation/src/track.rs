@@ -178,11 +178,7 @@ impl Track {
     pub(crate) fn keep_answers(&mut self, step: &Step) {
         for completion in &step.completed {
             if let Completion::Answered { tag, answer } = completion {
-                self.answers.push(Answered {
-                    position: step.number,
-                    tag: *tag,
-                    answer: answer.clone(),
-                });
+                self.answers.push(Answered { position: step.number, tag: *tag, answer: answer.clone() });
             }
         }
     }
@@ -190,9 +186,7 @@ impl Track {
     /// How the request with this tag had ended by a position; none while it is open.
     pub fn answer(&self, tag: u32, by: Position) -> Option<&Answer> {
         let known = self.answers.iter().rev().find(|answered| answered.tag == tag);
-        known
-            .filter(|answered| answered.position <= by)
-            .map(|answered| &answered.answer)
+        known.filter(|answered| answered.position <= by).map(|answered| &answered.answer)
     }
 
     /// Notes what a step was worth. `changes` is what was noticed in it.
@@ -226,14 +220,7 @@ impl Track {
 
     fn note(&mut self, step: &Step, change: &Change) {
         match change {
-            Change::Appended {
-                broker,
-                partition,
-                as_leader,
-                next_offset,
-                high_watermark,
-                ..
-            } => {
+            Change::Appended { broker, partition, as_leader, next_offset, high_watermark, .. } => {
                 let kind = if *as_leader {
                     self.offsets(step, *partition, *high_watermark, *next_offset);
                     MomentKind::Appended
@@ -242,19 +229,9 @@ impl Track {
                 };
                 self.add(step, kind, Some(*partition), Some(*broker));
             }
-            Change::HighWatermarkMoved {
-                broker,
-                partition,
-                to,
-                is_leader,
-                ..
-            } => {
+            Change::HighWatermarkMoved { broker, partition, to, is_leader, .. } => {
                 let kind = if *is_leader {
-                    let end = self
-                        .lanes
-                        .get(partition)
-                        .and_then(|lane| lane.offsets.last())
-                        .map(|p| p.log_end_offset);
+                    let end = self.lanes.get(partition).and_then(|lane| lane.offsets.last()).map(|p| p.log_end_offset);
                     self.offsets(step, *partition, *to, end.unwrap_or(*to).max(*to));
                     MomentKind::HighWatermarkMoved
                 } else {
@@ -265,35 +242,22 @@ impl Track {
             Change::ProduceSent { to, partition, .. } => {
                 self.add(step, MomentKind::ProduceSent, Some(*partition), Some(*to));
             }
-            Change::ProduceAnswered {
-                broker,
-                partition,
-                error,
-                ..
-            } if error.is_error() => self.add(step, MomentKind::ProduceRefused, Some(*partition), Some(*broker)),
+            Change::ProduceAnswered { broker, partition, error, .. } if error.is_error() => {
+                self.add(step, MomentKind::ProduceRefused, Some(*partition), Some(*broker))
+            }
             Change::DuplicateRecognised { broker, partition, .. } => {
                 self.add(step, MomentKind::DuplicateRecognised, Some(*partition), Some(*broker));
             }
             Change::ProducerEpochBumped { .. } => self.add(step, MomentKind::ProducerEpochBumped, None, None),
-            Change::FetchAnswered {
-                broker,
-                partition,
-                error,
-                ..
-            } if error.is_error() => self.add(step, MomentKind::FetchRefused, Some(*partition), Some(*broker)),
-            Change::FetchAnswered {
-                broker,
-                partition,
-                records: 1..,
-                ..
-            } => self.add(step, MomentKind::FetchAnswered, Some(*partition), Some(*broker)),
-            Change::FollowerHeard {
-                follower,
-                partition,
-                knew,
-                asked_for,
-                ..
-            } if knew != asked_for => self.add(step, MomentKind::Fetched, Some(*partition), Some(*follower)),
+            Change::FetchAnswered { broker, partition, error, .. } if error.is_error() => {
+                self.add(step, MomentKind::FetchRefused, Some(*partition), Some(*broker))
+            }
+            Change::FetchAnswered { broker, partition, records: 1.., .. } => {
+                self.add(step, MomentKind::FetchAnswered, Some(*partition), Some(*broker))
+            }
+            Change::FollowerHeard { follower, partition, knew, asked_for, .. } if knew != asked_for => {
+                self.add(step, MomentKind::Fetched, Some(*partition), Some(*follower))
+            }
             Change::Saved { partition, .. } => self.add(step, MomentKind::ConsumerSaved, Some(*partition), None),
             Change::IsrProposed { broker, partition, .. } => {
                 self.add(step, MomentKind::IsrProposed, Some(*partition), Some(*broker));
@@ -369,12 +333,7 @@ impl Track {
 
     fn offsets(&mut self, step: &Step, partition: TopicPartition, high_watermark: Offset, log_end_offset: Offset) {
         let lane = self.lanes.entry(partition).or_default();
-        let point = OffsetPoint {
-            position: step.number,
-            at: step.at,
-            high_watermark,
-            log_end_offset,
-        };
+        let point = OffsetPoint { position: step.number, at: step.at, high_watermark, log_end_offset };
         lane.add(point);
     }
 
@@ -394,8 +353,7 @@ impl Track {
     }
 
     fn place_in_moments(&self, position: Position) -> usize {
-        self.moments
-            .partition_point(|moment| Position::from(moment.position) < position)
+        self.moments.partition_point(|moment| Position::from(moment.position) < position)
     }
 
     fn unpacked(&self, range: Range<usize>) -> impl DoubleEndedIterator<Item = Moment> + ExactSizeIterator {
@@ -441,8 +399,7 @@ impl Track {
 
     /// Forgets everything after a position.
     pub(crate) fn truncate(&mut self, position: Position) {
-        self.moments
-            .retain(|moment| Position::from(moment.position) <= position);
+        self.moments.retain(|moment| Position::from(moment.position) <= position);
         self.findings.retain(|(at, _)| *at <= position);
         self.clients.truncate(position);
         self.answers.retain(|answered| answered.position <= position);

@@ -139,12 +139,7 @@ impl Watch for Watching<'_> {
     }
 
     fn ended(&mut self, moment: &Moment, id: NodeId, end: End) {
-        self.ghosts.ends.push(Ended {
-            node: id,
-            end,
-            at: moment.at,
-            step: moment.step,
-        });
+        self.ghosts.ends.push(Ended { node: id, end, at: moment.at, step: moment.step });
         if let (NodeId::Broker(broker), End::Crashed | End::PowerLost | End::DiskLost) = (id, end) {
             self.ghosts.harmed(broker, |harm| harm.unclean_ends += 1);
         }
@@ -198,10 +193,7 @@ impl Watching<'_> {
         };
         match &envelope.body {
             Body::Request(Request::Produce(produce)) => {
-                produce
-                    .batches
-                    .iter()
-                    .for_each(|(partition, _)| look(*partition, false));
+                produce.batches.iter().for_each(|(partition, _)| look(*partition, false));
             }
             Body::Request(Request::WriteTxnMarkers(write)) => {
                 let written = write.markers.iter().flat_map(|marker| &marker.partitions);
@@ -213,17 +205,11 @@ impl Watching<'_> {
             }
             Body::Response(Response::Fetch(fetch)) => {
                 for answer in &fetch.partitions {
-                    look(
-                        answer.partition,
-                        answer.error.is_error() || answer.diverging_epoch.is_some(),
-                    );
+                    look(answer.partition, answer.error.is_error() || answer.diverging_epoch.is_some());
                 }
             }
             Body::Response(Response::AlterPartition(altered)) => {
-                altered
-                    .partitions
-                    .iter()
-                    .for_each(|answer| look(answer.partition, false));
+                altered.partitions.iter().for_each(|answer| look(answer.partition, false));
             }
             Body::Response(Response::MetadataFetch(_) | Response::BrokerHeartbeat(_)) if news => {
                 disk.logs.keys().for_each(|partition| look(*partition, true));
@@ -274,12 +260,7 @@ impl Watching<'_> {
                 let known = before.map(|replica| replica.high_watermark);
                 self.lost(moment, broker, partition, old, new_end, LossCause::Truncation, known);
             }
-            self.notes.changes.push(Change::Truncated {
-                broker,
-                partition,
-                from: old_end,
-                to: new_end,
-            });
+            self.notes.changes.push(Change::Truncated { broker, partition, from: old_end, to: new_end });
         } else if new_end > old_end.max(log.log_start_offset()) {
             self.notes.changes.push(Change::Appended {
                 broker,
@@ -336,31 +317,19 @@ impl Watching<'_> {
 
     /// Reads what the controller added to the metadata log.
     fn controller_wrote(&mut self, moment: &Moment, node: &Node, disk: &Disk, input: Option<&Input<'_>>) {
-        let records = disk
-            .metadata_log
-            .get(self.ghosts.metadata_end as usize..)
-            .unwrap_or_default();
+        let records = disk.metadata_log.get(self.ghosts.metadata_end as usize..).unwrap_or_default();
         if records.is_empty() {
             return;
         }
-        let known = |partition| {
-            self.ghosts
-                .partitions
-                .get(&partition)
-                .map(|ghost| ghost.registration.clone())
-        };
+        let known = |partition| self.ghosts.partitions.get(&partition).map(|ghost| ghost.registration.clone());
         self.notes.changes.extend(metadata_changes(records, known));
         self.ghosts.metadata_end += records.len() as u64;
         // A new partition, another number of replicas or another setting: nothing else moves min ISR.
         let mut min_isr_of: Vec<TopicPartition> = Vec::new();
         for record in records {
             match &**record {
-                MetadataRecord::Partition {
-                    partition,
-                    registration,
-                } => {
-                    self.ghosts
-                        .registered(moment, *partition, registration.clone(), Election::Clean, false);
+                MetadataRecord::Partition { partition, registration } => {
+                    self.ghosts.registered(moment, *partition, registration.clone(), Election::Clean, false);
                     min_isr_of.push(*partition);
                 }
                 MetadataRecord::PartitionChange { partition, change } => {
@@ -392,8 +361,7 @@ impl Watching<'_> {
         }
         if let Some(image) = image_of(node) {
             for partition in min_isr_of {
-                self.ghosts
-                    .min_isr_is(partition, image.effective_min_insync_replicas(partition));
+                self.ghosts.min_isr_is(partition, image.effective_min_insync_replicas(partition));
             }
         }
     }
@@ -467,10 +435,7 @@ impl Watching<'_> {
             self.ghosts.carried(envelope, batch.size_in_bytes());
         }
         if matches!(node, Node::Admin(_)) {
-            let firsts = produce
-                .batches
-                .iter()
-                .map(|(partition, batch)| (*partition, batch.records[0].id));
+            let firsts = produce.batches.iter().map(|(partition, batch)| (*partition, batch.records[0].id));
             self.ghosts.raw.insert((client, envelope.correlation), firsts.collect());
         }
     }
@@ -487,9 +452,7 @@ impl Watching<'_> {
             let told = answer.partitions.iter().find(|p| p.partition == partition);
             let outcome = match told {
                 Some(told) if told.error.is_error() => Outcome::Refused(told.error),
-                Some(told) => Outcome::Acknowledged {
-                    base_offset: Some(told.base_offset),
-                },
+                Some(told) => Outcome::Acknowledged { base_offset: Some(told.base_offset) },
                 None => Outcome::Unknown,
             };
             self.ghosts.tell(moment, &[first], outcome);
@@ -500,20 +463,12 @@ impl Watching<'_> {
         match completion {
             Completion::Sent { records, outcome, .. } => {
                 let outcome = match outcome {
-                    SendOutcome::Acknowledged { base_offset } => Outcome::Acknowledged {
-                        base_offset: *base_offset,
-                    },
+                    SendOutcome::Acknowledged { base_offset } => Outcome::Acknowledged { base_offset: *base_offset },
                     SendOutcome::Failed { error, .. } => Outcome::Failed(*error),
                 };
                 self.ghosts.tell(moment, records, outcome);
             }
-            Completion::Received {
-                partition,
-                batches,
-                from,
-                next,
-                ..
-            } => {
+            Completion::Received { partition, batches, from, next, .. } => {
                 let reads = self.ghosts.reads.entry((client, *partition)).or_default();
                 let told = self.ghosts.assigned.remove(&(client, partition.partition));
                 if let Some(last) = reads.last()
@@ -532,8 +487,7 @@ impl Watching<'_> {
                 note_read(Arc::make_mut(reads), batches, *from, *next);
             }
             Completion::Answered {
-                answer: Answer::Disconnected | Answer::NotExpected | Answer::Response(_),
-                ..
+                answer: Answer::Disconnected | Answer::NotExpected | Answer::Response(_), ..
             }
             | Completion::ReadFailed { .. } => {}
         }
@@ -561,11 +515,8 @@ fn how_elected(old: &PartitionRegistration, leader: Option<BrokerId>, consent: i
 /// Adds what a consumer was given; runs that continue each other are one.
 fn note_read(reads: &mut Vec<Read>, batches: &[Arc<RecordBatch>], from: Offset, next: Offset) {
     for batch in batches {
-        let read = Read {
-            from: batch.base_offset.max(from),
-            next: batch.next_offset().min(next),
-            epoch: batch.leader_epoch,
-        };
+        let read =
+            Read { from: batch.base_offset.max(from), next: batch.next_offset().min(next), epoch: batch.leader_epoch };
         match reads.last_mut() {
             Some(last) if last.next == read.from && last.epoch == read.epoch => last.next = read.next,
             _ => reads.push(read),
@@ -576,10 +527,7 @@ fn note_read(reads: &mut Vec<Read>, batches: &[Arc<RecordBatch>], from: Offset, 
 impl Sender {
     fn note_send(&mut self, id: RecordId, moment: &Moment) {
         while self.records.len() <= id.n as usize {
-            self.records.push(RecordGhost {
-                sent_at: moment.at,
-                batch: None,
-            });
+            self.records.push(RecordGhost { sent_at: moment.at, batch: None });
         }
     }
 
@@ -765,11 +713,7 @@ impl Ghosts {
     }
 
     fn min_isr_is(&mut self, partition: TopicPartition, now: i32) {
-        if self
-            .partitions
-            .get(&partition)
-            .is_none_or(|ghost| ghost.least_min_isr <= now)
-        {
+        if self.partitions.get(&partition).is_none_or(|ghost| ghost.least_min_isr <= now) {
             return;
         }
         if let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) {
@@ -780,12 +724,7 @@ impl Ghosts {
     /// Something happened to a broker that hosts replicas.
     fn harmed(&mut self, broker: BrokerId, count: impl Fn(&mut Harm)) {
         let hosted = |ghost: &PartitionGhost| ghost.registration.replicas.contains(&broker);
-        let partitions: Vec<_> = self
-            .partitions
-            .iter()
-            .filter(|(_, ghost)| hosted(ghost))
-            .map(|(p, _)| *p)
-            .collect();
+        let partitions: Vec<_> = self.partitions.iter().filter(|(_, ghost)| hosted(ghost)).map(|(p, _)| *p).collect();
         for partition in partitions {
             self.harmed_partition(partition, &count);
         }
@@ -809,22 +748,14 @@ impl Ghosts {
         let sender = self.senders.entry(first.producer).or_default();
         let place = match records {
             // A raw request names its batch by the first record only.
-            [only] => sender
-                .records
-                .get(only.n as usize)
-                .and_then(|record| record.batch)
-                .map(|place| place as usize),
+            [only] => sender.records.get(only.n as usize).and_then(|record| record.batch).map(|place| place as usize),
             _ => None,
         };
         let place = place.unwrap_or_else(|| sender.place_of(records, moment));
         if let Some(ghost) = sender.batches.get_mut(place)
             && ghost.told.is_none()
         {
-            ghost.told = Some(Told {
-                outcome,
-                at: moment.at,
-                step: moment.step,
-            });
+            ghost.told = Some(Told { outcome, at: moment.at, step: moment.step });
             sender.told += ghost.records;
         }
     }

@@ -115,19 +115,13 @@ impl SteadyProduce {
         let first = self.sent;
         self.sent += records;
         let record = |n| RecordToSend {
-            id: RecordId {
-                producer: self.producer,
-                n,
-            },
+            id: RecordId { producer: self.producer, n },
             key: None,
             value: Some(self.value.clone()),
             headers: Vec::new(),
             partition: Some(partition),
         };
-        Command::Send {
-            topic: self.topic.clone(),
-            records: (first..self.sent).map(record).collect(),
-        }
+        Command::Send { topic: self.topic.clone(), records: (first..self.sent).map(record).collect() }
     }
 }
 
@@ -154,12 +148,7 @@ pub fn fast_forward(world: &mut World, load: &mut SteadyProduce, length: Micros)
             figures.idle_steps += u64::from(notes.changes.is_empty() && step.completed.is_empty());
         }
         for completion in &step.completed {
-            if let Completion::Sent {
-                records,
-                outcome: SendOutcome::Acknowledged { .. },
-                ..
-            } = completion
-            {
+            if let Completion::Sent { records, outcome: SendOutcome::Acknowledged { .. }, .. } = completion {
                 figures.acknowledged += records.len() as u64;
             }
         }
@@ -176,32 +165,17 @@ impl Workload {
         if let Some(rule) = shape.without {
             operate(&mut history, Operation::SwitchRule { rule, on: false });
         }
-        operate(
-            &mut history,
-            Operation::AddController {
-                id: CONTROLLER,
-                config: ControllerConfig::default(),
-            },
-        );
+        operate(&mut history, Operation::AddController { id: CONTROLLER, config: ControllerConfig::default() });
         for n in 1..=shape.brokers {
             let config = BrokerConfig::default();
-            operate(
-                &mut history,
-                Operation::AddBroker {
-                    id: BrokerId(n),
-                    config,
-                },
-            );
+            operate(&mut history, Operation::AddBroker { id: BrokerId(n), config });
         }
         let producer = ProducerConfig {
             acks: shape.acks,
             enable_idempotence: shape.acks == Acks::All,
             ..ProducerConfig::default()
         };
-        let mut kinds = vec![
-            ("admin", ClientKind::Admin),
-            ("producer", ClientKind::Producer(producer)),
-        ];
+        let mut kinds = vec![("admin", ClientKind::Admin), ("producer", ClientKind::Producer(producer))];
         if shape.consumer {
             kinds.push(("consumer", ClientKind::Consumer(ConsumerConfig::default())));
         }
@@ -231,19 +205,12 @@ impl Workload {
                 partitions: self.shape.partitions,
                 replication_factor: self.shape.replication_factor,
             },
-            configs: vec![(
-                "min.insync.replicas".into(),
-                self.shape.min_insync_replicas.to_string().into(),
-            )],
+            configs: vec![("min.insync.replicas".into(), self.shape.min_insync_replicas.to_string().into())],
         };
         let request = Request::CreateTopics(CreateTopicsRequest { topics: vec![topic] });
         self.command(
             ClientId(0),
-            Command::Request {
-                to: NodeId::Controller(CONTROLLER),
-                request: Box::new(request),
-                tag: 0,
-            },
+            Command::Request { to: NodeId::Controller(CONTROLLER), request: Box::new(request), tag: 0 },
         );
         self.history.run_until(|world| {
             let partitions = world.cluster.partitions();
@@ -259,8 +226,7 @@ impl Workload {
     }
 
     pub fn command(&mut self, client: ClientId, command: Command) {
-        self.history
-            .advance(&Act::Operate(Operation::Command { client, command }));
+        self.history.advance(&Act::Operate(Operation::Command { client, command }));
     }
 
     pub fn operate(&mut self, operation: Operation) {
@@ -298,9 +264,6 @@ impl Workload {
     pub fn acknowledged(&self) -> u64 {
         let senders = self.history.world().ghosts.senders.values();
         let told = |batch: &&crate::ghost::BatchGhost| matches!(batch.told, Some(told) if matches!(told.outcome, crate::ghost::Outcome::Acknowledged { .. }));
-        senders
-            .flat_map(|sender| sender.batches.iter().filter(told))
-            .map(|batch| u64::from(batch.records))
-            .sum()
+        senders.flat_map(|sender| sender.batches.iter().filter(told)).map(|batch| u64::from(batch.records)).sum()
     }
 }

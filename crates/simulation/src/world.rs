@@ -16,10 +16,7 @@ pub struct World {
 
 impl World {
     pub fn new(seed: u64) -> Self {
-        World {
-            cluster: Cluster::new(seed),
-            ghosts: Ghosts::default(),
-        }
+        World { cluster: Cluster::new(seed), ghosts: Ghosts::default() }
     }
 
     /// Applies an act with the default answers.

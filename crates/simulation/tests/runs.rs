@@ -28,10 +28,7 @@ const SECOND: Micros = Micros(1_000_000);
 
 #[test]
 fn steady_produce_is_replicated_acknowledged_and_read() {
-    let mut run = Workload::start(Shape {
-        consumer: true,
-        ..Shape::default()
-    });
+    let mut run = Workload::start(Shape { consumer: true, ..Shape::default() });
     run.produce_for(SECOND);
     run.run_for(SECOND);
     assert_eq!(run.acknowledged(), 100);
@@ -43,31 +40,20 @@ fn steady_produce_is_replicated_acknowledged_and_read() {
             assert_eq!(replica.high_watermark, replica.log_end_offset, "{partition:?} b{n}");
         }
     }
-    let read: i64 = world
-        .ghosts
-        .reads
-        .values()
-        .flat_map(|reads| reads.iter())
-        .map(|read| read.next.0 - read.from.0)
-        .sum();
+    let read: i64 =
+        world.ghosts.reads.values().flat_map(|reads| reads.iter()).map(|read| read.next.0 - read.from.0).sum();
     assert_eq!(read, 100);
     assert_eq!(check_all(world), []);
     assert_eq!(settled(world), Ok(()));
 }
 
 fn seed_of(seed: u64) -> Shape {
-    Shape {
-        seed,
-        ..Shape::default()
-    }
+    Shape { seed, ..Shape::default() }
 }
 
 /// Every kind of harm, one after the other, with records in between.
 fn rough_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape {
-        consumer: true,
-        ..shape
-    });
+    let mut run = Workload::start(Shape { consumer: true, ..shape });
     run.produce_for(SECOND);
     run.operate(Operation::Crash(NodeId::Broker(BrokerId(1))));
     run.produce_for(Micros(12_000_000));
@@ -178,23 +164,12 @@ fn what_ghosts_notice_is_what_changed() {
         let act = run.history.act_at(world.cluster.steps);
         let mut notes = Notes::default();
         let step = world.apply(&act, &mut by_seed(3), &mut notes);
-        let changed: BTreeSet<String> = diff(&before, &world, &step)
-            .iter()
-            .filter(is_watched)
-            .map(|c| format!("{c:?}"))
-            .collect();
-        let noticed: BTreeSet<String> = notes
-            .changes
-            .iter()
-            .filter(is_watched)
-            .map(|c| format!("{c:?}"))
-            .collect();
+        let changed: BTreeSet<String> =
+            diff(&before, &world, &step).iter().filter(is_watched).map(|c| format!("{c:?}")).collect();
+        let noticed: BTreeSet<String> = notes.changes.iter().filter(is_watched).map(|c| format!("{c:?}")).collect();
         // A process that starts or ends is not an input; its replicas come and go with it.
         if changed != noticed {
-            panic!(
-                "step {} {:?}\nchanged {changed:#?}\nnoticed {noticed:#?}",
-                step.number, step.happening
-            );
+            panic!("step {} {:?}\nchanged {changed:#?}\nnoticed {noticed:#?}", step.number, step.happening);
         }
         seen += changed.len();
     }
@@ -204,19 +179,12 @@ fn what_ghosts_notice_is_what_changed() {
 /// A leader that is cut off from everybody but its producer goes on with acks=1, below min ISR in the end, while another one
 /// is elected; then it returns with records that nobody else has.
 fn divergent_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape {
-        partitions: 1,
-        acks: Acks::Leader,
-        ..shape
-    });
+    let mut run = Workload::start(Shape { partitions: 1, acks: Acks::Leader, ..shape });
     run.produce_for(SECOND);
     let cluster = &run.history.world().cluster;
     let partition = cluster.partitions()[0];
     let leader = NodeId::Broker(cluster.registration(partition).unwrap().leader.unwrap());
-    let others = cluster
-        .slots
-        .keys()
-        .filter(|id| id.client().is_none() && **id != leader);
+    let others = cluster.slots.keys().filter(|id| id.client().is_none() && **id != leader);
     let links: Vec<Links> = others.map(|other| Links::both(leader, *other)).collect();
     // First the followers, so that they leave the ISR, then the controller too.
     let (_, followers) = links.split_first().unwrap();
@@ -243,15 +211,9 @@ fn divergent_run(shape: Shape) -> Workload {
 
 /// Disks lose what was not flushed, or everything, one broker at a time.
 fn lossy_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape {
-        consumer: true,
-        ..shape
-    });
+    let mut run = Workload::start(Shape { consumer: true, ..shape });
     run.produce_for(SECOND);
-    for (n, harm) in [
-        (1, Operation::PowerLoss(BrokerId(1))),
-        (2, Operation::LoseDisk(BrokerId(2))),
-    ] {
+    for (n, harm) in [(1, Operation::PowerLoss(BrokerId(1))), (2, Operation::LoseDisk(BrokerId(2)))] {
         run.operate(harm);
         run.produce_for(Micros(12_000_000));
         run.operate(Operation::Start(NodeId::Broker(BrokerId(n))));
@@ -264,10 +226,7 @@ fn lossy_run(shape: Shape) -> Workload {
 /// One record of an application that writes its own requests.
 fn raw_batch(value: &str) -> RecordBatch {
     RecordBatch::of(Arc::new([Record {
-        id: RecordId {
-            producer: ClientId(0),
-            n: 0,
-        },
+        id: RecordId { producer: ClientId(0), n: 0 },
         key: None,
         value: Some(value.into()),
         headers: Vec::new(),
@@ -281,11 +240,7 @@ fn request(run: &mut Workload, to: NodeId, request: Request) {
 }
 
 fn produce(partition: TopicPartition, batch: RecordBatch) -> Request {
-    Request::Produce(ProduceRequest {
-        acks: Acks::All,
-        timeout: Millis(1_000),
-        batches: vec![(partition, batch)],
-    })
+    Request::Produce(ProduceRequest { acks: Acks::All, timeout: Millis(1_000), batches: vec![(partition, batch)] })
 }
 
 fn leader_of_the_first(run: &Workload) -> (TopicPartition, NodeId) {
@@ -316,11 +271,7 @@ fn refused_run(shape: Shape) -> Workload {
 
 /// Between the records of a transaction and its marker, answers to a producer are lost, and then the leader.
 fn numbered_run(shape: Shape) -> Workload {
-    let mut run = Workload::start(Shape {
-        partitions: 1,
-        consumer: true,
-        ..shape
-    });
+    let mut run = Workload::start(Shape { partitions: 1, consumer: true, ..shape });
     run.produce_for(SECOND);
     let (partition, leader) = leader_of_the_first(&run);
     let producer = ProducerIdAndEpoch { id: 4_000, epoch: 0 };
@@ -340,16 +291,8 @@ fn numbered_run(shape: Shape) -> Workload {
     run.operate(Operation::Crash(leader));
     run.produce_for(Micros(15_000_000));
     let (_, new_leader) = leader_of_the_first(&run);
-    let marker = EndTransactionMarker {
-        result: TransactionResult::Abort,
-        coordinator_epoch: 0,
-    };
-    let markers = vec![WritableTxnMarker {
-        producer,
-        marker,
-        transaction_version: 0,
-        partitions: vec![partition],
-    }];
+    let marker = EndTransactionMarker { result: TransactionResult::Abort, coordinator_epoch: 0 };
+    let markers = vec![WritableTxnMarker { producer, marker, transaction_version: 0, partitions: vec![partition] }];
     let write = Request::WriteTxnMarkers(WriteTxnMarkersRequest { markers });
     request(&mut run, new_leader, write);
     run.operate(Operation::Start(leader));
@@ -369,13 +312,7 @@ fn invariants_hold_through_harm_and_their_twins_are_seen() {
             let before = world.clone();
             let act = run.history.act_at(world.cluster.steps);
             let step = world.apply(&act, &mut by_seed(seed), &mut Notes::default());
-            assert_eq!(
-                check_touched(&before, &world),
-                [],
-                "seed {seed}, step {} {:?}",
-                step.number,
-                step.happening
-            );
+            assert_eq!(check_touched(&before, &world), [], "seed {seed}, step {} {:?}", step.number, step.happening);
             if step.number.is_multiple_of(7) {
                 seen.look(&world);
             }
@@ -390,10 +327,7 @@ fn invariants_hold_through_harm_and_their_twins_are_seen() {
 fn findings(kind: fn(Shape) -> Workload, without: Rule) -> BTreeSet<&'static str> {
     let mut found = BTreeSet::new();
     for seed in 1..4 {
-        let run = kind(Shape {
-            without: Some(without),
-            ..seed_of(seed)
-        });
+        let run = kind(Shape { without: Some(without), ..seed_of(seed) });
         let mut world = World::new(seed);
         let mut glances = Glances::default();
         while world.cluster.steps < run.history.end() {
@@ -419,11 +353,7 @@ fn a_rule_taken_away_is_noticed() {
     check(Rule::FullIsrEmptiesElr, rough_run, &["I-03", "I-14"]);
     check(Rule::TruncationByEpoch, rough_run, &["I-09", "I-10", "I-11", "I-13"]);
     check(Rule::JoinsFromHighWatermark, rough_run, &["I-17", "I-13"]);
-    check(
-        Rule::UnknownFollowerHoldsHighWatermark,
-        rough_run,
-        &["I-09", "I-10", "I-11", "I-13"],
-    );
+    check(Rule::UnknownFollowerHoldsHighWatermark, rough_run, &["I-09", "I-10", "I-11", "I-13"]);
     check(Rule::MinIsrHoldsHighWatermark, divergent_run, &["I-15", "I-11", "I-13"]);
     check(Rule::DuplicatesAreRecognised, numbered_run, &["I-23"]);
 }
@@ -441,10 +371,7 @@ fn checkpoints_stay_few_however_long_the_run() {
 
 #[test]
 fn the_trace_of_a_run_names_its_moments_and_forgets_what_a_fork_drops() {
-    let mut run = Workload::start(Shape {
-        consumer: true,
-        ..Shape::default()
-    });
+    let mut run = Workload::start(Shape { consumer: true, ..Shape::default() });
     run.produce_for(SECOND);
     let count = |history: &History, kind| history.track().moments().filter(|moment| moment.kind == kind).count();
     assert_eq!(count(&run.history, MomentKind::Appended), 10);
@@ -461,21 +388,12 @@ fn the_trace_of_a_run_names_its_moments_and_forgets_what_a_fork_drops() {
 
 #[test]
 fn a_consumer_that_saves_its_position_is_seen_to_do_so() {
-    let mut run = Workload::start(Shape {
-        consumer: true,
-        ..Shape::default()
-    });
+    let mut run = Workload::start(Shape { consumer: true, ..Shape::default() });
     run.produce_for(SECOND);
     let (topic, partition, offset) = (TOPIC.into(), 0, Some(Offset(7)));
-    let command = Command::Save {
-        topic,
-        partition,
-        offset,
-    };
+    let command = Command::Save { topic, partition, offset };
     let client = ClientId(2);
-    let observed = run
-        .history
-        .advance_observed(&Act::Operate(Operation::Command { client, command }));
+    let observed = run.history.advance_observed(&Act::Operate(Operation::Command { client, command }));
     let saved = |change: &Change| matches!(change, Change::Saved { offset: Offset(7), .. });
     assert!(observed.changes.iter().any(saved), "{:?}", observed.changes);
 }

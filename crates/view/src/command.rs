@@ -98,10 +98,8 @@ pub fn purposes() -> Vec<String> {
 }
 
 fn listing(spec: &Spec) -> CommandListing {
-    let menus = spec.menu.iter().map(|(of, label)| MenuListing {
-        of: of.name().to_string(),
-        label: (*label).to_string(),
-    });
+    let menus =
+        spec.menu.iter().map(|(of, label)| MenuListing { of: of.name().to_string(), label: (*label).to_string() });
     let chapter = Group::ALL.iter().find(|(group, _)| *group == spec.group);
     CommandListing {
         name: spec.name.to_string(),
@@ -189,25 +187,13 @@ mod tests {
         let elect = commands.iter().find(|command| command.name == "elect").unwrap();
         assert_eq!(elect.words[0].choices, ["preferred", "unclean"]);
         let config = commands.iter().find(|command| command.name == "config topic").unwrap();
-        assert!(
-            config
-                .settings
-                .iter()
-                .any(|setting| setting.name == "min.insync.replicas")
-        );
+        assert!(config.settings.iter().any(|setting| setting.name == "min.insync.replicas"));
     }
 
     #[test]
     fn what_belongs_into_a_story_alone_is_in_no_menu() {
         let commands = commands();
-        let menus = |name: &str| {
-            commands
-                .iter()
-                .find(|command| command.name == name)
-                .unwrap()
-                .menus
-                .len()
-        };
+        let menus = |name: &str| commands.iter().find(|command| command.name == name).unwrap().menus.len();
         assert_eq!((menus("expect"), menus("say"), menus("cluster")), (0, 0, 0));
         let crash = commands.iter().find(|command| command.name == "crash").unwrap();
         assert!(crash.words[0].many);

@@ -154,10 +154,7 @@ pub fn set_in(cluster: &Cluster) -> Vec<ConfigView> {
                 .configs
                 .iter()
                 .filter(|((of, _), _)| of == resource)
-                .map(|((_, name), value)| ConfigValueView {
-                    name: name.to_string(),
-                    value: value.to_string(),
-                })
+                .map(|((_, name), value)| ConfigValueView { name: name.to_string(), value: value.to_string() })
                 .collect(),
         };
         all.push(of(&ConfigResource::Cluster));
@@ -178,30 +175,23 @@ fn process(slot: &Slot) -> Option<(ConfigScope, Vec<ConfigValueView>)> {
     let differs = |settings: &[Setting], get: &dyn Fn(&str) -> Option<String>| {
         let values = settings.iter().filter_map(|setting| {
             let value = get(setting.name)?;
-            (value != setting.default).then(|| ConfigValueView {
-                name: setting.name.to_string(),
-                value,
-            })
+            (value != setting.default).then(|| ConfigValueView { name: setting.name.to_string(), value })
         });
         values.collect()
     };
     Some(match &slot.config.process {
-        ProcessConfig::Broker(config) => (
-            ConfigScope::Broker,
-            differs(BrokerConfig::SETTINGS, &|name| config.get(name)),
-        ),
-        ProcessConfig::Controller(config) => (
-            ConfigScope::Controller,
-            differs(ControllerConfig::SETTINGS, &|name| config.get(name)),
-        ),
-        ProcessConfig::Producer(config) => (
-            ConfigScope::Producer,
-            differs(ProducerConfig::SETTINGS, &|name| config.get(name)),
-        ),
-        ProcessConfig::Consumer(config) => (
-            ConfigScope::Consumer,
-            differs(ConsumerConfig::SETTINGS, &|name| config.get(name)),
-        ),
+        ProcessConfig::Broker(config) => {
+            (ConfigScope::Broker, differs(BrokerConfig::SETTINGS, &|name| config.get(name)))
+        }
+        ProcessConfig::Controller(config) => {
+            (ConfigScope::Controller, differs(ControllerConfig::SETTINGS, &|name| config.get(name)))
+        }
+        ProcessConfig::Producer(config) => {
+            (ConfigScope::Producer, differs(ProducerConfig::SETTINGS, &|name| config.get(name)))
+        }
+        ProcessConfig::Consumer(config) => {
+            (ConfigScope::Consumer, differs(ConsumerConfig::SETTINGS, &|name| config.get(name)))
+        }
         ProcessConfig::Admin => return None,
     })
 }
@@ -216,61 +206,19 @@ mod tests {
         (ConfigScope::Topic, "min.insync.replicas", "1", "1", "", ""),
         (ConfigScope::Topic, "max.message.bytes", "1048588", "0", "", "bytes"),
         (ConfigScope::Topic, "flush.messages", "9223372036854775807", "1", "", ""),
-        (
-            ConfigScope::Topic,
-            "unclean.leader.election.enable",
-            "false",
-            "",
-            "",
-            "",
-        ),
+        (ConfigScope::Topic, "unclean.leader.election.enable", "false", "", "", ""),
         (ConfigScope::Broker, "replica.lag.time.max.ms", "30000", "1", "", "ms"),
         (ConfigScope::Broker, "replica.fetch.wait.max.ms", "500", "0", "", "ms"),
         (ConfigScope::Broker, "broker.session.timeout.ms", "9000", "1", "", "ms"),
-        (
-            ConfigScope::Broker,
-            "broker.heartbeat.interval.ms",
-            "2000",
-            "1",
-            "",
-            "ms",
-        ),
-        (
-            ConfigScope::Broker,
-            "replica.fetch.max.bytes",
-            "1048576",
-            "0",
-            "",
-            "bytes",
-        ),
-        (
-            ConfigScope::Controller,
-            "leader.imbalance.check.interval.seconds",
-            "300",
-            "1",
-            "",
-            "s",
-        ),
-        (
-            ConfigScope::Controller,
-            "eligible.leader.replicas.version",
-            "1",
-            "0",
-            "1",
-            "",
-        ),
+        (ConfigScope::Broker, "broker.heartbeat.interval.ms", "2000", "1", "", "ms"),
+        (ConfigScope::Broker, "replica.fetch.max.bytes", "1048576", "0", "", "bytes"),
+        (ConfigScope::Controller, "leader.imbalance.check.interval.seconds", "300", "1", "", "s"),
+        (ConfigScope::Controller, "eligible.leader.replicas.version", "1", "0", "1", ""),
         (ConfigScope::Producer, "acks", "all", "", "", ""),
         (ConfigScope::Producer, "linger.ms", "5", "0", "", "ms"),
         (ConfigScope::Producer, "batch.size", "16384", "0", "", "bytes"),
         (ConfigScope::Producer, "delivery.timeout.ms", "120000", "0", "", "ms"),
-        (
-            ConfigScope::Producer,
-            "metadata.max.idle.ms",
-            "300000",
-            "5000",
-            "",
-            "ms",
-        ),
+        (ConfigScope::Producer, "metadata.max.idle.ms", "300000", "5000", "", "ms"),
         (ConfigScope::Consumer, "isolation.level", "read_uncommitted", "", "", ""),
         (ConfigScope::Consumer, "auto.offset.reset", "latest", "", "", ""),
         (ConfigScope::Consumer, "fetch.max.bytes", "52428800", "0", "", "bytes"),
@@ -280,9 +228,7 @@ mod tests {
     fn settings_have_kafkas_defaults_bounds_and_units() {
         let all = configs();
         for (scope, name, default, least, most, unit) in KAFKA {
-            let listing = all
-                .iter()
-                .find(|listing| listing.scope == *scope && listing.name == *name);
+            let listing = all.iter().find(|listing| listing.scope == *scope && listing.name == *name);
             let listing = listing.unwrap_or_else(|| panic!("{name} is missing"));
             let found = (listing.default, &*listing.least, &*listing.most, listing.unit);
             assert_eq!(found, (*default, *least, *most, *unit), "{name}");
@@ -309,14 +255,9 @@ mod tests {
         let mut of = |position: u64, name: &str| {
             session.history_mut().seek(position);
             let all = set_in(&session.history().world().cluster);
-            let one = all
-                .into_iter()
-                .find(|view| view.of == name)
-                .unwrap_or_else(|| panic!("no {name}"));
+            let one = all.into_iter().find(|view| view.of == name).unwrap_or_else(|| panic!("no {name}"));
             let values = one.values.into_iter();
-            values
-                .map(|value| format!("{}={}", value.name, value.value))
-                .collect::<Vec<_>>()
+            values.map(|value| format!("{}={}", value.name, value.value)).collect::<Vec<_>>()
         };
         assert_eq!(of(begin, "b2"), ["broker.rack=b", "replica.lag.time.max.ms=5000"]);
         assert_eq!(of(begin, "app"), ["acks=1", "enable.idempotence=false"]);

@@ -277,11 +277,7 @@ mod tests {
             committed: 0,
         };
         assert_eq!(rule_of(&moved(true, 42, 45)).name, "smallest-position");
-        assert!(
-            rule_of(&moved(true, 42, 45))
-                .switches
-                .contains(&"min-isr-holds-high-watermark")
-        );
+        assert!(rule_of(&moved(true, 42, 45)).switches.contains(&"min-isr-holds-high-watermark"));
         assert_eq!(rule_of(&moved(false, 42, 45)).name, "heard-of");
         assert_eq!(rule_of(&moved(false, 45, 42)).name, "back-with-log");
     }

@@ -91,15 +91,9 @@ mod tests {
             (&[1, 2, 3], &[], &[], 1, (true, true)),
         ] {
             let record = record(replicas, adding, isr);
-            let config = TopicConfig {
-                min_insync_replicas: min,
-                ..TopicConfig::default()
-            };
+            let config = TopicConfig { min_insync_replicas: min, ..TopicConfig::default() };
             let found = (is_under_replicated(&record), is_under_min_isr(&record, &config));
-            assert_eq!(
-                found, expected,
-                "{replicas:?} adding {adding:?}, ISR {isr:?}, min {min}"
-            );
+            assert_eq!(found, expected, "{replicas:?} adding {adding:?}, ISR {isr:?}, min {min}");
         }
     }
 }

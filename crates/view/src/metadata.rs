@@ -27,7 +27,5 @@ pub fn metadata(cluster: &Cluster) -> Option<Cow<'_, MetadataImage>> {
 fn brokers_metadata(cluster: &Cluster) -> Option<&MetadataImage> {
     let processes = cluster.brokers().filter_map(|(_, slot)| as_broker(slot));
     let images = processes.map(|broker| &*broker.metadata.image);
-    images
-        .max_by_key(|image| image.end_offset)
-        .filter(|image| image.end_offset > 0)
+    images.max_by_key(|image| image.end_offset).filter(|image| image.end_offset > 0)
 }

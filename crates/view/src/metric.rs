@@ -18,10 +18,7 @@ pub struct MetricView {
 
 /// Of a process by its name; nothing while it is down.
 pub fn metrics(cluster: &Cluster, process: &str) -> Vec<MetricView> {
-    let named = cluster
-        .slots
-        .iter()
-        .find(|(id, _)| name::node(cluster, **id) == process);
+    let named = cluster.slots.iter().find(|(id, _)| name::node(cluster, **id) == process);
     let reported = named.map(|(_, slot)| slot.metrics()).unwrap_or_default();
     let view = |metric: replication::base::metric::Metric| MetricView {
         mbean: metric.mbean,

@@ -40,13 +40,7 @@ pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> B
     let image = image.as_deref();
     let mut shown = image.map(|image| Shown::choose(image, seen)).unwrap_or_default();
     let topics = std::mem::take(&mut shown.topics);
-    let reading = Reading {
-        cluster,
-        image,
-        clock,
-        seen,
-        shown,
-    };
+    let reading = Reading { cluster, image, clock, seen, shown };
     Board {
         position: cluster.steps,
         time: clock.time(cluster.now),
@@ -126,12 +120,10 @@ impl Reading<'_> {
         let epoch = self.image?.brokers.get(&id)?.broker_epoch;
         let slots = self.cluster.slots.values();
         let (controller, config) =
-            slots
-                .filter_map(|slot| Some((slot.node()?, &slot.config)))
-                .find_map(|(node, config)| match node {
-                    Node::Controller(controller) => Some((controller, config)),
-                    _ => None,
-                })?;
+            slots.filter_map(|slot| Some((slot.node()?, &slot.config))).find_map(|(node, config)| match node {
+                Node::Controller(controller) => Some((controller, config)),
+                _ => None,
+            })?;
         let last_contact = controller.sessions().last_contact(id, epoch)?;
         Some((last_contact, config.controller().session_timeout))
     }
@@ -190,10 +182,7 @@ impl Reading<'_> {
         records: usize,
     ) -> ReplicaView {
         let slot = self.cluster.slot(NodeId::Broker(broker));
-        let held = slot
-            .and_then(as_broker)
-            .and_then(|broker| broker.partitions.get(&id))
-            .map(AsRef::as_ref);
+        let held = slot.and_then(as_broker).and_then(|broker| broker.partitions.get(&id)).map(AsRef::as_ref);
         let empty = Log::default();
         let log = self.cluster.log(broker, id).unwrap_or(&empty);
         let leading = self.leading(id, record);
@@ -226,10 +215,7 @@ impl Reading<'_> {
                 .epochs
                 .entries()
                 .iter()
-                .map(|entry| EpochView {
-                    epoch: entry.epoch.0,
-                    start_offset: entry.start_offset.0,
-                })
+                .map(|entry| EpochView { epoch: entry.epoch.0, start_offset: entry.start_offset.0 })
                 .collect(),
             leader_knows: known.map(|replica| replica.log_end_offset.0),
             counts: known.is_some() && self.counts(id, record, broker),
@@ -274,9 +260,7 @@ impl Reading<'_> {
 
     /// Whether the high watermark of the leader on record waits for a follower.
     fn counts(&self, id: TopicPartition, record: &PartitionRegistration, follower: BrokerId) -> bool {
-        let slot = record
-            .leader
-            .and_then(|leader| self.cluster.slot(NodeId::Broker(leader)));
+        let slot = record.leader.and_then(|leader| self.cluster.slot(NodeId::Broker(leader)));
         let leads = slot.and_then(|slot| Some((as_broker(slot)?, slot)));
         leads.is_some_and(|(broker, slot)| {
             broker.high_watermark_waits_for(&slot.disk, id, follower, self.cluster.now, &slot.config)
@@ -322,10 +306,7 @@ impl Reading<'_> {
             headers: record
                 .headers
                 .iter()
-                .map(|header| HeaderView {
-                    key: header.key.to_string(),
-                    value: header.value.to_string(),
-                })
+                .map(|header| HeaderView { key: header.key.to_string(), value: header.value.to_string() })
                 .collect(),
             timestamp: record.timestamp - self.clock.begin.as_millis(),
             producer: name::node(self.cluster, NodeId::Client(record.id.producer)),
@@ -364,9 +345,7 @@ impl Reading<'_> {
                     }
                 }
             }
-            view.waiting = view
-                .sent
-                .saturating_sub(view.acknowledged + view.failed + view.in_flight);
+            view.waiting = view.sent.saturating_sub(view.acknowledged + view.failed + view.in_flight);
             views.push(view);
         }
         views
@@ -379,16 +358,13 @@ impl Reading<'_> {
             else {
                 continue;
             };
-            let partitions = consumer
-                .assigned()
-                .iter()
-                .map(|(partition, assigned)| ConsumerPositionView {
-                    partition: format!("{}-{}", partition.topic, partition.partition),
-                    position: assigned.position().map(|position| position.offset.0),
-                    saved: consumer.saved().get(partition).map(|saved| saved.offset.0),
-                    lag: consumer.records_lag(partition, config.isolation),
-                    reads_from: self.reads_from(consumer, partition),
-                });
+            let partitions = consumer.assigned().iter().map(|(partition, assigned)| ConsumerPositionView {
+                partition: format!("{}-{}", partition.topic, partition.partition),
+                position: assigned.position().map(|position| position.offset.0),
+                saved: consumer.saved().get(partition).map(|saved| saved.offset.0),
+                lag: consumer.records_lag(partition, config.isolation),
+                reads_from: self.reads_from(consumer, partition),
+            });
             views.push(ConsumerView {
                 node: name::node(self.cluster, *id),
                 isolation: match config.isolation {
@@ -437,11 +413,7 @@ impl Reading<'_> {
                 let of_replica = fetch.requester.connection.purpose == Purpose::Fetch;
                 views.push(ParkedView {
                     key: format!("{id}:fetch:{key}"),
-                    kind: if of_replica {
-                        ParkedKind::Fetch
-                    } else {
-                        ParkedKind::ConsumerFetch
-                    },
+                    kind: if of_replica { ParkedKind::Fetch } else { ParkedKind::ConsumerFetch },
                     broker: id.0,
                     from: self.requester(fetch.requester),
                     since: self.clock.time(fetch.since),
@@ -490,19 +462,11 @@ impl Reading<'_> {
 fn diverges_at(log: &Log, other: &Log) -> Option<Offset> {
     let (end, common_end) = (log.log_end_offset(), log.log_end_offset().min(other.log_end_offset()));
     let start = log.log_start_offset().max(other.log_start_offset());
-    let begins = |log: &Log| {
-        log.epochs
-            .entries()
-            .iter()
-            .map(|entry| entry.start_offset)
-            .collect::<Vec<_>>()
-    };
+    let begins = |log: &Log| log.epochs.entries().iter().map(|entry| entry.start_offset).collect::<Vec<_>>();
     let mut changes: Vec<Offset> = begins(log).into_iter().chain(begins(other)).collect();
     changes.push(start);
     changes.sort_unstable();
-    let mut compared = changes
-        .into_iter()
-        .filter(|offset| (start..common_end).contains(offset));
+    let mut compared = changes.into_iter().filter(|offset| (start..common_end).contains(offset));
     compared
         .find(|offset| epoch_at(log, *offset) != epoch_at(other, *offset))
         .or_else(|| (end > common_end).then_some(common_end))
@@ -551,12 +515,12 @@ fn standing(record: &PartitionRegistration, held: Option<&Partition>, broker: Br
 
 fn membership(record: &PartitionRegistration, leading: Option<&Leader>, broker: BrokerId) -> IsrMembership {
     match leading.map(|leader| &leader.isr_state) {
-        Some(IsrState::PendingExpand {
-            new_in_sync_replica, ..
-        }) if *new_in_sync_replica == broker => IsrMembership::Joining,
-        Some(IsrState::PendingShrink {
-            out_of_sync_replicas, ..
-        }) if out_of_sync_replicas.contains(&broker) => IsrMembership::Leaving,
+        Some(IsrState::PendingExpand { new_in_sync_replica, .. }) if *new_in_sync_replica == broker => {
+            IsrMembership::Joining
+        }
+        Some(IsrState::PendingShrink { out_of_sync_replicas, .. }) if out_of_sync_replicas.contains(&broker) => {
+            IsrMembership::Leaving
+        }
         _ if record.isr.contains(&broker) => IsrMembership::In,
         _ => IsrMembership::Out,
     }

@@ -28,30 +28,15 @@ use crate::read_message::{error_name, response_fields};
 
 /// The events of one step, given the world after it. A step that only keeps things going has none.
 pub fn events(observed: &Observed, after: &World) -> Vec<Event> {
-    let reading = Reading {
-        observed,
-        after: &after.cluster,
-        ghosts: &after.ghosts,
-    };
-    observed
-        .changes
-        .iter()
-        .filter_map(|change| reading.event(change))
-        .collect()
+    let reading = Reading { observed, after: &after.cluster, ghosts: &after.ghosts };
+    observed.changes.iter().filter_map(|change| reading.event(change)).collect()
 }
 
 /// An invariant that no longer holds: what it says, whom it concerns, and the numbers that show it.
 pub fn finding_event(finding: &Finding, after: &World) -> Event {
-    let brokers: Vec<String> = finding
-        .brokers
-        .iter()
-        .map(|broker| name::node(&after.cluster, NodeId::Broker(*broker)))
-        .collect();
-    let facts: Vec<String> = finding
-        .facts
-        .iter()
-        .map(|(name, value)| format!("{name} {value}"))
-        .collect();
+    let brokers: Vec<String> =
+        finding.brokers.iter().map(|broker| name::node(&after.cluster, NodeId::Broker(*broker))).collect();
+    let facts: Vec<String> = finding.facts.iter().map(|(name, value)| format!("{name} {value}")).collect();
     let told = [finding.statement().to_string(), brokers.join(", "), facts.join(", ")];
     let told: Vec<String> = told.into_iter().filter(|part| !part.is_empty()).collect();
     Event::Finding {
@@ -89,26 +74,16 @@ impl Reading<'_> {
     /// The broker whose answer is being handled in this step.
     fn answered_by(&self) -> Option<i32> {
         match self.observed.step.happening {
-            Happening::Arrived {
-                connection,
-                direction: Direction::Response,
-                ..
-            } => connection.to.broker().map(|broker| broker.0),
+            Happening::Arrived { connection, direction: Direction::Response, .. } => {
+                connection.to.broker().map(|broker| broker.0)
+            }
             _ => None,
         }
     }
 
     fn event(&self, change: &Change) -> Option<Event> {
         Some(match change {
-            Change::Appended {
-                broker,
-                partition,
-                base_offset,
-                next_offset,
-                epoch,
-                as_leader,
-                high_watermark,
-            } => {
+            Change::Appended { broker, partition, base_offset, next_offset, epoch, as_leader, high_watermark } => {
                 let partition = self.partition(*partition);
                 match (as_leader, self.answered_by()) {
                     (true, _) => Event::Appended {
@@ -128,44 +103,19 @@ impl Reading<'_> {
                     },
                 }
             }
-            Change::LogStartMoved {
-                broker,
-                partition,
-                from,
-                to,
-            } => Event::LogStartMoved {
-                broker: broker.0,
-                partition: self.partition(*partition),
-                from: from.0,
-                to: to.0,
-            },
-            Change::Truncated {
-                broker,
-                partition,
-                from,
-                to,
-            } => Event::Truncated {
-                broker: broker.0,
-                partition: self.partition(*partition),
-                from: from.0,
-                to: to.0,
-            },
-            Change::ReplicasChanged { partition, from, to } => Event::ReplicasChanged {
-                partition: self.partition(*partition),
-                from: numbers(from),
-                to: numbers(to),
-            },
-            Change::ReplicaDeleted { broker, partition } => Event::ReplicaDeleted {
-                broker: broker.0,
-                partition: self.partition(*partition),
-            },
-            Change::HighWatermarkMoved {
-                broker,
-                partition,
-                from,
-                to,
-                is_leader,
-            } => Event::HighWatermarkMoved {
+            Change::LogStartMoved { broker, partition, from, to } => {
+                Event::LogStartMoved { broker: broker.0, partition: self.partition(*partition), from: from.0, to: to.0 }
+            }
+            Change::Truncated { broker, partition, from, to } => {
+                Event::Truncated { broker: broker.0, partition: self.partition(*partition), from: from.0, to: to.0 }
+            }
+            Change::ReplicasChanged { partition, from, to } => {
+                Event::ReplicasChanged { partition: self.partition(*partition), from: numbers(from), to: numbers(to) }
+            }
+            Change::ReplicaDeleted { broker, partition } => {
+                Event::ReplicaDeleted { broker: broker.0, partition: self.partition(*partition) }
+            }
+            Change::HighWatermarkMoved { broker, partition, from, to, is_leader } => Event::HighWatermarkMoved {
                 broker: broker.0,
                 partition: self.partition(*partition),
                 from: from.0,
@@ -173,15 +123,7 @@ impl Reading<'_> {
                 leader: *is_leader,
                 committed: if *is_leader { (to.0 - from.0).max(0) as u32 } else { 0 },
             },
-            Change::RoleChanged {
-                broker,
-                partition,
-                role,
-                epoch,
-                log_end_offset,
-                high_watermark,
-                leader,
-            } => {
+            Change::RoleChanged { broker, partition, role, epoch, log_end_offset, high_watermark, leader } => {
                 let partition = self.partition(*partition);
                 match role {
                     Role::Leader => Event::BecameLeader {
@@ -200,30 +142,21 @@ impl Reading<'_> {
                     Role::Offline => return None,
                 }
             }
-            Change::FollowerHeard {
-                leader,
-                follower,
-                partition,
-                knew,
-                asked_for,
-            } if knew != asked_for => Event::Fetched {
-                broker: follower.0,
-                leader: leader.0,
-                partition: self.partition(*partition),
-                fetch_offset: asked_for.0,
-                knew: knew.0,
-                learnt: match knew {
-                    _ if *knew < Offset::ZERO => Learnt::First,
-                    _ if knew < asked_for => Learnt::More,
-                    _ => Learnt::Less,
-                },
-            },
-            Change::IsrProposed {
-                broker,
-                partition,
-                from,
-                to,
-            } => Event::IsrProposed {
+            Change::FollowerHeard { leader, follower, partition, knew, asked_for } if knew != asked_for => {
+                Event::Fetched {
+                    broker: follower.0,
+                    leader: leader.0,
+                    partition: self.partition(*partition),
+                    fetch_offset: asked_for.0,
+                    knew: knew.0,
+                    learnt: match knew {
+                        _ if *knew < Offset::ZERO => Learnt::First,
+                        _ if knew < asked_for => Learnt::More,
+                        _ => Learnt::Less,
+                    },
+                }
+            }
+            Change::IsrProposed { broker, partition, from, to } => Event::IsrProposed {
                 broker: broker.0,
                 partition: self.partition(*partition),
                 from: numbers(from),
@@ -231,13 +164,7 @@ impl Reading<'_> {
                 out_of_sync: self.out_of_sync(*partition, *broker, from, to),
                 caught_up: numbers(to.iter().filter(|member| !from.contains(member))),
             },
-            Change::FetchAnswered {
-                broker,
-                reader,
-                partition,
-                error,
-                ..
-            } if error.is_error() => Event::Refused {
+            Change::FetchAnswered { broker, reader, partition, error, .. } if error.is_error() => Event::Refused {
                 broker: broker.0,
                 api: "Fetch".into(),
                 from: self.node(*reader),
@@ -260,49 +187,31 @@ impl Reading<'_> {
                 records: *records,
                 high_watermark: high_watermark.0,
             },
-            Change::ProduceSent {
-                client,
-                to,
-                partition,
-                records,
-                acks: sent_with,
-                ..
-            } => Event::ProduceSent {
+            Change::ProduceSent { client, to, partition, records, acks: sent_with, .. } => Event::ProduceSent {
                 producer: self.client(*client),
                 to: to.0,
                 partition: self.partition(*partition),
                 records: *records,
                 acks: acks(*sent_with),
             },
-            Change::ProduceAnswered {
-                broker,
-                client,
-                partition,
-                error,
-                ..
-            } if error.is_error() => Event::Refused {
+            Change::ProduceAnswered { broker, client, partition, error, .. } if error.is_error() => Event::Refused {
                 broker: broker.0,
                 api: "Produce".into(),
                 from: self.client(*client),
                 partition: Some(self.partition(*partition)),
                 error: error.name().into(),
             },
-            Change::DuplicateRecognised {
-                broker,
-                partition,
-                producer,
-                base_sequence,
-                last_sequence,
-                base_offset,
-            } => Event::DuplicateRecognised {
-                broker: broker.0,
-                partition: self.partition(*partition),
-                producer_id: producer.id,
-                epoch: i32::from(producer.epoch),
-                sequence: *base_sequence,
-                last_sequence: *last_sequence,
-                base_offset: base_offset.0,
-            },
+            Change::DuplicateRecognised { broker, partition, producer, base_sequence, last_sequence, base_offset } => {
+                Event::DuplicateRecognised {
+                    broker: broker.0,
+                    partition: self.partition(*partition),
+                    producer_id: producer.id,
+                    epoch: i32::from(producer.epoch),
+                    sequence: *base_sequence,
+                    last_sequence: *last_sequence,
+                    base_offset: base_offset.0,
+                }
+            }
             Change::ProducerEpochBumped { client, producer } => Event::ProducerEpochBumped {
                 producer: self.client(*client),
                 epoch: producer.map(|producer| i32::from(producer.epoch)),
@@ -310,10 +219,7 @@ impl Reading<'_> {
             Change::IsrChanged { partition, from, to } => {
                 let image = metadata(self.after);
                 let record = image.as_ref().and_then(|image| image.partitions.get(partition));
-                let config = image
-                    .as_ref()
-                    .map(|image| image.topic_config(partition.topic))
-                    .unwrap_or_default();
+                let config = image.as_ref().map(|image| image.topic_config(partition.topic)).unwrap_or_default();
                 Event::IsrChanged {
                     partition: self.partition(*partition),
                     from: numbers(from),
@@ -323,42 +229,27 @@ impl Reading<'_> {
                     under_min_isr: record.is_some_and(|record| health::is_under_min_isr(record, &config)),
                 }
             }
-            Change::ElrChanged { partition, from, to } => Event::ElrChanged {
-                partition: self.partition(*partition),
-                from: numbers(from),
-                to: numbers(to),
-            },
-            Change::LeaderChanged {
-                partition,
-                from,
-                to,
-                epoch,
-                unclean,
-                ..
-            } => Event::LeaderElected {
+            Change::ElrChanged { partition, from, to } => {
+                Event::ElrChanged { partition: self.partition(*partition), from: numbers(from), to: numbers(to) }
+            }
+            Change::LeaderChanged { partition, from, to, epoch, unclean, .. } => Event::LeaderElected {
                 partition: self.partition(*partition),
                 from: from.map(|broker| broker.0),
                 to: to.map(|broker| broker.0),
                 epoch: epoch.0,
                 unclean: *unclean,
             },
-            Change::BrokerRegistered { broker, epoch } => Event::BrokerRegistered {
-                broker: broker.0,
-                epoch: epoch.0,
-            },
+            Change::BrokerRegistered { broker, epoch } => Event::BrokerRegistered { broker: broker.0, epoch: epoch.0 },
             Change::BrokerFenced { broker } => Event::BrokerFenced { broker: broker.0 },
             Change::BrokerUnfenced { broker } => Event::BrokerUnfenced { broker: broker.0 },
             Change::ControlledShutdownBegan { broker } => Event::ControlledShutdownBegan { broker: broker.0 },
             Change::BrokerUnregistered { broker } => Event::BrokerUnregistered { broker: broker.0 },
-            Change::PartitionsAdded { topic, first, count } => Event::PartitionsAdded {
-                topic: self.topic(*topic),
-                first: *first,
-                count: *count,
-            },
-            Change::TopicCreated { name, partitions, .. } => Event::TopicCreated {
-                topic: name.to_string(),
-                partitions: *partitions,
-            },
+            Change::PartitionsAdded { topic, first, count } => {
+                Event::PartitionsAdded { topic: self.topic(*topic), first: *first, count: *count }
+            }
+            Change::TopicCreated { name, partitions, .. } => {
+                Event::TopicCreated { topic: name.to_string(), partitions: *partitions }
+            }
             Change::ConfigChanged { resource, name, value } => Event::ConfigChanged {
                 resource: match resource {
                     ConfigResource::Topic(topic) => topic.to_string(),
@@ -368,11 +259,7 @@ impl Reading<'_> {
                 value: value.as_ref().map(ToString::to_string),
             },
             Change::Told { client, completion } => self.told(*client, completion)?,
-            Change::Saved {
-                client,
-                partition,
-                offset,
-            } => Event::ConsumerSaved {
+            Change::Saved { client, partition, offset } => Event::ConsumerSaved {
                 consumer: self.client(*client),
                 partition: self.partition(*partition),
                 offset: offset.0,
@@ -391,12 +278,7 @@ impl Reading<'_> {
 
     fn told(&self, client: ClientId, completion: &Completion) -> Option<Event> {
         Some(match completion {
-            Completion::Sent {
-                records,
-                partition,
-                outcome,
-                ..
-            } => {
+            Completion::Sent { records, partition, outcome, .. } => {
                 let producer = self.client(client);
                 let partition = partition.map(|partition| self.partition(partition));
                 let count = records.len() as u32;
@@ -421,9 +303,7 @@ impl Reading<'_> {
                     },
                 }
             }
-            Completion::Received {
-                partition, from, next, ..
-            } => Event::ConsumerRead {
+            Completion::Received { partition, from, next, .. } => Event::ConsumerRead {
                 consumer: self.client(client),
                 partition: self.partition(*partition),
                 from: from.0,
@@ -488,9 +368,7 @@ impl Reading<'_> {
             .map(|follower| OutOfSyncView {
                 broker: follower.broker.0,
                 log_end_offset: follower.log_end_offset.0,
-                behind_for: follower
-                    .last_caught_up
-                    .map_or(-1, |at| self.observed.step.at.since(at).0 as i64),
+                behind_for: follower.last_caught_up.map_or(-1, |at| self.observed.step.at.since(at).0 as i64),
             })
             .collect()
     }
@@ -502,11 +380,7 @@ impl Reading<'_> {
         } else if to.held && !from.held {
             Event::LinkHeld { from: start, to: end }
         } else if let Some(latency) = to.slow.filter(|_| to.slow != from.slow) {
-            Event::LinkSlowed {
-                from: start,
-                to: end,
-                latency: latency.0 as i64,
-            }
+            Event::LinkSlowed { from: start, to: end, latency: latency.0 as i64 }
         } else if (from.cut && !to.cut) || (from.held && !to.held) || (from.slow.is_some() && to.slow.is_none()) {
             Event::LinkHealed { from: start, to: end }
         } else {

@@ -24,9 +24,7 @@ pub fn lanes(track: &Track, columns: &Columns, full: &[u32], others: &[u32], clo
     };
     let in_full = full.iter().filter_map(|place| lane(*place, true));
     Lanes {
-        lanes: in_full
-            .chain(others.iter().filter_map(|place| lane(*place, false)))
-            .collect(),
+        lanes: in_full.chain(others.iter().filter_map(|place| lane(*place, false))).collect(),
         clients: clients(track, columns, full, clock),
     }
 }
@@ -140,22 +138,13 @@ fn settle(shown: &mut Vec<(At, LaneOffsets)>, truth: Option<LaneOffsets>, column
     let blurred = (seen.high_watermark, seen.log_end_offset) != (truth.high_watermark, truth.log_end_offset);
     if let Some(at) = columns.next(*last).filter(|next| blurred && next.column < until) {
         let (position, time) = (at.position, at.time);
-        shown.push((
-            at,
-            LaneOffsets {
-                position,
-                time,
-                ..truth
-            },
-        ));
+        shown.push((at, LaneOffsets { position, time, ..truth }));
     }
 }
 
 fn clients(track: &Track, columns: &Columns, partitions: &[u32], clock: Clock) -> Vec<ClientMark> {
     let place_of = |id: &TopicPartition| {
-        let place = partitions
-            .iter()
-            .find(|place| track.partitions().get(**place as usize) == Some(id));
+        let place = partitions.iter().find(|place| track.partitions().get(**place as usize) == Some(id));
         place.copied()
     };
     let (begin, per_mark) = (clock.time(clock.begin), columns.per_mark.max(1) as usize);
@@ -208,10 +197,7 @@ mod tests {
 
     /// Columns of ten µs, from position 5 at time 0.
     fn columns(count: i64) -> Columns {
-        Columns {
-            edges: (0..=count).map(|n| (n * 10, 5)).collect(),
-            per_mark: 1,
-        }
+        Columns { edges: (0..=count).map(|n| (n * 10, 5)).collect(), per_mark: 1 }
     }
 
     fn point(position: u64, time: u64, leader: Option<i32>, isr: &[i32]) -> LeaderPoint {
@@ -226,19 +212,13 @@ mod tests {
 
     fn check_bands(points: &[LeaderPoint], expected: &[(i64, Option<i32>, usize)]) {
         let bands = bands(points, &columns(10), CLOCK);
-        let told: Vec<_> = bands
-            .iter()
-            .map(|band| (band.time, band.leader, band.isr.len()))
-            .collect();
+        let told: Vec<_> = bands.iter().map(|band| (band.time, band.leader, band.isr.len())).collect();
         assert_eq!(told, expected);
     }
 
     #[test]
     fn a_change_shows_in_the_column_in_which_it_happens() {
-        let before_begin = |at, leader| LeaderPoint {
-            at: SimTime(at),
-            ..point(2, 0, leader, &[1, 2, 3])
-        };
+        let before_begin = |at, leader| LeaderPoint { at: SimTime(at), ..point(2, 0, leader, &[1, 2, 3]) };
         check_bands(
             &[
                 before_begin(3, None),
@@ -259,22 +239,11 @@ mod tests {
         );
         // It came back and went again: the column has the worst, the next one what holds.
         check_bands(
-            &[
-                point(2, 0, Some(1), &[1, 2]),
-                without.clone(),
-                with.clone(),
-                without.clone(),
-                with,
-            ],
+            &[point(2, 0, Some(1), &[1, 2]), without.clone(), with.clone(), without.clone(), with],
             &[(0, Some(1), 2), (31, None, 1), (40, Some(2), 1)],
         );
         check_bands(
-            &[
-                point(2, 0, Some(1), &[1, 2]),
-                without.clone(),
-                point(10, 34, Some(2), &[2]),
-                without,
-            ],
+            &[point(2, 0, Some(1), &[1, 2]), without.clone(), point(10, 34, Some(2), &[2]), without],
             &[(0, Some(1), 2), (31, None, 1)],
         );
     }
@@ -287,12 +256,7 @@ mod tests {
             high_watermark: Offset(high_watermark),
             log_end_offset: Offset(log_end_offset),
         };
-        let points = [
-            point(6, 5, 42, 42),
-            point(8, 21, 42, 45),
-            point(9, 24, 45, 45),
-            point(20, 95, 45, 48),
-        ];
+        let points = [point(6, 5, 42, 42), point(8, 21, 42, 45), point(9, 24, 45, 45), point(20, 95, 45, 48)];
         let told: Vec<_> = offsets(&points, &columns(10), CLOCK)
             .iter()
             .map(|at| (at.time, at.high_watermark, at.log_end_offset))
@@ -302,19 +266,13 @@ mod tests {
 
     #[test]
     fn while_time_stands_a_mark_belongs_to_where_it_begins_to_stand() {
-        let columns = Columns {
-            edges: vec![(0, 1), (10, 1), (20, 7), (20, 7), (20, 9), (30, 9)],
-            per_mark: 1,
-        };
+        let columns = Columns { edges: vec![(0, 1), (10, 1), (20, 7), (20, 7), (20, 9), (30, 9)], per_mark: 1 };
         let column = |time, position| columns.of(time, position).column;
         assert_eq!(column(20, 7), 1);
         assert_eq!(column(20, 8), 3);
         assert_eq!(column(21, 10), 4);
         assert_eq!(column(-5, 0), 0);
-        assert_eq!(
-            columns.next(columns.of(20, 8)).map(|next| (next.time, next.position)),
-            Some((20, 9))
-        );
+        assert_eq!(columns.next(columns.of(20, 8)).map(|next| (next.time, next.position)), Some((20, 9)));
         assert!(columns.next(columns.of(21, 10)).is_none());
     }
 }

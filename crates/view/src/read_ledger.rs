@@ -60,10 +60,7 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &Carried) 
         counts,
         folded: counts.sent - shown.len() as u32,
         folded_harmed: harmed.saturating_sub(HARMED) as u32,
-        rows: shown
-            .iter()
-            .map(|entry| reading.row(entry, texts.get(&entry.id)))
-            .collect(),
+        rows: shown.iter().map(|entry| reading.row(entry, texts.get(&entry.id))).collect(),
         costs: reading.costs(before),
     }
 }
@@ -104,9 +101,8 @@ impl<'a> Reading<'a> {
     /// Newest first.
     fn entries(&self) -> Vec<Entry<'a>> {
         let senders = self.facts.world.ghosts.senders.iter();
-        let mut senders: Vec<Vec<Entry<'a>>> = senders
-            .map(|(client, sender)| self.entries_of(*client, sender).collect())
-            .collect();
+        let mut senders: Vec<Vec<Entry<'a>>> =
+            senders.map(|(client, sender)| self.entries_of(*client, sender).collect()).collect();
         let mut entries = Vec::new();
         // Each sender's own are in order already.
         let newest = |senders: &mut Vec<Vec<Entry<'a>>>| {
@@ -162,21 +158,15 @@ impl<'a> Reading<'a> {
                 (Some(batch), Some(partition)) => self.copies(batch, partition, after_first),
                 _ => Vec::new(),
             },
-            committed_at: batch
-                .and_then(|batch| batch.committed)
-                .map(|(at, _)| self.clock.time(at)),
+            committed_at: batch.and_then(|batch| batch.committed).map(|(at, _)| self.clock.time(at)),
             readable: self.is_readable(entry.fate),
             read_by: batch.map_or_else(Vec::new, |batch| self.read_by(batch, after_first)),
             removed: match (batch, partition) {
                 (Some(batch), Some(partition)) => self.removed(batch, partition),
                 _ => Vec::new(),
             },
-            loss: batch
-                .filter(|_| entry.fate == FactFate::Lost)
-                .map(|batch| self.loss(self.facts.lost(batch))),
-            once_with: batch
-                .filter(|_| entry.is_duplicated)
-                .map(|batch| ways(&self.facts.written_once_with(batch))),
+            loss: batch.filter(|_| entry.fate == FactFate::Lost).map(|batch| self.loss(self.facts.lost(batch))),
+            once_with: batch.filter(|_| entry.is_duplicated).map(|batch| ways(&self.facts.written_once_with(batch))),
         }
     }
 
@@ -190,20 +180,14 @@ impl<'a> Reading<'a> {
         let Some(told) = told else { return Told::Nothing };
         let (at, after) = (self.clock.time(told.at), told.at.since(sent_at).0 as i64);
         match told.outcome {
-            Outcome::Acknowledged {
-                base_offset: Some(base),
-            } => Told::Acknowledged {
-                offset: base.0 + after_first,
-                at,
-                after,
-            },
+            Outcome::Acknowledged { base_offset: Some(base) } => {
+                Told::Acknowledged { offset: base.0 + after_first, at, after }
+            }
             Outcome::Acknowledged { base_offset: None } => Told::Unasked { at, after },
             Outcome::Failed(SendError::Timeout { ever_sent }) => Told::TimedOut { ever_sent, at, after },
-            Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => Told::Failed {
-                error: error.name().into(),
-                at,
-                after,
-            },
+            Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => {
+                Told::Failed { error: error.name().into(), at, after }
+            }
             Outcome::Unknown => Told::Unknown { at, after },
         }
     }
@@ -256,22 +240,13 @@ impl<'a> Reading<'a> {
                 readers.insert(reader);
             }
         }
-        readers
-            .iter()
-            .map(|reader| name::node(self.cluster, NodeId::Client(*reader)))
-            .collect()
+        readers.iter().map(|reader| name::node(self.cluster, NodeId::Client(*reader))).collect()
     }
 
     fn removed(&self, batch: &BatchGhost, partition: TopicPartition) -> Vec<Removed> {
         let ghost = self.facts.world.ghosts.partitions.get(&partition);
         let terms = ghost.map_or(&[][..], |ghost| &ghost.terms);
-        let epoch_at = |step| {
-            terms
-                .iter()
-                .rev()
-                .find(|term| term.step <= step)
-                .map(|term| term.epoch.0)
-        };
+        let epoch_at = |step| terms.iter().rev().find(|term| term.step <= step).map(|term| term.epoch.0);
         let removed = |removal: &Removal| Removed {
             broker: removal.broker.0,
             by: match removal.cause {
@@ -345,10 +320,7 @@ impl<'a> Reading<'a> {
 }
 
 fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
-    let mut counts = LedgerCounts {
-        sent: entries.len() as u32,
-        ..LedgerCounts::default()
-    };
+    let mut counts = LedgerCounts { sent: entries.len() as u32, ..LedgerCounts::default() };
     for entry in entries {
         let count = match entry.fate {
             FactFate::Waiting => &mut counts.waiting,
@@ -376,11 +348,7 @@ fn texts(history: &History, ids: Set<RecordId>) -> Map<RecordId, Text> {
         };
         let mut add = |id, topic: Option<&Arc<str>>, key: &Option<Arc<str>>, value: &Option<Arc<str>>| {
             if ids.contains(&id) {
-                let text = Text {
-                    topic: topic.cloned(),
-                    key: key.clone(),
-                    value: value.clone(),
-                };
+                let text = Text { topic: topic.cloned(), key: key.clone(), value: value.clone() };
                 texts.insert(id, text);
             }
         };
@@ -420,12 +388,7 @@ pub fn cause(cause: Cause) -> LossCause {
             read_by: turned_away.map(|away| away.broker.0),
             led: turned_away.is_some_and(|away| away.led),
         },
-        Cause::NotCopied {
-            appended_by,
-            end,
-            leader,
-            epoch,
-        } => LossCause::NotCopied {
+        Cause::NotCopied { appended_by, end, leader, epoch } => LossCause::NotCopied {
             appended_by: appended_by.0,
             ended: end.map(|end| match end {
                 End::Stopped => ProcessEnd::Stopped,
@@ -436,24 +399,13 @@ pub fn cause(cause: Cause) -> LossCause {
             leader: leader.0,
             epoch: epoch.0,
         },
-        Cause::DeposedLeader {
-            appended_by,
-            leader,
-            epoch,
-        } => LossCause::DeposedLeader {
-            appended_by: appended_by.0,
-            leader: leader.0,
-            epoch: epoch.0,
-        },
-        Cause::UncleanElection { leader, epoch, asked } => LossCause::UncleanElection {
-            leader: leader.0,
-            epoch: epoch.0,
-            asked,
-        },
-        Cause::LastKnownLeader { leader, epoch } => LossCause::LastKnownLeader {
-            leader: leader.0,
-            epoch: epoch.0,
-        },
+        Cause::DeposedLeader { appended_by, leader, epoch } => {
+            LossCause::DeposedLeader { appended_by: appended_by.0, leader: leader.0, epoch: epoch.0 }
+        }
+        Cause::UncleanElection { leader, epoch, asked } => {
+            LossCause::UncleanElection { leader: leader.0, epoch: epoch.0, asked }
+        }
+        Cause::LastKnownLeader { leader, epoch } => LossCause::LastKnownLeader { leader: leader.0, epoch: epoch.0 },
         Cause::Unflushed { brokers, elected } => LossCause::Unflushed {
             brokers: name::numbers(&brokers),
             leader: elected.map(|(leader, _)| leader.0),
@@ -464,21 +416,13 @@ pub fn cause(cause: Cause) -> LossCause {
             leader: elected.map(|(leader, _)| leader.0),
             epoch: elected.map(|(_, epoch)| epoch.0),
         },
-        Cause::RuleOff { leader, epoch } => LossCause::RuleOff {
-            leader: leader.0,
-            epoch: epoch.0,
-        },
-        Cause::LeaderWithout { leader, epoch } => LossCause::LeaderWithout {
-            leader: leader.0,
-            epoch: epoch.0,
-        },
+        Cause::RuleOff { leader, epoch } => LossCause::RuleOff { leader: leader.0, epoch: epoch.0 },
+        Cause::LeaderWithout { leader, epoch } => LossCause::LeaderWithout { leader: leader.0, epoch: epoch.0 },
     }
 }
 
 pub fn ways(ways: &[Vec<Setting>]) -> Vec<Vec<SettingValue>> {
-    ways.iter()
-        .map(|together| together.iter().map(|setting| written(*setting)).collect())
-        .collect()
+    ways.iter().map(|together| together.iter().map(|setting| written(*setting)).collect()).collect()
 }
 
 fn written(setting: Setting) -> SettingValue {
@@ -492,8 +436,5 @@ fn written(setting: Setting) -> SettingValue {
         Setting::Idempotence => ("enable.idempotence", Some("true".into())),
         Setting::Rule(rule) => (rule.name(), None),
     };
-    SettingValue {
-        name: name.into(),
-        value,
-    }
+    SettingValue { name: name.into(), value }
 }

@@ -23,9 +23,7 @@ use crate::time::Clock;
 /// What travels and is asked for, in the order of the links' first use. Requests before responses, oldest first.
 pub fn messages(cluster: &Cluster, clock: Clock, seen: &Seen, shown: &Shown<'_>) -> Vec<MessageView> {
     let links = cluster.network.links();
-    links
-        .flat_map(|link| messages_on(cluster, clock, link, seen, shown))
-        .collect()
+    links.flat_map(|link| messages_on(cluster, clock, link, seen, shown)).collect()
 }
 
 /// What travels on one connection.
@@ -87,19 +85,14 @@ fn message(
 /// The message that goes by a key, if it is still on its way.
 pub fn find<'a>(cluster: &'a Cluster, sought: &str) -> Option<(&'a Link, Direction, CorrelationId)> {
     cluster.network.links().find_map(|link| {
-        [Direction::Request, Direction::Response]
-            .into_iter()
-            .find_map(|direction| {
-                link.lane(direction)
-                    .parcels
-                    .iter()
-                    .find_map(|parcel| match &parcel.content {
-                        Content::Message(envelope) if key(cluster, link, envelope) == sought => {
-                            Some((link, direction, envelope.correlation))
-                        }
-                        _ => None,
-                    })
+        [Direction::Request, Direction::Response].into_iter().find_map(|direction| {
+            link.lane(direction).parcels.iter().find_map(|parcel| match &parcel.content {
+                Content::Message(envelope) if key(cluster, link, envelope) == sought => {
+                    Some((link, direction, envelope.correlation))
+                }
+                _ => None,
             })
+        })
     })
 }
 
@@ -148,12 +141,7 @@ fn kind(envelope: &Envelope) -> MessageKind {
 
 /// What a message carries for the partitions that are shown, and whether it carries something for others.
 fn parts(image: Option<&MetadataImage>, envelope: &Envelope, shown: &Shown<'_>) -> (Vec<MessagePartView>, bool) {
-    let mut gathered = Gathered {
-        image,
-        shown,
-        list: Vec::new(),
-        out_of_sight: false,
-    };
+    let mut gathered = Gathered { image, shown, list: Vec::new(), out_of_sight: false };
     gathered.gather(envelope);
     (gathered.list, gathered.out_of_sight)
 }
@@ -292,11 +280,7 @@ fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
 
 /// The fields of a message by Kafka's names, in Kafka's order.
 fn fields(image: Option<&MetadataImage>, envelope: &Envelope, most: usize) -> Vec<FieldView> {
-    let mut fields = Fields {
-        list: Vec::new(),
-        image,
-        most,
-    };
+    let mut fields = Fields { list: Vec::new(), image, most };
     match &envelope.body {
         Body::Request(request) => fields.of_request(request),
         Body::Response(response) => fields.of_response(response),
@@ -306,11 +290,7 @@ fn fields(image: Option<&MetadataImage>, envelope: &Envelope, most: usize) -> Ve
 
 /// The fields of an answer by Kafka's names, in Kafka's order.
 pub fn response_fields(image: Option<&MetadataImage>, response: &Response) -> Vec<FieldView> {
-    let mut fields = Fields {
-        list: Vec::new(),
-        image,
-        most: usize::MAX,
-    };
+    let mut fields = Fields { list: Vec::new(), image, most: usize::MAX };
     fields.of_response(response);
     fields.list
 }
@@ -326,10 +306,7 @@ impl Fields<'_> {
         if self.list.len() >= self.most {
             return;
         }
-        self.list.push(FieldView {
-            name: name.to_string(),
-            value: value.to_string(),
-        });
+        self.list.push(FieldView { name: name.to_string(), value: value.to_string() });
     }
 
     fn partition(&mut self, partition: TopicPartition) {
@@ -592,9 +569,5 @@ fn leader(broker: Option<BrokerId>) -> i32 {
 }
 
 fn list<'a>(brokers: impl IntoIterator<Item = &'a BrokerId>) -> String {
-    brokers
-        .into_iter()
-        .map(|broker| broker.0.to_string())
-        .collect::<Vec<_>>()
-        .join(",")
+    brokers.into_iter().map(|broker| broker.0.to_string()).collect::<Vec<_>>().join(",")
 }

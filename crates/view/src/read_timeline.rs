@@ -14,10 +14,7 @@ use crate::timeline::{ActMark, Caption, FindingMark, Mark, MomentKindView, Timel
 pub fn moment_kinds() -> Vec<MomentKindView> {
     MomentKind::ALL
         .iter()
-        .map(|kind| MomentKindView {
-            name: kind.name().to_string(),
-            weight: u32::from(kind.weight()),
-        })
+        .map(|kind| MomentKindView { name: kind.name().to_string(), weight: u32::from(kind.weight()) })
         .collect()
 }
 
@@ -27,10 +24,7 @@ pub fn timeline(session: &mut Session, from: u64, clock: Clock) -> TimelinePart 
     let from = from.max(begin.position);
     let history = session.history_mut();
     let last = history.world_at(history.end()).cluster;
-    let end = StoryMark {
-        position: last.steps,
-        time: last.now.0,
-    };
+    let end = StoryMark { position: last.steps, time: last.now.0 };
     let image = metadata(&last);
     let image = image.as_deref();
     let track = session.history().track();
@@ -71,12 +65,7 @@ fn moments(session: &Session, from: u64, clock: Clock) -> Vec<i64> {
     let moments = session.history().track().moments_from(from);
     moments
         .flat_map(|moment| {
-            [
-                moment.position as i64,
-                clock.time(moment.at),
-                moment.kind as i64,
-                moment.place.map_or(-1, i64::from),
-            ]
+            [moment.position as i64, clock.time(moment.at), moment.kind as i64, moment.place.map_or(-1, i64::from)]
         })
         .collect()
 }
@@ -100,8 +89,5 @@ fn findings(session: &Session, from: u64, image: Option<&MetadataImage>, clock: 
 }
 
 pub fn mark(mark: StoryMark, clock: Clock) -> Mark {
-    Mark {
-        position: mark.position,
-        time: mark.time as i64 - clock.begin.0 as i64,
-    }
+    Mark { position: mark.position, time: mark.time as i64 - clock.begin.0 as i64 }
 }

@@ -42,20 +42,10 @@ mod tests {
         for rule in rules() {
             assert!(rule.says.ends_with('.'), "{}", rule.name);
             assert!(rule.without.starts_with("Without it"), "{}", rule.name);
-            assert!(
-                rule.source.contains('.'),
-                "{}: {} names no method",
-                rule.name,
-                rule.source
-            );
+            assert!(rule.source.contains('.'), "{}: {} names no method", rule.name, rule.source);
         }
-        let frozen = rules()
-            .into_iter()
-            .find(|rule| rule.name == "min-isr-holds-high-watermark");
+        let frozen = rules().into_iter().find(|rule| rule.name == "min-isr-holds-high-watermark");
         let frozen = frozen.expect("the rule has a name that stories use");
-        assert_eq!(
-            (frozen.source, frozen.since),
-            ("Partition.isUnderMinIsr; KIP-966", "3.7")
-        );
+        assert_eq!((frozen.source, frozen.since), ("Partition.isUnderMinIsr; KIP-966", "3.7"));
     }
 }

@@ -79,33 +79,18 @@ pub struct Shown<'a> {
 impl<'a> Shown<'a> {
     /// Nothing is out of sight, and no partition is read.
     pub fn everything() -> Shown<'a> {
-        Shown {
-            everything: true,
-            ..Shown::default()
-        }
+        Shown { everything: true, ..Shown::default() }
     }
 
     pub fn choose(image: &'a MetadataImage, seen: &Seen) -> Shown<'a> {
-        let open: Vec<TopicPartition> = seen
-            .open
-            .iter()
-            .filter_map(|name| name::find_partition(image, name))
-            .collect();
-        let mut shown = Shown {
-            partition_count: image.partitions.len() as u32,
-            ..Shown::default()
-        };
+        let open: Vec<TopicPartition> = seen.open.iter().filter_map(|name| name::find_partition(image, name)).collect();
+        let mut shown = Shown { partition_count: image.partitions.len() as u32, ..Shown::default() };
         if image.partitions.len() <= seen.whole {
             shown.partitions = image
                 .partitions
                 .iter()
                 .zip(0..)
-                .map(|((id, record), row)| ShownPartition {
-                    id: *id,
-                    record,
-                    row: Some(row),
-                    open: open.contains(id),
-                })
+                .map(|((id, record), row)| ShownPartition { id: *id, record, row: Some(row), open: open.contains(id) })
                 .collect();
             return shown;
         }
@@ -134,12 +119,7 @@ impl<'a> Shown<'a> {
             let in_sight = row.is_some_and(|row| (seen.first..seen.first + seen.count).contains(&(row as usize)));
             let open = open.contains(id);
             if in_sight || open {
-                shown.partitions.push(ShownPartition {
-                    id: *id,
-                    record,
-                    row,
-                    open,
-                });
+                shown.partitions.push(ShownPartition { id: *id, record, row, open });
             }
         }
         shown

@@ -71,9 +71,7 @@ pub fn stories() -> Vec<StoryListing> {
 
 /// The text of a story by its name.
 pub fn story_text(name: &str) -> Result<String, StoryError> {
-    catalog::find(name)
-        .map(|story| story.text.to_string())
-        .map_err(|mistake| told(&mistake))
+    catalog::find(name).map(|story| story.text.to_string()).map_err(|mistake| told(&mistake))
 }
 
 /// Every mistake in a text that can be found without running it.
@@ -99,9 +97,7 @@ impl Showing {
         session.history_mut().seek(begin.position);
         Ok(Showing {
             carried: session.history().world().ghosts.traffic.clone(),
-            clock: Clock {
-                begin: SimTime(begin.time),
-            },
+            clock: Clock { begin: SimTime(begin.time) },
             session,
             read: Map::new(),
             past: Past::default(),
@@ -154,10 +150,7 @@ impl Showing {
 
     fn here(&self) -> Mark {
         let cluster = &self.session.history().world().cluster;
-        Mark {
-            position: cluster.steps,
-            time: self.clock.time(cluster.now),
-        }
+        Mark { position: cluster.steps, time: self.clock.time(cluster.now) }
     }
 
     /// The last `count` events up to a position, oldest first, and those before them that happened at the same time as the
@@ -189,12 +182,7 @@ impl Showing {
             let some: Vec<(u64, i64)> = some.collect();
             self.read_events(some.iter().map(|(position, _)| *position));
             for (position, time) in some {
-                let at = |event: &Event| Happened {
-                    position,
-                    time,
-                    rule: rule_of(event).name,
-                    event: event.clone(),
-                };
+                let at = |event: &Event| Happened { position, time, rule: rule_of(event).name, event: event.clone() };
                 happened.extend(self.read.get(&position).into_iter().flatten().rev().map(at));
             }
         }
@@ -211,10 +199,7 @@ impl Showing {
         if self.read.len() + positions.len() > KEPT {
             self.read.clear();
         }
-        let unread: Vec<u64> = positions
-            .rev()
-            .filter(|position| !self.read.contains_key(position))
-            .collect();
+        let unread: Vec<u64> = positions.rev().filter(|position| !self.read.contains_key(position)).collect();
         let mut read: Vec<(u64, Vec<Event>)> = Vec::with_capacity(unread.len());
         self.session.history_mut().steps_at(&unread, &mut |observed, after| {
             read.push((observed.step.number, events(&observed, after)));
@@ -223,10 +208,8 @@ impl Showing {
             let mut list = Vec::from_iter(self.act_at(position));
             list.extend(events);
             let found = self.session.history().track().findings().iter();
-            let here: Vec<Finding> = found
-                .filter(|(at, _)| *at == position)
-                .map(|(_, finding)| finding.clone())
-                .collect();
+            let here: Vec<Finding> =
+                found.filter(|(at, _)| *at == position).map(|(_, finding)| finding.clone()).collect();
             if !here.is_empty() {
                 let after = self.session.history_mut().world_at(position);
                 list.extend(here.iter().map(|finding| finding_event(finding, &after)));
@@ -243,9 +226,7 @@ impl Showing {
         }
         let mut acts = self.session.acts();
         let act = acts.find(|act| act.from.position == before)?;
-        Some(Event::Acted {
-            line: act.line.text.trim().to_string(),
-        })
+        Some(Event::Acted { line: act.line.text.trim().to_string() })
     }
 
     /// Answers at the position looked at last.
@@ -307,11 +288,7 @@ impl Showing {
         let idle_to = due.map_or(until, |due| due.0.saturating_sub(1).min(until));
         let over = due.is_none_or(|due| due.0 > limits::MODEL_TIME) || end.position >= limits::STEPS;
         self.session.history_mut().seek(here);
-        PlayedOn {
-            end: mark(end, self.clock),
-            time: self.clock.time(SimTime(idle_to.max(end.time))),
-            over,
-        }
+        PlayedOn { end: mark(end, self.clock), time: self.clock.time(SimTime(idle_to.max(end.time))), over }
     }
 
     /// The run as a story, what was done by hand included.

@@ -28,11 +28,7 @@ pub fn travelled(history: &mut History, clock: Clock, from: u64, to: u64, idle: 
     history.seek(from);
     let mut before = history.world().cluster.clone();
     let mut interval = Interval::default();
-    interval.begin(
-        messages(&before, clock, &Seen::default(), &Shown::everything()),
-        idle,
-        most,
-    );
+    interval.begin(messages(&before, clock, &Seen::default(), &Shown::everything()), idle, most);
     for position in from..to.min(history.end()) {
         history.seek(position + 1);
         let after = history.world().cluster.clone();
@@ -55,11 +51,7 @@ impl Interval {
         for message in messages {
             if self.list.len() < most && (idle || !message.idle) {
                 self.under_way.insert(message.key.clone(), self.list.len());
-                self.list.push(Travelled {
-                    message,
-                    ended: None,
-                    lost: false,
-                });
+                self.list.push(Travelled { message, ended: None, lost: false });
             }
         }
     }
@@ -81,9 +73,7 @@ impl Interval {
                     self.end(message, after, clock);
                 }
             }
-            let sent = there
-                .into_iter()
-                .filter(|message| gone.iter().all(|other| other.key != message.key));
+            let sent = there.into_iter().filter(|message| gone.iter().all(|other| other.key != message.key));
             self.begin(sent.collect(), idle, most);
         }
     }

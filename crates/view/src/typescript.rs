@@ -113,8 +113,5 @@ fn the_typescript_types_are_those_of_the_view() {
         std::fs::write(PATH, &expected).expect("web/src/engine/view.ts can be written");
     }
     let found = std::fs::read_to_string(PATH).unwrap_or_default();
-    assert!(
-        found == expected,
-        "web/src/engine/view.ts is not what crates/view says; `npm run bless` writes it anew"
-    );
+    assert!(found == expected, "web/src/engine/view.ts is not what crates/view says; `npm run bless` writes it anew");
 }

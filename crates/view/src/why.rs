@@ -14,11 +14,7 @@ pub enum Question {
     /// Why is the record at this offset (not) committed?
     Record { partition: String, offset: i64 },
     /// Why may this consumer (not) read it?
-    Readable {
-        consumer: String,
-        partition: String,
-        offset: i64,
-    },
+    Readable { consumer: String, partition: String, offset: i64 },
     /// What was a producer told of its n-th record, or why nothing yet?
     Acknowledgement { producer: String, n: u32 },
     /// Why is a producer's n-th record lost, or where does it lie?
@@ -64,10 +60,7 @@ pub struct Branch {
 
 impl From<Because> for Cause {
     fn from(because: Because) -> Cause {
-        Cause {
-            because,
-            branches: Vec::new(),
-        }
+        Cause { because, branches: Vec::new() }
     }
 }
 

@@ -26,20 +26,10 @@ fn while_nobody_leads_the_isr_on_record_is_told_with_why_nobody_leads() {
     let mut showing = open("every_replica_down_then_back");
     go_to(&mut showing, |board| {
         let partition = &board.partitions[0];
-        partition.leader.is_none()
-            && partition
-                .replicas
-                .iter()
-                .all(|replica| replica.role != ReplicaRole::Leader)
+        partition.leader.is_none() && partition.replicas.iter().all(|replica| replica.role != ReplicaRole::Leader)
     });
-    let chain = showing.why(&Question::Membership {
-        partition: PARTITION.into(),
-        broker: 3,
-    });
-    assert!(
-        matches!(chain[0].because, Because::NotInIsr { broker: 3, .. }),
-        "{chain:?}"
-    );
+    let chain = showing.why(&Question::Membership { partition: PARTITION.into(), broker: 3 });
+    assert!(matches!(chain[0].because, Because::NotInIsr { broker: 3, .. }), "{chain:?}");
     assert!(matches!(chain[1].because, Because::NoLeader { .. }), "{chain:?}");
 }
 
@@ -79,9 +69,7 @@ fn what_no_longer_holds_is_an_event_and_a_moment_and_goes_with_its_future() {
         let findings = showing.timeline(0).findings;
         findings.iter().map(|finding| finding.position).collect()
     };
-    let [at] = findings(&mut showing)[..] else {
-        panic!("one finding")
-    };
+    let [at] = findings(&mut showing)[..] else { panic!("one finding") };
     let told = showing.happened(at, 1);
     assert!(
         matches!(&told.last().unwrap().event, Event::Finding { invariant, text, .. } if invariant == "I-07" && text.ends_with("; b1, b2; offset 1")),
@@ -113,10 +101,7 @@ run 500ms
     let mut at = |position: u64, line: &str| {
         showing.board(position, &Seen::default());
         let printed = showing.print(line).unwrap();
-        printed
-            .into_iter()
-            .map(|printed| (printed.command, printed.output, printed.done))
-            .collect::<Vec<_>>()
+        printed.into_iter().map(|printed| (printed.command, printed.output, printed.done)).collect::<Vec<_>>()
     };
     let values = |printed: Vec<(String, String, bool)>| printed[0].1.clone();
     // Forwards, backwards and forwards again: what was printed by then, no more and no less.
@@ -136,11 +121,7 @@ run 500ms
         ]
     );
     assert_eq!(transcript[1].1, "Valid replica already elected for partitions t-0\n");
-    assert!(
-        transcript[3]
-            .1
-            .ends_with("Successfully started partition reassignment for t-0\n")
-    );
+    assert!(transcript[3].1.ends_with("Successfully started partition reassignment for t-0\n"));
     assert!(transcript.iter().all(|(.., done)| *done));
     // Just after it was asked there is no answer yet.
     let asked = at(acts[1] + 1, "");
@@ -167,11 +148,7 @@ expect b3 state=running
     let end = showing.timeline(0).end.position;
     let happened = showing.happened(end, 200);
     let told = |event: &Event| happened.iter().any(|happened| happened.event == *event);
-    assert!(told(&Event::PartitionsAdded {
-        topic: "t".into(),
-        first: 1,
-        count: 2
-    }));
+    assert!(told(&Event::PartitionsAdded { topic: "t".into(), first: 1, count: 2 }));
     assert!(told(&Event::BrokerUnregistered { broker: 3 }));
     // It still ran, and was heard no more; only its next process registers.
     let crashed = showing.timeline(0).acts[2].position;

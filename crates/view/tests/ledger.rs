@@ -38,9 +38,7 @@ fn written(ways: &[Vec<SettingValue>]) -> Vec<String> {
         Some(value) => format!("{}={value}", setting.name),
         None => setting.name.clone(),
     };
-    ways.iter()
-        .map(|way| way.iter().map(setting).collect::<Vec<_>>().join(" "))
-        .collect()
+    ways.iter().map(|way| way.iter().map(setting).collect::<Vec<_>>().join(" ")).collect()
 }
 
 fn kept_with(row: &LedgerRow) -> Vec<String> {
@@ -63,15 +61,8 @@ fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it
 
     let told = at_caption(&mut showing, "told");
     let row = of_key(&told, "m1");
-    assert!(
-        matches!(row.told, Told::Acknowledged { offset: 1, .. }),
-        "{:?}",
-        row.told
-    );
-    assert_eq!(
-        (row.fate, row.readable, row.committed_at),
-        (Fate::Uncommitted, false, None)
-    );
+    assert!(matches!(row.told, Told::Acknowledged { offset: 1, .. }), "{:?}", row.told);
+    assert_eq!((row.fate, row.readable, row.committed_at), (Fate::Uncommitted, false, None));
     assert_eq!((held(row), row.places[0].epoch), (vec![(1, false)], 0));
 
     let crashed = at_caption(&mut showing, "crash");
@@ -84,12 +75,7 @@ fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it
 
     let end = at_end(&mut showing);
     let row = of_key(&end, "m1");
-    let expected = LossCause::NotCopied {
-        appended_by: 1,
-        ended: Some(ProcessEnd::Crashed),
-        leader: 2,
-        epoch: 1,
-    };
+    let expected = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
     assert_eq!(cause(row), &expected);
     assert!(row.loss.as_ref().unwrap().promised);
     assert_eq!(kept_with(row), ["acks=all"]);
@@ -97,15 +83,9 @@ fn an_acks_1_record_lies_on_one_broker_and_is_lost_when_the_next_leader_lacks_it
     assert_eq!((cut.broker, cut.by, cut.epoch), (1, RemovedBy::Truncation, Some(1)));
     assert_eq!((held(row), row.read_by.len()), (vec![], 0));
     let m2 = of_key(&end, "m2");
-    assert_eq!(
-        (m2.fate, &m2.read_by[..]),
-        (Fate::Committed, &["reporting".to_string()][..])
-    );
+    assert_eq!((m2.fate, &m2.read_by[..]), (Fate::Committed, &["reporting".to_string()][..]));
     let counts = end.counts;
-    assert_eq!(
-        (counts.sent, counts.committed, counts.lost, counts.lost_though_promised),
-        (3, 2, 1, 1)
-    );
+    assert_eq!((counts.sent, counts.committed, counts.lost, counts.lost_though_promised), (3, 2, 1, 1));
 }
 
 #[test]
@@ -114,10 +94,7 @@ fn committed_and_read_records_are_lost_when_somebody_asks_for_an_unclean_electio
 
     let committed = at_caption(&mut showing, "committed");
     let row = of_key(&committed, "b1");
-    assert_eq!(
-        (row.fate, row.readable, held(row)),
-        (Fate::Committed, true, vec![(1, false)])
-    );
+    assert_eq!((row.fate, row.readable, held(row)), (Fate::Committed, true, vec![(1, false)]));
     assert_eq!(row.read_by, ["reporting"]);
 
     let waits = at_caption(&mut showing, "waits");
@@ -126,11 +103,7 @@ fn committed_and_read_records_are_lost_when_somebody_asks_for_an_unclean_electio
     let end = at_end(&mut showing);
     for key in ["b1", "b2"] {
         let row = of_key(&end, key);
-        let expected = LossCause::UncleanElection {
-            leader: 2,
-            epoch: 2,
-            asked: true,
-        };
+        let expected = LossCause::UncleanElection { leader: 2, epoch: 2, asked: true };
         assert_eq!((cause(row), row.fate), (&expected, Fate::Lost));
         assert!(row.committed_at.is_some() && row.loss.as_ref().unwrap().promised);
         assert_eq!(kept_with(row), ["min.insync.replicas=2"], "broker 1 alone was the ISR");
@@ -143,11 +116,7 @@ fn what_one_power_loss_takes_is_not_lost_while_an_eligible_replica_holds_it() {
     let mut showing = shipped("power_loss_of_the_last_replica");
 
     let start = at_caption(&mut showing, "start");
-    assert_eq!(
-        held(of_key(&start, "m1")),
-        [(1, true), (2, true), (3, true)],
-        "flush.messages=2"
-    );
+    assert_eq!(held(of_key(&start, "m1")), [(1, true), (2, true), (3, true)], "flush.messages=2");
     assert_eq!(held(of_key(&start, "m2")), [(1, false), (2, false), (3, false)]);
 
     let dark = at_caption(&mut showing, "dark");
@@ -164,25 +133,14 @@ fn what_one_power_loss_takes_is_not_lost_while_an_eligible_replica_holds_it() {
 fn a_lost_answer_leaves_a_record_that_its_producer_calls_failed_and_another_twice() {
     let end = at_end(&mut shipped("response_lost_record_kept"));
     let of = |producer: &str, n: u32| {
-        let row = end
-            .rows
-            .iter()
-            .find(|row| (row.producer.as_str(), row.n) == (producer, n));
+        let row = end.rows.iter().find(|row| (row.producer.as_str(), row.n) == (producer, n));
         row.expect("it was sent")
     };
     let failed = of("once", 1);
     assert!(matches!(&failed.told, Told::Failed { error, .. } if error == "NETWORK_EXCEPTION"));
-    assert_eq!(
-        (failed.fate, failed.attempts, &failed.once_with),
-        (Fate::Committed, 1, &None)
-    );
+    assert_eq!((failed.fate, failed.attempts, &failed.once_with), (Fate::Committed, 1, &None));
     let again = of("again", 1);
-    let offsets: Vec<i64> = again
-        .places
-        .iter()
-        .filter(|place| place.holds)
-        .map(|place| place.offset)
-        .collect();
+    let offsets: Vec<i64> = again.places.iter().filter(|place| place.holds).map(|place| place.offset).collect();
     assert_eq!((offsets, again.attempts), (vec![4, 5], 2));
     assert!(matches!(again.told, Told::Acknowledged { offset: 5, .. }));
     assert_eq!(written(again.once_with.as_ref().unwrap()), ["enable.idempotence=true"]);
@@ -199,11 +157,7 @@ fn with_acks_0_nobody_tells_the_producer_and_a_follower_turns_its_record_away() 
 
     let end = at_end(&mut showing);
     let row = of_key(&end, "r2");
-    let expected = LossCause::NeverAppended {
-        sent_to: Some(2),
-        read_by: Some(2),
-        led: false,
-    };
+    let expected = LossCause::NeverAppended { sent_to: Some(2), read_by: Some(2), led: false };
     assert_eq!((row.fate, cause(row)), (Fate::Lost, &expected));
     assert_eq!(kept_with(row), ["acks=1"]);
     assert_eq!((end.counts.committed, end.counts.lost_though_promised), (3, 1));
@@ -216,11 +170,7 @@ fn a_zombie_s_success_is_lost_and_its_time_out_was_no_promise() {
         let row = end.rows.iter().find(|row| row.value.as_deref() == Some(value));
         row.expect("it was sent")
     };
-    let expected = LossCause::DeposedLeader {
-        appended_by: 1,
-        leader: 2,
-        epoch: 1,
-    };
+    let expected = LossCause::DeposedLeader { appended_by: 1, leader: 2, epoch: 1 };
     assert_eq!((cause(of("z2")), cause(of("z3"))), (&expected, &expected));
     assert_eq!(kept_with(of("z2")), ["acks=all"]);
     assert!(matches!(&of("z3").told, Told::Failed { error, .. } if error == "REQUEST_TIMED_OUT"));
@@ -233,38 +183,19 @@ fn a_refused_record_is_not_stored_and_nothing_is_lost() {
     let row = of_key(&end, "k2");
     assert!(matches!(&row.told, Told::Failed { error, .. } if error == "NOT_ENOUGH_REPLICAS"));
     assert_eq!((row.fate, &row.loss, row.places.len()), (Fate::NotStored, &None, 0));
-    assert_eq!(
-        (end.counts.not_stored, end.counts.lost),
-        (2, 0),
-        "k2 and the raw request"
-    );
+    assert_eq!((end.counts.not_stored, end.counts.lost), (2, 0), "k2 and the raw request");
 }
 
 #[test]
 fn without_a_rule_of_kafka_a_committed_record_is_lost_and_the_rule_is_named() {
-    let end = at_end(&mut shipped(
-        "without_truncation_by_epoch_a_follower_throws_away_committed_records",
-    ));
+    let end = at_end(&mut shipped("without_truncation_by_epoch_a_follower_throws_away_committed_records"));
     let row = of_key(&end, "k1");
-    assert!(
-        matches!(cause(row), LossCause::RuleOff { leader: 3, epoch: 2 }),
-        "{:?}",
-        cause(row)
-    );
+    assert!(matches!(cause(row), LossCause::RuleOff { leader: 3, epoch: 2 }), "{:?}", cause(row));
     assert_eq!(kept_with(row), ["truncation-by-epoch"]);
 
-    let end = at_end(&mut shipped(
-        "without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads",
-    ));
-    let expected = LossCause::Unflushed {
-        brokers: vec![1],
-        leader: Some(1),
-        epoch: Some(2),
-    };
-    assert_eq!(
-        (end.counts.lost_though_promised, cause(of_key(&end, "k0"))),
-        (3, &expected)
-    );
+    let end = at_end(&mut shipped("without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads"));
+    let expected = LossCause::Unflushed { brokers: vec![1], leader: Some(1), epoch: Some(2) };
+    assert_eq!((end.counts.lost_though_promised, cause(of_key(&end, "k0"))), (3, &expected));
     let ways = kept_with(of_key(&end, "k0"));
     assert_eq!(ways, ["unclean-shutdown-leaves-elr", "flush.messages=1"]);
 }
@@ -273,26 +204,14 @@ fn without_a_rule_of_kafka_a_committed_record_is_lost_and_the_rule_is_named() {
 fn each_acks_has_its_price_in_time_and_in_bytes() {
     let end = at_end(&mut shipped("acks_0_1_and_all_wait_for_different_things"));
     let waited: Vec<(&str, u32)> = end.costs.waited.iter().map(|w| (w.acks.as_str(), w.records)).collect();
-    assert_eq!(
-        waited,
-        [("0", 1), ("1", 1), ("all", 1)],
-        "what came before the begin does not count"
-    );
+    assert_eq!(waited, [("0", 1), ("1", 1), ("all", 1)], "what came before the begin does not count");
     let median = |n: usize| end.costs.waited[n].median;
     assert_eq!(median(0), 5_000, "linger.ms");
     assert!((5_450..=5_900).contains(&median(1)) && (5_900..=6_800).contains(&median(2)));
     // Batch header 61, record 21, key and value 2 each: 86, three times; the warm-ups 61 + 21 + 7 + 7.
-    let [first, second, third] = &end.costs.brokers[..] else {
-        panic!("three brokers")
-    };
-    assert_eq!(
-        (first.from_producers, first.to_followers, first.from_leaders),
-        (258, 516, 0)
-    );
-    assert_eq!(
-        (second.from_leaders, third.from_leaders, second.to_followers),
-        (258, 258, 0)
-    );
+    let [first, second, third] = &end.costs.brokers[..] else { panic!("three brokers") };
+    assert_eq!((first.from_producers, first.to_followers, first.from_leaders), (258, 516, 0));
+    assert_eq!((second.from_leaders, third.from_leaders, second.to_followers), (258, 258, 0));
     let bytes: Vec<u64> = end.costs.replicas.iter().map(|replica| replica.bytes).collect();
     assert_eq!((bytes, first.on_disk, first.flushed), (vec![546; 3], 546, 0));
 }
@@ -319,10 +238,7 @@ fn check(
     variants: &[(&str, &str)],
 ) -> LedgerRow {
     let row = row_of(&story(topic, acks), "k1");
-    assert_eq!(
-        (row.fate, kept_with(&row)),
-        (Fate::Lost, ways.iter().map(ToString::to_string).collect())
-    );
+    assert_eq!((row.fate, kept_with(&row)), (Fate::Lost, ways.iter().map(ToString::to_string).collect()));
     assert!(is_lost_though_promised(&row));
     assert_eq!(variants.len(), ways.len());
     for (topic, acks) in variants {
@@ -360,40 +276,23 @@ fn a_topic_that_allows_unclean_elections_loses_what_waiting_would_have_kept() {
         &["unclean.leader.election.enable=false", "min.insync.replicas=2"],
         &[
             ("assignment=1,2", WITHOUT_IDEMPOTENCE),
-            (
-                "assignment=1,2 unclean.leader.election.enable=true min.insync.replicas=2",
-                WITHOUT_IDEMPOTENCE,
-            ),
+            ("assignment=1,2 unclean.leader.election.enable=true min.insync.replicas=2", WITHOUT_IDEMPOTENCE),
         ],
     );
-    assert!(matches!(
-        cause(&row),
-        LossCause::UncleanElection {
-            leader: 2,
-            asked: false,
-            ..
-        }
-    ));
+    assert!(matches!(cause(&row), LossCause::UncleanElection { leader: 2, asked: false, .. }));
 }
 
 #[test]
 fn a_power_loss_takes_the_only_copy_unless_it_is_flushed_or_not_the_only_one() {
     let story = |topic: &str, acks: &str| {
-        cluster(
-            topic,
-            acks,
-            "produce t k1 from=p\nrun 1s\npower-loss b1\nrun 12s\nstart b1\nrun 30s",
-        )
+        cluster(topic, acks, "produce t k1 from=p\nrun 1s\npower-loss b1\nrun 12s\nstart b1\nrun 30s")
     };
     let row = check(
         story,
         "assignment=1",
         WITHOUT_IDEMPOTENCE,
         &["replication.factor=3", "flush.messages=1"],
-        &[
-            ("assignment=1,2,3", WITHOUT_IDEMPOTENCE),
-            ("assignment=1 flush.messages=1", WITHOUT_IDEMPOTENCE),
-        ],
+        &[("assignment=1,2,3", WITHOUT_IDEMPOTENCE), ("assignment=1 flush.messages=1", WITHOUT_IDEMPOTENCE)],
     );
     assert!(matches!(cause(&row), LossCause::Unflushed { brokers, leader: Some(1), .. } if brokers == &[1]));
     check(
@@ -401,10 +300,7 @@ fn a_power_loss_takes_the_only_copy_unless_it_is_flushed_or_not_the_only_one() {
         "assignment=1",
         "acks=1",
         &["acks=all replication.factor=3", "flush.messages=1"],
-        &[
-            ("assignment=1,2,3", WITHOUT_IDEMPOTENCE),
-            ("assignment=1 flush.messages=1", "acks=1"),
-        ],
+        &[("assignment=1,2,3", WITHOUT_IDEMPOTENCE), ("assignment=1 flush.messages=1", "acks=1")],
     );
 }
 
@@ -416,18 +312,8 @@ fn a_power_loss_of_all_at_once_takes_what_no_disk_has() {
     };
     let topic = "assignment=1,2,3 min.insync.replicas=2";
     let flushed = "assignment=1,2,3 min.insync.replicas=2 flush.messages=1";
-    let row = check(
-        story,
-        topic,
-        WITHOUT_IDEMPOTENCE,
-        &["flush.messages=1"],
-        &[(flushed, WITHOUT_IDEMPOTENCE)],
-    );
-    assert!(
-        matches!(cause(&row), LossCause::Unflushed { brokers, .. } if brokers == &[1, 2, 3]),
-        "{:?}",
-        cause(&row)
-    );
+    let row = check(story, topic, WITHOUT_IDEMPOTENCE, &["flush.messages=1"], &[(flushed, WITHOUT_IDEMPOTENCE)]);
+    assert!(matches!(cause(&row), LossCause::Unflushed { brokers, .. } if brokers == &[1, 2, 3]), "{:?}", cause(&row));
 }
 
 #[test]
@@ -447,21 +333,13 @@ fn the_last_in_sync_replica_loses_power_and_the_others_have_to_follow_it() {
         ],
     );
     assert!(matches!(cause(&row), LossCause::Unflushed { brokers, leader: Some(1), .. } if brokers == &[1]));
-    assert!(
-        row.removed
-            .iter()
-            .any(|cut| (cut.broker, cut.by) == (3, RemovedBy::Truncation))
-    );
+    assert!(row.removed.iter().any(|cut| (cut.broker, cut.by) == (3, RemovedBy::Truncation)));
 }
 
 #[test]
 fn a_lost_disk_takes_flushed_records_too() {
     let story = |topic: &str, acks: &str| {
-        cluster(
-            topic,
-            acks,
-            "produce t k1 from=p\nrun 1s\nlose-disk b1\nrun 12s\nstart b1\nrun 30s",
-        )
+        cluster(topic, acks, "produce t k1 from=p\nrun 1s\nlose-disk b1\nrun 12s\nstart b1\nrun 30s")
     };
     let row = check(
         story,
@@ -473,10 +351,7 @@ fn a_lost_disk_takes_flushed_records_too() {
     assert!(matches!(cause(&row), LossCause::DiskLost { brokers, .. } if brokers == &[1]));
     let gone = "produce t k1 from=p\nrun 1s\nlose-disk b1\nrun 1s";
     let row = row_of(&cluster("assignment=1", WITHOUT_IDEMPOTENCE, gone), "k1");
-    assert!(
-        matches!(cause(&row), LossCause::DiskLost { leader: None, .. }),
-        "nobody has to lead for it to be lost"
-    );
+    assert!(matches!(cause(&row), LossCause::DiskLost { leader: None, .. }), "nobody has to lead for it to be lost");
 }
 
 #[test]
@@ -487,21 +362,16 @@ fn acks_1_would_have_found_out_that_a_request_reached_nobody() {
     };
     let topic = "assignment=1,2,3";
     let row = check(story, topic, "acks=0", &["acks=1"], &[(topic, "acks=1")]);
-    let expected = LossCause::NeverAppended {
-        sent_to: Some(1),
-        read_by: None,
-        led: false,
-    };
+    let expected = LossCause::NeverAppended { sent_to: Some(1), read_by: None, led: false };
     assert_eq!(cause(&row), &expected);
 }
 
 #[test]
 fn a_record_sent_again_is_there_twice_for_want_of_idempotence_which_asks_for_acks_all() {
     let then = "produce t k1 from=p\nrun until b1.t-0 leo=2\nlose b1>p\nrun 5s";
-    for (producer, way) in [
-        (WITHOUT_IDEMPOTENCE, "enable.idempotence=true"),
-        ("acks=1", "acks=all enable.idempotence=true"),
-    ] {
+    for (producer, way) in
+        [(WITHOUT_IDEMPOTENCE, "enable.idempotence=true"), ("acks=1", "acks=all enable.idempotence=true")]
+    {
         let row = row_of(&cluster("assignment=1,2,3", producer, then), "k1");
         let ways = row.once_with.as_ref().map(|ways| written(ways));
         assert_eq!((ways, row.places.len()), (Some(vec![way.to_string()]), 2));
@@ -514,15 +384,7 @@ fn the_newest_records_have_rows_and_the_harmed_of_the_others() {
     let mut showing = Showing::open(&cluster("assignment=1,2,3", "acks=1", then)).unwrap();
     at_end(&mut showing);
     let ledger = showing.ledger(200);
-    assert_eq!(
-        (
-            ledger.counts.sent,
-            ledger.rows.len(),
-            ledger.folded,
-            ledger.folded_harmed
-        ),
-        (302, 201, 101, 0)
-    );
+    assert_eq!((ledger.counts.sent, ledger.rows.len(), ledger.folded, ledger.folded_harmed), (302, 201, 101, 0));
     assert_eq!(ledger.rows[0].key.as_deref(), Some("m299"));
     let last = ledger.rows.last().unwrap();
     assert_eq!((last.key.as_deref(), last.fate), (Some("k1"), Fate::Lost));
@@ -535,11 +397,7 @@ fn what_the_ledger_says_of_every_story_is_in_its_logs() {
     for story in stories() {
         let mut showing = shipped(&story.name);
         let timeline = showing.timeline(0);
-        let seen = Seen {
-            records: ALL,
-            open: timeline.partitions.clone(),
-            ..Seen::default()
-        };
+        let seen = Seen { records: ALL, open: timeline.partitions.clone(), ..Seen::default() };
         let mut positions: Vec<u64> = timeline.moments.chunks(4).map(|moment| moment[0] as u64).collect();
         positions.dedup();
         for position in positions {
@@ -551,10 +409,7 @@ fn what_the_ledger_says_of_every_story_is_in_its_logs() {
                 + ledger.counts.undecided
                 + ledger.counts.not_stored
                 + ledger.counts.lost;
-            assert_eq!(
-                (sum, ledger.rows.len() as u32),
-                (ledger.counts.sent, ledger.counts.sent)
-            );
+            assert_eq!((sum, ledger.rows.len() as u32), (ledger.counts.sent, ledger.counts.sent));
             for row in &ledger.rows {
                 check_row(&story.name, &board, row);
                 lost += u32::from(row.fate == Fate::Lost);
@@ -567,11 +422,7 @@ fn what_the_ledger_says_of_every_story_is_in_its_logs() {
 }
 
 fn check_row(story: &str, board: &Board, row: &LedgerRow) {
-    let Some(partition) = board
-        .partitions
-        .iter()
-        .find(|p| Some(&p.name) == row.partition.as_ref())
-    else {
+    let Some(partition) = board.partitions.iter().find(|p| Some(&p.name) == row.partition.as_ref()) else {
         assert!(matches!(row.fate, Fate::Waiting | Fate::NotStored | Fate::Lost) && row.copies.is_empty());
         return;
     };
@@ -580,26 +431,16 @@ fn check_row(story: &str, board: &Board, row: &LedgerRow) {
             continue;
         };
         let mine = |record: &&view::board::RecordView| (&record.producer, record.n) == (&row.producer, row.n);
-        let offsets: Vec<i64> = replica
-            .records
-            .iter()
-            .filter(mine)
-            .map(|record| record.offset)
-            .collect();
+        let offsets: Vec<i64> = replica.records.iter().filter(mine).map(|record| record.offset).collect();
         let at = format!("{story} at {}: {row:?}", board.position);
         match copy.offset {
-            Some(offset) => assert!(
-                offsets.contains(&offset) && copy.flushed == (offset < replica.flushed),
-                "{at}"
-            ),
+            Some(offset) => assert!(offsets.contains(&offset) && copy.flushed == (offset < replica.flushed), "{at}"),
             None => assert!(offsets.is_empty(), "{at}"),
         }
         if copy.leads {
             let in_log = matches!(row.fate, Fate::Committed | Fate::Uncommitted);
             assert_eq!(in_log, !offsets.is_empty(), "{at}");
-            let below = offsets
-                .iter()
-                .any(|offset| replica.high_watermark.is_some_and(|mark| *offset < mark));
+            let below = offsets.iter().any(|offset| replica.high_watermark.is_some_and(|mark| *offset < mark));
             let to_log_end = board.rules_off.iter().any(|rule| rule == "consumers-read-committed");
             let readable = below || to_log_end && !offsets.is_empty();
             assert_eq!((row.fate == Fate::Committed, row.readable), (below, readable), "{at}");
@@ -610,18 +451,9 @@ fn check_row(story: &str, board: &Board, row: &LedgerRow) {
 
 #[test]
 fn going_back_shows_the_ledger_that_playing_forward_showed() {
-    for name in [
-        "unclean_election_loses_committed_records",
-        "longest_log_does_not_win",
-        "response_lost_record_kept",
-    ] {
+    for name in ["unclean_election_loses_committed_records", "longest_log_does_not_win", "response_lost_record_kept"] {
         let mut showing = shipped(name);
-        let mut positions: Vec<u64> = showing
-            .timeline(0)
-            .moments
-            .chunks(4)
-            .map(|moment| moment[0] as u64)
-            .collect();
+        let mut positions: Vec<u64> = showing.timeline(0).moments.chunks(4).map(|moment| moment[0] as u64).collect();
         positions.dedup();
         let mut at = |position: u64| {
             showing.board(position, &Seen::default());

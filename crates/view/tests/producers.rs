@@ -15,10 +15,8 @@ fn told(name: &str) -> (Showing, Vec<Happened>) {
 #[test]
 fn a_copy_is_told_with_its_number_and_where_the_first_lies() {
     let (_, happened) = told("a_retry_after_a_lost_answer_is_recognised");
-    let copies: Vec<&Happened> = happened
-        .iter()
-        .filter(|one| matches!(one.event, Event::DuplicateRecognised { .. }))
-        .collect();
+    let copies: Vec<&Happened> =
+        happened.iter().filter(|one| matches!(one.event, Event::DuplicateRecognised { .. })).collect();
     let first = Event::DuplicateRecognised {
         broker: 1,
         partition: "orders.placed-0".into(),
@@ -31,14 +29,7 @@ fn a_copy_is_told_with_its_number_and_where_the_first_lies() {
     assert_eq!(copies[0].event, first);
     assert_eq!(copies[0].rule, "known-batch");
     // After the election the new leader knows the numbers too.
-    assert!(matches!(
-        copies[1].event,
-        Event::DuplicateRecognised {
-            broker: 2,
-            sequence: 2,
-            ..
-        }
-    ));
+    assert!(matches!(copies[1].event, Event::DuplicateRecognised { broker: 2, sequence: 2, .. }));
 }
 
 #[test]
@@ -64,10 +55,7 @@ fn a_refusal_for_its_number_says_what_was_expected() {
 #[test]
 fn a_new_epoch_is_told() {
     let (_, happened) = told("a_batch_given_up_ends_the_epoch_of_its_producer");
-    let bumped = Event::ProducerEpochBumped {
-        producer: "order-service".into(),
-        epoch: Some(1),
-    };
+    let bumped = Event::ProducerEpochBumped { producer: "order-service".into(), epoch: Some(1) };
     let bumped = happened.iter().find(|one| one.event == bumped);
     assert_eq!(bumped.expect("it is told").rule, "new-producer-epoch");
 }

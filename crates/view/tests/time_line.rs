@@ -52,14 +52,8 @@ fn what_is_scheduled_next_names_the_timer_and_whose_it_is() {
     assert!((290_000_000..300_000_000).contains(&check.time), "{check:?}");
     // broker.heartbeat.interval.ms is 2000.
     let heartbeat = next(&mut showing, end.position, "broker-heartbeat");
-    assert!(
-        heartbeat.routine && ["b1", "b2", "b3"].contains(&heartbeat.node.as_str()),
-        "{heartbeat:?}"
-    );
-    assert!(
-        heartbeat.time > end.time && heartbeat.time <= end.time + 2_000_000,
-        "{heartbeat:?}"
-    );
+    assert!(heartbeat.routine && ["b1", "b2", "b3"].contains(&heartbeat.node.as_str()), "{heartbeat:?}");
+    assert!(heartbeat.time > end.time && heartbeat.time <= end.time + 2_000_000, "{heartbeat:?}");
 }
 
 #[test]
@@ -68,15 +62,9 @@ fn what_waits_for_a_client_is_no_routine() {
     let end = showing.timeline(0).end;
     // The ISR is 1; min.insync.replicas is 2: the broker refuses, and the producer backs off for 100 ms, give or take 20 %.
     let retry = next(&mut showing, end.position, "retry-backoff");
-    assert_eq!(
-        (retry.node.as_str(), retry.partition.as_deref(), retry.routine),
-        ("p", Some("t-0"), false)
-    );
+    assert_eq!((retry.node.as_str(), retry.partition.as_deref(), retry.routine), ("p", Some("t-0"), false));
     let sent = marks(&mut showing, "sent")[0].time;
-    assert!(
-        (sent + 80_000..=sent + 130_000).contains(&retry.time),
-        "{retry:?} after {sent}"
-    );
+    assert!((sent + 80_000..=sent + 130_000).contains(&retry.time), "{retry:?} after {sent}");
 }
 
 #[test]
@@ -96,10 +84,7 @@ fn an_hour_of_nothing_is_played_on_in_pieces_that_say_how_far_they_came() {
         looked = next;
     }
     // A run is at most an hour long.
-    assert!(
-        looked.end.time <= 3_600_000_000 && looked.end.time > 3_500_000_000,
-        "{looked:?}"
-    );
+    assert!(looked.end.time <= 3_600_000_000 && looked.end.time > 3_500_000_000, "{looked:?}");
 }
 
 #[test]
@@ -109,10 +94,7 @@ fn where_everything_is_down_nothing_is_scheduled() {
     let played = showing.run_on(60_000_000);
     showing.board(played.end.position, &Seen::default());
     let left = showing.scheduled();
-    assert!(
-        left.iter().all(|entry| entry.node == "p" || entry.node == "admin"),
-        "{left:?}"
-    );
+    assert!(left.iter().all(|entry| entry.node == "p" || entry.node == "admin"), "{left:?}");
     assert!(played.end.time >= end.time);
 }
 
@@ -120,21 +102,15 @@ fn where_everything_is_down_nothing_is_scheduled() {
 fn outcomes_stand_where_clients_were_told() {
     let mut showing =
         open("produce t key={n} count=3 from=p\nrun 1s\ncrash b2\ncrash b3\nrun 40s\nproduce t late from=p\nrun 40s\n");
-    let [sent, ..] = &marks(&mut showing, "sent")[..] else {
-        panic!("it was sent")
-    };
+    let [sent, ..] = &marks(&mut showing, "sent")[..] else { panic!("it was sent") };
     assert_eq!((sent.count, sent.records, sent.partition), (1, 3, Some(0)));
-    let [told] = &marks(&mut showing, "acknowledged")[..] else {
-        panic!("once")
-    };
+    let [told] = &marks(&mut showing, "acknowledged")[..] else { panic!("once") };
     assert_eq!((told.count, told.records), (1, 3));
     assert!(told.time > sent.time && told.position > sent.position);
     // retries=3: four attempts, each refused with NOT_ENOUGH_REPLICAS; then the call fails.
     let refused = marks(&mut showing, "refused");
     assert_eq!(refused.len(), 4, "{refused:?}");
-    let [failed] = &marks(&mut showing, "failed")[..] else {
-        panic!("once")
-    };
+    let [failed] = &marks(&mut showing, "failed")[..] else { panic!("once") };
     assert_eq!(failed.records, 1);
     assert!(refused.iter().all(|mark| mark.position <= failed.position));
 }
@@ -145,16 +121,9 @@ fn marks_that_cannot_be_told_apart_are_one_with_a_count() {
     let end = showing.timeline(0).end;
     let single: u32 = marks(&mut showing, "acknowledged").iter().map(|mark| mark.count).sum();
     let edges = (0..=640).map(|column| (end.time * column / 640, 0));
-    let columns = Columns {
-        edges: edges.collect(),
-        per_mark: 4,
-    };
+    let columns = Columns { edges: edges.collect(), per_mark: 4 };
     let lanes = showing.lanes(&columns, &[0], &[]);
-    let told: Vec<&ClientMark> = lanes
-        .clients
-        .iter()
-        .filter(|mark| mark.sign == "acknowledged")
-        .collect();
+    let told: Vec<&ClientMark> = lanes.clients.iter().filter(|mark| mark.sign == "acknowledged").collect();
     assert!(told.len() <= 160 && told.len() > 100, "{}", told.len());
     assert_eq!(told.iter().map(|mark| mark.count).sum::<u32>(), single);
     assert_eq!(told.iter().map(|mark| mark.records).sum::<u64>(), 500);
@@ -173,10 +142,7 @@ fn bands_say_who_led_and_who_was_in_sync() {
     let mut showing = shipped("the_life_of_a_batch");
     let lanes = all_lanes(&mut showing);
     let bands = &lanes.lanes[0].bands;
-    let told: Vec<_> = bands
-        .iter()
-        .map(|band| (band.leader, band.leader_epoch, band.isr.clone()))
-        .collect();
+    let told: Vec<_> = bands.iter().map(|band| (band.leader, band.leader_epoch, band.isr.clone())).collect();
     // Broker 1 leads, crashes, broker 2 leads in epoch 1; broker 1 comes back into the ISR and is elected in epoch 2.
     assert_eq!(told[0], (Some(1), 0, vec![1, 2, 3]));
     assert_eq!(told[1], (Some(2), 1, vec![2, 3]));
@@ -193,13 +159,8 @@ fn bands_say_who_led_and_who_was_in_sync() {
 fn a_finding_stands_where_the_rule_was_broken() {
     let mut showing = shipped("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
     let timeline = showing.timeline(0);
-    let [finding] = &timeline.findings[..] else {
-        panic!("one finding")
-    };
-    assert_eq!(
-        (finding.invariant.as_str(), finding.partition.as_str()),
-        ("I-07", "orders.placed-0")
-    );
+    let [finding] = &timeline.findings[..] else { panic!("one finding") };
+    assert_eq!((finding.invariant.as_str(), finding.partition.as_str()), ("I-07", "orders.placed-0"));
     assert_eq!(finding.time, showing.board(finding.position, &Seen::default()).time);
     assert!(!finding.statement.is_empty());
 }
@@ -218,10 +179,7 @@ fn a_part_of_the_time_line_goes_on_where_the_one_before_ended() {
     assert!(whole.moments.chunks(4).all(|moment| (moment[2] as usize) < kinds.len()));
     let from = whole.captions[3].position;
     let part = showing.timeline(from);
-    let tail: Vec<i64> = positions(&whole)
-        .into_iter()
-        .filter(|position| *position >= from as i64)
-        .collect();
+    let tail: Vec<i64> = positions(&whole).into_iter().filter(|position| *position >= from as i64).collect();
     assert_eq!(positions(&part), tail);
     assert_eq!(part.captions, whole.captions[3..]);
     assert!(part.acts.iter().all(|act| act.position >= from));
@@ -234,8 +192,5 @@ fn a_part_of_the_time_line_goes_on_where_the_one_before_ended() {
         moments.flatten().copied().collect()
     };
     assert_eq!(until(&before), until(&after));
-    assert_eq!(
-        after.acts.last().map(|act| (act.line.as_str(), act.by_hand)),
-        Some(("crash b3", true))
-    );
+    assert_eq!(after.acts.last().map(|act| (act.line.as_str(), act.by_hand)), Some(("crash b3", true)));
 }

@@ -26,18 +26,12 @@ fn a_batch_is_sent_once_and_arrives() {
             .expect("broker 1 crashes in this story");
     let list = showing.travelled(begin, crash - 1, false, 500);
     let produce = of(MessageKind::Produce, &list)[0];
-    assert_eq!(
-        (produce.message.from.as_str(), produce.message.to.as_str()),
-        ("order-service", "b1")
-    );
+    assert_eq!((produce.message.from.as_str(), produce.message.to.as_str()), ("order-service", "b1"));
     assert_eq!(produce.message.parts[0].records, 3);
     assert!(!produce.lost);
     let arrived = produce.ended.expect("it arrives");
     assert!(begin < arrived && arrived < crash);
-    assert_eq!(
-        showing.board(arrived, &Seen::default()).time,
-        produce.message.deliver_at.unwrap()
-    );
+    assert_eq!(showing.board(arrived, &Seen::default()).time, produce.message.deliver_at.unwrap());
     assert!(list.iter().all(|one| !one.message.idle));
     let keys: Vec<_> = list.iter().map(|one| (&one.message.key, one.message.sent_at)).collect();
     for (n, key) in keys.iter().enumerate() {

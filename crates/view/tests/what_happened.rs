@@ -53,14 +53,11 @@ fn a_window_of_the_log_never_parts_what_happened_at_one_time() {
 fn what_a_fetch_brings_about_is_told_after_the_fetch() {
     let (mut showing, end) = open();
     let all = showing.happened(end, 1_000);
-    let moves: Vec<usize> = (0..all.len())
-        .filter(|n| matches!(all[*n].event, Event::HighWatermarkMoved { leader: true, .. }))
-        .collect();
+    let moves: Vec<usize> =
+        (0..all.len()).filter(|n| matches!(all[*n].event, Event::HighWatermarkMoved { leader: true, .. })).collect();
     assert!(moves.len() >= 2, "{all:?}");
     for at in moves {
-        let Event::HighWatermarkMoved { to: moved_to, .. } = all[at].event else {
-            unreachable!()
-        };
+        let Event::HighWatermarkMoved { to: moved_to, .. } = all[at].event else { unreachable!() };
         let before = &all[at - 1];
         assert!(
             matches!(before.event, Event::Fetched { fetch_offset, .. } if fetch_offset == moved_to)

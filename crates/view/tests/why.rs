@@ -45,30 +45,19 @@ fn last(chain: &[Cause]) -> &Because {
 }
 
 fn high_watermark() -> Question {
-    Question::HighWatermark {
-        partition: PARTITION.into(),
-        broker: None,
-    }
+    Question::HighWatermark { partition: PARTITION.into(), broker: None }
 }
 
 fn membership(broker: i32) -> Question {
-    Question::Membership {
-        partition: PARTITION.into(),
-        broker,
-    }
+    Question::Membership { partition: PARTITION.into(), broker }
 }
 
 fn leadership() -> Question {
-    Question::Leadership {
-        partition: PARTITION.into(),
-    }
+    Question::Leadership { partition: PARTITION.into() }
 }
 
 fn record(offset: i64) -> Question {
-    Question::Record {
-        partition: PARTITION.into(),
-        offset,
-    }
+    Question::Record { partition: PARTITION.into(), offset }
 }
 
 /// BR-01 in the numbers of recording l-lag-shrink: broker 3 is cut off after the high watermark was 1.
@@ -78,76 +67,24 @@ fn a_record_that_a_cut_off_member_lacks_waits_for_it_to_leave_and_it_leaves_when
     let board = at_caption(&mut showing, "held");
     let chain = showing.why(&record(1));
     let facts = becauses(&chain);
-    assert!(
-        matches!(
-            &facts[0],
-            Because::RecordNotCommitted {
-                offset: 1,
-                high_watermark: 1,
-                ..
-            }
-        ),
-        "{facts:?}"
-    );
-    let Because::HighWatermarkIsSmallest {
-        high_watermark: 1,
-        counted,
-        ..
-    } = &facts[1]
-    else {
-        panic!("{facts:?}")
-    };
+    assert!(matches!(&facts[0], Because::RecordNotCommitted { offset: 1, high_watermark: 1, .. }), "{facts:?}");
+    let Because::HighWatermarkIsSmallest { high_watermark: 1, counted, .. } = &facts[1] else { panic!("{facts:?}") };
     let counted: Vec<(i32, i64)> = counted.iter().map(|at| (at.broker, at.log_end_offset)).collect();
     assert_eq!(counted, [(1, 2), (2, 2), (3, 1)]);
-    assert!(
-        matches!(
-            facts[2],
-            Because::HeldBackBy {
-                broker: 3,
-                log_end_offset: 1,
-                ..
-            }
-        ),
-        "{facts:?}"
-    );
-    let cut = |because: &Because| {
-        matches!(
-            because,
-            Because::LinkIs {
-                state: LinkState::Cut,
-                ..
-            }
-        )
-    };
+    assert!(matches!(facts[2], Because::HeldBackBy { broker: 3, log_end_offset: 1, .. }), "{facts:?}");
+    let cut = |because: &Because| matches!(because, Because::LinkIs { state: LinkState::Cut, .. });
     assert!(facts.iter().any(cut), "{facts:?}");
-    let Because::WillLeaveIsr {
-        broker: 3,
-        checked_in,
-        lag_ends_in,
-        to: Some(2),
-        under_min_isr: false,
-        ..
-    } = *last(&chain)
+    let Because::WillLeaveIsr { broker: 3, checked_in, lag_ends_in, to: Some(2), under_min_isr: false, .. } =
+        *last(&chain)
     else {
         panic!("{facts:?}")
     };
     assert!(lag_ends_in < 30_000_000 && (lag_ends_in..=lag_ends_in + 15_000_000).contains(&checked_in));
-    let proposed = when(
-        &mut showing,
-        board.position,
-        |event| matches!(event, Event::IsrProposed { to, .. } if to == &[1, 2]),
-    );
+    let proposed =
+        when(&mut showing, board.position, |event| matches!(event, Event::IsrProposed { to, .. } if to == &[1, 2]));
     assert_eq!(proposed, board.time + checked_in);
     let moved = when(&mut showing, board.position, |event| {
-        matches!(
-            event,
-            Event::HighWatermarkMoved {
-                leader: true,
-                from: 1,
-                to: 2,
-                ..
-            }
-        )
+        matches!(event, Event::HighWatermarkMoved { leader: true, from: 1, to: 2, .. })
     });
     assert!((proposed..proposed + 5_000).contains(&moved));
 }
@@ -185,9 +122,7 @@ fn a_produce_refused_for_want_of_replicas_names_the_isr_it_was_refused_for() {
         "{facts:?}"
     );
     let happened = showing.happened(board.position, 10_000);
-    let refused = happened
-        .iter()
-        .find(|one| matches!(&one.event, Event::Refused { from, .. } if from == "careful"));
+    let refused = happened.iter().find(|one| matches!(&one.event, Event::Refused { from, .. } if from == "careful"));
     let position = refused.expect("the broker refused it").position;
     let chain = showing.why(&Question::Refusal { position });
     let facts = becauses(&chain);
@@ -208,27 +143,11 @@ fn a_produce_to_a_follower_is_refused_because_another_leads() {
     let mut showing = open("produce_to_a_follower_finds_the_leader");
     let board = at_caption(&mut showing, "refused");
     let happened = showing.happened(board.position, 10_000);
-    let refused = happened
-        .iter()
-        .rfind(|one| matches!(one.event, Event::Refused { broker: 3, .. }));
+    let refused = happened.iter().rfind(|one| matches!(one.event, Event::Refused { broker: 3, .. }));
     let position = refused.expect("broker 3 refused it").position;
     let facts = becauses(&showing.why(&Question::Refusal { position }));
-    assert!(
-        matches!(
-            facts[1],
-            Because::DoesNotLead {
-                broker: 3,
-                leader: Some(2),
-                epoch: 0,
-                ..
-            }
-        ),
-        "{facts:?}"
-    );
-    assert!(
-        matches!(facts[2], Because::AsksForMetadata { leader: Some(2), .. }),
-        "{facts:?}"
-    );
+    assert!(matches!(facts[1], Because::DoesNotLead { broker: 3, leader: Some(2), epoch: 0, .. }), "{facts:?}");
+    assert!(matches!(facts[2], Because::AsksForMetadata { leader: Some(2), .. }), "{facts:?}");
 }
 
 /// KIP-966: with an empty ISR the ELR has to come back; who was out of it does not lead.
@@ -240,33 +159,21 @@ fn an_offline_partition_names_who_may_lead_and_what_keeps_each() {
         let brokers = &board.brokers;
         board.partitions[0].leader.is_none() && brokers[2].state == ProcessState::Running && !brokers[2].fenced
     });
-    assert_eq!(
-        (&board.partitions[0].elr[..], board.partitions[0].isr.len()),
-        (&[1, 2][..], 0)
-    );
+    assert_eq!((&board.partitions[0].elr[..], board.partitions[0].isr.len()), (&[1, 2][..], 0));
     let chain = showing.why(&leadership());
     assert!(
         matches!(&chain[0].because, Because::NoLeader { isr, elr, .. } if isr.is_empty() && elr == &[1, 2]),
         "{chain:?}"
     );
-    let heads: Vec<Because> = chain[0]
-        .branches
-        .iter()
-        .map(|branch| branch.chain[0].because.clone())
-        .collect();
+    let heads: Vec<Because> = chain[0].branches.iter().map(|branch| branch.chain[0].because.clone()).collect();
     let unelected = |broker, why| {
         let is = move |because: &Because| matches!(because, Because::NotElected { broker: b, because, .. } if *b == broker && *because == why);
         heads.iter().any(is)
     };
-    assert!(
-        unelected(1, Unelected::Fenced) && unelected(2, Unelected::Fenced),
-        "{heads:?}"
-    );
+    assert!(unelected(1, Unelected::Fenced) && unelected(2, Unelected::Fenced), "{heads:?}");
     assert!(unelected(3, Unelected::NotInIsr), "{heads:?}");
     assert!(
-        heads
-            .iter()
-            .any(|because| matches!(because, Because::UncleanElection { allowed: false, .. })),
+        heads.iter().any(|because| matches!(because, Because::UncleanElection { allowed: false, .. })),
         "{heads:?}"
     );
 }
@@ -278,29 +185,9 @@ fn a_leader_that_is_not_preferred_is_told_with_its_election_and_with_what_keeps_
     at_caption(&mut showing, "not-available");
     let chain = showing.why(&leadership());
     let facts = becauses(&chain);
+    assert!(matches!(facts[0], Because::Leads { broker: 2, epoch: 1, preferred: false, .. }), "{facts:?}");
     assert!(
-        matches!(
-            facts[0],
-            Because::Leads {
-                broker: 2,
-                epoch: 1,
-                preferred: false,
-                ..
-            }
-        ),
-        "{facts:?}"
-    );
-    assert!(
-        matches!(
-            facts[1],
-            Because::Elected {
-                broker: 2,
-                epoch: 1,
-                ground: Ground::FirstInIsr,
-                before: Some(1),
-                ..
-            }
-        ),
+        matches!(facts[1], Because::Elected { broker: 2, epoch: 1, ground: Ground::FirstInIsr, before: Some(1), .. }),
         "{facts:?}"
     );
     let of_preferred = |chain: &[Cause]| -> Vec<Because> {
@@ -310,38 +197,11 @@ fn a_leader_that_is_not_preferred_is_told_with_its_election_and_with_what_keeps_
         becauses(&branches.next().expect("broker 1 is spoken of").chain)
     };
     let preferred = of_preferred(&chain);
-    assert!(
-        matches!(
-            preferred[0],
-            Because::NotElected {
-                because: Unelected::Fenced,
-                ..
-            }
-        ),
-        "{preferred:?}"
-    );
-    assert!(
-        matches!(
-            preferred.last(),
-            Some(Because::ProcessIs {
-                state: ProcessState::Down,
-                ..
-            })
-        ),
-        "{preferred:?}"
-    );
+    assert!(matches!(preferred[0], Because::NotElected { because: Unelected::Fenced, .. }), "{preferred:?}");
+    assert!(matches!(preferred.last(), Some(Because::ProcessIs { state: ProcessState::Down, .. })), "{preferred:?}");
     at_caption(&mut showing, "follower");
     let preferred = of_preferred(&showing.why(&leadership()));
-    assert!(
-        matches!(
-            preferred[0],
-            Because::NotElected {
-                because: Unelected::Eligible,
-                ..
-            }
-        ),
-        "{preferred:?}"
-    );
+    assert!(matches!(preferred[0], Because::NotElected { because: Unelected::Eligible, .. }), "{preferred:?}");
     // leader.imbalance.check.interval.seconds is 300.
     assert!(
         matches!(preferred[1], Because::PreferredCheck { ends_in: Some(ends_in), .. } if ends_in <= 300_000_000),
@@ -354,41 +214,17 @@ fn a_leader_that_is_not_preferred_is_told_with_its_election_and_with_what_keeps_
 fn a_follower_that_has_not_heard_of_the_high_watermark_has_its_fetch_parked() {
     let mut showing = open("followers_learn_the_high_watermark_one_fetch_later");
     let board = at_caption(&mut showing, "third");
-    let question = Question::HighWatermark {
-        partition: PARTITION.into(),
-        broker: Some(3),
-    };
+    let question = Question::HighWatermark { partition: PARTITION.into(), broker: Some(3) };
     let facts = becauses(&showing.why(&question));
     assert!(
-        matches!(
-            facts[0],
-            Because::FollowerHighWatermark {
-                broker: 3,
-                high_watermark: 0,
-                leader: 1,
-                leaders: 2,
-                ..
-            }
-        ),
+        matches!(facts[0], Because::FollowerHighWatermark { broker: 3, high_watermark: 0, leader: 1, leaders: 2, .. }),
         "{facts:?}"
     );
-    let Because::FetchParked {
-        fetch_offset: 2,
-        leader: 1,
-        ends_in,
-        ..
-    } = facts[1]
-    else {
-        panic!("{facts:?}")
-    };
-    let heard = when(&mut showing, board.position, |event| {
-        matches!(event, Event::HighWatermarkMoved { broker: 3, to: 2, .. })
-    });
+    let Because::FetchParked { fetch_offset: 2, leader: 1, ends_in, .. } = facts[1] else { panic!("{facts:?}") };
+    let heard =
+        when(&mut showing, board.position, |event| matches!(event, Event::HighWatermarkMoved { broker: 3, to: 2, .. }));
     let way = heard - (board.time + ends_in);
-    assert!(
-        (0..1_000).contains(&way),
-        "the answer leaves then and takes a way of {way} µs"
-    );
+    assert!((0..1_000).contains(&way), "the answer leaves then and takes a way of {way} µs");
 }
 
 /// CT-09: 9 s at the controller come before 30 s at the leader.
@@ -397,29 +233,15 @@ fn a_paused_member_is_told_with_the_end_of_its_session_and_is_fenced_then() {
     let mut showing = open("a_paused_follower_is_fenced_first");
     let board = at_caption(&mut showing, "waiting");
     let facts = becauses(&showing.why(&high_watermark()));
-    let paused = |because: &Because| {
-        matches!(
-            because,
-            Because::ProcessIs {
-                state: ProcessState::Paused,
-                ..
-            }
-        )
-    };
+    let paused = |because: &Because| matches!(because, Because::ProcessIs { state: ProcessState::Paused, .. });
     assert!(facts.iter().any(paused), "{facts:?}");
     let session = facts.iter().find_map(|because| match because {
-        Because::SessionEnds {
-            broker: 3,
-            ends_in,
-            every,
-        } => Some((*ends_in, *every)),
+        Because::SessionEnds { broker: 3, ends_in, every } => Some((*ends_in, *every)),
         _ => None,
     });
     let (ends_in, every) = session.expect("its session is spoken of");
     assert_eq!(every, 1_125_000, "an eighth of broker.session.timeout.ms");
-    let fenced = when(&mut showing, board.position, |event| {
-        matches!(event, Event::BrokerFenced { broker: 3 })
-    });
+    let fenced = when(&mut showing, board.position, |event| matches!(event, Event::BrokerFenced { broker: 3 }));
     let ends = board.time + ends_in;
     assert!((ends..=ends + every).contains(&fenced), "{fenced} {ends}");
 }
@@ -431,38 +253,17 @@ fn a_leader_that_was_deposed_still_acts_because_its_metadata_is_behind() {
     at_caption(&mut showing, "elected");
     let chain = showing.why(&leadership());
     let branches = &chain.last().expect("a chain").branches;
-    let zombie = branches.iter().find(|branch| {
-        matches!(
-            branch.chain[0].because,
-            Because::StillActs {
-                broker: 1,
-                epoch: 0,
-                ..
-            }
-        )
-    });
+    let zombie = branches
+        .iter()
+        .find(|branch| matches!(branch.chain[0].because, Because::StillActs { broker: 1, epoch: 0, .. }));
     let zombie = becauses(&zombie.expect("broker 1 is spoken of").chain);
-    assert!(
-        matches!(zombie[1], Because::MetadataBehind { broker: 1, .. }),
-        "{zombie:?}"
-    );
-    let cut = |because: &Because| {
-        matches!(
-            because,
-            Because::LinkIs {
-                state: LinkState::Cut,
-                ..
-            }
-        )
-    };
+    assert!(matches!(zombie[1], Because::MetadataBehind { broker: 1, .. }), "{zombie:?}");
+    let cut = |because: &Because| matches!(because, Because::LinkIs { state: LinkState::Cut, .. });
     assert!(zombie.iter().any(cut), "{zombie:?}");
     let facts = becauses(&showing.why(&membership(1)));
     assert!(matches!(facts[0], Because::NotInIsr { broker: 1, .. }), "{facts:?}");
     let facts = becauses(&showing.why(&Question::Session { broker: 1 }));
-    assert!(
-        matches!(facts[0], Because::BrokerIsFenced { broker: 1, .. }),
-        "{facts:?}"
-    );
+    assert!(matches!(facts[0], Because::BrokerIsFenced { broker: 1, .. }), "{facts:?}");
 }
 
 /// The consumer of the first story reads up to the high watermark, 42, and not beyond.
@@ -470,32 +271,13 @@ fn a_leader_that_was_deposed_still_acts_because_its_metadata_is_behind() {
 fn a_consumer_may_not_read_what_is_not_committed() {
     let mut showing = open("the_life_of_a_batch");
     let begin = showing.timeline(0).begin.position;
-    go_on(&mut showing, begin, |board| {
-        board.partitions[0].replicas[0].log_end_offset == 45
-    });
-    let readable = |offset| Question::Readable {
-        consumer: "reporting".into(),
-        partition: PARTITION.into(),
-        offset,
-    };
+    go_on(&mut showing, begin, |board| board.partitions[0].replicas[0].log_end_offset == 45);
+    let readable = |offset| Question::Readable { consumer: "reporting".into(), partition: PARTITION.into(), offset };
     let facts = becauses(&showing.why(&readable(44)));
-    assert!(
-        matches!(
-            facts[0],
-            Because::RecordNotReadable {
-                offset: 44,
-                high_watermark: 42,
-                ..
-            }
-        ),
-        "{facts:?}"
-    );
+    assert!(matches!(facts[0], Because::RecordNotReadable { offset: 44, high_watermark: 42, .. }), "{facts:?}");
     // It began at 42: what lies before was never its business.
     let facts = becauses(&showing.why(&readable(41)));
-    assert!(
-        matches!(facts[..], [Because::ConsumerPassedOver { position: 42, .. }]),
-        "{facts:?}"
-    );
+    assert!(matches!(facts[..], [Because::ConsumerPassedOver { position: 42, .. }]), "{facts:?}");
     let facts = becauses(&showing.why(&Question::Readable {
         consumer: "reporting".into(),
         partition: "orders.placed-1".into(),
@@ -509,37 +291,18 @@ fn a_consumer_may_not_read_what_is_not_committed() {
 fn an_unanswered_produce_waits_for_the_followers_that_have_not_asked_yet() {
     let mut showing = open("the_life_of_a_batch");
     let begin = showing.timeline(0).begin.position;
-    let board = go_on(&mut showing, begin, |board| {
-        board.partitions[0].replicas[0].log_end_offset == 45
-    });
+    let board = go_on(&mut showing, begin, |board| board.partitions[0].replicas[0].log_end_offset == 45);
     let parked = board.parked.iter().find(|parked| parked.from == "order-service");
     let key = parked.expect("the produce is parked").key.clone();
     let chain = showing.why(&Question::Parked { key });
     let facts = becauses(&chain);
-    assert!(
-        matches!(&facts[0], Because::Asked { api, .. } if api == "Produce"),
-        "{facts:?}"
-    );
-    assert!(
-        matches!(
-            facts[1],
-            Because::ProduceWaits {
-                required_offset: 45,
-                high_watermark: 42,
-                ..
-            }
-        ),
-        "{facts:?}"
-    );
+    assert!(matches!(&facts[0], Because::Asked { api, .. } if api == "Produce"), "{facts:?}");
+    assert!(matches!(facts[1], Because::ProduceWaits { required_offset: 45, high_watermark: 42, .. }), "{facts:?}");
     let holders: Vec<i32> = chain[2]
         .branches
         .iter()
         .filter_map(|branch| match branch.chain[0].because {
-            Because::HeldBackBy {
-                broker,
-                log_end_offset: 42,
-                ..
-            } => Some(broker),
+            Because::HeldBackBy { broker, log_end_offset: 42, .. } => Some(broker),
             _ => None,
         })
         .collect();
@@ -552,11 +315,7 @@ fn with_the_controller_down_the_board_stands_and_leadership_is_told_to_hang_on_i
     let mut showing = Showing::open(text).unwrap();
     let end = showing.timeline(0).end.position;
     let board = showing.board(end, &Seen::default());
-    assert_eq!(
-        board.partitions[0].leader,
-        Some(1),
-        "nobody is left to change the record"
-    );
+    assert_eq!(board.partitions[0].leader, Some(1), "nobody is left to change the record");
     let facts = becauses(&showing.why(&leadership()));
     assert!(matches!(facts[0], Because::Leads { broker: 1, .. }), "{facts:?}");
     let facts = becauses(&showing.why(&record(0)));

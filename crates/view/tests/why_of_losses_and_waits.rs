@@ -22,10 +22,7 @@ fn why(showing: &mut Showing, question: &Question) -> Vec<Because> {
 }
 
 fn high_watermark() -> Question {
-    Question::HighWatermark {
-        partition: "t-0".into(),
-        broker: None,
-    }
+    Question::HighWatermark { partition: "t-0".into(), broker: None }
 }
 
 /// linger.ms=1000, looked at after 300 ms. The batch has not been sent, so its acks are those that its producer is set to.
@@ -35,22 +32,10 @@ fn a_batch_that_lingers_says_what_it_will_wait_for_when_it_is_sent() {
         let mut showing = at_end(&format!(
             "producer slow linger.ms=1000 acks={acks}\nproduce t one from=slow\nsettle\nbegin\nproduce t two from=slow\nrun 300ms\n"
         ));
-        let chain = why(
-            &mut showing,
-            &Question::Acknowledgement {
-                producer: "slow".into(),
-                n: 1,
-            },
-        );
+        let chain = why(&mut showing, &Question::Acknowledgement { producer: "slow".into(), n: 1 });
         let [
-            Because::NotToldYet {
-                acks: said, sent_ago, ..
-            },
-            Because::BatchQueued {
-                records: 1,
-                attempts: 0,
-                ..
-            },
+            Because::NotToldYet { acks: said, sent_ago, .. },
+            Because::BatchQueued { records: 1, attempts: 0, .. },
             Because::Lingers { ends_in, .. },
         ] = &chain[..]
         else {
@@ -72,41 +57,18 @@ fn lost_with_its_leader(acks: &str) -> Showing {
 fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all() {
     for acks in ["1", "0"] {
         let mut showing = lost_with_its_leader(acks);
-        let chain = why(
-            &mut showing,
-            &Question::Loss {
-                producer: "p".into(),
-                n: 1,
-            },
-        );
+        let chain = why(&mut showing, &Question::Loss { producer: "p".into(), n: 1 });
         let [
-            Because::StoredBy {
-                broker: 1,
-                offset: 1,
-                epoch: 0,
-                ..
-            },
-            Because::Lost {
-                cause,
-                committed: false,
-                ..
-            },
+            Because::StoredBy { broker: 1, offset: 1, epoch: 0, .. },
+            Because::Lost { cause, committed: false, .. },
             Because::Promised { acks: said },
             Because::KeptWith { ways, promised: true },
         ] = &chain[..]
         else {
             panic!("{chain:?}")
         };
-        let crashed = LossCause::NotCopied {
-            appended_by: 1,
-            ended: Some(ProcessEnd::Crashed),
-            leader: 2,
-            epoch: 1,
-        };
-        let all = SettingValue {
-            name: "acks".into(),
-            value: Some("all".into()),
-        };
+        let crashed = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
+        let all = SettingValue { name: "acks".into(), value: Some("all".into()) };
         assert_eq!((cause, said.as_str()), (&crashed, acks));
         assert_eq!(ways, &[vec![all]]);
     }
@@ -116,17 +78,8 @@ fn a_record_lost_with_its_leader_names_the_crash_what_acks_promised_and_acks_all
 #[test]
 fn the_setting_that_would_have_kept_a_record_keeps_it() {
     let mut showing = lost_with_its_leader("all");
-    let chain = why(
-        &mut showing,
-        &Question::Loss {
-            producer: "p".into(),
-            n: 1,
-        },
-    );
-    assert!(
-        matches!(chain.last(), Some(Because::LiesOn { brokers, .. }) if brokers.contains(&2)),
-        "{chain:?}"
-    );
+    let chain = why(&mut showing, &Question::Loss { producer: "p".into(), n: 1 });
+    assert!(matches!(chain.last(), Some(Because::LiesOn { brokers, .. }) if brokers.contains(&2)), "{chain:?}");
 }
 
 /// acks=0 and a request that is gone with its connection: no leader ever had it, and nobody misses an answer.
@@ -135,24 +88,10 @@ fn a_record_that_nobody_ever_wrote_names_whom_it_was_sent_to() {
     let mut showing = at_end(
         "producer p acks=0\nproduce t one from=p\nsettle\nbegin\nhold p>b1\nproduce t two from=p\nrun 20ms\ncrash b1\nrun 1s\n",
     );
-    let chain = why(
-        &mut showing,
-        &Question::Loss {
-            producer: "p".into(),
-            n: 1,
-        },
-    );
+    let chain = why(&mut showing, &Question::Loss { producer: "p".into(), n: 1 });
     let [
         Because::NeverStored { .. },
-        Because::Lost {
-            cause:
-                LossCause::NeverAppended {
-                    sent_to: Some(1),
-                    read_by: None,
-                    ..
-                },
-            ..
-        },
+        Because::Lost { cause: LossCause::NeverAppended { sent_to: Some(1), read_by: None, .. }, .. },
         Because::Promised { acks },
         Because::KeptWith { ways, .. },
     ] = &chain[..]
@@ -177,26 +116,15 @@ fn a_next_fetch_that_does_not_arrive_is_told_with_its_way_and_when_the_isr_goes_
         let chain = why(&mut showing, &high_watermark());
         let [
             Because::HighWatermarkIsSmallest { high_watermark: 1, .. },
-            Because::HeldBackBy {
-                broker: 2,
-                log_end_offset: 1,
-                ..
-            },
-            Because::HasMoreThanLeaderKnows {
-                broker: 2,
-                log_end_offset: 2,
-                leader_knows: 1,
-                ..
-            },
+            Because::HeldBackBy { broker: 2, log_end_offset: 1, .. },
+            Because::HasMoreThanLeaderKnows { broker: 2, log_end_offset: 2, leader_knows: 1, .. },
             rest @ ..,
         ] = &chain[..]
         else {
             panic!("{harm}: {chain:?}")
         };
         // What a cut takes with it is not on its way any more; the follower knows nothing of that.
-        let link = rest
-            .iter()
-            .any(|because| matches!(because, Because::LinkIs { state: is, .. } if *is == state));
+        let link = rest.iter().any(|because| matches!(because, Because::LinkIs { state: is, .. } if *is == state));
         assert!(link, "{harm}: {chain:?}");
         if harm == "hold" {
             assert!(
@@ -205,13 +133,7 @@ fn a_next_fetch_that_does_not_arrive_is_told_with_its_way_and_when_the_isr_goes_
                 "{chain:?}"
             );
         }
-        let Some(Because::WillLeaveIsr {
-            broker: 2,
-            checked_in,
-            to: Some(2),
-            under_min_isr: false,
-            ..
-        }) = rest.last()
+        let Some(Because::WillLeaveIsr { broker: 2, checked_in, to: Some(2), under_min_isr: false, .. }) = rest.last()
         else {
             panic!("{harm}: {chain:?}")
         };
@@ -237,20 +159,14 @@ fn a_paused_follower_stands_still_until_its_session_ends() {
     let [
         Because::HighWatermarkIsSmallest { .. },
         Because::HeldBackBy { broker: 2, .. },
-        Because::ProcessIs {
-            node,
-            state: ProcessState::Paused,
-        },
+        Because::ProcessIs { node, state: ProcessState::Paused },
         Because::SessionEnds { broker: 2, ends_in, .. },
     ] = &chain[..]
     else {
         panic!("{chain:?}")
     };
     assert_eq!(node, "b2");
-    assert!(
-        (6_000_000..9_000_000).contains(ends_in),
-        "a heartbeat every 2 s: {ends_in}"
-    );
+    assert!((6_000_000..9_000_000).contains(ends_in), "a heartbeat every 2 s: {ends_in}");
 }
 
 /// A leader that stands still takes nothing, whatever its followers have.
@@ -263,10 +179,7 @@ fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
             &chain[..],
             [
                 Because::HighWatermarkAtLogEnd { high_watermark: 1, .. },
-                Because::ProcessIs {
-                    state: ProcessState::Paused,
-                    ..
-                },
+                Because::ProcessIs { state: ProcessState::Paused, .. },
                 Because::SessionEnds { broker: 1, .. }
             ]
         ),
@@ -288,41 +201,16 @@ fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
         offset: 3,
     };
     let chain = why(&mut showing, &readable("careful"));
-    assert!(
-        matches!(
-            &chain[..],
-            [Because::RecordNotStable {
-                offset: 3,
-                last_stable_offset: 1,
-                ..
-            }]
-        ),
-        "{chain:?}"
-    );
+    assert!(matches!(&chain[..], [Because::RecordNotStable { offset: 3, last_stable_offset: 1, .. }]), "{chain:?}");
     let chain = why(&mut showing, &readable("eager"));
-    assert!(
-        matches!(chain[0], Because::ConsumerHasRead { offset: 3, .. }),
-        "{chain:?}"
-    );
+    assert!(matches!(chain[0], Because::ConsumerHasRead { offset: 3, .. }), "{chain:?}");
     let board = showing.board(open, &Seen::default());
     let careful = board.parked.iter().find(|parked| parked.from == "careful").unwrap();
-    let chain = why(
-        &mut showing,
-        &Question::Parked {
-            key: careful.key.clone(),
-        },
-    );
+    let chain = why(&mut showing, &Question::Parked { key: careful.key.clone() });
     assert!(
         matches!(
             &chain[..],
-            [
-                Because::Asked { .. },
-                Because::RecordNotStable {
-                    offset: 1,
-                    last_stable_offset: 1,
-                    ..
-                }
-            ]
+            [Because::Asked { .. }, Because::RecordNotStable { offset: 1, last_stable_offset: 1, .. }]
         ),
         "{chain:?}"
     );
@@ -334,22 +222,9 @@ fn a_record_that_was_deleted_is_not_called_readable() {
     let mut showing = at_end(
         "consumer reader\nproduce t k{n} count=4\nsettle\nbegin\nrequest delete-records b1 t-0 before=2 as=cut\nrun until cut error=NONE\n",
     );
-    let record = Question::Record {
-        partition: "t-0".into(),
-        offset: 1,
-    };
+    let record = Question::Record { partition: "t-0".into(), offset: 1 };
     let chain = why(&mut showing, &record);
-    assert!(
-        matches!(
-            chain[0],
-            Because::RecordDeleted {
-                offset: 1,
-                log_start_offset: 2,
-                ..
-            }
-        ),
-        "{chain:?}"
-    );
+    assert!(matches!(chain[0], Because::RecordDeleted { offset: 1, log_start_offset: 2, .. }), "{chain:?}");
 }
 
 /// fetch.min.bytes=100000: there are records, and they are too few.
@@ -361,12 +236,7 @@ fn a_fetch_that_asks_for_more_bytes_than_there_are_waits_for_them() {
     let end = showing.timeline(0).end.position;
     let board = showing.board(end, &Seen::default());
     let parked = board.parked.iter().find(|parked| parked.from == "patient").unwrap();
-    let chain = why(
-        &mut showing,
-        &Question::Parked {
-            key: parked.key.clone(),
-        },
-    );
+    let chain = why(&mut showing, &Question::Parked { key: parked.key.clone() });
     assert!(
         matches!(&chain[..], [Because::Asked { .. }, Because::FetchWaitsForBytes { min_bytes: 100_000, ends_in, .. }] if *ends_in <= 5_000_000),
         "{chain:?}"

@@ -45,12 +45,7 @@ pub async fn carry(state: Arc<State>, client: TcpStream, to: i32, port: u16) {
     let (from_client, to_client) = client.into_split();
     let (from_server, to_server) = server.into_split();
     let pending = Arc::new(Mutex::new(Pending::default()));
-    let carrier = Carrier {
-        state: state.clone(),
-        number,
-        pending,
-        last: watch::Sender::new(None),
-    };
+    let carrier = Carrier { state: state.clone(), number, pending, last: watch::Sender::new(None) };
     let asked = reader(state.clone(), from_client);
     let answered = reader(state, from_server);
     tokio::select! {
@@ -103,9 +98,7 @@ impl Carrier {
             }
             _ => {}
         }
-        pending
-            .by_correlation
-            .insert(heading.correlation, (heading.clone(), way));
+        pending.by_correlation.insert(heading.correlation, (heading.clone(), way));
     }
 
     async fn answers(&self, mut frames: mpsc::UnboundedReceiver<Bytes>, mut out: OwnedWriteHalf) {
@@ -119,9 +112,7 @@ impl Carrier {
                     && way.to < FIRST_CONTROLLER
                 {
                     let mut inner = self.state.lock();
-                    let exchange = pending
-                        .session
-                        .answered(heading, way.from, way.to, &frame, &inner.names);
+                    let exchange = pending.session.answered(heading, way.from, way.to, &frame, &inner.names);
                     inner.exchanges.extend(exchange);
                 }
                 asked
@@ -161,11 +152,7 @@ impl Carrier {
                     Verdict::Wait => {}
                 }
             }
-            let waiting = Waiting {
-                state: &self.state,
-                way,
-                keep: true,
-            };
+            let waiting = Waiting { state: &self.state, way, keep: true };
             let more = changed.changed().await;
             waiting.forget();
             if more.is_err() {

@@ -61,8 +61,7 @@ impl Session {
                     "offset": partition.fetch_offset,
                     "last_epoch": partition.last_fetched_epoch,
                 });
-                self.asked
-                    .insert((topic.topic_id.as_u128(), partition.partition), asked);
+                self.asked.insert((topic.topic_id.as_u128(), partition.partition), asked);
             }
         }
         for topic in &fetch.forgotten_topics_data {
@@ -81,11 +80,7 @@ impl Session {
             for partition in &topic.partitions {
                 let records = partition.records.clone().unwrap_or_default();
                 let records = disk::batches(&records);
-                let records: Vec<Value> = records
-                    .iter()
-                    .flatten()
-                    .map(|record| json!(disk::entry(record)))
-                    .collect();
+                let records: Vec<Value> = records.iter().flatten().map(|record| json!(disk::entry(record))).collect();
                 let mut answer = json!({
                     "error": error_name(partition.error_code),
                     "hw": partition.high_watermark,
@@ -107,11 +102,7 @@ impl Session {
             let name = format!("{}-{}", names.get(&id.0)?, id.1);
             Some((name, (asked.clone(), answers.get(id).cloned().unwrap_or(Value::Null))))
         });
-        Some(Exchange {
-            from,
-            to,
-            partitions: partitions.collect(),
-        })
+        Some(Exchange { from, to, partitions: partitions.collect() })
     }
 }
 

@@ -15,12 +15,7 @@ pub struct Way {
 
 impl Way {
     pub fn back(self) -> Way {
-        Way {
-            from: self.to,
-            to: self.from,
-            is_request: !self.is_request,
-            ..self
-        }
+        Way { from: self.to, to: self.from, is_request: !self.is_request, ..self }
     }
 
     fn is_on(self, link: &Link) -> bool {
@@ -97,11 +92,7 @@ impl Doors {
     /// Whether a connection on which such messages travel has to end.
     pub fn is_broken(&self, way: Way, connection: u64) -> bool {
         let covers = |link: &Link| way.is_on(link) || way.back().is_on(link);
-        self.cut.iter().any(covers)
-            || self
-                .resets
-                .iter()
-                .any(|(link, before)| connection <= *before && covers(link))
+        self.cut.iter().any(covers) || self.resets.iter().any(|(link, before)| connection <= *before && covers(link))
     }
 
     pub fn is_held(&self, way: Way) -> bool {
@@ -128,10 +119,7 @@ impl Doors {
 
     /// A way on this link on which a message waits; requests first.
     pub fn waiting_on(&self, link: Link) -> Option<Way> {
-        let mut ways = self
-            .waiting
-            .iter()
-            .filter(|(way, count)| **count > 0 && way.is_on(&link));
+        let mut ways = self.waiting.iter().filter(|(way, count)| **count > 0 && way.is_on(&link));
         let first = ways.clone().find(|(way, _)| way.is_request);
         first.or_else(|| ways.next()).map(|(way, _)| *way)
     }
@@ -140,15 +128,8 @@ impl Doors {
 /// Rules less what is covered by links. A rule both ways splits into its ways.
 fn subtract(rules: &[Link], less: &[Link]) -> Vec<Link> {
     let one_way = |link: &Link| {
-        let forth = Link {
-            both_ways: false,
-            ..*link
-        };
-        let back = Link {
-            from: link.to,
-            to: link.from,
-            ..forth
-        };
+        let forth = Link { both_ways: false, ..*link };
+        let back = Link { from: link.to, to: link.from, ..forth };
         if link.both_ways { vec![forth, back] } else { vec![forth] }
     };
     let less: Vec<Link> = less.iter().flat_map(one_way).collect();
@@ -166,20 +147,10 @@ mod tests {
     use super::*;
 
     fn link(from: i32, to: i32, purpose: Option<Purpose>, both_ways: bool) -> Link {
-        Link {
-            from,
-            to,
-            purpose,
-            both_ways,
-        }
+        Link { from, to, purpose, both_ways }
     }
 
-    const ASKED: Way = Way {
-        from: 2,
-        to: 1,
-        purpose: Purpose::Fetch,
-        is_request: true,
-    };
+    const ASKED: Way = Way { from: 2, to: 1, purpose: Purpose::Fetch, is_request: true };
 
     #[test]
     fn a_held_request_waits_and_passes_with_a_permit_once() {

@@ -82,9 +82,7 @@ impl Gate {
         let mut listening = Vec::new();
         for node in processes.nodes() {
             let port = processes.gate_port(node);
-            let listener = TcpListener::bind(("127.0.0.1", port))
-                .await
-                .doing(format!("port {port}"))?;
+            let listener = TcpListener::bind(("127.0.0.1", port)).await.doing(format!("port {port}"))?;
             let (state, inner) = (state.clone(), processes.inner_port(node));
             listening.push(tokio::spawn(async move {
                 while let Ok((stream, _)) = listener.accept().await {
@@ -135,9 +133,7 @@ impl Gate {
 
     /// Waits until a message waits at the door of a held link.
     pub async fn held(&self, link: Link, limit: Duration) -> bool {
-        self.state
-            .until(limit, |inner| inner.doors.waiting_on(link).is_some())
-            .await
+        self.state.until(limit, |inner| inner.doors.waiting_on(link).is_some()).await
     }
 
     /// Lets one held message through, and waits until it has had its effect: a request is answered and the next one of its
@@ -165,9 +161,7 @@ impl Gate {
         self.state
             .until(STEP, |inner| {
                 let mut new = inner.exchanges[answers..].iter();
-                found = new
-                    .find(|exchange| (exchange.from, exchange.to) == (way.from, way.to))
-                    .cloned();
+                found = new.find(|exchange| (exchange.from, exchange.to) == (way.from, way.to)).cloned();
                 found.is_some()
             })
             .await;
@@ -181,13 +175,7 @@ impl Gate {
 
     /// Whether a broker has asked for another ISR since `before` proposals.
     pub async fn proposed(&self, broker: i32, before: usize, limit: Duration) -> bool {
-        let asked = |inner: &mut Inner| {
-            inner
-                .proposals
-                .iter()
-                .skip(before)
-                .any(|proposal| proposal.broker == broker)
-        };
+        let asked = |inner: &mut Inner| inner.proposals.iter().skip(before).any(|proposal| proposal.broker == broker);
         self.state.until(limit, asked).await
     }
 
@@ -210,11 +198,6 @@ impl Drop for Gate {
 
 impl Inner {
     fn way(from: i32, to: i32, purpose: lab::act::Purpose, is_request: bool) -> Way {
-        Way {
-            from,
-            to,
-            purpose,
-            is_request,
-        }
+        Way { from, to, purpose, is_request }
     }
 }

@@ -49,12 +49,7 @@ impl Teller<'_> {
 
     pub(super) fn around(&self, node: i32) -> Vec<Link> {
         let others = self.lab.processes.nodes().into_iter().filter(|other| *other != node);
-        let both = |to| Link {
-            from: node,
-            to,
-            purpose: None,
-            both_ways: true,
-        };
+        let both = |to| Link { from: node, to, purpose: None, both_ways: true };
         others.map(both).collect()
     }
 
@@ -82,12 +77,7 @@ impl Teller<'_> {
         let mut links = Vec::new();
         for from in expand(from) {
             for to in expand(to) {
-                links.push(Link {
-                    from,
-                    to,
-                    purpose,
-                    both_ways: link.both_ways,
-                });
+                links.push(Link { from, to, purpose, both_ways: link.both_ways });
             }
         }
         Ok(links)
@@ -103,12 +93,8 @@ impl Teller<'_> {
             let ends = [(b.from, b.to), (b.to, b.from)];
             ends.contains(&(a.from, a.to)) && (b.purpose.is_none() || a.purpose == b.purpose)
         };
-        let healed: Vec<Link> = self
-            .cut
-            .iter()
-            .filter(|cut| links.iter().any(|link| same(cut, link)))
-            .copied()
-            .collect();
+        let healed: Vec<Link> =
+            self.cut.iter().filter(|cut| links.iter().any(|link| same(cut, link))).copied().collect();
         self.cut.retain(|cut| !healed.contains(cut));
         self.act(Act::Heal { links: healed }).await.map(|_| ())
     }

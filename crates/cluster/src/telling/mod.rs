@@ -149,13 +149,7 @@ impl<'a> Teller<'a> {
         self.healed |= matches!(act, Act::Heal { .. });
         self.started |= matches!(act, Act::Start { .. });
         let ms = self.tape.ms();
-        self.tape.write(Line::Act(Played {
-            n,
-            line: self.line,
-            act,
-            result: result.clone(),
-            ms,
-        }));
+        self.tape.write(Line::Act(Played { n, line: self.line, act, result: result.clone(), ms }));
         Ok(result)
     }
 
@@ -179,13 +173,7 @@ impl<'a> Teller<'a> {
         let (n, ms) = (self.tape.count_on(), self.tape.ms());
         // What was so already is no news.
         self.moved |= begun.elapsed() > AT_ONCE;
-        self.tape.write(Line::Wait(Wait {
-            n,
-            line: self.line,
-            want,
-            came,
-            ms,
-        }));
+        self.tape.write(Line::Wait(Wait { n, line: self.line, want, came, ms }));
         Ok(())
     }
 
@@ -228,19 +216,11 @@ impl<'a> Teller<'a> {
         if let Some(why) = refusal(command) {
             return Err(LabError(why.into()));
         }
-        if !matches!(
-            command,
-            Command::Produce(_) | Command::Say { .. } | Command::Focus(_) | Command::Label(_)
-        ) {
+        if !matches!(command, Command::Produce(_) | Command::Say { .. } | Command::Focus(_) | Command::Label(_)) {
             self.send_batches().await?;
         }
         match command {
-            Command::Topic {
-                name,
-                placement,
-                configs,
-                asked,
-            } => self.topic(name, placement, configs, asked).await,
+            Command::Topic { name, placement, configs, asked } => self.topic(name, placement, configs, asked).await,
             Command::Producer { name, config } => {
                 self.clients.add_producer(name, config);
                 Ok(())
@@ -250,12 +230,9 @@ impl<'a> Teller<'a> {
                 Ok(())
             }
             Command::Produce(produce) => self.clients.produce(self.lab, produce),
-            Command::Request {
-                name,
-                to,
-                partition,
-                request,
-            } => self.request(name, to, &partition.to_string(), request).await,
+            Command::Request { name, to, partition, request } => {
+                self.request(name, to, &partition.to_string(), request).await
+            }
             Command::Consume { partition, by, from } => {
                 let partition = partition.to_string();
                 clients::consume(self, &by.name, &partition, *from).await
@@ -317,25 +294,11 @@ impl<'a> Teller<'a> {
                 }
                 Ok(())
             }
-            Command::Elect {
-                election,
-                partition,
-                asked,
-            } => {
-                self.elect(*election, partition.as_ref().map(ToString::to_string), asked)
-                    .await
+            Command::Elect { election, partition, asked } => {
+                self.elect(*election, partition.as_ref().map(ToString::to_string), asked).await
             }
-            Command::CreatePartitions {
-                topic,
-                count,
-                assignment,
-                asked,
-            } => {
-                let act = Act::CreatePartitions {
-                    topic: topic.clone(),
-                    count: *count,
-                    assignment: assignment.clone(),
-                };
+            Command::CreatePartitions { topic, count, assignment, asked } => {
+                let act = Act::CreatePartitions { topic: topic.clone(), count: *count, assignment: assignment.clone() };
                 self.operate(act, asked).await?;
                 self.pause().await
             }
@@ -343,22 +306,14 @@ impl<'a> Teller<'a> {
                 let broker = self.node(broker).await?;
                 self.operate(Act::Unregister { broker }, asked).await
             }
-            Command::Reassign {
-                plan,
-                additional,
-                allow_replication_factor_change: allow,
-                asked,
-            } => {
+            Command::Reassign { plan, additional, allow_replication_factor_change: allow, asked } => {
                 let is_printed = asked.as_ref().is_some_and(|name| self.printed.contains(name));
                 if let [(partition, replicas)] = plan.as_slice()
                     && !is_printed
                     && *additional
                     && *allow
                 {
-                    let act = Act::Reassign {
-                        partition: partition.to_string(),
-                        replicas: replicas.clone(),
-                    };
+                    let act = Act::Reassign { partition: partition.to_string(), replicas: replicas.clone() };
                     self.name_answer(asked);
                     return self.act(act).await.map(|_| ());
                 }
@@ -371,10 +326,7 @@ impl<'a> Teller<'a> {
                 match is_printed || *additional {
                     true => self.operate(act, asked).await,
                     // It is the tool that refuses this while something is being moved.
-                    false => self
-                        .act(Act::Tool(LabTool::Ask { act: Box::new(act) }))
-                        .await
-                        .map(|_| ()),
+                    false => self.act(Act::Tool(LabTool::Ask { act: Box::new(act) })).await.map(|_| ()),
                 }
             }
             Command::Config { of, settings, asked } => self.config(of, settings, asked).await,
@@ -421,8 +373,7 @@ impl<'a> Teller<'a> {
 
     /// The next act's answer has a name.
     fn name_answer(&mut self, name: &Asked) {
-        self.answers
-            .extend(name.clone().map(|name| (name, self.tape.number() + 1)));
+        self.answers.extend(name.clone().map(|name| (name, self.tape.number() + 1)));
     }
 
     async fn topic(
@@ -435,10 +386,9 @@ impl<'a> Teller<'a> {
         let is_printed = asked.as_ref().is_some_and(|name| self.printed.contains(name));
         let (assignment, partitions, replication_factor) = match placement {
             TopicPlacement::Assignment(assignment) => (assignment.clone(), None, None),
-            TopicPlacement::Automatic {
-                partitions,
-                replication_factor,
-            } => (Vec::new(), Some(*partitions), Some(*replication_factor)),
+            TopicPlacement::Automatic { partitions, replication_factor } => {
+                (Vec::new(), Some(*partitions), Some(*replication_factor))
+            }
         };
         if assignment.is_empty() && !is_printed {
             return Err(LabError(
@@ -459,13 +409,7 @@ impl<'a> Teller<'a> {
     async fn request(&mut self, name: &str, to: &NodeName, partition: &str, request: &RawRequest) -> Outcome<()> {
         let (to, partition) = (self.node(to).await?, partition.to_string());
         let act = match request {
-            RawRequest::Produce {
-                acks,
-                timeout,
-                records,
-                numbered,
-                ..
-            } => Act::Produce {
+            RawRequest::Produce { acks, timeout, records, numbered, .. } => Act::Produce {
                 partition,
                 to,
                 acks: acks_number(*acks),
@@ -474,14 +418,7 @@ impl<'a> Teller<'a> {
                 patience_ms: clients::PATIENCE_MS,
                 numbered: numbered.map(clients::numbered),
             },
-            RawRequest::Fetch {
-                offset,
-                epoch,
-                isolation,
-                max_wait,
-                min_bytes,
-                ..
-            } => Act::Fetch {
+            RawRequest::Fetch { offset, epoch, isolation, max_wait, min_bytes, .. } => Act::Fetch {
                 partition,
                 to,
                 offset: *offset,
@@ -491,18 +428,12 @@ impl<'a> Teller<'a> {
                 min_bytes: *min_bytes as i32,
                 read_committed: *isolation == replication::base::config::Isolation::ReadCommitted,
             },
-            RawRequest::ListOffsets { at, epoch, .. } => Act::ListOffsets {
-                partition,
-                to,
-                at: clients::spec_number(*at),
-                epoch: *epoch,
-            },
-            RawRequest::DeleteRecords { before, timeout } => Act::DeleteRecords {
-                partition,
-                to,
-                before: *before,
-                timeout_ms: timeout_ms(*timeout),
-            },
+            RawRequest::ListOffsets { at, epoch, .. } => {
+                Act::ListOffsets { partition, to, at: clients::spec_number(*at), epoch: *epoch }
+            }
+            RawRequest::DeleteRecords { before, timeout } => {
+                Act::DeleteRecords { partition, to, before: *before, timeout_ms: timeout_ms(*timeout) }
+            }
             RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send this".into())),
         };
         self.answers.insert(name.into(), self.tape.number() + 1);
@@ -532,10 +463,7 @@ impl<'a> Teller<'a> {
             _ => None,
         };
         let value = |value: &String| (!value.is_empty()).then(|| value.clone());
-        let set = settings
-            .iter()
-            .map(|(name, text)| (name.clone(), value(text)))
-            .collect();
+        let set = settings.iter().map(|(name, text)| (name.clone(), value(text))).collect();
         self.operate(Act::Config { topic, set }, asked).await
     }
 
@@ -543,12 +471,9 @@ impl<'a> Teller<'a> {
         self.pause().await?;
         let topics: std::collections::BTreeSet<String> = match topic {
             Some(one) => [one.to_string()].into(),
-            None => self
-                .lab
-                .partitions
-                .iter()
-                .filter_map(|name| Some(partition_of(name).ok()?.0.to_string()))
-                .collect(),
+            None => {
+                self.lab.partitions.iter().filter_map(|name| Some(partition_of(name).ok()?.0.to_string())).collect()
+            }
         };
         for topic in topics {
             self.act(Act::Describe { topic }).await?;
@@ -567,12 +492,7 @@ impl<'a> Teller<'a> {
                 for partition in self.lab.partitions.clone() {
                     let (topic, number) = partition_of(&partition)?;
                     let key = (topic.to_string(), number);
-                    let replicas = self
-                        .lab
-                        .metadata()
-                        .partitions
-                        .get(&key)
-                        .map(|record| record.replicas.clone());
+                    let replicas = self.lab.metadata().partitions.get(&key).map(|record| record.replicas.clone());
                     if let Some(replicas) = replicas.filter(|replicas| replicas.contains(&node)) {
                         let facts = [("isr".to_string(), json!(replicas))].into();
                         self.wait(Want::Partition { partition, facts }).await?;

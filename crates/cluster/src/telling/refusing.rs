@@ -13,10 +13,7 @@ use scenario::story::Story;
 
 /// The same description without filters, of which the controller is asked.
 pub(super) fn plain(described: &Described) -> Described {
-    Described {
-        topic: described.topic.clone(),
-        ..Described::default()
-    }
+    Described { topic: described.topic.clone(), ..Described::default() }
 }
 
 /// Why the lab does not do a command, or None if it does.
@@ -30,10 +27,9 @@ pub fn refusal(command: &Command) -> Option<&'static str> {
         Command::Rate { .. } => "rate: records per second are real time, which is not compared",
         Command::RunTo { .. } => "run to: a moment of the model's time means nothing to real processes",
         Command::TraceAll => "trace all: real processes do not say what they decide",
-        Command::Topic {
-            placement: TopicPlacement::Automatic { .. },
-            ..
-        } => "topic without assignment=: the controller places replicas by chance",
+        Command::Topic { placement: TopicPlacement::Automatic { .. }, .. } => {
+            "topic without assignment=: the controller places replicas by chance"
+        }
         Command::Produce(produce) if produce.every.is_some() => {
             "produce rate=: records per second are real time, which is not compared"
         }
@@ -43,10 +39,9 @@ pub fn refusal(command: &Command) -> Option<&'static str> {
         Command::ExpectPrinted(_) => {
             "expect printed: topic ids, times and what else differs between clusters is part of it"
         }
-        Command::Config {
-            of: ConfigOf::Process(_),
-            ..
-        } => "config process: a real process reads its static settings when it starts",
+        Command::Config { of: ConfigOf::Process(_), .. } => {
+            "config process: a real process reads its static settings when it starts"
+        }
         Command::Request { request, .. } => return refusal_of_request(request),
         Command::Cut(links)
         | Command::Heal(links)
@@ -69,16 +64,15 @@ fn refusal_of_request(request: &RawRequest) -> Option<&'static str> {
             "request write-txn-markers: brokers take markers from a transaction coordinator only"
         }
         RawRequest::Produce { corrupt: true, .. } => "request produce corrupt=true: the lab's batches are whole",
-        RawRequest::Produce {
-            transactional: true, ..
-        } => "request produce transactional=true: the lab has no transaction coordinator",
+        RawRequest::Produce { transactional: true, .. } => {
+            "request produce transactional=true: the lab has no transaction coordinator"
+        }
         RawRequest::Fetch { debugging: true, .. } => {
             "request fetch reader=debugging: brokers let no client read beyond the high watermark"
         }
-        RawRequest::ListOffsets {
-            isolation: replication::base::config::Isolation::ReadCommitted,
-            ..
-        } => "request list-offsets isolation=read_committed: the lab asks without it",
+        RawRequest::ListOffsets { isolation: replication::base::config::Isolation::ReadCommitted, .. } => {
+            "request list-offsets isolation=read_committed: the lab asks without it"
+        }
         _ => return None,
     })
 }
@@ -99,12 +93,7 @@ pub(super) fn is_left_out(command: &Command) -> bool {
 
 /// What the lab leaves out of a story.
 pub fn left_out(story: &Story) -> Vec<String> {
-    story
-        .lines
-        .iter()
-        .filter(|line| is_left_out(&line.command))
-        .map(|line| line.text.clone())
-        .collect()
+    story.lines.iter().filter(|line| is_left_out(&line.command)).map(|line| line.text.clone()).collect()
 }
 
 /// Every line of a story that the lab cannot do, with the reason.
@@ -112,12 +101,7 @@ pub fn refusals(story: &Story) -> Vec<String> {
     let mut partitions: BTreeMap<&str, usize> = BTreeMap::new();
     let mut refused = Vec::new();
     for line in &story.lines {
-        if let Command::Topic {
-            name,
-            placement: TopicPlacement::Assignment(assignment),
-            ..
-        } = &line.command
-        {
+        if let Command::Topic { name, placement: TopicPlacement::Assignment(assignment), .. } = &line.command {
             partitions.insert(name, assignment.len());
         }
         let by_chance = match &line.command {

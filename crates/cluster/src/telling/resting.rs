@@ -20,11 +20,8 @@ impl Teller<'_> {
     pub(super) async fn run_until(&mut self, condition: &Condition) -> Outcome<()> {
         match &condition.subject {
             Subject::Partition(partition) => {
-                let facts: BTreeMap<String, Value> = condition
-                    .facts
-                    .iter()
-                    .filter_map(|(spec, wanted)| fact(spec.name, wanted))
-                    .collect();
+                let facts: BTreeMap<String, Value> =
+                    condition.facts.iter().filter_map(|(spec, wanted)| fact(spec.name, wanted)).collect();
                 if !facts.is_empty() {
                     let partition = partition.to_string();
                     self.wait(Want::Partition { partition, facts }).await?;
@@ -46,11 +43,7 @@ impl Teller<'_> {
                     .filter_map(|(spec, wanted)| fact(spec.name, wanted))
                     .collect();
                 let leads = |wanted: &Wanted| matches!(wanted, Wanted::Text(role) if role == "leader");
-                if condition
-                    .facts
-                    .iter()
-                    .any(|(spec, wanted)| spec.name == "role" && leads(wanted))
-                {
+                if condition.facts.iter().any(|(spec, wanted)| spec.name == "role" && leads(wanted)) {
                     facts.insert("leader".into(), json!(broker));
                 }
                 let partition = partition.to_string();
@@ -77,9 +70,8 @@ impl Teller<'_> {
         let is_past = |epoch: &Value| epoch.as_i64().is_some_and(|epoch| epoch < record.leader_epoch.into());
         let rules = || self.cut.iter().chain(&self.held);
         let controllers = &self.lab.processes.plan.controllers;
-        let hears_nothing = controllers
-            .iter()
-            .all(|id| rules().any(|link| link.covers(*id, broker, Purpose::Metadata)));
+        let hears_nothing =
+            controllers.iter().all(|id| rules().any(|link| link.covers(*id, broker, Purpose::Metadata)));
         Ok(!hears_nothing && !facts.get("leader_epoch").is_some_and(is_past))
     }
 
@@ -140,11 +132,8 @@ impl Teller<'_> {
         let partitions = self.lab.settle(QUIET).await?;
         for (name, partition) in partitions {
             let leader = partition.leader;
-            let Some(end) = partition
-                .on
-                .get(&leader)
-                .filter(|replica| replica.state == "up")
-                .map(|replica| replica.leo)
+            let Some(end) =
+                partition.on.get(&leader).filter(|replica| replica.state == "up").map(|replica| replica.leo)
             else {
                 continue;
             };
@@ -154,11 +143,7 @@ impl Teller<'_> {
                 continue;
             }
             let controllers = self.lab.processes.plan.controllers.clone();
-            let held = |link: &Link| {
-                controllers
-                    .iter()
-                    .any(|id| link.covers(leader, *id, Purpose::AlterPartition))
-            };
+            let held = |link: &Link| controllers.iter().any(|id| link.covers(leader, *id, Purpose::AlterPartition));
             match self.held.iter().any(held) {
                 true => self.wait(Want::Proposed { broker: leader }).await?,
                 false => {
@@ -195,10 +180,7 @@ impl Teller<'_> {
         }
         let (n, line) = (self.tape.number(), self.line);
         let begun = self.tape.begun();
-        let look = self
-            .lab
-            .look(n, line, quiet, || begun.elapsed().as_millis() as u64)
-            .await?;
+        let look = self.lab.look(n, line, quiet, || begun.elapsed().as_millis() as u64).await?;
         self.tape.write(Line::Look(Box::new(look)));
         self.moved = false;
         self.healed = false;

@@ -10,10 +10,7 @@ use crate::pretend::{Machine, wait};
 #[test]
 fn a_lab_that_is_dropped_leaves_nothing() {
     let machine = Machine::new();
-    let kafka = Kafka {
-        cache: machine.cache(),
-        java: machine.folder.join("bin/sleep"),
-    };
+    let kafka = Kafka { cache: machine.cache(), java: machine.folder.join("bin/sleep") };
     std::fs::write(kafka.bootstrap_checkpoint(true), "").expect("a file in the cache");
     let mut processes = Processes::prepare(&kafka, plan()).expect("a lab");
     let folder = processes.folder.clone();
@@ -26,11 +23,7 @@ fn a_lab_that_is_dropped_leaves_nothing() {
 
 #[test]
 fn a_signal_ends_nodes_and_removes_the_folder() {
-    for (signal, name) in [
-        (Signal::SIGINT, "SIGINT"),
-        (Signal::SIGTERM, "SIGTERM"),
-        (Signal::SIGHUP, "SIGHUP"),
-    ] {
+    for (signal, name) in [(Signal::SIGINT, "SIGINT"), (Signal::SIGTERM, "SIGTERM"), (Signal::SIGHUP, "SIGHUP")] {
         let machine = Machine::new();
         let run = machine.begin("record", &[]);
         machine.wait_for_nodes(4);
@@ -72,20 +65,14 @@ fn a_node_that_dies_at_its_start_has_its_last_words_told() {
 #[test]
 fn two_labs_at_once_have_ports_and_folders_of_their_own() {
     let machine = Machine::new();
-    let kafka = Kafka {
-        cache: machine.cache(),
-        java: "java".into(),
-    };
+    let kafka = Kafka { cache: machine.cache(), java: "java".into() };
     std::fs::write(kafka.bootstrap_checkpoint(true), "").expect("a file in the cache");
     let labs = [0, 1].map(|_| Processes::prepare(&kafka, plan()).expect("a lab"));
     assert_ne!(labs[0].folder, labs[1].folder);
     let ports = |lab: &Processes| {
         let nodes = lab.nodes();
-        let all = nodes
-            .iter()
-            .flat_map(|node| [lab.inner_port(*node), lab.gate_port(*node)]);
-        all.chain(lab.plan.brokers.iter().map(|broker| lab.client_port(*broker)))
-            .collect::<Vec<u16>>()
+        let all = nodes.iter().flat_map(|node| [lab.inner_port(*node), lab.gate_port(*node)]);
+        all.chain(lab.plan.brokers.iter().map(|broker| lab.client_port(*broker))).collect::<Vec<u16>>()
     };
     let (first, second) = (ports(&labs[0]), ports(&labs[1]));
     assert_eq!(first.len(), 11);

@@ -20,12 +20,7 @@ use pretend::wait;
 const STORY: &str = "# A topic.\ncluster brokers=3\ntopic t assignment=1,2,3\n";
 
 fn plan() -> Plan {
-    Plan {
-        brokers: vec![1, 2, 3],
-        controllers: vec![100],
-        racks: Default::default(),
-        properties: properties(),
-    }
+    Plan { brokers: vec![1, 2, 3], controllers: vec![100], racks: Default::default(), properties: properties() }
 }
 
 #[test]
@@ -47,10 +42,7 @@ fn of_its_own() {
                     lab.processes.start(node)?;
                 }
                 wait("nodes", || {
-                    std::fs::read_dir(std::env::var("PRETENDED_NODES").expect("set"))
-                        .expect("a folder")
-                        .count()
-                        >= 4
+                    std::fs::read_dir(std::env::var("PRETENDED_NODES").expect("set")).expect("a folder").count() >= 4
                 });
                 panic!("something in the lab is wrong")
             }

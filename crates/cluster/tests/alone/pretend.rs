@@ -59,12 +59,7 @@ impl Machine {
         machine.install("mvn", &MAVEN.replace("KAFKA", VERSION));
         let libs = machine.cache().join("libs");
         fs::create_dir_all(&libs).expect("a folder for jars");
-        for name in [
-            &format!("libs/kafka_2.13-{VERSION}.jar"),
-            "libs.complete",
-            "controller.jsa",
-            "broker.jsa",
-        ] {
+        for name in [&format!("libs/kafka_2.13-{VERSION}.jar"), "libs.complete", "controller.jsa", "broker.jsa"] {
             fs::write(machine.cache().join(name), "").expect("a file in the cache");
         }
         machine

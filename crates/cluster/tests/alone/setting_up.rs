@@ -27,10 +27,7 @@ fn without_java_the_lab_says_how_to_get_it() {
 fn a_java_that_is_too_old_is_named() {
     let machine = Machine::new();
     let said = machine.run("find", &[("PRETENDED_VERSION", "11.0.2")]);
-    assert!(
-        said.contains("needs Java 17, java is openjdk version \"11.0.2\""),
-        "{said}"
-    );
+    assert!(said.contains("needs Java 17, java is openjdk version \"11.0.2\""), "{said}");
     assert!(said.contains("apt install openjdk-17-jre-headless"), "{said}");
 }
 
@@ -44,10 +41,7 @@ fn java_home_goes_before_the_path() {
     let said = machine.run("find", &[("JAVA_HOME", &home)]);
     assert!(said.contains(&format!("found with {home}/bin/java")), "{said}");
     let said = machine.run("find", &[("JAVA_HOME", "/nowhere")]);
-    assert!(
-        said.contains("Java is missing (/nowhere/bin/java: No such file"),
-        "{said}"
-    );
+    assert!(said.contains("Java is missing (/nowhere/bin/java: No such file"), "{said}");
 }
 
 #[test]
@@ -111,8 +105,5 @@ fn a_cache_that_cannot_be_written_is_named() {
     assert!(said.contains("a-file/highwater"), "{said}");
     assert!(said.contains("XDG_CACHE_HOME may name another folder"), "{said}");
     let said = machine.run("find", &[("XDG_CACHE_HOME", "")]);
-    assert!(
-        said.contains("neither XDG_CACHE_HOME nor HOME says where Kafka can be kept"),
-        "{said}"
-    );
+    assert!(said.contains("neither XDG_CACHE_HOME nor HOME says where Kafka can be kept"), "{said}");
 }

@@ -86,21 +86,15 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
     short(walk);
     walk.must(format!("cut {preferred}-c1"));
     let at_most = walk.session + 2_000_000;
-    walk.run_to(at_most, |walk, world| {
-        walk.leader_in(world, partition) != Some(preferred)
-    });
+    walk.run_to(at_most, |walk, world| walk.leader_in(world, partition) != Some(preferred));
     walk.must(format!("hold c1>{behind}:metadata"));
     walk.must(format!("heal {preferred}-c1"));
-    walk.run_to(1_500_000, |walk, world| {
-        walk.isr_in(world, partition).contains(&preferred)
-    });
+    walk.run_to(1_500_000, |walk, world| walk.isr_in(world, partition).contains(&preferred));
     if let Some(between) = walk.picture_of(partition).leader() {
         walk.must(format!("hold c1>{between}:metadata"));
         walk.must(format!("elect preferred {}", picture.name()));
         // Whoever does not follow the new leader leaves its ISR, where that is a matter of a second.
-        walk.run_to(1_200_000, |walk, world| {
-            !walk.isr_in(world, partition).contains(&between)
-        });
+        walk.run_to(1_200_000, |walk, world| !walk.isr_in(world, partition).contains(&between));
     }
     for _ in 0..walk.dice.between(1, 2) {
         walk.produce(partition);

@@ -109,9 +109,7 @@ fn one_thing(walk: &mut Walk) {
             walk.must(format!("slow-disk {broker} by={by}ms"));
         }
         _ => {
-            let deed = walk
-                .dice
-                .pick(&["cut", "heal", "hold", "release", "reset", "lose", "slow"]);
+            let deed = walk.dice.pick(&["cut", "heal", "hold", "release", "reset", "lose", "slow"]);
             let link = any_link(walk, &picture);
             let by = if deed == "slow" { " by=40ms" } else { "" };
             walk.must(format!("{deed} {link}{by}"));
@@ -123,25 +121,14 @@ fn one_thing(walk: &mut Walk) {
 /// Of a partition: its leader, and one of the others, both up.
 fn leader_and_follower(walk: &mut Walk, picture: &Picture) -> Option<(BrokerId, BrokerId)> {
     let leader = picture.leader().filter(|leader| walk.is_up(*leader))?;
-    let others: Vec<BrokerId> = picture
-        .record
-        .replicas
-        .iter()
-        .copied()
-        .filter(|broker| *broker != leader && walk.is_up(*broker))
-        .collect();
+    let others: Vec<BrokerId> =
+        picture.record.replicas.iter().copied().filter(|broker| *broker != leader && walk.is_up(*broker)).collect();
     Some((leader, walk.dice.maybe(&others)?))
 }
 
 /// Those who will follow the next leader do not get through to each other.
 fn slow_to_tell(walk: &mut Walk, picture: &Picture, gone: BrokerId) {
-    let left: Vec<BrokerId> = picture
-        .record
-        .replicas
-        .iter()
-        .copied()
-        .filter(|broker| *broker != gone)
-        .collect();
+    let left: Vec<BrokerId> = picture.record.replicas.iter().copied().filter(|broker| *broker != gone).collect();
     for _ in 0..walk.dice.between(1, 2) {
         let (Some(from), Some(to)) = (walk.dice.maybe(&left), walk.dice.maybe(&left)) else {
             return;

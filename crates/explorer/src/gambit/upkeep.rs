@@ -13,9 +13,8 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
         return everyday(walk);
     };
     let target = target(walk, &picture);
-    let newcomers: Vec<BrokerId> = (target.iter().copied())
-        .filter(|broker| !picture.record.replicas.contains(broker))
-        .collect();
+    let newcomers: Vec<BrokerId> =
+        (target.iter().copied()).filter(|broker| !picture.record.replicas.contains(broker)).collect();
     let newcomer = walk.dice.maybe(&newcomers);
     if let Some(newcomer) = newcomer.filter(|_| walk.dice.percent(50)) {
         walk.must(format!("hold {newcomer}>{leader}:fetch"));

@@ -33,15 +33,7 @@ fn disconnected() -> Value {
 impl Replay {
     pub(super) fn request(&mut self, n: u32, act: &Act) -> Outcome<Value> {
         match act {
-            Act::Produce {
-                partition,
-                to,
-                acks,
-                records,
-                timeout_ms,
-                patience_ms,
-                numbered,
-            } => {
+            Act::Produce { partition, to, acks, records, timeout_ms, patience_ms, numbered } => {
                 let partition = self.partition(partition)?;
                 let (client, before) = (self.client(), self.closed);
                 let request = Request::Produce(ProduceRequest {
@@ -68,18 +60,10 @@ impl Replay {
                 Ok(produced(self.answers.remove(&tag)))
             }
             Act::Fetch { .. } => self.fetch(act),
-            Act::ListOffsets {
-                partition,
-                to,
-                at,
-                epoch,
-            } => self.list_offsets(self.partition(partition)?, *to, *at, *epoch),
-            Act::EpochEndOffset {
-                partition,
-                to,
-                epoch,
-                current_epoch,
-            } => {
+            Act::ListOffsets { partition, to, at, epoch } => {
+                self.list_offsets(self.partition(partition)?, *to, *at, *epoch)
+            }
+            Act::EpochEndOffset { partition, to, epoch, current_epoch } => {
                 let request = Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
                     partitions: vec![EpochQuestion {
                         partition: self.partition(partition)?,
@@ -97,12 +81,7 @@ impl Replay {
                     "end_offset": part.end_offset.0,
                 }))
             }
-            Act::DeleteRecords {
-                partition,
-                to,
-                before,
-                timeout_ms,
-            } => {
+            Act::DeleteRecords { partition, to, before, timeout_ms } => {
                 let partition = self.partition(partition)?;
                 let request = Request::DeleteRecords(DeleteRecordsRequest {
                     timeout: Millis((*timeout_ms).into()),
@@ -160,10 +139,8 @@ impl Replay {
         };
         self.settle();
         let mut n = 0;
-        while let Some(id) = self
-            .cluster()
-            .partition_named(topic, n)
-            .filter(|id| self.cluster().registration(*id).is_some())
+        while let Some(id) =
+            self.cluster().partition_named(topic, n).filter(|id| self.cluster().registration(*id).is_some())
         {
             self.partitions.insert(format!("{topic}-{n}"), id);
             n += 1;
@@ -172,21 +149,14 @@ impl Replay {
 
     pub(super) fn client(&mut self) -> ClientId {
         let name = format!("lab-{}", self.next_tag + 1);
-        let added = self.operate(Operation::AddClient {
-            name: name.as_str().into(),
-            kind: ClientKind::Admin,
-        });
+        let added = self.operate(Operation::AddClient { name: name.as_str().into(), kind: ClientKind::Admin });
         debug_assert!(added.is_ok());
         self.cluster().client_named(&name).expect("it was just added")
     }
 
     pub(super) fn send(&mut self, client: ClientId, to: NodeId, request: Request) -> u32 {
         self.next_tag += 1;
-        let command = Command::Request {
-            to,
-            request: Box::new(request),
-            tag: self.next_tag,
-        };
+        let command = Command::Request { to, request: Box::new(request), tag: self.next_tag };
         let step = self.world.act(&Choice::Operate(Operation::Command { client, command }));
         self.note(&step.completed);
         self.next_tag
@@ -232,27 +202,15 @@ impl Replay {
         };
         let records = records.iter().map(record).collect();
         RecordBatch {
-            producer: numbered.map(|numbered| ProducerIdAndEpoch {
-                id: numbered.producer_id,
-                epoch: numbered.producer_epoch,
-            }),
+            producer: numbered
+                .map(|numbered| ProducerIdAndEpoch { id: numbered.producer_id, epoch: numbered.producer_epoch }),
             base_sequence: numbered.map_or(NO_SEQUENCE, |numbered| numbered.sequence),
             ..RecordBatch::of(records)
         }
     }
 
     fn fetch(&mut self, act: &Act) -> Outcome<Value> {
-        let Act::Fetch {
-            partition,
-            to,
-            offset,
-            epoch,
-            rack,
-            max_wait_ms,
-            min_bytes,
-            read_committed,
-        } = act
-        else {
+        let Act::Fetch { partition, to, offset, epoch, rack, max_wait_ms, min_bytes, read_committed } = act else {
             return Err(Unsupported(act.name()));
         };
         let request = Request::Fetch(FetchRequest {
@@ -298,10 +256,7 @@ impl Replay {
 
     fn list_offsets(&mut self, partition: TopicPartition, to: i32, at: i64, epoch: Option<i32>) -> Outcome<Value> {
         let request = Request::ListOffsets(ListOffsetsRequest {
-            reader: Reader::Consumer {
-                isolation: Isolation::ReadUncommitted,
-                rack: None,
-            },
+            reader: Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: None },
             partitions: vec![ListOffsetsPartition {
                 partition,
                 current_leader_epoch: epoch.map(LeaderEpoch),

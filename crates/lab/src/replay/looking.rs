@@ -17,11 +17,7 @@ impl Replay {
         let each = self.partitions.iter();
         each.filter_map(|(name, id)| {
             let mut record = self.record(*id)?;
-            record.on = record
-                .replicas
-                .iter()
-                .map(|broker| (*broker, self.replica(*broker, *id)))
-                .collect();
+            record.on = record.replicas.iter().map(|broker| (*broker, self.replica(*broker, *id))).collect();
             Some((name.clone(), record))
         })
         .collect()
@@ -92,12 +88,7 @@ impl Replay {
     /// AlterPartition requests since the last call.
     pub(super) fn new_proposals(&mut self) -> Vec<Value> {
         let proposals = std::mem::take(&mut self.proposals);
-        let name = |id: TopicPartition| {
-            self.partitions
-                .iter()
-                .find(|(_, known)| **known == id)
-                .map(|(name, _)| name)
-        };
+        let name = |id: TopicPartition| self.partitions.iter().find(|(_, known)| **known == id).map(|(name, _)| name);
         proposals
             .into_iter()
             .map(|(broker, proposal)| {

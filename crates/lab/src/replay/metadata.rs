@@ -29,10 +29,7 @@ type State = BTreeMap<TopicPartition, PartitionRegistration>;
 
 fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state: &mut State) -> Vec<Value> {
     match record {
-        MetadataRecord::Partition {
-            partition,
-            registration,
-        } => {
+        MetadataRecord::Partition { partition, registration } => {
             state.insert(*partition, registration.clone());
             vec![json!({"rec": "PartitionRecord", "partition": names.get(partition), "->": after(registration)})]
         }
@@ -71,12 +68,7 @@ fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state
         MetadataRecord::UnregisterBroker { broker, .. } => {
             vec![json!({"rec": "UnregisterBrokerRecord", "broker": broker.0})]
         }
-        MetadataRecord::BrokerRegistrationChange {
-            broker,
-            fenced,
-            in_controlled_shutdown,
-            ..
-        } => {
+        MetadataRecord::BrokerRegistrationChange { broker, fenced, in_controlled_shutdown, .. } => {
             let mut json = json!({"rec": "BrokerRegistrationChangeRecord", "broker": broker.0});
             if let Some(fenced) = fenced {
                 json["fenced"] = json!(fenced);

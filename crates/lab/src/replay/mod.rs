@@ -77,10 +77,7 @@ pub fn replay(recording: &Recording, without: Option<Rule>) -> Outcome<Recording
     let mut lines = Vec::new();
     for line in &recording.lines {
         lines.push(match line {
-            Line::Act(played) => Line::Act(Played {
-                result: replay.act(played.n, &played.act)?,
-                ..played.clone()
-            }),
+            Line::Act(played) => Line::Act(Played { result: replay.act(played.n, &played.act)?, ..played.clone() }),
             Line::Wait(wait) => {
                 let came = replay.wait(&wait.want)?;
                 replay.run_for(POLL);
@@ -91,10 +88,7 @@ pub fn replay(recording: &Recording, without: Option<Rule>) -> Outcome<Recording
             other => other.clone(),
         });
     }
-    Ok(Recording {
-        header: recording.header.clone(),
-        lines,
-    })
+    Ok(Recording { header: recording.header.clone(), lines })
 }
 
 impl Replay {

@@ -32,11 +32,7 @@ impl Replay {
             if let Some(output) = reassignment::refused(&before, targets, *additional) {
                 let under_way = *additional && reassignment::any_under_way(&before);
                 let command = admin::command(&request, &[], under_way).ok_or_else(unsupported)?;
-                return Ok(Printout {
-                    command,
-                    output,
-                    done: true,
-                });
+                return Ok(Printout { command, output, done: true });
             }
         }
         let client = self.client();

@@ -25,15 +25,9 @@ const NOT_MODELLED: [&str; 11] = [
 
 pub fn cluster(replay: &mut Replay, header: &Header) -> Outcome<()> {
     let (controller, broker) = configs(header)?;
-    replay.operate(Operation::AddController {
-        id: ControllerId(FIRST_CONTROLLER),
-        config: controller,
-    })?;
+    replay.operate(Operation::AddController { id: ControllerId(FIRST_CONTROLLER), config: controller })?;
     for &id in &header.brokers {
-        let config = BrokerConfig {
-            rack: header.racks.get(&id).cloned(),
-            ..broker.clone()
-        };
+        let config = BrokerConfig { rack: header.racks.get(&id).cloned(), ..broker.clone() };
         let id = BrokerId(id);
         replay.operate(Operation::AddBroker { id, config })?;
     }

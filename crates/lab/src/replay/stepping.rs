@@ -30,11 +30,7 @@ impl Replay {
             return Ok(Value::Null);
         }
         self.until(|replay| replay.stepped.as_ref().is_none_or(|(_, answer)| answer.is_some()));
-        let back = Links {
-            from: link.to,
-            to: link.from,
-            ..link
-        };
+        let back = Links { from: link.to, to: link.from, ..link };
         let back_is_held = self.cluster().network.conditions().iter().any(|(path, condition)| {
             condition.held
                 && (path.from, path.to) == (back.from, back.to)
@@ -43,10 +39,7 @@ impl Replay {
         if !back_is_held {
             self.until(|replay| replay.held(link).is_some());
         }
-        let (asked, answered) = self
-            .stepped
-            .take()
-            .ok_or_else(|| Unsupported("the step was lost".into()))?;
+        let (asked, answered) = self.stepped.take().ok_or_else(|| Unsupported("the step was lost".into()))?;
         let mut dialogue = serde_json::Map::new();
         for (name, id) in &self.partitions {
             let asked = asked_of(&asked, *id);

@@ -79,10 +79,7 @@ impl Value for Millis {
 impl Value for i32 {
     fn parse(text: &str, kind: Kind) -> Option<Self> {
         let Kind::Int { least, most } = kind else { return None };
-        text.parse::<i64>()
-            .ok()
-            .filter(|n| (least..=most).contains(n))
-            .and_then(|n| i32::try_from(n).ok())
+        text.parse::<i64>().ok().filter(|n| (least..=most).contains(n)).and_then(|n| i32::try_from(n).ok())
     }
     fn print(&self) -> String {
         self.to_string()
@@ -248,22 +245,10 @@ macro_rules! settings {
     };
 }
 
-const MS: Kind = Kind::Millis {
-    least: 1,
-    most: i64::MAX,
-};
-const MS_OR_ZERO: Kind = Kind::Millis {
-    least: 0,
-    most: i64::MAX,
-};
-const COUNT: Kind = Kind::Int {
-    least: 1,
-    most: i32::MAX as i64,
-};
-const COUNT_OR_ZERO: Kind = Kind::Int {
-    least: 0,
-    most: i32::MAX as i64,
-};
+const MS: Kind = Kind::Millis { least: 1, most: i64::MAX };
+const MS_OR_ZERO: Kind = Kind::Millis { least: 0, most: i64::MAX };
+const COUNT: Kind = Kind::Int { least: 1, most: i32::MAX as i64 };
+const COUNT_OR_ZERO: Kind = Kind::Int { least: 0, most: i32::MAX as i64 };
 
 settings! {
     /// Static configuration of a broker process.
@@ -411,13 +396,7 @@ mod tests {
     #[test]
     fn a_value_out_of_bounds_or_an_unknown_name_is_refused() {
         let mut config = TopicConfig::default();
-        assert_eq!(
-            config.set("min.insync.replicas", "0"),
-            Err(ConfigError::NotOfKind { kind: COUNT })
-        );
-        assert!(matches!(
-            config.set("min.insync", "1"),
-            Err(ConfigError::UnknownName { .. })
-        ));
+        assert_eq!(config.set("min.insync.replicas", "0"), Err(ConfigError::NotOfKind { kind: COUNT }));
+        assert!(matches!(config.set("min.insync", "1"), Err(ConfigError::UnknownName { .. })));
     }
 }

@@ -198,14 +198,8 @@ mod tests {
         // Of clients.md, appendix A.
         let class = |code: ErrorCode| code.exception().rsplit('.').next().map(String::from);
         for (code, expected) in [
-            (
-                ErrorCode::PreferredLeaderNotAvailable,
-                "PreferredLeaderNotAvailableException",
-            ),
-            (
-                ErrorCode::EligibleLeadersNotAvailable,
-                "EligibleLeadersNotAvailableException",
-            ),
+            (ErrorCode::PreferredLeaderNotAvailable, "PreferredLeaderNotAvailableException"),
+            (ErrorCode::EligibleLeadersNotAvailable, "EligibleLeadersNotAvailableException"),
             (ErrorCode::UnknownTopicOrPartition, "UnknownTopicOrPartitionException"),
             (ErrorCode::RequestTimedOut, "TimeoutException"),
             (ErrorCode::NetworkException, "NetworkException"),

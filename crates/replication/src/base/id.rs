@@ -79,10 +79,7 @@ pub struct RecordId {
 
 impl RecordId {
     /// Of the record in a control batch: a broker wrote it.
-    pub const CONTROL: RecordId = RecordId {
-        producer: ClientId(u16::MAX),
-        n: 0,
-    };
+    pub const CONTROL: RecordId = RecordId { producer: ClientId(u16::MAX), n: 0 };
 }
 
 /// Who numbers batches: an id that the cluster handed out once, and an epoch that the producer raises when it numbers anew.

@@ -65,11 +65,7 @@ impl<K: Ord, V> Map<K, V> {
     }
 
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
-        Entry {
-            place: self.place(&key),
-            map: self,
-            key,
-        }
+        Entry { place: self.place(&key), map: self, key }
     }
 
     /// The entries whose keys lie in the range.
@@ -90,9 +86,7 @@ impl<K: Ord, V> Map<K, V> {
     /// Takes out the entries from this key on.
     pub fn split_off(&mut self, from: &K) -> Self {
         let begin = self.entries.partition_point(|(key, _)| key < from);
-        Map {
-            entries: self.entries.split_off(begin),
-        }
+        Map { entries: self.entries.split_off(begin) }
     }
 
     /// Where the key is, or where it would be.
@@ -296,9 +290,7 @@ mod tests {
     fn behaves_as_a_tree() {
         let mut state = 1_u64;
         let mut draw = |below: u64| {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
+            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (state >> 33) % below
         };
         let (mut map, mut twin) = (Map::new(), BTreeMap::new());
@@ -312,10 +304,7 @@ mod tests {
                     *twin.entry(key).or_default() += n;
                 }
                 7 => {
-                    let (value, of_twin) = (
-                        map.entry(key).or_insert_with(|| n),
-                        twin.entry(key).or_insert_with(|| n),
-                    );
+                    let (value, of_twin) = (map.entry(key).or_insert_with(|| n), twin.entry(key).or_insert_with(|| n));
                     assert_eq!(value, of_twin);
                 }
                 8 => {
@@ -330,10 +319,9 @@ mod tests {
                     assert!(map.range(from..=to).eq(twin.range(from..=to)));
                     assert!(map.range(..to).rev().eq(twin.range(..to).rev()));
                 }
-                _ => assert_eq!(
-                    map.get_mut(&key).map(|value| *value += 1),
-                    twin.get_mut(&key).map(|value| *value += 1)
-                ),
+                _ => {
+                    assert_eq!(map.get_mut(&key).map(|value| *value += 1), twin.get_mut(&key).map(|value| *value += 1))
+                }
             }
             assert!(map.iter().eq(&twin));
         }

@@ -140,9 +140,7 @@ mod tests {
     fn behaves_as_a_tree() {
         let mut state = 1_u64;
         let mut draw = |below: u64| {
-            state = state
-                .wrapping_mul(6_364_136_223_846_793_005)
-                .wrapping_add(1_442_695_040_888_963_407);
+            state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             (state >> 33) % below
         };
         let (mut set, mut twin) = (Set::new(), BTreeSet::new());

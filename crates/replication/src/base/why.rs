@@ -32,28 +32,13 @@ pub enum Why {
         min_insync_replicas: i32,
     },
     /// Everything in the leader's log is below the high watermark already.
-    HighWatermarkAtLogEnd {
-        partition: TopicPartition,
-        high_watermark: Offset,
-    },
+    HighWatermarkAtLogEnd { partition: TopicPartition, high_watermark: Offset },
     /// An acks=all produce was refused before anything was written. Source: Partition.appendRecordsToLeader.
-    NotEnoughReplicas {
-        partition: TopicPartition,
-        isr: Vec<BrokerId>,
-        min_insync_replicas: i32,
-    },
+    NotEnoughReplicas { partition: TopicPartition, isr: Vec<BrokerId>, min_insync_replicas: i32 },
     /// A produce or fetch came to a broker that does not lead the partition. Source: Partition.localLogWithEpochOrThrow.
-    NotLeader {
-        partition: TopicPartition,
-        broker: BrokerId,
-        leader: Option<BrokerId>,
-        leader_epoch: LeaderEpoch,
-    },
+    NotLeader { partition: TopicPartition, broker: BrokerId, leader: Option<BrokerId>, leader_epoch: LeaderEpoch },
     /// A request was refused. For refusals without facts of their own.
-    Refused {
-        partition: TopicPartition,
-        error: ErrorCode,
-    },
+    Refused { partition: TopicPartition, error: ErrorCode },
     /// A leader has this batch already: it is answered as the first copy was, and not written again.
     /// Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98.
     DuplicateBatch {
@@ -82,11 +67,7 @@ pub enum Why {
         until: SimTime,
     },
     /// A fetch waits for records. Source: DelayedFetch.tryComplete.
-    FetchWaits {
-        partition: TopicPartition,
-        fetch_offset: Offset,
-        until: SimTime,
-    },
+    FetchWaits { partition: TopicPartition, fetch_offset: Offset, until: SimTime },
     /// A member is about to be taken out of the ISR. Source: Partition.maybeShrinkIsr.
     OutOfSync {
         partition: TopicPartition,
@@ -97,11 +78,7 @@ pub enum Why {
         last_caught_up: Option<SimTime>,
     },
     /// A follower may not join the ISR yet. Source: Partition.maybeExpandIsr, isReplicaIsrEligible.
-    NotYetInSync {
-        partition: TopicPartition,
-        replica: BrokerId,
-        because: NotInSync,
-    },
+    NotYetInSync { partition: TopicPartition, replica: BrokerId, because: NotInSync },
     /// The controller chose a leader, kept one, or found none. Source: PartitionChangeBuilder.electLeader.
     Leadership {
         partition: TopicPartition,
@@ -111,12 +88,7 @@ pub enum Why {
         others: Vec<(BrokerId, NotElected)>,
     },
     /// The controller refused an ISR that a leader proposed. Source: ReplicationControlManager.validateAlterPartitionData.
-    IsrProposalRefused {
-        partition: TopicPartition,
-        leader: BrokerId,
-        error: ErrorCode,
-        because: ProposalFault,
-    },
+    IsrProposalRefused { partition: TopicPartition, leader: BrokerId, error: ErrorCode, because: ProposalFault },
     /// A broker was not heard of for longer than its session. Source: ReplicationControlManager.maybeFenceStaleBroker.
     SessionExpired { broker: BrokerId, last_contact: SimTime },
     /// A restarted broker has to wait until its former incarnation's session is over. Source: ClusterControlManager.registerBroker.
@@ -141,10 +113,7 @@ pub enum Why {
         behind: Vec<(BrokerId, i64)>,
     },
     /// A batch waits in its producer's queue. Source: RecordAccumulator.ready.
-    BatchWaits {
-        partition: TopicPartition,
-        because: BatchWaits,
-    },
+    BatchWaits { partition: TopicPartition, because: BatchWaits },
     /// A producer raises its epoch and numbers these partitions' batches anew: it cannot know what became of some of its
     /// numbers. Source: TransactionManager.bumpIdempotentProducerEpoch; KIP-360.
     EpochBumped {
@@ -166,31 +135,15 @@ pub enum Why {
     /// A send() waits for metadata of its topic. Source: KafkaProducer.waitOnMetadata.
     SendWaitsForMetadata { topic: Arc<str>, until: SimTime },
     /// A consumer does not read a partition at present. Source: AbstractFetch.prepareFetchRequests.
-    NotRead {
-        topic: Arc<str>,
-        partition: i32,
-        because: NotRead,
-    },
+    NotRead { topic: Arc<str>, partition: i32, because: NotRead },
     /// An answer's entry for a partition is older than what the client knows, and is ignored.
     /// Source: Metadata.updateLatestMetadata.
-    MetadataIsOlder {
-        partition: TopicPartition,
-        leader_epoch: LeaderEpoch,
-        last_seen_leader_epoch: LeaderEpoch,
-    },
+    MetadataIsOlder { partition: TopicPartition, leader_epoch: LeaderEpoch, last_seen_leader_epoch: LeaderEpoch },
     /// A consumer goes back to where the logs part: what it read beyond is not in the leader's log.
     /// Source: SubscriptionState.maybeCompleteValidation; KIP-320.
-    PositionTruncated {
-        partition: TopicPartition,
-        position: Offset,
-        end_offset: Offset,
-        leader_epoch: LeaderEpoch,
-    },
+    PositionTruncated { partition: TopicPartition, position: Offset, end_offset: Offset, leader_epoch: LeaderEpoch },
     /// A consumer's position does not exist at the leader. Source: FetchCollector.handleInitializeErrors.
-    PositionOutOfRange {
-        partition: TopicPartition,
-        position: Offset,
-    },
+    PositionOutOfRange { partition: TopicPartition, position: Offset },
 }
 
 /// What is wrong with a batch or marker, as its producer stands with a leader. Source: ProducerAppendInfo.
@@ -293,15 +246,9 @@ pub enum NotInSync {
     /// It has not fetched from this leader in this epoch.
     NeverFetched,
     /// It is below the high watermark.
-    BelowHighWatermark {
-        log_end_offset: Offset,
-        high_watermark: Offset,
-    },
+    BelowHighWatermark { log_end_offset: Offset, high_watermark: Offset },
     /// It is below the offset at which the leader's epoch began.
-    BelowEpochStart {
-        log_end_offset: Offset,
-        epoch_start_offset: Offset,
-    },
+    BelowEpochStart { log_end_offset: Offset, epoch_start_offset: Offset },
     /// Its broker is fenced, as far as this leader knows.
     Fenced,
     /// Its broker is shutting down.

@@ -40,32 +40,21 @@ struct InFlight {
 
 impl AlterPartitionQueue {
     pub(super) fn awaits(&self, correlation: CorrelationId) -> bool {
-        self.in_flight
-            .as_ref()
-            .is_some_and(|in_flight| in_flight.correlation == Some(correlation))
+        self.in_flight.as_ref().is_some_and(|in_flight| in_flight.correlation == Some(correlation))
     }
 
     /// Whether the request on its way carries this partition's proposal.
     pub fn is_in_flight(&self, partition: TopicPartition) -> bool {
         let in_flight = self.in_flight.as_ref();
-        in_flight.is_some_and(|sent| {
-            sent.request
-                .partitions
-                .iter()
-                .any(|proposal| proposal.partition == partition)
-        })
+        in_flight.is_some_and(|sent| sent.request.partitions.iter().any(|proposal| proposal.partition == partition))
     }
 }
 
 impl Broker {
     /// Looks for ISR members that have fallen behind, in all partitions led here. Source: ReplicaManager.maybeShrinkIsr.
     pub(super) fn shrink_isrs(&mut self, context: &mut Context<'_>) {
-        let led: Vec<TopicPartition> = self
-            .partitions
-            .iter()
-            .filter(|(_, p)| p.as_leader().is_some())
-            .map(|(id, _)| *id)
-            .collect();
+        let led: Vec<TopicPartition> =
+            self.partitions.iter().filter(|(_, p)| p.as_leader().is_some()).map(|(id, _)| *id).collect();
         for id in led {
             let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
             let (Some(partition), Some(log)) = (self.partitions.get_mut(&id), context.disk.log(id)) else {
@@ -73,10 +62,7 @@ impl Broker {
             };
             let partition = Arc::make_mut(partition);
             if let Some(proposal) = partition.maybe_shrink_isr(log.log_end_offset(), &around) {
-                partition
-                    .why_out_of_sync()
-                    .into_iter()
-                    .for_each(|why| context.out.explain(why));
+                partition.why_out_of_sync().into_iter().for_each(|why| context.out.explain(why));
                 self.submit_alter_partition(context, proposal);
             }
         }
@@ -114,13 +100,8 @@ impl Broker {
     fn send_alter_partition(&mut self, context: &mut Context<'_>, request: AlterPartitionRequest) {
         let sent = Request::AlterPartition(request.clone());
         let correlation = self.send_to_controller(context, Purpose::AlterPartition, sent);
-        context
-            .out
-            .set_timer(Timer::RequestTimeout(correlation), SOCKET_TIMEOUT);
-        self.alter_partition.in_flight = Some(InFlight {
-            correlation: Some(correlation),
-            request,
-        });
+        context.out.set_timer(Timer::RequestTimeout(correlation), SOCKET_TIMEOUT);
+        self.alter_partition.in_flight = Some(InFlight { correlation: Some(correlation), request });
     }
 
     /// The request is kept and sent again, without end. Source: NodeToControllerRequestThread.handleResponse.
@@ -157,10 +138,7 @@ impl Broker {
         }
         let of_partition = |id| response.partitions.iter().find(|result| result.partition == id);
         let not_controller = response.error == ErrorCode::NotController
-            || response
-                .partitions
-                .iter()
-                .any(|result| result.error == ErrorCode::NotController);
+            || response.partitions.iter().any(|result| result.error == ErrorCode::NotController);
         if not_controller {
             return self.alter_partition_disconnected(context);
         }

@@ -48,10 +48,7 @@ pub fn batch(base: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
 
 fn batch_at(base: i64, records: u32, epoch: i32, timestamp: i64) -> RecordBatch {
     let record = |n| Record {
-        id: RecordId {
-            producer: ClientId(0),
-            n,
-        },
+        id: RecordId { producer: ClientId(0), n },
         key: None,
         value: Some("v".into()),
         headers: Vec::new(),
@@ -75,10 +72,7 @@ pub fn numbered(producer_id: i64, epoch: i16, base_sequence: i32, records: u32) 
 
 /// The same as part of a transaction.
 pub fn transactional(producer_id: i64, epoch: i16, base_sequence: i32, records: u32) -> RecordBatch {
-    RecordBatch {
-        is_transactional: true,
-        ..numbered(producer_id, epoch, base_sequence, records)
-    }
+    RecordBatch { is_transactional: true, ..numbered(producer_id, epoch, base_sequence, records) }
 }
 
 /// A log of one-record batches, one for each epoch given, after as many records of each as said.
@@ -111,10 +105,7 @@ pub struct Fetch {
 
 pub fn follower(broker: i32, offset: i64) -> Fetch {
     Fetch {
-        reader: Reader::Replica {
-            broker: BrokerId(broker),
-            broker_epoch: BrokerEpoch(100 + i64::from(broker)),
-        },
+        reader: Reader::Replica { broker: BrokerId(broker), broker_epoch: BrokerEpoch(100 + i64::from(broker)) },
         epoch: None,
         last_epoch: None,
         min_bytes: 0,
@@ -126,37 +117,19 @@ pub fn follower(broker: i32, offset: i64) -> Fetch {
 }
 
 pub fn consumer(offset: i64) -> Fetch {
-    Fetch {
-        reader: Reader::Consumer {
-            isolation: Isolation::ReadUncommitted,
-            rack: None,
-        },
-        ..follower(0, offset)
-    }
+    Fetch { reader: Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: None }, ..follower(0, offset) }
 }
 
 pub fn read_committed(offset: i64) -> Fetch {
-    Fetch {
-        reader: Reader::Consumer {
-            isolation: Isolation::ReadCommitted,
-            rack: None,
-        },
-        ..consumer(offset)
-    }
+    Fetch { reader: Reader::Consumer { isolation: Isolation::ReadCommitted, rack: None }, ..consumer(offset) }
 }
 
 impl Fetch {
     pub fn epoch(self, epoch: i32) -> Self {
-        Fetch {
-            epoch: Some(epoch),
-            ..self
-        }
+        Fetch { epoch: Some(epoch), ..self }
     }
     pub fn last_epoch(self, epoch: i32) -> Self {
-        Fetch {
-            last_epoch: Some(epoch),
-            ..self
-        }
+        Fetch { last_epoch: Some(epoch), ..self }
     }
     pub fn broker_epoch(mut self, epoch: i64) -> Self {
         if let Reader::Replica { broker_epoch, .. } = &mut self.reader {
@@ -168,10 +141,7 @@ impl Fetch {
         Fetch { min_bytes, ..self }
     }
     pub fn partitions(self, at: &[(i32, i64)]) -> Self {
-        Fetch {
-            at: at.to_vec(),
-            ..self
-        }
+        Fetch { at: at.to_vec(), ..self }
     }
 }
 
@@ -216,10 +186,7 @@ impl Bench {
     pub fn on_disk(disk: Disk, settings: &[(&str, &str)]) -> Self {
         let mut bench = Bench::starting(Disk::default(), settings);
         bench.register(101);
-        let mut records = vec![MetadataRecord::Topic {
-            topic: TOPIC,
-            name: "t".into(),
-        }];
+        let mut records = vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }];
         records.extend((1..=4).map(|broker| registered(broker, 100 + i64::from(broker), false, false)));
         bench.metadata(records);
         bench.heartbeat(true, true, false);
@@ -234,10 +201,7 @@ impl Bench {
         for (name, value) in settings {
             config.set(name, value).expect("a setting of a broker");
         }
-        let config = NodeConfig {
-            process: ProcessConfig::Broker(config),
-            rules: Rules::default(),
-        };
+        let config = NodeConfig { process: ProcessConfig::Broker(config), rules: Rules::default() };
         let mut out = Outbox::default();
         let at = SimTime(1_000_000_000);
         let (local, controller) = (BrokerId(LOCAL), ControllerId(100));
@@ -261,10 +225,7 @@ impl Bench {
         self.effects = out.into_effects();
         for effect in &self.effects {
             match effect {
-                Effect::SetTimer {
-                    timer,
-                    delay: Delay::Exactly(length),
-                } => {
+                Effect::SetTimer { timer, delay: Delay::Exactly(length) } => {
                     self.timers.insert(*timer, self.at + *length);
                 }
                 Effect::CancelTimer(timer) => {
@@ -284,8 +245,7 @@ impl Bench {
 
     pub fn input(&mut self, input: Input<'_>) {
         let mut out = Outbox::default();
-        self.broker
-            .handle(&mut self.disk, self.at, &self.config, input, &mut out);
+        self.broker.handle(&mut self.disk, self.at, &self.config, input, &mut out);
         self.note(out);
     }
 
@@ -324,16 +284,8 @@ impl Bench {
     /// Answers the last request over one of the broker's own connections.
     pub fn answer(&mut self, (to, purpose): (NodeId, Purpose), response: Response) {
         let (correlation, _) = self.asked[&(to, purpose)].clone();
-        let connection = Connection {
-            from: NodeId::Broker(BrokerId(LOCAL)),
-            to,
-            purpose,
-        };
-        let envelope = Envelope {
-            connection,
-            correlation,
-            body: Body::Response(response),
-        };
+        let connection = Connection { from: NodeId::Broker(BrokerId(LOCAL)), to, purpose };
+        let envelope = Envelope { connection, correlation, body: Body::Response(response) };
         self.input(Input::Message(&envelope));
     }
 
@@ -375,14 +327,7 @@ impl Bench {
         leader_epoch: i32,
         partition_epoch: i32,
     ) {
-        self.metadata(vec![registration(
-            partition,
-            replicas,
-            isr,
-            leader,
-            leader_epoch,
-            partition_epoch,
-        )]);
+        self.metadata(vec![registration(partition, replicas, isr, leader, leader_epoch, partition_epoch)]);
     }
 
     pub fn topic_config(&mut self, name: &str, value: &str) {
@@ -396,13 +341,7 @@ impl Bench {
     /// The AlterPartition on its way, as `partition_epoch: [(member, broker epoch)]`, or `None`.
     pub fn proposed(&self) -> Option<Vec<(i32, i64)>> {
         let proposal = self.broker.alter_partition.queued.get(&id(0))?;
-        Some(
-            proposal
-                .new_isr
-                .iter()
-                .map(|(broker, epoch)| (broker.0, epoch.0))
-                .collect(),
-        )
+        Some(proposal.new_isr.iter().map(|(broker, epoch)| (broker.0, epoch.0)).collect())
     }
 
     pub fn proposed_isr(&self) -> Option<Vec<i32>> {
@@ -410,19 +349,14 @@ impl Bench {
     }
 
     pub fn alter_partition_failed(&mut self, error: ErrorCode) {
-        let response = Response::AlterPartition(AlterPartitionResponse {
-            error,
-            partitions: Vec::new(),
-        });
+        let response = Response::AlterPartition(AlterPartitionResponse { error, partitions: Vec::new() });
         self.answer(Bench::controller(Purpose::AlterPartition), response);
     }
 
     /// Answers the proposal for partition 0 with an error, or with what was proposed and this partition epoch.
     pub fn alter_partition(&mut self, error: ErrorCode, partition_epoch: i32) {
         let key = Bench::controller(Purpose::AlterPartition);
-        let Request::AlterPartition(request) = &self.asked[&key].1 else {
-            panic!("no AlterPartition")
-        };
+        let Request::AlterPartition(request) = &self.asked[&key].1 else { panic!("no AlterPartition") };
         let proposal = &request.partitions[0];
         let response = Response::AlterPartition(AlterPartitionResponse {
             error: ErrorCode::None,
@@ -442,11 +376,7 @@ impl Bench {
     // As a client or another broker.
 
     pub fn connection(from: NodeId, purpose: Purpose) -> Connection {
-        Connection {
-            from,
-            to: NodeId::Broker(BrokerId(LOCAL)),
-            purpose,
-        }
+        Connection { from, to: NodeId::Broker(BrokerId(LOCAL)), purpose }
     }
 
     /// Sends a request over a client's connection, and returns its number and the answer, if there is one at once.
@@ -464,10 +394,7 @@ impl Bench {
 
     /// The answer to a request that was parked, once it has come.
     pub fn answer_to(&mut self, number: u64) -> Option<Response> {
-        let place = self
-            .answered
-            .iter()
-            .position(|(correlation, _)| correlation.0 == number)?;
+        let place = self.answered.iter().position(|(correlation, _)| correlation.0 == number)?;
         Some(self.answered.remove(place).1)
     }
 
@@ -505,17 +432,13 @@ impl Bench {
     pub fn end_transaction(&mut self, producer_id: i64, epoch: i16, result: TransactionResult) -> u64 {
         let marker = WritableTxnMarker {
             producer: ProducerIdAndEpoch { id: producer_id, epoch },
-            marker: EndTransactionMarker {
-                result,
-                coordinator_epoch: 0,
-            },
+            marker: EndTransactionMarker { result, coordinator_epoch: 0 },
             transaction_version: 1,
             partitions: vec![id(0)],
         };
         let request = WriteTxnMarkersRequest { markers: vec![marker] };
         let (number, answer) = self.request(Request::WriteTxnMarkers(request));
-        self.answered
-            .extend(answer.map(|answer| (CorrelationId(number), answer)));
+        self.answered.extend(answer.map(|answer| (CorrelationId(number), answer)));
         number
     }
 
@@ -577,9 +500,7 @@ impl Bench {
                 spec,
             }],
         }));
-        let Some(Response::ListOffsets(response)) = answer else {
-            panic!("no answer")
-        };
+        let Some(Response::ListOffsets(response)) = answer else { panic!("no answer") };
         (response.partitions[0].error, response.partitions[0].offset.0)
     }
 
@@ -593,17 +514,11 @@ impl Bench {
         };
         let asked = request.partitions.iter().find(|asked| asked.partition == id(0))?;
         let epoch = asked.current_leader_epoch.map_or(-1, |epoch| epoch.0);
-        Some((
-            asked.fetch_offset.0,
-            epoch,
-            asked.last_fetched_epoch.map(|epoch| epoch.0),
-        ))
+        Some((asked.fetch_offset.0, epoch, asked.last_fetched_epoch.map(|epoch| epoch.0)))
     }
 
     pub fn answer_fetch(&mut self, source: i32, answer: FetchedPartition) {
-        let response = Response::Fetch(FetchResponse {
-            partitions: vec![answer],
-        });
+        let response = Response::Fetch(FetchResponse { partitions: vec![answer] });
         self.answer((NodeId::Broker(BrokerId(source)), Purpose::Fetch), response);
     }
 
@@ -645,12 +560,7 @@ impl Bench {
     }
 
     pub fn epochs(&self) -> Vec<(i32, i64)> {
-        self.log()
-            .epochs
-            .entries()
-            .iter()
-            .map(|entry| (entry.epoch.0, entry.start_offset.0))
-            .collect()
+        self.log().epochs.entries().iter().map(|entry| (entry.epoch.0, entry.start_offset.0)).collect()
     }
 
     pub fn isr(&self) -> Vec<i32> {
@@ -669,9 +579,7 @@ impl Bench {
     }
 
     pub fn disconnected(&self) -> bool {
-        self.effects
-            .iter()
-            .any(|effect| matches!(effect, Effect::Disconnect(_)))
+        self.effects.iter().any(|effect| matches!(effect, Effect::Disconnect(_)))
     }
 }
 
@@ -680,16 +588,12 @@ fn numbers(brokers: &Set<BrokerId>) -> Vec<i32> {
 }
 
 fn produced(response: Response) -> ProducedPartition {
-    let Response::Produce(mut response) = response else {
-        panic!("not a produce")
-    };
+    let Response::Produce(mut response) = response else { panic!("not a produce") };
     response.partitions.remove(0)
 }
 
 fn fetched(response: Response) -> Vec<FetchedPartition> {
-    let Response::Fetch(response) = response else {
-        panic!("not a fetch")
-    };
+    let Response::Fetch(response) = response else { panic!("not a fetch") };
     response.partitions
 }
 

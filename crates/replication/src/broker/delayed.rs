@@ -97,11 +97,7 @@ pub struct Purgatory<T> {
 
 impl<T> Default for Purgatory<T> {
     fn default() -> Self {
-        Purgatory {
-            parked: Map::new(),
-            watchers: Map::new(),
-            next_key: 0,
-        }
+        Purgatory { parked: Map::new(), watchers: Map::new(), next_key: 0 }
     }
 }
 
@@ -168,10 +164,7 @@ impl Reply {
             let result = (answer.partition, answer.error);
             match markers.iter_mut().find(|marker| marker.producer_id == producer_id) {
                 Some(marker) => marker.partitions.push(result),
-                None => markers.push(WrittenTxnMarker {
-                    producer_id,
-                    partitions: vec![result],
-                }),
+                None => markers.push(WrittenTxnMarker { producer_id, partitions: vec![result] }),
             }
         }
         Response::WriteTxnMarkers(WriteTxnMarkersResponse { markers })
@@ -191,10 +184,7 @@ impl Broker {
     /// Transactions whose markers are committed hold nothing back any more. Source: UnifiedLog.updateHighWatermarkMetadata.
     pub(super) fn note_high_watermark(&self, context: &mut Context<'_>, partition: TopicPartition) {
         if let Some(hosted) = self.partitions.get(&partition)
-            && context
-                .disk
-                .log(partition)
-                .is_some_and(|log| log.producers.has_unreplicated())
+            && context.disk.log(partition).is_some_and(|log| log.producers.has_unreplicated())
             && let Some(log) = context.disk.log_mut(partition)
         {
             log.producers.high_watermark_updated(hosted.high_watermark);
@@ -215,10 +205,7 @@ impl Broker {
     pub(super) fn complete_delayed_fetches(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         let mut n = 0;
         while let Some(key) = self.fetches.watcher(partition, n) {
-            let satisfied = self
-                .fetches
-                .get(key)
-                .is_some_and(|fetch| self.is_satisfied(context, &fetch.request));
+            let satisfied = self.fetches.get(key).is_some_and(|fetch| self.is_satisfied(context, &fetch.request));
             if satisfied {
                 self.complete_fetch(context, key);
             } else {
@@ -305,19 +292,13 @@ impl Broker {
 
     fn set_fetch_expiry(&mut self, context: &mut Context<'_>, until: SimTime) {
         self.fetch_expiry = Some(until);
-        context
-            .out
-            .set_timer(Timer::DelayedFetch, Delay::Exactly(until.since(context.at)));
+        context.out.set_timer(Timer::DelayedFetch, Delay::Exactly(until.since(context.at)));
     }
 
     pub(super) fn expire_fetches(&mut self, context: &mut Context<'_>) {
         self.fetch_expiry = None;
-        let overdue: Vec<u64> = self
-            .fetches
-            .iter()
-            .filter(|(_, fetch)| fetch.until <= context.at)
-            .map(|(key, _)| key)
-            .collect();
+        let overdue: Vec<u64> =
+            self.fetches.iter().filter(|(_, fetch)| fetch.until <= context.at).map(|(key, _)| key).collect();
         for key in overdue {
             match self.fetches.get(key).map(|fetch| &fetch.request.reader) {
                 Some(Reader::Replica { .. }) => self.meters.follower_fetch_expires += 1,
@@ -349,20 +330,14 @@ impl Broker {
         let partition = self.hosted(asked.partition).ok()?;
         let log = context.disk.log(asked.partition)?;
         let (rules, only_from_leader) = (&context.config.rules, request.reader.only_from_leader());
-        partition
-            .check_epoch_and_role(asked.current_leader_epoch, only_from_leader, rules)
-            .ok()?;
+        partition.check_epoch_and_role(asked.current_leader_epoch, only_from_leader, rules).ok()?;
         let end = read_bound(&partition.offset_snapshot(log), &request.reader, rules);
         if partition.has_diverged(log, asked, rules) {
             return None;
         }
         // A reader beyond the end is answered at once, unless its offset lies within the batch that begins at the end: where it
         // would read is where the end is. Source: observed on 4.3.1; LogOffsetMetadata.
-        if asked.fetch_offset > end
-            && log
-                .batch_at(asked.fetch_offset)
-                .is_none_or(|batch| batch.base_offset > end)
-        {
+        if asked.fetch_offset > end && log.batch_at(asked.fetch_offset).is_none_or(|batch| batch.base_offset > end) {
             return None;
         }
         if asked.fetch_offset >= end {

@@ -68,20 +68,12 @@ impl Broker {
             partitions.push(ParkedDeletePartition {
                 required_offset,
                 pending: error == ErrorCode::RequestTimedOut,
-                answer: DeletedRecords {
-                    partition: *id,
-                    error,
-                    low_watermark,
-                },
+                answer: DeletedRecords { partition: *id, error, low_watermark },
             });
         }
         let until = context.at + Micros((request.timeout.0.max(0) as u64) * 1_000);
         let delete = ParkedDelete {
-            requester: Requester {
-                connection,
-                correlation,
-                lost: false,
-            },
+            requester: Requester { connection, correlation, lost: false },
             since: context.at,
             until,
             partitions,
@@ -109,11 +101,7 @@ impl Broker {
             return Err(ErrorCode::NotLeaderOrFollower);
         }
         let high_watermark = partition.high_watermark;
-        let required = if offset == Offset::UNKNOWN {
-            high_watermark
-        } else {
-            offset
-        };
+        let required = if offset == Offset::UNKNOWN { high_watermark } else { offset };
         if required < Offset::ZERO || required > high_watermark {
             return Err(ErrorCode::OffsetOutOfRange);
         }
@@ -131,10 +119,7 @@ impl Broker {
             let registration = self.metadata.image.brokers.get(broker);
             registration.is_some_and(|registration| !registration.fenced)
         };
-        let followers = leader
-            .remote_replicas
-            .iter()
-            .filter(|replica| is_alive(&replica.broker));
+        let followers = leader.remote_replicas.iter().filter(|replica| is_alive(&replica.broker));
         let own = context.disk.log(id)?.log_start_offset();
         Some(followers.map(|replica| replica.log_start_offset).fold(own, Offset::min))
     }
@@ -147,11 +132,7 @@ impl Broker {
             let Some(delete) = self.deletes.get_mut(key) else {
                 return;
             };
-            for waiting in delete
-                .partitions
-                .iter_mut()
-                .filter(|waiting| waiting.answer.partition == id)
-            {
+            for waiting in delete.partitions.iter_mut().filter(|waiting| waiting.answer.partition == id) {
                 let (error, low_watermark) = match low_watermark {
                     None => (ErrorCode::NotLeaderOrFollower, Offset::UNKNOWN),
                     Some(low) if low >= waiting.required_offset => (ErrorCode::None, low),
@@ -159,11 +140,7 @@ impl Broker {
                 };
                 if waiting.pending {
                     waiting.pending = error == ErrorCode::RequestTimedOut;
-                    waiting.answer = DeletedRecords {
-                        error,
-                        low_watermark,
-                        ..waiting.answer
-                    };
+                    waiting.answer = DeletedRecords { error, low_watermark, ..waiting.answer };
                 }
             }
             if delete.partitions.iter().any(|waiting| waiting.pending) {
@@ -177,16 +154,10 @@ impl Broker {
     /// Its time is over: what is still pending is answered REQUEST_TIMED_OUT. Source: DelayedDeleteRecords.onComplete.
     pub(super) fn complete_delete(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(delete) = self.deletes.take(key) else { return };
-        context
-            .out
-            .cancel_timer(Timer::DelayedDeleteRecords(CorrelationKey(key)));
+        context.out.cancel_timer(Timer::DelayedDeleteRecords(CorrelationKey(key)));
         let partitions = delete.partitions.into_iter().map(|waiting| waiting.answer).collect();
         if !delete.requester.lost {
-            let Requester {
-                connection,
-                correlation,
-                ..
-            } = delete.requester;
+            let Requester { connection, correlation, .. } = delete.requester;
             let response = Response::DeleteRecords(DeleteRecordsResponse { partitions });
             context.out.reply(connection, correlation, response);
         }

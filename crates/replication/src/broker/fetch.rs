@@ -48,11 +48,7 @@ impl Broker {
             return context.out.reply(connection, correlation, response);
         }
         let parked = ParkedFetch {
-            requester: Requester {
-                connection,
-                correlation,
-                lost: false,
-            },
+            requester: Requester { connection, correlation, lost: false },
             since: context.at,
             until: context.at + request.max_wait,
             request: request.clone(),
@@ -101,10 +97,7 @@ impl Broker {
         leader_log_end_offset: Offset,
     ) -> Result<(), ErrorCode> {
         let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
-        let hosted = self
-            .partitions
-            .get_mut(&asked.partition)
-            .ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let hosted = self.partitions.get_mut(&asked.partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let partition = Arc::make_mut(hosted);
         let effect =
             partition.update_follower_fetch_state(follower, follower_epoch, asked, leader_log_end_offset, &around)?;
@@ -193,10 +186,7 @@ impl Broker {
 
 impl ReadLimit {
     fn of(request: &FetchRequest) -> Self {
-        ReadLimit {
-            max_bytes: i64::from(request.max_bytes),
-            at_least_one: true,
-        }
+        ReadLimit { max_bytes: i64::from(request.max_bytes), at_least_one: true }
     }
 
     /// Once a partition has given records, the others keep to the limits. Returns the bytes read.

@@ -161,9 +161,6 @@ impl Fetcher {
 
     /// When the next delayed partition may be asked for again.
     pub(super) fn next_ready(&self) -> Option<SimTime> {
-        self.partitions
-            .iter()
-            .filter_map(|(_, state)| state.delayed_until)
-            .min()
+        self.partitions.iter().filter_map(|(_, state)| state.delayed_until).min()
     }
 }

@@ -53,11 +53,7 @@ impl Broker {
             reported_lag: 0,
             delayed_until: None,
         };
-        self.fetchers
-            .entry(source)
-            .or_default()
-            .partitions
-            .push((partition, state));
+        self.fetchers.entry(source).or_default().partitions.push((partition, state));
     }
 
     /// A log without any leader epoch cannot be compared with the leader's, so it is cut to what is known to be committed; all
@@ -125,10 +121,7 @@ impl Broker {
         if let Some(&partition) = fetcher.out_of_range.first() {
             fetcher.out_of_range.remove(0);
             if let Some(leader_epoch) = fetcher.state(partition).map(|state| state.current_leader_epoch) {
-                let question = Question::LeaderEnd {
-                    partition,
-                    leader_epoch,
-                };
+                let question = Question::LeaderEnd { partition, leader_epoch };
                 return self.ask_leader_offset(context, source, question, OffsetSpec::Latest);
             }
         }
@@ -140,11 +133,7 @@ impl Broker {
             return wait_for_delayed(context, source, fetcher);
         }
         let mut partitions = Vec::with_capacity(requested);
-        for (partition, state) in fetcher
-            .partitions
-            .iter()
-            .filter(|(_, state)| state.delayed_until.is_none())
-        {
+        for (partition, state) in fetcher.partitions.iter().filter(|(_, state)| state.delayed_until.is_none()) {
             let log_start_offset = context.disk.log(*partition).map_or(Offset::ZERO, Log::log_start_offset);
             partitions.push(FetchPartition {
                 partition: *partition,
@@ -167,10 +156,7 @@ impl Broker {
     }
 
     fn as_replica(&self) -> Reader {
-        Reader::Replica {
-            broker: self.id,
-            broker_epoch: self.broker_epoch(),
-        }
+        Reader::Replica { broker: self.id, broker_epoch: self.broker_epoch() }
     }
 
     fn ask(&mut self, context: &mut Context<'_>, source: BrokerId, question: Question, request: Request) {
@@ -180,11 +166,7 @@ impl Broker {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        fetcher.awaited = Some(Awaited {
-            correlation,
-            since: context.at,
-            question,
-        });
+        fetcher.awaited = Some(Awaited { correlation, since: context.at, question });
         if !fetcher.timeout_timer {
             fetcher.timeout_timer = true;
             let patience = context.config.broker().replica_socket_timeout;
@@ -228,8 +210,7 @@ impl Broker {
             Question::Records => {
                 fetcher.in_session = false;
                 let all: Vec<TopicPartition> = fetcher.partitions.iter().map(|(id, _)| *id).collect();
-                all.into_iter()
-                    .for_each(|partition| fetcher.delay(partition, context.at, until));
+                all.into_iter().for_each(|partition| fetcher.delay(partition, context.at, until));
             }
             Question::LeaderEnd { partition, .. } | Question::LeaderStart { partition, .. } => {
                 fetcher.delay(partition, context.at, until);
@@ -329,25 +310,14 @@ impl Broker {
     }
 
     fn ask_leader_offset(&mut self, context: &mut Context<'_>, source: BrokerId, question: Question, spec: OffsetSpec) {
-        let (Question::LeaderEnd {
-            partition,
-            leader_epoch,
-        }
-        | Question::LeaderStart {
-            partition,
-            leader_epoch,
-            ..
-        }) = question
+        let (Question::LeaderEnd { partition, leader_epoch } | Question::LeaderStart { partition, leader_epoch, .. }) =
+            question
         else {
             return;
         };
         let request = Request::ListOffsets(ListOffsetsRequest {
             reader: self.as_replica(),
-            partitions: vec![ListOffsetsPartition {
-                partition,
-                current_leader_epoch: Some(leader_epoch),
-                spec,
-            }],
+            partitions: vec![ListOffsetsPartition { partition, current_leader_epoch: Some(leader_epoch), spec }],
         });
         self.ask(context, source, question, request);
     }
@@ -369,21 +339,12 @@ impl Broker {
             return;
         };
         fetcher.awaited = None;
-        let (Question::LeaderEnd {
-            partition: id,
-            leader_epoch,
-        }
-        | Question::LeaderStart {
-            partition: id,
-            leader_epoch,
-            ..
-        }) = awaited.question
+        let (Question::LeaderEnd { partition: id, leader_epoch }
+        | Question::LeaderStart { partition: id, leader_epoch, .. }) = awaited.question
         else {
             return;
         };
-        let fits = fetcher
-            .state(id)
-            .is_some_and(|state| state.current_leader_epoch == leader_epoch);
+        let fits = fetcher.state(id).is_some_and(|state| state.current_leader_epoch == leader_epoch);
         let answer = response.partitions.first();
         let end = context.disk.log(id).map(Log::log_end_offset);
         if let (true, Some(answer), Some(end)) = (fits, answer, end) {
@@ -397,11 +358,7 @@ impl Broker {
                     self.reset_fetch_state(context, source, id, Some(0));
                 }
                 (ErrorCode::None, Question::LeaderEnd { .. }) => {
-                    let question = Question::LeaderStart {
-                        partition: id,
-                        leader_epoch,
-                        leader_end: answer.offset,
-                    };
+                    let question = Question::LeaderStart { partition: id, leader_epoch, leader_end: answer.offset };
                     return self.ask_leader_offset(context, source, question, OffsetSpec::Earliest);
                 }
                 (ErrorCode::None, Question::LeaderStart { leader_end, .. }) => {
@@ -433,11 +390,7 @@ fn knows_epochs(rules: &Rules) -> bool {
 }
 
 fn connection(local: BrokerId, source: BrokerId) -> Connection {
-    Connection {
-        from: NodeId::Broker(local),
-        to: NodeId::Broker(source),
-        purpose: Purpose::Fetch,
-    }
+    Connection { from: NodeId::Broker(local), to: NodeId::Broker(source), purpose: Purpose::Fetch }
 }
 
 /// All partitions are left out for now: look again when the first may be asked for.
@@ -511,9 +464,5 @@ fn process_partition(
         state.lag = Some(state.reported_lag);
         fetcher.move_to_end(id);
     }
-    if changed {
-        Reaction::HighWatermarkChanged
-    } else {
-        Reaction::Nothing
-    }
+    if changed { Reaction::HighWatermarkChanged } else { Reaction::Nothing }
 }

@@ -79,19 +79,14 @@ impl Lifecycle {
     }
 
     pub(super) fn awaits(&self, correlation: CorrelationId) -> bool {
-        self.in_flight
-            .is_some_and(|in_flight| in_flight.correlation == Some(correlation))
+        self.in_flight.is_some_and(|in_flight| in_flight.correlation == Some(correlation))
     }
 }
 
 impl Broker {
     /// Registers, or sends a heartbeat once registered. Source: BrokerLifecycleManager.CommunicationEvent.
     pub(super) fn send_lifecycle_request(&mut self, context: &mut Context<'_>) {
-        if self
-            .lifecycle
-            .in_flight
-            .is_some_and(|in_flight| in_flight.correlation.is_some())
-        {
+        if self.lifecycle.in_flight.is_some_and(|in_flight| in_flight.correlation.is_some()) {
             self.lifecycle.next_at_once = true;
             return;
         }
@@ -106,10 +101,7 @@ impl Broker {
         };
         let correlation = self.send_to_controller(context, Purpose::Heartbeat, request);
         let since = self.lifecycle.in_flight.map_or(context.at, |in_flight| in_flight.since);
-        self.lifecycle.in_flight = Some(InFlight {
-            correlation: Some(correlation),
-            since,
-        });
+        self.lifecycle.in_flight = Some(InFlight { correlation: Some(correlation), since });
         let patience = Millis(context.config.broker().session_timeout.0 / 2);
         context.out.set_timer(Timer::RequestTimeout(correlation), patience);
     }
@@ -226,9 +218,7 @@ impl Broker {
         match self.lifecycle.state {
             BrokerState::Running => {
                 self.lifecycle.state = BrokerState::PendingControlledShutdown;
-                context
-                    .out
-                    .set_timer(Timer::ControlledShutdown, CONTROLLED_SHUTDOWN_TIMEOUT);
+                context.out.set_timer(Timer::ControlledShutdown, CONTROLLED_SHUTDOWN_TIMEOUT);
                 context.out.cancel_timer(Timer::BrokerHeartbeat);
                 self.send_lifecycle_request(context);
             }

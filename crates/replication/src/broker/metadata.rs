@@ -68,9 +68,7 @@ impl Broker {
         });
         let correlation = self.send_to_controller(context, Purpose::Metadata, request);
         self.metadata.awaited = Some(correlation);
-        context
-            .out
-            .set_timer(Timer::RequestTimeout(correlation), REQUEST_TIMEOUT);
+        context.out.set_timer(Timer::RequestTimeout(correlation), REQUEST_TIMEOUT);
     }
 
     pub(super) fn metadata_disconnected(&mut self, context: &mut Context<'_>) {
@@ -143,10 +141,7 @@ impl Broker {
         super::storage::load(context);
         let image = self.metadata.image.clone();
         context.disk.logs.retain(|id, _| is_assigned(&image, *id, self.id));
-        let delta = Delta {
-            partitions: image.partitions.keys().copied().collect(),
-            ..Delta::default()
-        };
+        let delta = Delta { partitions: image.partitions.keys().copied().collect(), ..Delta::default() };
         self.publish(context, &delta);
         self.start_background_tasks(context);
     }
@@ -158,11 +153,7 @@ impl Broker {
         for &id in &delta.partitions {
             match image.partitions.get(&id) {
                 Some(registration) if registration.replicas.contains(&self.id) => {
-                    let roles = if registration.leader == Some(self.id) {
-                        &mut leaders
-                    } else {
-                        &mut followers
-                    };
+                    let roles = if registration.leader == Some(self.id) { &mut leaders } else { &mut followers };
                     roles.push((id, registration.clone()));
                 }
                 _ => self.delete_partition(context, id),
@@ -240,9 +231,7 @@ impl Broker {
         }
         for (id, registration) in &start {
             self.truncate_to_high_watermark(context, *id);
-            let source = registration
-                .leader
-                .filter(|leader| self.metadata.image.brokers.contains_key(leader));
+            let source = registration.leader.filter(|leader| self.metadata.image.brokers.contains_key(leader));
             if let (Some(source), Some(log)) = (source, context.disk.log(*id)) {
                 self.add_fetcher(source, *id, registration.leader_epoch, log);
             }
@@ -262,12 +251,7 @@ impl Broker {
         if self.partitions.contains_key(&id) {
             return;
         }
-        let checkpointed = context
-            .disk
-            .high_watermark_checkpoint
-            .get(&id)
-            .copied()
-            .unwrap_or(Offset::ZERO);
+        let checkpointed = context.disk.high_watermark_checkpoint.get(&id).copied().unwrap_or(Offset::ZERO);
         let topic_config = self.metadata.image.topic_config(id.topic);
         let log = context.disk.log_or_new(id);
         let partition = Partition::new(id, self.id, checkpointed, log, topic_config);
@@ -292,8 +276,5 @@ impl Broker {
 }
 
 fn is_assigned(image: &MetadataImage, id: TopicPartition, broker: BrokerId) -> bool {
-    image
-        .partitions
-        .get(&id)
-        .is_some_and(|registration| registration.replicas.contains(&broker))
+    image.partitions.get(&id).is_some_and(|registration| registration.replicas.contains(&broker))
 }

@@ -55,11 +55,7 @@ impl Broker {
             .map(|log| log.producers.producers().len() as i64)
             .sum();
         [
-            (
-                REPLICA_MANAGER,
-                "UnderReplicatedPartitions",
-                count(Broker::is_under_replicated),
-            ),
+            (REPLICA_MANAGER, "UnderReplicatedPartitions", count(Broker::is_under_replicated)),
             (
                 REPLICA_MANAGER,
                 "UnderMinIsrPartitionCount",
@@ -72,38 +68,18 @@ impl Broker {
             ),
             (REPLICA_MANAGER, "LeaderCount", count(|_, _, _| true)),
             (REPLICA_MANAGER, "PartitionCount", self.partitions.len() as i64),
-            (
-                REPLICA_MANAGER,
-                "ReassigningPartitions",
-                count(|broker, partition, _| broker.is_reassigning(partition)),
-            ),
+            (REPLICA_MANAGER, "ReassigningPartitions", count(|broker, partition, _| broker.is_reassigning(partition))),
             (REPLICA_MANAGER, "IsrShrinksPerSec", i64::from(meters.isr_shrinks)),
             (REPLICA_MANAGER, "IsrExpandsPerSec", i64::from(meters.isr_expands)),
-            (
-                REPLICA_MANAGER,
-                "FailedIsrUpdatesPerSec",
-                i64::from(meters.failed_isr_updates),
-            ),
+            (REPLICA_MANAGER, "FailedIsrUpdatesPerSec", i64::from(meters.failed_isr_updates)),
             (REPLICA_MANAGER, "ProducerIdCount", producers),
             (FETCHER_MANAGER, "MaxLag", max_lag),
-            (
-                FETCHER_MANAGER,
-                "FailedPartitionsCount",
-                self.failed_partitions.len() as i64,
-            ),
+            (FETCHER_MANAGER, "FailedPartitionsCount", self.failed_partitions.len() as i64),
             (PRODUCE_PURGATORY, "PurgatorySize", self.produces.iter().count() as i64),
             (FETCH_PURGATORY, "PurgatorySize", self.fetches.iter().count() as i64),
             (PRODUCE_EXPIRES, "ExpiresPerSec", i64::from(meters.produce_expires)),
-            (
-                FOLLOWER_EXPIRES,
-                "ExpiresPerSec",
-                i64::from(meters.follower_fetch_expires),
-            ),
-            (
-                CONSUMER_EXPIRES,
-                "ExpiresPerSec",
-                i64::from(meters.consumer_fetch_expires),
-            ),
+            (FOLLOWER_EXPIRES, "ExpiresPerSec", i64::from(meters.follower_fetch_expires)),
+            (CONSUMER_EXPIRES, "ExpiresPerSec", i64::from(meters.consumer_fetch_expires)),
         ]
         .map(|(mbean, name, value)| Metric { mbean, name, value })
         .to_vec()

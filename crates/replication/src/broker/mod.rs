@@ -99,9 +99,7 @@ pub(crate) struct Context<'a> {
 impl Context<'_> {
     /// A producer whose newest record has this timestamp, in ms, or an older one is forgotten.
     fn producers_expired_until(&self) -> i64 {
-        self.at
-            .as_millis()
-            .saturating_sub(self.config.broker().producer_id_expiration.0)
+        self.at.as_millis().saturating_sub(self.config.broker().producer_id_expiration.0)
     }
 }
 
@@ -135,9 +133,7 @@ impl Broker {
             next_correlation: u64::from(incarnation.0) << 32,
         };
         let mut context = Context { disk, at, config, out };
-        context
-            .out
-            .set_timer(Timer::InitialRegistration, config.broker().initial_registration_timeout);
+        context.out.set_timer(Timer::InitialRegistration, config.broker().initial_registration_timeout);
         broker.send_lifecycle_request(&mut context);
         broker.fetch_metadata(&mut context);
         broker
@@ -276,11 +272,7 @@ impl Broker {
     }
 
     fn to_controller(&self, purpose: Purpose) -> Connection {
-        Connection {
-            from: NodeId::Broker(self.id),
-            to: NodeId::Controller(self.controller),
-            purpose,
-        }
+        Connection { from: NodeId::Broker(self.id), to: NodeId::Controller(self.controller), purpose }
     }
 
     fn send_to_controller(&mut self, context: &mut Context<'_>, purpose: Purpose, request: Request) -> CorrelationId {
@@ -330,10 +322,7 @@ impl Broker {
             return Some(hosted.current_leader());
         }
         let registration = self.metadata.image.partitions.get(&partition)?;
-        Some(CurrentLeader {
-            leader: registration.leader,
-            leader_epoch: registration.leader_epoch,
-        })
+        Some(CurrentLeader { leader: registration.leader, leader_epoch: registration.leader_epoch })
     }
 }
 

@@ -24,20 +24,12 @@ impl Broker {
         request: &ListOffsetsRequest,
     ) -> ListOffsetsResponse {
         let list = |asked| self.list_offset(context, &request.reader, asked);
-        ListOffsetsResponse {
-            partitions: request.partitions.iter().map(list).collect(),
-        }
+        ListOffsetsResponse { partitions: request.partitions.iter().map(list).collect() }
     }
 
     fn list_offset(&self, context: &Context<'_>, reader: &Reader, asked: &ListOffsetsPartition) -> ListedOffset {
         let found = self.hosted_log(context, asked.partition).and_then(|(partition, log)| {
-            partition.find_offset(
-                log,
-                reader,
-                asked.current_leader_epoch,
-                asked.spec,
-                &context.config.rules,
-            )
+            partition.find_offset(log, reader, asked.current_leader_epoch, asked.spec, &context.config.rules)
         });
         let (error, found) = match found {
             Ok(found) => (ErrorCode::None, found),
@@ -64,34 +56,19 @@ impl Broker {
         request: &OffsetForLeaderEpochRequest,
     ) -> OffsetForLeaderEpochResponse {
         let answer = |question| self.end_offset_for_epoch(context, question);
-        OffsetForLeaderEpochResponse {
-            partitions: request.partitions.iter().map(answer).collect(),
-        }
+        OffsetForLeaderEpochResponse { partitions: request.partitions.iter().map(answer).collect() }
     }
 
     fn end_offset_for_epoch(&self, context: &Context<'_>, asked: &EpochQuestion) -> EpochAnswer {
         let end = self.hosted_log(context, asked.partition).and_then(|(partition, log)| {
-            partition.end_offset_for_epoch(
-                log,
-                asked.current_leader_epoch,
-                asked.leader_epoch,
-                &context.config.rules,
-            )
+            partition.end_offset_for_epoch(log, asked.current_leader_epoch, asked.leader_epoch, &context.config.rules)
         });
         let (error, end) = match end {
             Ok(end) => (ErrorCode::None, end),
             Err(error) => (error, None),
         };
-        let end = end.unwrap_or(EpochEndOffset {
-            epoch: LeaderEpoch::UNDEFINED,
-            end_offset: Offset::UNKNOWN,
-        });
-        EpochAnswer {
-            partition: asked.partition,
-            error,
-            leader_epoch: end.epoch,
-            end_offset: end.end_offset,
-        }
+        let end = end.unwrap_or(EpochEndOffset { epoch: LeaderEpoch::UNDEFINED, end_offset: Offset::UNKNOWN });
+        EpochAnswer { partition: asked.partition, error, leader_epoch: end.epoch, end_offset: end.end_offset }
     }
 
     fn hosted_log<'a>(

@@ -35,11 +35,7 @@ impl Broker {
             }
             partitions.push(self.produced(context, *partition, result));
         }
-        let requester = Requester {
-            connection,
-            correlation,
-            lost: false,
-        };
+        let requester = Requester { connection, correlation, lost: false };
         self.answer_produce(context, requester, request, partitions, !appends.is_empty());
         self.examine_after_appends(context, appends);
     }
@@ -70,10 +66,7 @@ impl Broker {
         }
         self.hosted(partition)?;
         let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
-        let hosted = self
-            .partitions
-            .get_mut(&partition)
-            .ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let hosted = self.partitions.get_mut(&partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let log = context.disk.log_or_new(partition);
         let appended = Arc::make_mut(hosted).append_as_leader(log, batch, origin, acks, &around);
         match (&appended, batch.producer) {
@@ -124,11 +117,7 @@ impl Broker {
                 (Offset::UNKNOWN, false, answer)
             }
         };
-        ParkedProducePartition {
-            required_offset,
-            pending,
-            answer,
-        }
+        ParkedProducePartition { required_offset, pending, answer }
     }
 
     /// Told when the log itself refused a batch, so that a producer can see whether its records were deleted meanwhile.
@@ -171,13 +160,7 @@ impl Broker {
                 let since = context.at;
                 self.park_produce(
                     context,
-                    ParkedProduce {
-                        requester,
-                        reply: Reply::Produce,
-                        since,
-                        until,
-                        partitions,
-                    },
+                    ParkedProduce { requester, reply: Reply::Produce, since, until, partitions },
                 );
             }
             Acks::All | Acks::Leader | Acks::Invalid(_) => {

@@ -49,10 +49,7 @@ impl ProducerIdManager {
     fn claim(&mut self) -> (Option<i64>, bool) {
         let used_up = self.current.is_none_or(|claimed| claimed.next >= claimed.end());
         if used_up && let Some(block) = self.following.take() {
-            self.current = Some(Claimed {
-                block,
-                next: block.first_producer_id,
-            });
+            self.current = Some(Claimed { block, next: block.first_producer_id });
         }
         match &mut self.current {
             Some(claimed) if claimed.next < claimed.end() => {

@@ -66,12 +66,7 @@ impl Broker {
 
     fn write_high_watermarks(&self, disk: &mut Disk) {
         let of = |(id, partition): (&_, &Arc<crate::partition::Partition>)| (*id, partition.high_watermark);
-        if !self
-            .partitions
-            .iter()
-            .map(of)
-            .eq(disk.high_watermark_checkpoint.iter().map(|(id, hw)| (*id, *hw)))
-        {
+        if !self.partitions.iter().map(of).eq(disk.high_watermark_checkpoint.iter().map(|(id, hw)| (*id, *hw))) {
             disk.high_watermark_checkpoint = self.partitions.iter().map(of).collect();
         }
     }
@@ -105,9 +100,6 @@ pub(super) fn write_recovery_points(disk: &mut Disk) {
 }
 
 fn write_log_starts(disk: &mut Disk) {
-    let raised = disk
-        .logs
-        .iter()
-        .filter(|(_, log)| log.log_start_offset() > Offset::ZERO);
+    let raised = disk.logs.iter().filter(|(_, log)| log.log_start_offset() > Offset::ZERO);
     disk.log_start_offset_checkpoint = raised.map(|(id, log)| (*id, log.log_start_offset())).collect();
 }

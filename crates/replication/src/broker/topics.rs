@@ -20,12 +20,7 @@ impl Broker {
             Some(names) => names.iter().map(|name| self.topic_metadata(name)).collect(),
         };
         MetadataResponse {
-            brokers: image
-                .brokers
-                .keys()
-                .copied()
-                .filter(|&broker| self.is_alive(broker))
-                .collect(),
+            brokers: image.brokers.keys().copied().filter(|&broker| self.is_alive(broker)).collect(),
             controller: Some(self.controller),
             topics,
         }
@@ -35,11 +30,7 @@ impl Broker {
         let id = self.metadata.image.topic_ids.get(name).copied();
         TopicMetadata {
             name: name.clone(),
-            error: if id.is_some() {
-                ErrorCode::None
-            } else {
-                ErrorCode::UnknownTopicOrPartition
-            },
+            error: if id.is_some() { ErrorCode::None } else { ErrorCode::UnknownTopicOrPartition },
             id,
             partitions: id.map_or_else(Vec::new, |id| self.partitions_metadata(id)),
         }
@@ -48,25 +39,15 @@ impl Broker {
     fn partitions_metadata(&self, topic: TopicId) -> Vec<PartitionMetadata> {
         let all = TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX);
         let partitions = self.metadata.image.partitions.range(all);
-        partitions
-            .map(|(id, registration)| self.partition_metadata(id.partition, registration))
-            .collect()
+        partitions.map(|(id, registration)| self.partition_metadata(id.partition, registration)).collect()
     }
 
     fn partition_metadata(&self, partition: i32, registration: &PartitionRegistration) -> PartitionMetadata {
         let leader = registration.leader.filter(|&leader| self.is_alive(leader));
-        let offline = registration
-            .replicas
-            .iter()
-            .copied()
-            .filter(|&replica| !self.is_alive(replica));
+        let offline = registration.replicas.iter().copied().filter(|&replica| !self.is_alive(replica));
         PartitionMetadata {
             partition,
-            error: if leader.is_some() {
-                ErrorCode::None
-            } else {
-                ErrorCode::LeaderNotAvailable
-            },
+            error: if leader.is_some() { ErrorCode::None } else { ErrorCode::LeaderNotAvailable },
             leader,
             leader_epoch: registration.leader_epoch,
             replicas: registration.replicas.clone(),
@@ -76,10 +57,6 @@ impl Broker {
     }
 
     fn is_alive(&self, broker: BrokerId) -> bool {
-        self.metadata
-            .image
-            .brokers
-            .get(&broker)
-            .is_some_and(|registration| !registration.fenced)
+        self.metadata.image.brokers.get(&broker).is_some_and(|registration| !registration.fenced)
     }
 }

@@ -25,9 +25,7 @@ impl Broker {
         let (mut producer_ids, mut partitions, mut appends) = (Vec::new(), Vec::new(), Vec::new());
         for marker in &request.markers {
             let batch = RecordBatch::end_transaction(marker.producer, marker.marker, context.at.as_millis());
-            let origin = AppendOrigin::Coordinator {
-                transaction_version: marker.transaction_version,
-            };
+            let origin = AppendOrigin::Coordinator { transaction_version: marker.transaction_version };
             for partition in &marker.partitions {
                 let result = self.append(context, *partition, &batch, origin, Acks::All);
                 if let Ok(appended) = &result {
@@ -41,11 +39,7 @@ impl Broker {
                 partitions.push(waiting);
             }
         }
-        let requester = Requester {
-            connection,
-            correlation,
-            lost: false,
-        };
+        let requester = Requester { connection, correlation, lost: false };
         let reply = Reply::WriteTxnMarkers(producer_ids);
         if appends.is_empty() {
             let answers = partitions.into_iter().map(|waiting| waiting.answer).collect();

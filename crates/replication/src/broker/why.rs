@@ -47,11 +47,7 @@ impl Broker {
         }
         let around = super::surroundings(&self.metadata, &self.lifecycle, at, config);
         let because = partition.may_join_isr(follower, &around).err()?;
-        Some(Why::NotYetInSync {
-            partition: id,
-            replica: follower,
-            because,
-        })
+        Some(Why::NotYetInSync { partition: id, replica: follower, because })
     }
 
     /// What a parked produce waits for, by partition.

@@ -44,11 +44,7 @@ impl Admin {
         _config: &NodeConfig,
         _out: &mut Outbox,
     ) -> Self {
-        Admin {
-            id,
-            next_correlation: 0,
-            open: Map::new(),
-        }
+        Admin { id, next_correlation: 0, open: Map::new() }
     }
 
     /// Requests whose answer has not come, in the order sent.
@@ -109,10 +105,6 @@ impl Admin {
     }
 
     fn connection_to(&self, to: NodeId) -> Connection {
-        Connection {
-            from: NodeId::Client(self.id),
-            to,
-            purpose: Purpose::Client,
-        }
+        Connection { from: NodeId::Client(self.id), to, purpose: Purpose::Client }
     }
 }

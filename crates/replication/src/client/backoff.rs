@@ -23,10 +23,7 @@ pub struct BackoffRange {
 pub fn exponential_backoff(base: Millis, max: Millis, n: u32) -> BackoffRange {
     if base >= max {
         let constant = max.micros();
-        return BackoffRange {
-            least: constant,
-            most: constant,
-        };
+        return BackoffRange { least: constant, most: constant };
     }
     let doubled = (base.0 as u64).saturating_mul(1u64.checked_shl(n).unwrap_or(u64::MAX));
     let nominal_ms = doubled.min(max.0 as u64);
@@ -43,24 +40,14 @@ impl BackoffRange {
         if self.most <= elapsed {
             None
         } else {
-            Some(
-                BackoffRange {
-                    least: left(self.least),
-                    most: left(self.most),
-                }
-                .into(),
-            )
+            Some(BackoffRange { least: left(self.least), most: left(self.most) }.into())
         }
     }
 }
 
 impl From<BackoffRange> for Delay {
     fn from(range: BackoffRange) -> Self {
-        if range.least == range.most {
-            Delay::Exactly(range.most)
-        } else {
-            Delay::Between(range.least, range.most)
-        }
+        if range.least == range.most { Delay::Exactly(range.most) } else { Delay::Between(range.least, range.most) }
     }
 }
 

@@ -48,10 +48,7 @@ pub struct LeaderAndEpoch {
 
 impl LeaderAndEpoch {
     /// Nothing is known of the partition.
-    pub const UNKNOWN: LeaderAndEpoch = LeaderAndEpoch {
-        leader: None,
-        epoch: None,
-    };
+    pub const UNKNOWN: LeaderAndEpoch = LeaderAndEpoch { leader: None, epoch: None };
 }
 
 /// A topic that the client wants to know about.
@@ -175,10 +172,7 @@ impl Metadata {
                 leader: self.snapshot.leader(partition),
                 epoch: (entry.leader_epoch >= LeaderEpoch::ZERO).then_some(entry.leader_epoch),
             },
-            _ => LeaderAndEpoch {
-                leader: None,
-                epoch: seen,
-            },
+            _ => LeaderAndEpoch { leader: None, epoch: seen },
         }
     }
 
@@ -202,10 +196,7 @@ impl Metadata {
             interest.last_used = at;
             return;
         }
-        let interest = Interest {
-            is_new: true,
-            last_used: at,
-        };
+        let interest = Interest { is_new: true, last_used: at };
         self.interest.insert(topic.clone(), interest);
         self.request_update_for_new_topics();
     }
@@ -234,10 +225,7 @@ impl Metadata {
             return;
         }
         let backoff = |n| exponential_backoff(settings.retry_backoff, settings.retry_backoff_max, n);
-        let n = self
-            .attempts
-            .saturating_sub(1)
-            .max(self.equivalent_count.saturating_sub(1));
+        let n = self.attempts.saturating_sub(1).max(self.equivalent_count.saturating_sub(1));
         let delay = self.last_refresh.and_then(|last| backoff(n).after(at.since(last)));
         self.wait = match delay {
             Some(delay) => {
@@ -262,13 +250,8 @@ impl Metadata {
     pub fn new_request(&mut self) -> MetadataRequest {
         let full = self.need_full_update || !self.asks_for_new_topics_alone;
         let wanted = self.interest.iter().filter(|(_, interest)| full || interest.is_new);
-        let request = MetadataRequest {
-            topics: Some(wanted.map(|(topic, _)| topic.clone()).collect()),
-        };
-        self.in_flight = Some(UpdateInFlight {
-            full,
-            request_version: self.request_version,
-        });
+        let request = MetadataRequest { topics: Some(wanted.map(|(topic, _)| topic.clone()).collect()) };
+        self.in_flight = Some(UpdateInFlight { full, request_version: self.request_version });
         request
     }
 
@@ -361,11 +344,7 @@ impl Metadata {
         }
         match seen.get(&partition) {
             Some(&known) if same_topic && offered < known => {
-                out.explain(Why::MetadataIsOlder {
-                    partition,
-                    leader_epoch: offered,
-                    last_seen_leader_epoch: known,
-                });
+                out.explain(Why::MetadataIsOlder { partition, leader_epoch: offered, last_seen_leader_epoch: known });
                 old.partitions.get(&partition).cloned()
             }
             Some(&known) if same_topic && offered == known => Some(entry.clone()),
@@ -386,12 +365,7 @@ impl Metadata {
         }
         self.interest.retain(|_, interest| !forgotten(interest));
         let snapshot = Arc::make_mut(&mut self.snapshot);
-        let names: Vec<_> = snapshot
-            .topics
-            .keys()
-            .filter(|name| !self.interest.contains_key(*name))
-            .cloned()
-            .collect();
+        let names: Vec<_> = snapshot.topics.keys().filter(|name| !self.interest.contains_key(*name)).cloned().collect();
         for name in names {
             if let Some(id) = snapshot.forget_topic(&name) {
                 Arc::make_mut(&mut self.last_seen_leader_epoch).retain(|partition, _| partition.topic != id);
@@ -455,8 +429,7 @@ impl Snapshot {
     }
 
     pub fn partitions_of(&self, topic: TopicId) -> impl Iterator<Item = (&TopicPartition, &PartitionMetadata)> {
-        self.partitions
-            .range(TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX))
+        self.partitions.range(TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX))
     }
 
     /// The leader, if it is among the live brokers. Source: Cluster.leaderFor.
@@ -639,10 +612,7 @@ mod tests {
         assert!(!hears(&mut metadata, 10));
         assert!(hears(&mut metadata, 12));
         assert!(metadata.update_requested());
-        let hidden = LeaderAndEpoch {
-            leader: None,
-            epoch: Some(LeaderEpoch(12)),
-        };
+        let hidden = LeaderAndEpoch { leader: None, epoch: Some(LeaderEpoch(12)) };
         assert_eq!(metadata.current_leader(partition(0)), hidden);
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 11)]));
         assert_eq!(metadata.current_leader(partition(0)), hidden);
@@ -715,10 +685,7 @@ mod tests {
         metadata.add_topic(&"u".into(), SimTime(1));
         metadata.request_update(false);
         update(&mut metadata, SimTime(300_000_000), &other);
-        assert_eq!(
-            metadata.snapshot().topics.keys().map(|t| &**t).collect::<Vec<_>>(),
-            ["u"]
-        );
+        assert_eq!(metadata.snapshot().topics.keys().map(|t| &**t).collect::<Vec<_>>(), ["u"]);
         assert_eq!(seen(&metadata), None);
     }
 }

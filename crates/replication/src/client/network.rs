@@ -99,13 +99,7 @@ enum LeastLoaded {
 
 impl<A> NetworkClient<A> {
     pub fn new(id: ClientId, metadata: Metadata) -> Self {
-        NetworkClient {
-            id,
-            metadata,
-            connections: Map::new(),
-            next_correlation: 0,
-            metadata_attempt_since: None,
-        }
+        NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, metadata_attempt_since: None }
     }
 
     pub fn connections(&self) -> &Map<BrokerId, BrokerConnection<A>> {
@@ -125,13 +119,10 @@ impl<A> NetworkClient<A> {
     /// The same, to be changed in place.
     pub fn in_flight_mut(&mut self) -> impl Iterator<Item = &mut A> {
         self.connections.values_mut().flat_map(|connection| {
-            connection
-                .in_flight
-                .iter_mut()
-                .filter_map(|request| match &mut request.asked {
-                    Asked::Application(asked) => Some(asked),
-                    Asked::ApiVersions | Asked::Metadata => None,
-                })
+            connection.in_flight.iter_mut().filter_map(|request| match &mut request.asked {
+                Asked::Application(asked) => Some(asked),
+                Asked::ApiVersions | Asked::Metadata => None,
+            })
         })
     }
 
@@ -190,13 +181,7 @@ impl<A> NetworkClient<A> {
     /// Sends a request that is not answered (acks=0): it is complete when it has left.
     pub fn send_unanswered(&mut self, broker: BrokerId, request: Request, out: &mut Outbox) {
         let correlation = self.next_correlation();
-        out.send(
-            NodeId::Client(self.id),
-            NodeId::Broker(broker),
-            Purpose::Client,
-            correlation,
-            request,
-        );
+        out.send(NodeId::Client(self.id), NodeId::Broker(broker), Purpose::Client, correlation, request);
     }
 
     fn transmit(
@@ -209,19 +194,9 @@ impl<A> NetworkClient<A> {
         out: &mut Outbox,
     ) {
         let correlation = self.next_correlation();
-        out.send(
-            NodeId::Client(self.id),
-            NodeId::Broker(broker),
-            Purpose::Client,
-            correlation,
-            request,
-        );
+        out.send(NodeId::Client(self.id), NodeId::Broker(broker), Purpose::Client, correlation, request);
         out.set_timer(Timer::RequestTimeout(correlation), timeout);
-        self.connection_mut(broker).in_flight.push_back(InFlightRequest {
-            correlation,
-            sent_at: at,
-            asked,
-        });
+        self.connection_mut(broker).in_flight.push_back(InFlightRequest { correlation, sent_at: at, asked });
     }
 
     fn next_correlation(&mut self) -> CorrelationId {
@@ -267,14 +242,7 @@ impl<A> NetworkClient<A> {
         match self.least_loaded(settings) {
             LeastLoaded::Ready(broker) => {
                 let request = Request::Metadata(self.metadata.new_request());
-                self.transmit(
-                    broker,
-                    request,
-                    Asked::Metadata,
-                    at,
-                    settings.request_timeout.into(),
-                    out,
-                );
+                self.transmit(broker, request, Asked::Metadata, at, settings.request_timeout.into(), out);
             }
             LeastLoaded::Connectable(broker) if !self.any_connecting() => self.connect(broker, at, settings, out),
             LeastLoaded::Connectable(_) | LeastLoaded::Connecting | LeastLoaded::None => {}
@@ -309,13 +277,11 @@ impl<A> NetworkClient<A> {
     }
 
     fn any_connecting(&self) -> bool {
-        self.known()
-            .any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Connecting))
+        self.known().any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Connecting))
     }
 
     fn any_ready(&self) -> bool {
-        self.known()
-            .any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Ready))
+        self.known().any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Ready))
     }
 
     /// Source: NetworkClient.leastLoadedNode.
@@ -348,10 +314,7 @@ impl<A> NetworkClient<A> {
             return None;
         };
         let connection = self.connections.get_mut(&broker)?;
-        let place = connection
-            .in_flight
-            .iter()
-            .position(|request| request.correlation == envelope.correlation)?;
+        let place = connection.in_flight.iter().position(|request| request.correlation == envelope.correlation)?;
         let request = connection.in_flight.remove(place)?;
         out.cancel_timer(Timer::RequestTimeout(request.correlation));
         match request.asked {
@@ -417,11 +380,8 @@ impl<A> NetworkClient<A> {
         if !matches!(connection.state, ConnectionState::Connecting | ConnectionState::Ready) {
             return None;
         }
-        let backoff = exponential_backoff(
-            settings.reconnect_backoff,
-            settings.reconnect_backoff_max,
-            connection.failed_attempts,
-        );
+        let backoff =
+            exponential_backoff(settings.reconnect_backoff, settings.reconnect_backoff_max, connection.failed_attempts);
         out.set_timer(Timer::Reconnect(broker), backoff);
         if connection.state == ConnectionState::Connecting {
             connection.failed_connects += 1;
@@ -443,11 +403,7 @@ impl<A> NetworkClient<A> {
             self.metadata.failed(at);
         }
         self.metadata.request_update(false);
-        Some(Lost {
-            broker,
-            requests,
-            timed_out,
-        })
+        Some(Lost { broker, requests, timed_out })
     }
 
     /// `Timer::Reconnect` fired: the broker may be connected to again.
@@ -503,25 +459,14 @@ mod tests {
     fn answer(client: &mut NetworkClient<&'static str>, request: &Envelope, response: Response, at: SimTime) -> Outbox {
         let mut out = Outbox::default();
         let body = Body::Response(response);
-        client.receive(
-            &Envelope {
-                body,
-                ..request.clone()
-            },
-            at,
-            &settings(),
-            &mut out,
-        );
+        client.receive(&Envelope { body, ..request.clone() }, at, &settings(), &mut out);
         out
     }
 
     /// A client whose connection to broker 1 is ready and whose metadata request is answered.
     fn connected() -> NetworkClient<&'static str> {
         let mut client = client(&[1]);
-        for response in [
-            Response::ApiVersions(ApiVersionsResponse {}),
-            Response::Metadata(cluster(&[])),
-        ] {
+        for response in [Response::ApiVersions(ApiVersionsResponse {}), Response::Metadata(cluster(&[]))] {
             let mut out = Outbox::default();
             client.maybe_update_metadata(SimTime::ZERO, &settings(), &mut out);
             let request = sends(out).remove(0);
@@ -553,20 +498,14 @@ mod tests {
         let mut client = connected();
         send(&mut client, "first");
         send(&mut client, "second");
-        let lost = client
-            .disconnected(to(1), SimTime(1), &settings(), &mut Outbox::default())
-            .unwrap();
+        let lost = client.disconnected(to(1), SimTime(1), &settings(), &mut Outbox::default()).unwrap();
         let asked: Vec<_> = lost.requests.iter().map(|(_, asked)| *asked).collect();
         assert_eq!(asked, ["first", "second"]);
         assert!(!lost.timed_out);
         assert_eq!(client.in_flight().count(), 0);
         assert!(client.metadata.update_requested());
         // Nobody is told twice.
-        assert!(
-            client
-                .disconnected(to(1), SimTime(2), &settings(), &mut Outbox::default())
-                .is_none()
-        );
+        assert!(client.disconnected(to(1), SimTime(2), &settings(), &mut Outbox::default()).is_none());
     }
 
     /// CL-20.
@@ -577,9 +516,7 @@ mod tests {
         assert!(!client.metadata.update_requested());
         let mut out = Outbox::default();
         let correlation = client.connections[&B1].in_flight[0].correlation;
-        let lost = client
-            .request_timed_out(correlation, SimTime(30_000_000), &settings(), &mut out)
-            .unwrap();
+        let lost = client.request_timed_out(correlation, SimTime(30_000_000), &settings(), &mut out).unwrap();
         assert!(lost.timed_out);
         assert!(out.into_effects().contains(&Effect::Disconnect(to(1))));
         assert!(client.metadata.update_requested());
@@ -591,13 +528,7 @@ mod tests {
     fn cl_22_23_reconnecting_waits_longer_each_time() {
         let mut client = connected();
         let waits = [(40, 60), (80, 120), (160, 240), (320, 480), (640, 960), (800, 1_000)];
-        let setups = [
-            (8_000, 12_000),
-            (16_000, 24_000),
-            (24_000, 30_000),
-            (24_000, 30_000),
-            (24_000, 30_000),
-        ];
+        let setups = [(8_000, 12_000), (16_000, 24_000), (24_000, 30_000), (24_000, 30_000), (24_000, 30_000)];
         let mut setups = setups.into_iter();
         for (least, most) in waits {
             let mut out = Outbox::default();
@@ -660,10 +591,7 @@ mod tests {
         assert!(client.metadata.snapshot().is_bootstrap);
 
         let mut client = connected();
-        let trigger = ClientSettings {
-            rebootstrap_trigger: Millis(1_000),
-            ..settings()
-        };
+        let trigger = ClientSettings { rebootstrap_trigger: Millis(1_000), ..settings() };
         client.connection_mut(B1).state = ConnectionState::Connecting;
         for (at, is_bootstrap) in [(1_000, false), (1_001_000, false), (2_001_001, true)] {
             client.metadata.request_update(false);

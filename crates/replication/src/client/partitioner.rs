@@ -60,11 +60,7 @@ pub struct Candidates {
 impl StickyPartition {
     /// Source: BuiltInPartitioner.peekCurrentPartitionInfo.
     pub fn first(candidates: &Candidates) -> Self {
-        StickyPartition {
-            partition: next_partition(0, candidates),
-            produced_bytes: 0,
-            choices: 1,
-        }
+        StickyPartition { partition: next_partition(0, candidates), produced_bytes: 0, choices: 1 }
     }
 
     /// Whether the next record goes elsewhere: `batch.size` bytes are through and no batch is left half full, or twice
@@ -213,11 +209,7 @@ mod tests {
     }
 
     fn evenly(count: i32, available: &[i32]) -> Candidates {
-        Candidates {
-            count,
-            available: available.iter().map(|p| (*p, 0)).collect(),
-            all_known: false,
-        }
+        Candidates { count, available: available.iter().map(|p| (*p, 0)).collect(), all_known: false }
     }
 
     /// CL-03: sticky size 3, three partitions.
@@ -238,24 +230,10 @@ mod tests {
 
     #[test]
     fn a_half_full_batch_holds_the_switch_back_until_twice_the_size() {
-        let sticky = |produced_bytes| StickyPartition {
-            partition: 0,
-            produced_bytes,
-            choices: 1,
-        };
-        let table = [
-            (2, true, false),
-            (3, true, true),
-            (3, false, false),
-            (5, false, false),
-            (6, false, true),
-        ];
+        let sticky = |produced_bytes| StickyPartition { partition: 0, produced_bytes, choices: 1 };
+        let table = [(2, true, false), (3, true, true), (3, false, false), (5, false, false), (6, false, true)];
         for (produced, all_full, switches) in table {
-            assert_eq!(
-                sticky(produced).wants_switch(3, all_full),
-                switches,
-                "{produced} bytes, all full: {all_full}"
-            );
+            assert_eq!(sticky(produced).wants_switch(3, all_full), switches, "{produced} bytes, all full: {all_full}");
         }
     }
 
@@ -272,11 +250,8 @@ mod tests {
     /// CL-05: queue lengths 5, 0, 3, 0, 1; the whole weight range twice.
     #[test]
     fn cl_05_short_queues_are_preferred() {
-        let candidates = Candidates {
-            count: 5,
-            available: vec![(0, 5), (1, 0), (2, 3), (3, 0), (4, 1)],
-            all_known: true,
-        };
+        let candidates =
+            Candidates { count: 5, available: vec![(0, 5), (1, 0), (2, 3), (3, 0), (4, 1)], all_known: true };
         let mut chosen = [0; 5];
         for n in 0..2 * (1 + 6 + 3 + 6 + 5) {
             chosen[next_partition(n, &candidates) as usize] += 1;

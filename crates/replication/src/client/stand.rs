@@ -77,10 +77,7 @@ impl Stand<Producer> {
     /// Sends one record per value, each to the partition given.
     pub fn send(&mut self, partition: i32, values: &[&str]) {
         let record = |(n, value): (usize, &&str)| RecordToSend {
-            id: RecordId {
-                producer: ME,
-                n: n as u32,
-            },
+            id: RecordId { producer: ME, n: n as u32 },
             key: None,
             value: Some(Arc::from(*value)),
             headers: Vec::new(),
@@ -175,10 +172,7 @@ impl<C: Client> Stand<C> {
     }
 
     pub fn answer(&mut self, request: &Envelope, response: Response) {
-        let envelope = Envelope {
-            body: Body::Response(response),
-            ..request.clone()
-        };
+        let envelope = Envelope { body: Body::Response(response), ..request.clone() };
         self.input(Input::Message(&envelope));
     }
 
@@ -206,18 +200,11 @@ impl<C: Client> Stand<C> {
 }
 
 fn node_config(process: ProcessConfig) -> NodeConfig {
-    NodeConfig {
-        process,
-        rules: Rules::default(),
-    }
+    NodeConfig { process, rules: Rules::default() }
 }
 
 pub fn to(broker: i32) -> Connection {
-    Connection {
-        from: NodeId::Client(ME),
-        to: NodeId::Broker(BrokerId(broker)),
-        purpose: Purpose::Client,
-    }
+    Connection { from: NodeId::Client(ME), to: NodeId::Broker(BrokerId(broker)), purpose: Purpose::Client }
 }
 
 pub fn partition(index: i32) -> TopicPartition {

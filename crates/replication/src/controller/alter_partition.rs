@@ -26,10 +26,7 @@ impl Controller {
     ) -> AlterPartitionResponse {
         let registered = self.image.brokers.get(&request.broker).map(|r| r.broker_epoch);
         if registered != Some(request.broker_epoch) {
-            return AlterPartitionResponse {
-                error: ErrorCode::StaleBrokerEpoch,
-                partitions: Vec::new(),
-            };
+            return AlterPartitionResponse { error: ErrorCode::StaleBrokerEpoch, partitions: Vec::new() };
         }
         let mut batch = Batch::default();
         let partitions = request
@@ -38,10 +35,7 @@ impl Controller {
             .map(|proposal| apply(&self.image, turn.rules, request.broker, proposal, &mut batch))
             .collect();
         self.write(batch, turn);
-        AlterPartitionResponse {
-            error: ErrorCode::None,
-            partitions,
-        }
+        AlterPartitionResponse { error: ErrorCode::None, partitions }
     }
 }
 
@@ -55,23 +49,14 @@ fn apply(
 ) -> AlteredPartition {
     let id = proposal.partition;
     let mut refuse = |error: ErrorCode, because: ProposalFault| {
-        batch.reasons.push(Why::IsrProposalRefused {
-            partition: id,
-            leader: sender,
-            error,
-            because,
-        });
+        batch.reasons.push(Why::IsrProposalRefused { partition: id, leader: sender, error, because });
         refused(proposal, error)
     };
     let current = match validate(image, rules, sender, proposal) {
         Ok(current) => current,
         Err((error, fault)) => return refuse(error, fault),
     };
-    let acceptable = AcceptableLeaders {
-        brokers: &image.brokers,
-        arriving: None,
-        leaving: None,
-    };
+    let acceptable = AcceptableLeaders { brokers: &image.brokers, arriving: None, leaving: None };
     let election = election_allowed(image, rules, id.topic);
     let mut builder = PartitionChangeBuilder::new(current, acceptable, change_rules(image, rules, id.topic), election);
     builder.target.isr = proposal.new_isr.iter().map(|(member, _)| *member).collect();
@@ -186,10 +171,8 @@ fn ineligible(image: &MetadataImage, rules: &Rules, new_isr: &[(BrokerId, Broker
             return Some(ProposalFault::MemberFenced(*member));
         }
         let restarted = *epoch != BrokerEpoch::UNKNOWN && *epoch != known.broker_epoch;
-        (must_be_current && restarted).then_some(ProposalFault::MemberRestarted {
-            broker: *member,
-            registered: known.broker_epoch,
-        })
+        (must_be_current && restarted)
+            .then_some(ProposalFault::MemberRestarted { broker: *member, registered: known.broker_epoch })
     })
 }
 
@@ -238,34 +221,18 @@ mod tests {
         let mut bench = led_by_0();
         let good = |bench: &Bench, isr: &[i32]| bench.proposal("foo-0", isr);
         let ahead = LeaderEpoch(500);
-        let recovering = |proposal: ProposedIsr| ProposedIsr {
-            leader_recovery_state: LeaderRecoveryState::Recovering,
-            ..proposal
-        };
+        let recovering =
+            |proposal: ProposedIsr| ProposedIsr { leader_recovery_state: LeaderRecoveryState::Recovering, ..proposal };
         let unknown_topic = TopicPartition::new(TopicId(99), 0);
         let unknown_partition = TopicPartition::new(bench.partition_id("foo-0").topic, 9);
-        let at = |partition, bench: &Bench| ProposedIsr {
-            partition,
-            ..good(bench, &[0, 1])
-        };
+        let at = |partition, bench: &Bench| ProposedIsr { partition, ..good(bench, &[0, 1]) };
         let cases = [
             ("CT-66", 1, good(&bench, &[0, 1]), ErrorCode::InvalidRequest),
+            ("CT-68", 0, ProposedIsr { leader_epoch: ahead, ..good(&bench, &[0, 1]) }, ErrorCode::NotController),
             (
                 "CT-68",
                 0,
-                ProposedIsr {
-                    leader_epoch: ahead,
-                    ..good(&bench, &[0, 1])
-                },
-                ErrorCode::NotController,
-            ),
-            (
-                "CT-68",
-                0,
-                ProposedIsr {
-                    partition_epoch: PartitionEpoch(500),
-                    ..good(&bench, &[0, 1])
-                },
+                ProposedIsr { partition_epoch: PartitionEpoch(500), ..good(&bench, &[0, 1]) },
                 ErrorCode::NotController,
             ),
             ("CT-69", 0, good(&bench, &[0, 1, 3]), ErrorCode::InvalidRequest),
@@ -274,12 +241,7 @@ mod tests {
             ("CT-70", 0, recovering(good(&bench, &[0, 1])), ErrorCode::InvalidRequest),
             ("CT-70", 0, recovering(good(&bench, &[0])), ErrorCode::InvalidRequest),
             ("CT-74", 0, at(unknown_topic, &bench), ErrorCode::UnknownTopicId),
-            (
-                "3.1",
-                0,
-                at(unknown_partition, &bench),
-                ErrorCode::UnknownTopicOrPartition,
-            ),
+            ("3.1", 0, at(unknown_partition, &bench), ErrorCode::UnknownTopicOrPartition),
         ];
         for (id, sender, proposal, expected) in cases {
             let end = bench.end();
@@ -309,14 +271,8 @@ mod tests {
             broker_epoch: BrokerEpoch(bench.epoch(0).0 - 1),
             partitions: vec![bench.proposal("foo-0", &[0, 1])],
         };
-        bench.send(
-            Bench::connection(0, Purpose::AlterPartition),
-            Request::AlterPartition(request),
-        );
-        let refused = AlterPartitionResponse {
-            error: ErrorCode::StaleBrokerEpoch,
-            partitions: Vec::new(),
-        };
+        bench.send(Bench::connection(0, Purpose::AlterPartition), Request::AlterPartition(request));
+        let refused = AlterPartitionResponse { error: ErrorCode::StaleBrokerEpoch, partitions: Vec::new() };
         assert_eq!(bench.responses(), [Response::AlterPartition(refused)]);
     }
 
@@ -328,11 +284,7 @@ mod tests {
         bench.fence(3);
         assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe1");
         let all = bench.proposal("foo-0", &[1, 2, 3, 4]);
-        assert_eq!(
-            bench.propose(1, all.clone()).error,
-            ErrorCode::IneligibleReplica,
-            "CT-71"
-        );
+        assert_eq!(bench.propose(1, all.clone()).error, ErrorCode::IneligibleReplica, "CT-71");
         bench.unfence(3);
         let answer = bench.propose(1, all);
         let epochs = (answer.error, answer.leader_epoch, answer.partition_epoch);
@@ -343,19 +295,9 @@ mod tests {
         let stale = bench.proposal("foo-0", &[1, 2, 3, 4]);
         bench.register(4, None);
         bench.unfence(4);
-        assert_eq!(
-            bench.propose(1, stale.clone()).error,
-            ErrorCode::IneligibleReplica,
-            "CT-72"
-        );
-        let unknown = ProposedIsr {
-            new_isr: stale
-                .new_isr
-                .iter()
-                .map(|(id, _)| (*id, BrokerEpoch::UNKNOWN))
-                .collect(),
-            ..stale
-        };
+        assert_eq!(bench.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica, "CT-72");
+        let unknown =
+            ProposedIsr { new_isr: stale.new_isr.iter().map(|(id, _)| (*id, BrokerEpoch::UNKNOWN)).collect(), ..stale };
         assert_eq!(bench.propose(1, unknown).error, ErrorCode::None, "CT-72");
         bench.create("bar", &[&[4, 1]], &[]);
         bench.heartbeat(4, false, true);
@@ -392,10 +334,7 @@ mod tests {
         let mut bench = led_by_0();
         let end = bench.end();
         let answer = bench.propose(0, bench.proposal("foo-0", &[0, 1, 2]));
-        assert_eq!(
-            (answer.error, answer.partition_epoch),
-            (ErrorCode::None, PartitionEpoch(0))
-        );
+        assert_eq!((answer.error, answer.partition_epoch), (ErrorCode::None, PartitionEpoch(0)));
         assert_eq!(bench.end(), end);
     }
 
@@ -412,10 +351,7 @@ mod tests {
             adding_replicas: Some(vec![BrokerId(4)]),
             ..Default::default()
         };
-        bench.write(vec![MetadataRecord::PartitionChange {
-            partition: id,
-            change: started,
-        }]);
+        bench.write(vec![MetadataRecord::PartitionChange { partition: id, change: started }]);
         let end = bench.end();
         let answer = bench.propose(1, bench.proposal("t-0", &[1, 2, 3, 4]));
         assert_eq!(answer.error, ErrorCode::NewLeaderElected);

@@ -64,9 +64,7 @@ impl Controller {
                 removing_replicas: partition.removing_replicas.clone(),
             })
         };
-        ListPartitionReassignmentsResponse {
-            partitions: wanted.into_iter().filter_map(ongoing).collect(),
-        }
+        ListPartitionReassignmentsResponse { partitions: wanted.into_iter().filter_map(ongoing).collect() }
     }
 }
 
@@ -171,16 +169,8 @@ mod tests {
         let unknown = "UNKNOWN_TOPIC_OR_PARTITION Unable to find partition foo:2.";
         assert_eq!(answers, ["NONE", "NONE", unknown], "CT-80");
         assert_eq!(bench.partition("foo-0"), "R[3,2,1] I[1,2,3] L1 le0 pe1", "CT-80");
-        assert_eq!(
-            bench.partition("foo-1"),
-            "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1",
-            "CT-80"
-        );
-        assert_eq!(
-            bench.reassignments(),
-            ["foo-1 [0,2,1,3] adding [0] removing [3]"],
-            "CT-80"
-        );
+        assert_eq!(bench.partition("foo-1"), "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1", "CT-80");
+        assert_eq!(bench.reassignments(), ["foo-1 [0,2,1,3] adding [0] removing [3]"], "CT-80");
         let end = bench.end();
         let answers = ["foo-0", "foo-1"].map(|name| bench.reassign(name, None));
         assert_eq!(answers, ["NO_REASSIGNMENT_IN_PROGRESS", "NONE"], "CT-81");
@@ -215,11 +205,7 @@ mod tests {
         bench.reassign("foo-1", Some(&[1, 2, 3, 0]));
         assert_eq!(bench.partition("foo-1"), "R[1,2,3,0] I[0,1,2] L0 le0 pe1", "CT-84");
         bench.reassign("bar-0", Some(&[1, 2, 3, 4, 0]));
-        assert_eq!(
-            bench.partition("bar-0"),
-            "R[1,2,3,4,0] I[4,2] L4 ad[0,1] le0 pe1",
-            "CT-85"
-        );
+        assert_eq!(bench.partition("bar-0"), "R[1,2,3,4,0] I[4,2] L4 ad[0,1] le0 pe1", "CT-85");
         bench.reassign("bar-0", None);
         assert_eq!(bench.partition("bar-0"), "R[2,3,4] I[4,2] L4 le1 pe2", "CT-86");
     }
@@ -243,29 +229,15 @@ mod tests {
         // CT-88
         let targets: [(&[i32], &str); 3] = [
             (&[1, 2, 3], "NONE"),
-            (
-                &[0, 1],
-                "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 2",
-            ),
-            (
-                &[0, 1, 2, 3],
-                "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 4",
-            ),
+            (&[0, 1], "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 2"),
+            (&[0, 1, 2, 3], "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 4"),
         ];
         for (target, expected) in targets {
             let mut bench = cluster(&[0, 1, 2, 3], &[&[0, 1, 2]]);
             assert_eq!(bench.reassign_as("foo-0", Some(target), false), expected);
             if expected == "NONE" {
-                assert_eq!(
-                    bench.reassign_as("foo-0", Some(&[0, 1, 2]), false),
-                    "NONE",
-                    "counted on its way"
-                );
-                assert_eq!(
-                    bench.reassign_as("foo-0", None, false),
-                    "NONE",
-                    "a cancel is never blocked"
-                );
+                assert_eq!(bench.reassign_as("foo-0", Some(&[0, 1, 2]), false), "NONE", "counted on its way");
+                assert_eq!(bench.reassign_as("foo-0", None, false), "NONE", "a cancel is never blocked");
             }
         }
     }
@@ -291,10 +263,7 @@ mod tests {
             ..Default::default()
         };
         let id = bench.partition_id("foo-0");
-        bench.write(vec![MetadataRecord::PartitionChange {
-            partition: id,
-            change: stuck,
-        }]);
+        bench.write(vec![MetadataRecord::PartitionChange { partition: id, change: stuck }]);
         let refused = "INVALID_REPLICA_ASSIGNMENT Unable to revert partition assignment for foo:0 because it would require \
                        an unclean leader election.";
         assert_eq!(bench.reassign("foo-0", None), refused);

@@ -46,10 +46,7 @@ impl Bench {
         for (name, value) in settings {
             config.set(name, value).expect("a setting of the controller");
         }
-        let config = NodeConfig {
-            process: ProcessConfig::Controller(config),
-            rules: Rules::default(),
-        };
+        let config = NodeConfig { process: ProcessConfig::Controller(config), rules: Rules::default() };
         let (mut disk, mut out) = (Disk::default(), Outbox::default());
         let controller = Controller::start(ControllerId(100), &mut disk, SimTime::ZERO, &config, &mut out);
         Bench {
@@ -80,8 +77,7 @@ impl Bench {
 
     pub fn input(&mut self, input: Input<'_>) {
         let mut out = Outbox::default();
-        self.controller
-            .handle(&mut self.disk, self.at, &self.config, input, &mut out);
+        self.controller.handle(&mut self.disk, self.at, &self.config, input, &mut out);
         self.effects = out.into_effects();
     }
 
@@ -90,29 +86,18 @@ impl Bench {
     }
 
     pub fn connection(from: i32, purpose: Purpose) -> Connection {
-        Connection {
-            from: NodeId::Broker(BrokerId(from)),
-            to: NodeId::Controller(ControllerId(100)),
-            purpose,
-        }
+        Connection { from: NodeId::Broker(BrokerId(from)), to: NodeId::Controller(ControllerId(100)), purpose }
     }
 
     /// Sends a request; the effects hold what came of it.
     pub fn send(&mut self, connection: Connection, request: Request) {
-        let envelope = Envelope {
-            connection,
-            correlation: CorrelationId(1),
-            body: Body::Request(request),
-        };
+        let envelope = Envelope { connection, correlation: CorrelationId(1), body: Body::Request(request) };
         self.input(Input::Message(&envelope));
     }
 
     pub fn responses(&self) -> Vec<Response> {
         let response = |effect: &Effect| match effect {
-            Effect::Send(Envelope {
-                body: Body::Response(response),
-                ..
-            }) => Some(response.clone()),
+            Effect::Send(Envelope { body: Body::Response(response), .. }) => Some(response.clone()),
             _ => None,
         };
         self.effects.iter().filter_map(response).collect()
@@ -134,10 +119,7 @@ impl Bench {
     /// How long the timer was set to run, in ms, if it was set just now.
     pub fn timer_set(&self, timer: Timer) -> Option<u64> {
         self.effects.iter().rev().find_map(|effect| match effect {
-            Effect::SetTimer {
-                timer: set,
-                delay: Delay::Exactly(delay),
-            } if *set == timer => Some(delay.0 / 1_000),
+            Effect::SetTimer { timer: set, delay: Delay::Exactly(delay) } if *set == timer => Some(delay.0 / 1_000),
             _ => None,
         })
     }
@@ -230,14 +212,8 @@ impl Bench {
     /// As `fence`, for several that fall silent at the same moment.
     pub fn fence_all(&mut self, silent: &[i32]) {
         self.wait(5_000);
-        let live: Vec<i32> = self
-            .controller
-            .image()
-            .brokers
-            .iter()
-            .filter(|(_, r)| !r.fenced)
-            .map(|(id, _)| id.0)
-            .collect();
+        let live: Vec<i32> =
+            self.controller.image().brokers.iter().filter(|(_, r)| !r.fenced).map(|(id, _)| id.0).collect();
         for other in live.iter().filter(|id| !silent.contains(id)) {
             self.heartbeat(*other, false, false);
         }
@@ -251,14 +227,8 @@ impl Bench {
     /// The broker is asked to stop, and does as soon as it may; the others keep up with the metadata log.
     pub fn stop(&mut self, broker: i32) {
         while !self.heartbeat(broker, false, true).should_shut_down {
-            let live: Vec<i32> = self
-                .controller
-                .image()
-                .brokers
-                .iter()
-                .filter(|(_, r)| r.is_active())
-                .map(|(id, _)| id.0)
-                .collect();
+            let live: Vec<i32> =
+                self.controller.image().brokers.iter().filter(|(_, r)| r.is_active()).map(|(id, _)| id.0).collect();
             for other in live {
                 self.heartbeat(other, false, false);
             }
@@ -297,12 +267,7 @@ impl Bench {
             partition_epoch: known.partition_epoch,
             new_isr: isr
                 .iter()
-                .map(|id| {
-                    (
-                        BrokerId(*id),
-                        self.epochs.get(&BrokerId(*id)).copied().unwrap_or(BrokerEpoch::UNKNOWN),
-                    )
-                })
+                .map(|id| (BrokerId(*id), self.epochs.get(&BrokerId(*id)).copied().unwrap_or(BrokerEpoch::UNKNOWN)))
                 .collect(),
             leader_recovery_state: LeaderRecoveryState::Recovered,
         }
@@ -321,10 +286,7 @@ impl Bench {
     }
 
     pub fn allocate_producer_ids(&mut self, broker: i32, broker_epoch: BrokerEpoch) -> AllocateProducerIdsResponse {
-        let request = AllocateProducerIdsRequest {
-            broker: BrokerId(broker),
-            broker_epoch,
-        };
+        let request = AllocateProducerIdsRequest { broker: BrokerId(broker), broker_epoch };
         match self.ask(Request::AllocateProducerIds(request)) {
             Response::AllocateProducerIds(response) => response,
             other => panic!("{other:?}"),
@@ -333,9 +295,7 @@ impl Bench {
 
     /// The leader proposes this ISR, and it is accepted.
     pub fn alter(&mut self, name: &str, isr: &[i32]) {
-        let leader = self.controller.image().partitions[&self.partition_id(name)]
-            .leader
-            .expect("a leader");
+        let leader = self.controller.image().partitions[&self.partition_id(name)].leader.expect("a leader");
         let answer = self.propose(leader.0, self.proposal(name, isr));
         assert_eq!(answer.error, ErrorCode::None);
     }
@@ -356,10 +316,7 @@ impl Bench {
         let topic = CreatableTopic {
             name: name.into(),
             placement,
-            configs: configs
-                .iter()
-                .map(|(name, value)| ((*name).into(), (*value).into()))
-                .collect(),
+            configs: configs.iter().map(|(name, value)| ((*name).into(), (*value).into())).collect(),
         };
         match self.ask(Request::CreateTopics(CreateTopicsRequest { topics: vec![topic] })) {
             Response::CreateTopics(mut response) => {
@@ -391,10 +348,7 @@ impl Bench {
     pub fn reassign_as(&mut self, name: &str, target: Option<&[i32]>, allow_replication_factor_change: bool) -> String {
         let request = AlterPartitionReassignmentsRequest {
             allow_replication_factor_change,
-            partitions: vec![ReassignablePartition {
-                partition: named(name),
-                replicas: target.map(ids),
-            }],
+            partitions: vec![ReassignablePartition { partition: named(name), replicas: target.map(ids) }],
         };
         match self.ask(Request::AlterPartitionReassignments(request)) {
             Response::AlterPartitionReassignments(mut response) => {
@@ -484,10 +438,7 @@ impl Bench {
 
     /// Records from an offset on, in short.
     pub fn records_from(&self, offset: usize) -> Vec<String> {
-        self.disk.metadata_log[offset..]
-            .iter()
-            .map(|record| self.print_record(record))
-            .collect()
+        self.disk.metadata_log[offset..].iter().map(|record| self.print_record(record)).collect()
     }
 
     fn print_record(&self, record: &MetadataRecord) -> String {
@@ -496,29 +447,23 @@ impl Bench {
         match record {
             MetadataRecord::RegisterBroker { broker, .. } => format!("{broker} registers"),
             MetadataRecord::UnregisterBroker { broker, .. } => format!("{broker} unregisters"),
-            MetadataRecord::BrokerRegistrationChange {
-                broker,
-                fenced,
-                in_controlled_shutdown,
-                ..
-            } => match (fenced, in_controlled_shutdown) {
-                (Some(fenced), None) => format!("{broker} fenced:{fenced}"),
-                (None, Some(stopping)) => format!("{broker} in_controlled_shutdown:{stopping}"),
-                both => format!("{broker} {both:?}"),
-            },
+            MetadataRecord::BrokerRegistrationChange { broker, fenced, in_controlled_shutdown, .. } => {
+                match (fenced, in_controlled_shutdown) {
+                    (Some(fenced), None) => format!("{broker} fenced:{fenced}"),
+                    (None, Some(stopping)) => format!("{broker} in_controlled_shutdown:{stopping}"),
+                    both => format!("{broker} {both:?}"),
+                }
+            }
             MetadataRecord::Topic { name, .. } => format!("topic {name}"),
-            MetadataRecord::Partition {
-                partition,
-                registration,
-            } => format!("{} {}", named(partition), print(registration)),
+            MetadataRecord::Partition { partition, registration } => {
+                format!("{} {}", named(partition), print(registration))
+            }
             MetadataRecord::PartitionChange { partition, change } => {
                 format!("{} {{{}}}", named(partition), print_change(change))
             }
-            MetadataRecord::ProducerIds {
-                broker,
-                next_producer_id,
-                ..
-            } => format!("{broker} next producer id {next_producer_id}"),
+            MetadataRecord::ProducerIds { broker, next_producer_id, .. } => {
+                format!("{broker} next producer id {next_producer_id}")
+            }
             MetadataRecord::RemoveTopic { topic } => format!("remove {topic:?}"),
             MetadataRecord::Config { resource, name, value } => {
                 let of = match resource {
@@ -542,10 +487,7 @@ fn answered(error: ErrorCode, text: Option<String>) -> String {
 
 fn named(name: &str) -> NamedPartition {
     let (topic, partition) = name.rsplit_once('-').expect("topic-partition");
-    NamedPartition {
-        topic: topic.into(),
-        partition: partition.parse().expect("a number"),
-    }
+    NamedPartition { topic: topic.into(), partition: partition.parse().expect("a number") }
 }
 
 pub fn ids(numbers: &[i32]) -> Vec<BrokerId> {
@@ -560,12 +502,9 @@ fn list(ids: &[BrokerId]) -> String {
 pub fn print(p: &PartitionRegistration) -> String {
     let mut text = format!("R{} I{} ", list(&p.replicas), list(&p.isr));
     text += &p.leader.map_or("L-".into(), |leader| format!("L{}", leader.0));
-    for (name, ids) in [
-        ("E", &p.elr),
-        ("K", &p.last_known_elr),
-        ("rm", &p.removing_replicas),
-        ("ad", &p.adding_replicas),
-    ] {
+    for (name, ids) in
+        [("E", &p.elr), ("K", &p.last_known_elr), ("rm", &p.removing_replicas), ("ad", &p.adding_replicas)]
+    {
         if !ids.is_empty() {
             text += &format!(" {name}{}", list(ids));
         }
@@ -611,10 +550,7 @@ pub fn partition(text: &str) -> PartitionRegistration {
     for word in text.split_whitespace() {
         if let Some((name, rest)) = word.split_once('[') {
             let inner = rest.trim_end_matches(']');
-            let parsed = inner
-                .split(',')
-                .filter(|id| !id.is_empty())
-                .map(|id| BrokerId(number(id)));
+            let parsed = inner.split(',').filter(|id| !id.is_empty()).map(|id| BrokerId(number(id)));
             let field = match name {
                 "R" => &mut p.replicas,
                 "I" => &mut p.isr,

@@ -32,14 +32,11 @@ impl Controller {
                 self.sessions.touch(*broker, registration.broker_epoch, turn.at);
             }
         }
-        turn.out
-            .set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
+        turn.out.set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
         if turn.config.auto_leader_rebalance {
-            turn.out
-                .set_timer(Timer::PreferredLeaderCheck, turn.imbalance_check_interval());
+            turn.out.set_timer(Timer::PreferredLeaderCheck, turn.imbalance_check_interval());
         }
-        turn.out
-            .set_timer(Timer::UncleanElectionCheck, turn.config.unclean_election_interval);
+        turn.out.set_timer(Timer::UncleanElectionCheck, turn.config.unclean_election_interval);
     }
 }
 
@@ -65,10 +62,7 @@ impl Turn<'_> {
 /// Differs: formatting such a cluster is an error in Kafka; and the value written for min ISR is Kafka's default, because
 /// topic settings have no static level here.
 pub fn bootstrap_records(metadata_version: i32, elr_version: i32) -> Vec<MetadataRecord> {
-    let level = |name: &str, level: i32| MetadataRecord::FeatureLevel {
-        name: name.into(),
-        level: level as i16,
-    };
+    let level = |name: &str, level: i32| MetadataRecord::FeatureLevel { name: name.into(), level: level as i16 };
     let mut records = vec![level(METADATA_VERSION_FEATURE, metadata_version)];
     if elr_version > 0 && metadata_version >= ELR_SUPPORTED {
         records.push(level(ELR_FEATURE, elr_version));
@@ -112,12 +106,8 @@ mod tests {
     #[test]
     fn periodic_work_starts_with_a_full_period() {
         let bench = Bench::new(&[]);
-        let set = [
-            Timer::FenceStaleBroker,
-            Timer::PreferredLeaderCheck,
-            Timer::UncleanElectionCheck,
-        ]
-        .map(|timer| bench.timer_set(timer));
+        let set = [Timer::FenceStaleBroker, Timer::PreferredLeaderCheck, Timer::UncleanElectionCheck]
+            .map(|timer| bench.timer_set(timer));
         assert_eq!(set, [Some(1_125), Some(300_000), Some(300_000)]);
         let bench = Bench::new(&[("auto.leader.rebalance.enable", "false")]);
         assert_eq!(bench.timer_set(Timer::PreferredLeaderCheck), None);

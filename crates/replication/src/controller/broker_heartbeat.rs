@@ -42,11 +42,7 @@ impl BrokerControlState {
 
 impl BrokerHeartbeatState {
     pub(super) fn registered_at(offset: i64) -> Self {
-        BrokerHeartbeatState {
-            registration_offset: offset,
-            metadata_offset: -1,
-            controlled_shutdown_offset: None,
-        }
+        BrokerHeartbeatState { registration_offset: offset, metadata_offset: -1, controlled_shutdown_offset: None }
     }
 
     pub fn is_shutting_down(&self) -> bool {
@@ -94,11 +90,7 @@ fn next_state(situation: &Situation, request: &BrokerHeartbeatRequest) -> Broker
                 (_, None) => true,
                 (None, Some(_)) => false,
             };
-            if !situation.leads && everybody_knows {
-                ShutdownNow
-            } else {
-                ControlledShutdown
-            }
+            if !situation.leads && everybody_knows { ShutdownNow } else { ControlledShutdown }
         }
     }
 }
@@ -260,10 +252,7 @@ mod tests {
         let unfenced = situation(false, None, false, 98);
         let leading = situation(false, None, true, 98);
         let stopping = |leads, lowest| situation(false, Some(99), leads, lowest);
-        let alone = Situation {
-            lowest_active_offset: None,
-            ..stopping(false, 0)
-        };
+        let alone = Situation { lowest_active_offset: None, ..stopping(false, 0) };
         let cases = [
             ("CT-106", fenced, request(100, false, true), ShutdownNow),
             ("CT-107", fenced, request(100, false, false), Unfenced),
@@ -271,19 +260,9 @@ mod tests {
             ("CT-109", fenced, request(100, true, false), Fenced),
             ("CT-110", leading, request(98, false, true), ControlledShutdown),
             ("CT-110", unfenced, request(98, false, true), ShutdownNow),
-            (
-                "CT-111",
-                stopping(false, 98),
-                request(99, false, true),
-                ControlledShutdown,
-            ),
+            ("CT-111", stopping(false, 98), request(99, false, true), ControlledShutdown),
             ("CT-112", stopping(false, 100), request(99, false, true), ShutdownNow),
-            (
-                "CT-113",
-                stopping(true, 100),
-                request(99, false, true),
-                ControlledShutdown,
-            ),
+            ("CT-113", stopping(true, 100), request(99, false, true), ControlledShutdown),
             ("1.4", unfenced, request(98, true, true), ShutdownNow),
             ("1.4", unfenced, request(98, true, false), Fenced),
             ("1.4", leading, request(98, false, false), Unfenced),
@@ -305,12 +284,8 @@ mod tests {
         let records = ["b0 in_controlled_shutdown:true", "foo-0 {isr [1,2] leader [1]}"];
         assert_eq!(bench.records_from(end), records, "CT-118");
         let moved = last + 2;
-        let offset = |bench: &Bench| {
-            bench
-                .controller
-                .heartbeat_state(BrokerId(0))
-                .and_then(|s| s.controlled_shutdown_offset)
-        };
+        let offset =
+            |bench: &Bench| bench.controller.heartbeat_state(BrokerId(0)).and_then(|s| s.controlled_shutdown_offset);
         assert_eq!(offset(&bench), Some(moved));
         // One of the others has not applied the change yet.
         bench.heartbeat_at(1, moved, false, false);
@@ -365,17 +340,10 @@ mod tests {
         bench.fence(1);
         bench.register(1, None);
         assert!(bench.epoch(1) > old);
-        let stale = BrokerHeartbeatRequest {
-            broker: BrokerId(1),
-            broker_epoch: old,
-            ..request(100, false, false)
-        };
+        let stale = BrokerHeartbeatRequest { broker: BrokerId(1), broker_epoch: old, ..request(100, false, false) };
         let refused = bench.heartbeat_of(stale.clone());
         assert_eq!((refused.error, refused.is_fenced), (ErrorCode::StaleBrokerEpoch, true));
-        let unknown = BrokerHeartbeatRequest {
-            broker: BrokerId(9),
-            ..stale
-        };
+        let unknown = BrokerHeartbeatRequest { broker: BrokerId(9), ..stale };
         assert_eq!(bench.heartbeat_of(unknown).error, ErrorCode::StaleBrokerEpoch);
     }
 }

@@ -24,15 +24,9 @@ impl Controller {
         match config_records(&self.image, &request.resource, &request.configs) {
             Ok(records) => {
                 self.write(Batch::of(records), turn);
-                AlterConfigsResponse {
-                    error: ErrorCode::None,
-                    message: None,
-                }
+                AlterConfigsResponse { error: ErrorCode::None, message: None }
             }
-            Err((error, message)) => AlterConfigsResponse {
-                error,
-                message: Some(message),
-            },
+            Err((error, message)) => AlterConfigsResponse { error, message: Some(message) },
         }
     }
 }
@@ -102,9 +96,7 @@ pub(super) fn validate_topic_config(name: &str, value: &str) -> Result<(), Strin
     let text = match TopicConfig::default().set(name, value) {
         Ok(()) => return Ok(()),
         Err(ConfigError::UnknownName { .. }) => return Err(format!("Unknown topic config name: {name}")),
-        Err(ConfigError::NotOfKind {
-            kind: Kind::Int { least, most } | Kind::Millis { least, most },
-        }) => {
+        Err(ConfigError::NotOfKind { kind: Kind::Int { least, most } | Kind::Millis { least, most } }) => {
             let ty = if most > i64::from(i32::MAX) { "LONG" } else { "INT" };
             match value.trim().parse::<i64>() {
                 Ok(number) if number < least => format!("Value must be at least {least}"),
@@ -148,23 +140,14 @@ mod tests {
         // CT-43, recording w
         let mut bench = with_1_in_every_elr();
         let end = bench.end();
-        assert_eq!(
-            bench.set("foo", MIN_INSYNC_REPLICAS, Some("1")),
-            (ErrorCode::None, None)
-        );
-        assert_eq!(
-            bench.records_from(end),
-            ["config foo min.insync.replicas=1", "clear-elr foo"]
-        );
+        assert_eq!(bench.set("foo", MIN_INSYNC_REPLICAS, Some("1")), (ErrorCode::None, None));
+        assert_eq!(bench.records_from(end), ["config foo min.insync.replicas=1", "clear-elr foo"]);
         assert_eq!(elrs(&bench), [0, 0, 1, 1]);
         assert_eq!(bench.partition("foo-0"), "R[1,2,4] I[2] L2 le1 pe3");
         let mut bench = with_1_in_every_elr();
         let end = bench.end();
         bench.set("", MIN_INSYNC_REPLICAS, Some("2"));
-        assert_eq!(
-            bench.records_from(end),
-            ["config cluster min.insync.replicas=2", "clear-elr *"]
-        );
+        assert_eq!(bench.records_from(end), ["config cluster min.insync.replicas=2", "clear-elr *"]);
         assert_eq!(elrs(&bench), [0; 4]);
     }
 
@@ -198,17 +181,8 @@ mod tests {
         bench.create("t", &[&[1, 2, 3], &[1, 2, 3]], &[("min.insync.replicas", "5")]);
         let topic = bench.partition_id("t-1").topic;
         let rules = Rules::default();
-        assert_eq!(
-            change_rules(bench.controller.image(), &rules, topic).min_insync_replicas,
-            3
-        );
-        assert_eq!(
-            bench
-                .controller
-                .image()
-                .effective_min_insync_replicas(TopicPartition::new(topic, 1)),
-            3
-        );
+        assert_eq!(change_rules(bench.controller.image(), &rules, topic).min_insync_replicas, 3);
+        assert_eq!(bench.controller.image().effective_min_insync_replicas(TopicPartition::new(topic, 1)), 3);
     }
 
     #[test]
@@ -251,10 +225,7 @@ mod tests {
             ),
         ];
         for (topic, name, value, text) in cases {
-            assert_eq!(
-                bench.set(topic, name, value),
-                (ErrorCode::InvalidConfig, Some(text.into()))
-            );
+            assert_eq!(bench.set(topic, name, value), (ErrorCode::InvalidConfig, Some(text.into())));
         }
         let answer = bench.set("baz", "min.insync.replicas", Some("1"));
         let text = "The topic 'baz' does not exist.".to_string();

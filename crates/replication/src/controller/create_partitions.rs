@@ -27,11 +27,7 @@ impl Controller {
             }
             Err((error, text)) => (error, Some(text)),
         };
-        CreatePartitionsResponse {
-            topic: request.topic.clone(),
-            error,
-            message,
-        }
+        CreatePartitionsResponse { topic: request.topic.clone(), error, message }
     }
 
     fn additional_partitions(&mut self, request: &CreatePartitionsRequest) -> Result<Vec<MetadataRecord>, ApiError> {
@@ -118,10 +114,7 @@ mod tests {
         bench.fence(2);
         let (end, before) = (bench.end(), bench.partition("foo-1"));
         assert_eq!(bench.create_partitions("foo", 4, Some(&[&[2, 0], &[1, 0]])), "NONE");
-        assert_eq!(
-            bench.records_from(end),
-            ["foo-2 R[2,0] I[0] L0 le0 pe0", "foo-3 R[1,0] I[1,0] L1 le0 pe0"]
-        );
+        assert_eq!(bench.records_from(end), ["foo-2 R[2,0] I[0] L0 le0 pe0", "foo-3 R[1,0] I[1,0] L1 le0 pe0"]);
         assert_eq!(bench.partition("foo-1"), before);
     }
 
@@ -140,11 +133,7 @@ mod tests {
     #[test]
     fn a_number_that_is_no_increase_is_refused() {
         refused(2, None, "INVALID_PARTITIONS Topic already has 2 partition(s).");
-        refused(
-            1,
-            None,
-            "INVALID_PARTITIONS The topic foo currently has 2 partition(s); 1 would not be an increase.",
-        );
+        refused(1, None, "INVALID_PARTITIONS The topic foo currently has 2 partition(s); 1 would not be an increase.");
     }
 
     #[test]

@@ -24,12 +24,7 @@ const MAX_ELECTIONS_PER_IMBALANCE: usize = 1_000;
 
 impl Elected {
     pub fn why(self, partition: TopicPartition) -> Why {
-        Why::Leadership {
-            partition,
-            leader: self.leader,
-            ground: self.ground,
-            others: self.others,
-        }
+        Why::Leadership { partition, leader: self.leader, ground: self.ground, others: self.others }
     }
 }
 
@@ -49,17 +44,8 @@ pub(super) fn builder<'a>(
     registration: &'a PartitionRegistration,
     election: Election,
 ) -> PartitionChangeBuilder<'a> {
-    let acceptable = AcceptableLeaders {
-        brokers: &image.brokers,
-        arriving: None,
-        leaving: None,
-    };
-    PartitionChangeBuilder::new(
-        registration,
-        acceptable,
-        change_rules(image, rules, partition.topic),
-        election,
-    )
+    let acceptable = AcceptableLeaders { brokers: &image.brokers, arriving: None, leaving: None };
+    PartitionChangeBuilder::new(registration, acceptable, change_rules(image, rules, partition.topic), election)
 }
 
 impl Controller {
@@ -85,18 +71,12 @@ impl Controller {
             }
         }
         self.write(batch, turn);
-        ElectLeadersResponse {
-            error: ErrorCode::None,
-            partitions,
-        }
+        ElectLeadersResponse { error: ErrorCode::None, partitions }
     }
 
     pub(super) fn all_partitions(&self) -> Vec<NamedPartition> {
         let named = |id: &TopicPartition| {
-            Some(NamedPartition {
-                topic: self.image.topic_name(id.topic)?.clone(),
-                partition: id.partition,
-            })
+            Some(NamedPartition { topic: self.image.topic_name(id.topic)?.clone(), partition: id.partition })
         };
         self.image.partitions.keys().filter_map(named).collect()
     }
@@ -107,8 +87,7 @@ impl Controller {
             (partition.leader != partition.preferred_leader()).then_some(Election::Preferred)
         });
         let period = turn.imbalance_check_interval();
-        turn.out
-            .set_timer(Timer::PreferredLeaderCheck, elections.next_pass(period));
+        turn.out.set_timer(Timer::PreferredLeaderCheck, elections.next_pass(period));
         self.write(elections, turn);
     }
 
@@ -120,8 +99,7 @@ impl Controller {
             tries.then_some(Election::Unclean)
         });
         let period = turn.config.unclean_election_interval;
-        turn.out
-            .set_timer(Timer::UncleanElectionCheck, elections.next_pass(period));
+        turn.out.set_timer(Timer::UncleanElectionCheck, elections.next_pass(period));
         self.write(elections, turn);
     }
 }
@@ -183,18 +161,12 @@ fn elect_leader(
         ElectionType::Preferred => (
             registration.leader != registration.preferred_leader(),
             Election::Preferred,
-            (
-                ErrorCode::PreferredLeaderNotAvailable,
-                "The preferred leader was not available.",
-            ),
+            (ErrorCode::PreferredLeaderNotAvailable, "The preferred leader was not available."),
         ),
         ElectionType::Unclean => (
             registration.leader.is_none(),
             Election::Unclean,
-            (
-                ErrorCode::EligibleLeadersNotAvailable,
-                "Eligible topic partition leaders are not available.",
-            ),
+            (ErrorCode::EligibleLeadersNotAvailable, "Eligible topic partition leaders are not available."),
         ),
     };
     if !needed {
@@ -231,11 +203,8 @@ mod tests {
         bench.fence(1);
         let end = bench.end();
         let all = ["foo-0", "foo-1", "foo-2"];
-        let expected = [
-            "foo-0 ELIGIBLE_LEADERS_NOT_AVAILABLE",
-            "foo-1 ELECTION_NOT_NEEDED",
-            "foo-2 ELECTION_NOT_NEEDED",
-        ];
+        let expected =
+            ["foo-0 ELIGIBLE_LEADERS_NOT_AVAILABLE", "foo-1 ELECTION_NOT_NEEDED", "foo-2 ELECTION_NOT_NEEDED"];
         assert_eq!(bench.elect(Unclean, Some(&all)), expected, "CT-51");
         assert_eq!(bench.records_from(end), [""; 0], "CT-51");
         bench.unfence(2);
@@ -258,10 +227,7 @@ mod tests {
         bench.unfence(2);
         bench.set("t", "unclean.leader.election.enable", Some("true"));
         let end = bench.end();
-        assert_eq!(
-            bench.elect(Preferred, Some(&["t-0"])),
-            ["t-0 PREFERRED_LEADER_NOT_AVAILABLE"]
-        );
+        assert_eq!(bench.elect(Preferred, Some(&["t-0"])), ["t-0 PREFERRED_LEADER_NOT_AVAILABLE"]);
         assert_eq!(bench.records_from(end), [""; 0]);
     }
 
@@ -292,31 +258,21 @@ mod tests {
         let expected = ["foo-0 NONE", "foo-2 NONE"];
         // Asked for all, the answer leaves out what needed nothing: other-0 is led by 1 again.
         assert_eq!(bench.elect(Preferred, None), expected, "CT-55");
-        assert_eq!(
-            bench.records_from(end),
-            ["foo-0 {leader [1]}", "foo-2 {leader [0]}"],
-            "CT-55"
-        );
+        assert_eq!(bench.records_from(end), ["foo-0 {leader [1]}", "foo-2 {leader [0]}"], "CT-55");
     }
 
     #[test]
     fn texts_are_kafkas() {
         let bench = foo();
         let ask = |topic: &str, partition, election| {
-            let named = NamedPartition {
-                topic: topic.into(),
-                partition,
-            };
+            let named = NamedPartition { topic: topic.into(), partition };
             elect_leader(bench.controller.image(), &Rules::default(), &named, election).map_err(|(_, text)| text)
         };
         let text = |topic, partition, election| ask(topic, partition, election).expect_err("an error");
         assert_eq!(text("bar", 0, Preferred), "No such topic as bar");
         assert_eq!(text("foo", 9, Preferred), "No such partition as foo-9");
         // Recordings b and j.
-        assert_eq!(
-            text("foo", 0, Unclean),
-            "Leader election not needed for topic partition."
-        );
+        assert_eq!(text("foo", 0, Unclean), "Leader election not needed for topic partition.");
     }
 
     #[test]
@@ -419,10 +375,7 @@ mod tests {
         bench.heartbeat(3, false, false);
         bench.wait(4_001);
         bench.fire(Timer::FenceStaleBroker);
-        let expired = Why::SessionExpired {
-            broker: BrokerId(1),
-            last_contact,
-        };
+        let expired = Why::SessionExpired { broker: BrokerId(1), last_contact };
         let elected = Why::Leadership {
             partition: bench.partition_id("t-0"),
             leader: Some(BrokerId(2)),

@@ -40,8 +40,7 @@ impl Controller {
     pub(super) fn maybe_fence_stale_broker(&mut self, turn: &mut Turn<'_>) {
         let expired = self.sessions.maybe_remove_expired(turn.at, turn.config.session_timeout);
         let Some((broker, epoch, last_contact)) = expired else {
-            turn.out
-                .set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
+            turn.out.set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
             return;
         };
         let registered = self.image.brokers.get(&broker).is_some_and(|r| r.broker_epoch == epoch);
@@ -60,20 +59,14 @@ impl Controller {
 /// Source: ReplicationControlManager.handleBrokerFenced.
 pub(super) fn fence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
     let mut batch = leader_and_isr_updates(image, rules, broker, Fate::Leaves, |p| p.isr.contains(&broker));
-    batch
-        .records
-        .extend(registration_change(image, broker, Some(true), None));
+    batch.records.extend(registration_change(image, broker, Some(true), None));
     batch
 }
 
 /// Source: ReplicationControlManager.handleBrokerUnfenced.
 pub(super) fn unfence(image: &MetadataImage, rules: &Rules, broker: BrokerId) -> Batch {
     let elections = leader_and_isr_updates(image, rules, broker, Fate::Arrives, |p| p.leader.is_none());
-    let mut batch = Batch::of(
-        registration_change(image, broker, Some(false), None)
-            .into_iter()
-            .collect(),
-    );
+    let mut batch = Batch::of(registration_change(image, broker, Some(false), None).into_iter().collect());
     batch.append(elections);
     batch
 }
@@ -83,13 +76,9 @@ pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, br
     let entered = image.brokers.get(&broker).is_some_and(|r| r.in_controlled_shutdown);
     let mut batch = Batch::default();
     if !entered {
-        batch
-            .records
-            .extend(registration_change(image, broker, None, Some(true)));
+        batch.records.extend(registration_change(image, broker, None, Some(true)));
     }
-    batch.append(leader_and_isr_updates(image, rules, broker, Fate::Leaves, |p| {
-        p.isr.contains(&broker)
-    }));
+    batch.append(leader_and_isr_updates(image, rules, broker, Fate::Leaves, |p| p.isr.contains(&broker)));
     batch
 }
 
@@ -106,13 +95,7 @@ pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, 
     }
     let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
     let mut batch = leader_and_isr_updates(image, rules, broker, Fate::StoppedUncleanly, in_isr);
-    batch.append(leader_and_isr_updates(
-        image,
-        rules,
-        broker,
-        Fate::StoppedUncleanly,
-        in_elr,
-    ));
+    batch.append(leader_and_isr_updates(image, rules, broker, Fate::StoppedUncleanly, in_elr));
     batch
 }
 
@@ -122,9 +105,7 @@ pub(super) fn unregister(image: &MetadataImage, rules: &Rules, broker: BrokerId,
     let in_elr = |p: &PartitionRegistration| p.elr.contains(&broker);
     let mut batch = leader_and_isr_updates(image, rules, broker, Fate::Leaves, in_isr);
     batch.append(leader_and_isr_updates(image, rules, broker, Fate::Leaves, in_elr));
-    batch
-        .records
-        .push(MetadataRecord::UnregisterBroker { broker, broker_epoch });
+    batch.records.push(MetadataRecord::UnregisterBroker { broker, broker_epoch });
     batch
 }
 
@@ -167,11 +148,7 @@ fn leader_and_isr_updates(
 /// How hard the controller tries by itself to find a leader. Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic.
 pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: TopicId) -> Election {
     let consent = image.topic_config(topic).unclean_leader_election;
-    if consent || !rules.on(Rule::UncleanElectionNeedsConsent) {
-        Election::Unclean
-    } else {
-        Election::Online
-    }
+    if consent || !rules.on(Rule::UncleanElectionNeedsConsent) { Election::Unclean } else { Election::Online }
 }
 
 /// Source: ReplicationControlManager.getTopicEffectiveMinIsr: the replica count is that of partition 0.
@@ -191,12 +168,7 @@ fn registration_change(
     in_controlled_shutdown: Option<bool>,
 ) -> Option<MetadataRecord> {
     let broker_epoch: BrokerEpoch = image.brokers.get(&broker)?.broker_epoch;
-    Some(MetadataRecord::BrokerRegistrationChange {
-        broker,
-        broker_epoch,
-        fenced,
-        in_controlled_shutdown,
-    })
+    Some(MetadataRecord::BrokerRegistrationChange { broker, broker_epoch, fenced, in_controlled_shutdown })
 }
 
 #[cfg(test)]
@@ -291,24 +263,14 @@ mod tests {
         let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], &[]);
         bench.wait(9_000);
         bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(
-            bench.timer_set(Timer::FenceStaleBroker),
-            Some(1_125),
-            "a session is over only after 9 s"
-        );
+        assert_eq!(bench.timer_set(Timer::FenceStaleBroker), Some(1_125), "a session is over only after 9 s");
         bench.wait(1);
         let end = bench.end();
         bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(
-            bench.records_from(end),
-            ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]
-        );
+        assert_eq!(bench.records_from(end), ["t-0 {isr [2,3] leader [2]}", "b1 fenced:true"]);
         assert_eq!(bench.timer_set(Timer::FenceStaleBroker), Some(10));
         bench.fire(Timer::FenceStaleBroker);
-        assert_eq!(
-            bench.records_from(end + 2),
-            ["t-0 {isr [3] leader [3]}", "b2 fenced:true"]
-        );
+        assert_eq!(bench.records_from(end + 2), ["t-0 {isr [3] leader [3]}", "b2 fenced:true"]);
     }
 
     #[test]
@@ -406,10 +368,7 @@ mod tests {
             "I[1] L1 le2 pe4",
             "I[1,2] L1 le2 pe5",
         ];
-        for (mut bench, expected, isr) in [
-            (Bench::new(&[]), with, &[2, 3]),
-            (Bench::without_elr(), without, &[1, 2]),
-        ] {
+        for (mut bench, expected, isr) in [(Bench::new(&[]), with, &[2, 3]), (Bench::without_elr(), without, &[1, 2])] {
             bench.join(&[1, 2, 3]);
             bench.create("t", &[&[1, 2, 3]], MIN_2);
             let mut seen = Vec::new();
@@ -466,11 +425,7 @@ mod tests {
         bench.start(2, true);
         bench.alter("t-0", &[2, 3]);
         // The sessions of those that stopped end one after the other; each is fenced once more.
-        let news: Vec<String> = bench
-            .records_from(end)
-            .into_iter()
-            .filter(|r| !r.ends_with("fenced:true"))
-            .collect();
+        let news: Vec<String> = bench.records_from(end).into_iter().filter(|r| !r.ends_with("fenced:true")).collect();
         let expected = [
             "b3 registers",
             "b3 fenced:false",

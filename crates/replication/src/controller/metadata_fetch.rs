@@ -29,18 +29,13 @@ impl Controller {
         correlation: CorrelationId,
         turn: &mut Turn<'_>,
     ) {
-        let fetch = ParkedMetadataFetch {
-            connection,
-            correlation,
-            fetch_offset: request.fetch_offset.max(0),
-        };
+        let fetch = ParkedMetadataFetch { connection, correlation, fetch_offset: request.fetch_offset.max(0) };
         if fetch.fetch_offset < self.image.end_offset {
             answer(&fetch, turn);
             return;
         }
         self.parked_fetches.insert(request.broker, fetch);
-        turn.out
-            .set_timer(Timer::DelayedMetadataFetch(request.broker), request.max_wait);
+        turn.out.set_timer(Timer::DelayedMetadataFetch(request.broker), request.max_wait);
     }
 
     /// Answers every parked fetch there is a record for now.
@@ -75,9 +70,7 @@ impl Controller {
 
     /// Brokers whose fetch of the metadata log is parked here.
     pub fn parked_fetches(&self) -> impl Iterator<Item = (BrokerId, i64)> + '_ {
-        self.parked_fetches
-            .iter()
-            .map(|(broker, fetch)| (*broker, fetch.fetch_offset))
+        self.parked_fetches.iter().map(|(broker, fetch)| (*broker, fetch.fetch_offset))
     }
 }
 
@@ -90,11 +83,7 @@ fn answer(fetch: &ParkedMetadataFetch, turn: &mut Turn<'_>) {
 fn records_from(disk: &Disk, offset: i64) -> MetadataFetchResponse {
     let log = &disk.metadata_log;
     let from = usize::try_from(offset).map_or(0, |from| from.min(log.len()));
-    MetadataFetchResponse {
-        base_offset: offset,
-        records: log[from..].to_vec(),
-        high_watermark: log.len() as i64,
-    }
+    MetadataFetchResponse { base_offset: offset, records: log[from..].to_vec(), high_watermark: log.len() as i64 }
 }
 
 #[cfg(test)]
@@ -106,15 +95,8 @@ mod tests {
     use crate::message::{Purpose, Request};
 
     fn fetch(bench: &mut Bench, broker: i32, fetch_offset: i64) {
-        let request = MetadataFetchRequest {
-            broker: BrokerId(broker),
-            fetch_offset,
-            max_wait: Millis(500),
-        };
-        bench.send(
-            Bench::connection(broker, Purpose::Metadata),
-            Request::MetadataFetch(request),
-        );
+        let request = MetadataFetchRequest { broker: BrokerId(broker), fetch_offset, max_wait: Millis(500) };
+        bench.send(Bench::connection(broker, Purpose::Metadata), Request::MetadataFetch(request));
     }
 
     /// Base offset and number of records of each answer, and the end of the log they tell.

@@ -43,9 +43,8 @@ impl Controller {
         let image = self.image();
         let partitions = || image.partitions.values();
         let offline = partitions().filter(|partition| partition.leader.is_none()).count();
-        let imbalanced = partitions()
-            .filter(|partition| partition.leader != partition.replicas.first().copied())
-            .count();
+        let imbalanced =
+            partitions().filter(|partition| partition.leader != partition.replicas.first().copied()).count();
         let fenced = image.brokers.values().filter(|broker| broker.fenced).count();
         let active = image.brokers.len() - fenced;
         [
@@ -55,16 +54,8 @@ impl Controller {
             (CONTROLLER, "FencedBrokerCount", fenced as i64),
             (CONTROLLER, "GlobalTopicCount", image.topics.len() as i64),
             (CONTROLLER, "GlobalPartitionCount", image.partitions.len() as i64),
-            (
-                STATS,
-                "UncleanLeaderElectionsPerSec",
-                i64::from(self.meters.unclean_leader_elections),
-            ),
-            (
-                STATS,
-                "ElectionFromEligibleLeaderReplicasPerSec",
-                i64::from(self.meters.elections_from_elr),
-            ),
+            (STATS, "UncleanLeaderElectionsPerSec", i64::from(self.meters.unclean_leader_elections)),
+            (STATS, "ElectionFromEligibleLeaderReplicasPerSec", i64::from(self.meters.elections_from_elr)),
         ]
         .map(|(mbean, name, value)| Metric { mbean, name, value })
         .to_vec()

@@ -90,10 +90,7 @@ struct Batch {
 
 impl Batch {
     fn of(records: Vec<MetadataRecord>) -> Self {
-        Batch {
-            records,
-            reasons: Vec::new(),
-        }
+        Batch { records, reasons: Vec::new() }
     }
 
     fn append(&mut self, other: Batch) {
@@ -129,26 +126,14 @@ impl Controller {
         for record in disk.metadata_log.iter() {
             controller.replay(record);
         }
-        let turn = &mut Turn {
-            disk,
-            at,
-            config: config.controller(),
-            rules: &config.rules,
-            out,
-        };
+        let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
         controller.activate(turn);
         controller
     }
 
     pub fn handle(&mut self, disk: &mut Disk, at: SimTime, config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         let end_offset = self.image.end_offset;
-        let turn = &mut Turn {
-            disk,
-            at,
-            config: config.controller(),
-            rules: &config.rules,
-            out,
-        };
+        let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
         match input {
             Input::Message(envelope) => self.serve(envelope, turn),
             Input::Timer(timer) => self.fire(timer, turn),
@@ -260,8 +245,7 @@ impl Controller {
         let offset = self.image.end_offset;
         match record {
             MetadataRecord::RegisterBroker { broker, .. } => {
-                self.heartbeats
-                    .insert(*broker, BrokerHeartbeatState::registered_at(offset));
+                self.heartbeats.insert(*broker, BrokerHeartbeatState::registered_at(offset));
             }
             MetadataRecord::UnregisterBroker { broker, .. } => {
                 self.heartbeats.remove(broker);

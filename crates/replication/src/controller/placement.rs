@@ -36,10 +36,7 @@ impl Default for Random {
 
 impl Random {
     fn next_31_bits(&mut self) -> u32 {
-        self.state = self
-            .state
-            .wrapping_mul(2_862_933_555_777_941_757)
-            .wrapping_add(3_037_000_493);
+        self.state = self.state.wrapping_mul(2_862_933_555_777_941_757).wrapping_add(3_037_000_493);
         (self.state >> 33) as u32
     }
 
@@ -114,11 +111,7 @@ impl RackList {
         let mut by_name: Map<&Option<Arc<str>>, Rack> = Map::new();
         for broker in usable {
             let rack = by_name.entry(&broker.rack).or_default();
-            let list = if broker.fenced {
-                &mut rack.fenced
-            } else {
-                &mut rack.unfenced
-            };
+            let list = if broker.fenced { &mut rack.fenced } else { &mut rack.unfenced };
             list.brokers.push(broker.id);
         }
         let mut racks: Vec<Rack> = by_name.into_values().collect();
@@ -127,12 +120,7 @@ impl RackList {
             rack.unfenced.initialize(draw);
         }
         let offset = draw(racks.len() as u32) as usize;
-        RackList {
-            racks,
-            offset,
-            epoch: 0,
-            unfenced: usable.iter().filter(|broker| !broker.fenced).count() as u32,
-        }
+        RackList { racks, offset, epoch: 0, unfenced: usable.iter().filter(|broker| !broker.fenced).count() as u32 }
     }
 
     /// One partition's replicas, the leader first. There are at least that many brokers, one of them unfenced.
@@ -158,12 +146,7 @@ impl RackList {
                 skip = None;
             } else {
                 let lists = &mut self.racks[rack];
-                replicas.extend(
-                    lists
-                        .unfenced
-                        .next(self.epoch)
-                        .or_else(|| lists.fenced.next(self.epoch)),
-                );
+                replicas.extend(lists.unfenced.next(self.epoch).or_else(|| lists.fenced.next(self.epoch)));
             }
             rack = (rack + 1) % racks;
         }
@@ -224,11 +207,7 @@ mod tests {
     use super::*;
 
     fn brokers(rack: Option<&str>, unfenced: &[i32], fenced: &[i32]) -> Vec<UsableBroker> {
-        let broker = |id: &i32, fenced| UsableBroker {
-            id: BrokerId(*id),
-            rack: rack.map(Into::into),
-            fenced,
-        };
+        let broker = |id: &i32, fenced| UsableBroker { id: BrokerId(*id), rack: rack.map(Into::into), fenced };
         let live = unfenced.iter().map(|id| broker(id, false));
         live.chain(fenced.iter().map(|id| broker(id, true))).collect()
     }
@@ -255,13 +234,7 @@ mod tests {
             "CT-98",
             &brokers(None, &[0, 2, 3, 4], &[1]),
             &[(1, 0), (4, 2), (1, 0), (4, 3), (3, 0), (2, 1)],
-            &[
-                &[3, 4, 0, 2],
-                &[4, 0, 2, 3],
-                &[0, 2, 3, 4],
-                &[2, 3, 4, 0],
-                &[0, 4, 3, 2],
-            ],
+            &[&[3, 4, 0, 2], &[4, 0, 2, 3], &[0, 2, 3, 4], &[2, 3, 4, 0], &[0, 4, 3, 2]],
         );
         check(
             "CT-99",
@@ -269,11 +242,8 @@ mod tests {
             &[(1, 0), (2, 1), (1, 0), (2, 1)],
             &[&[3, 2, 1], &[2, 3, 1], &[3, 2, 1], &[2, 3, 1]],
         );
-        let racks = [
-            brokers(Some("1"), &[10, 11], &[]),
-            brokers(Some("2"), &[21], &[20]),
-            brokers(Some("3"), &[30, 31], &[]),
-        ];
+        let racks =
+            [brokers(Some("1"), &[10, 11], &[]), brokers(Some("2"), &[21], &[20]), brokers(Some("3"), &[30, 31], &[])];
         check(
             "CT-100",
             &racks.concat(),
@@ -298,12 +268,7 @@ mod tests {
             &[(4, 2), (1, 0), (4, 0), (3, 1), (2, 0)],
             &[&[2, 3, 0], &[3, 0, 1], &[0, 1, 2], &[1, 2, 3], &[1, 0, 2]],
         );
-        check(
-            "CT-105",
-            &brokers(None, &[0], &[1]),
-            &[(1, 0), (1, 0), (1, 0)],
-            &[&[0], &[0], &[0]],
-        );
+        check("CT-105", &brokers(None, &[0], &[1]), &[(1, 0), (1, 0), (1, 0)], &[&[0], &[0], &[0]]);
     }
 
     #[test]

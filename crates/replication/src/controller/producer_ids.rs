@@ -20,25 +20,16 @@ impl Controller {
     ) -> AllocateProducerIdsResponse {
         let registered = self.image.brokers.get(&request.broker);
         if registered.is_none_or(|registration| registration.broker_epoch != request.broker_epoch) {
-            return AllocateProducerIdsResponse {
-                error: ErrorCode::StaleBrokerEpoch,
-                block: None,
-            };
+            return AllocateProducerIdsResponse { error: ErrorCode::StaleBrokerEpoch, block: None };
         }
-        let block = ProducerIdsBlock {
-            first_producer_id: self.image.next_producer_id,
-            size: BLOCK_SIZE,
-        };
+        let block = ProducerIdsBlock { first_producer_id: self.image.next_producer_id, size: BLOCK_SIZE };
         let record = MetadataRecord::ProducerIds {
             broker: request.broker,
             broker_epoch: request.broker_epoch,
             next_producer_id: block.first_producer_id + i64::from(block.size),
         };
         self.write(Batch::of(vec![record]), turn);
-        AllocateProducerIdsResponse {
-            error: ErrorCode::None,
-            block: Some(block),
-        }
+        AllocateProducerIdsResponse { error: ErrorCode::None, block: Some(block) }
     }
 }
 

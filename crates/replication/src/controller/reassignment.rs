@@ -31,12 +31,7 @@ impl Replicas {
         let nothing_left = !self.removing.is_empty() && (isr.is_empty() || assigned.is_empty());
         let shrinks = self.adding.len() < self.removing.len();
         let complete = !nothing_left && contains_all(&isr, &self.adding) && (!shrinks || contains_all(&isr, &assigned));
-        complete.then_some(Replicas {
-            assigned,
-            removing: Vec::new(),
-            adding: Vec::new(),
-            isr,
-        })
+        complete.then_some(Replicas { assigned, removing: Vec::new(), adding: Vec::new(), isr })
     }
 
     /// The lists after a cancel, and whether it takes an unclean election: when only added replicas are in sync, the ISR is
@@ -49,12 +44,7 @@ impl Replicas {
         if unclean {
             isr.extend(assigned.first());
         }
-        let reverted = Replicas {
-            assigned,
-            removing: Vec::new(),
-            adding: Vec::new(),
-            isr,
-        };
+        let reverted = Replicas { assigned, removing: Vec::new(), adding: Vec::new(), isr };
         (reverted, unclean)
     }
 
@@ -93,49 +83,21 @@ mod tests {
     use crate::controller::bench::ids;
 
     fn at_rest(assigned: &[i32], isr: &[i32]) -> Replicas {
-        Replicas {
-            assigned: ids(assigned),
-            removing: Vec::new(),
-            adding: Vec::new(),
-            isr: ids(isr),
-        }
+        Replicas { assigned: ids(assigned), removing: Vec::new(), adding: Vec::new(), isr: ids(isr) }
     }
 
     #[test]
     fn a_reassignment_completes_once_every_added_replica_is_in_sync() {
         // CT-89 … CT-95: current, target, the ISR then, and the assignment and ISR after completion.
-        type Case = (
-            &'static str,
-            &'static [i32],
-            &'static [i32],
-            &'static [i32],
-            Option<(&'static [i32], &'static [i32])>,
-        );
+        type Case =
+            (&'static str, &'static [i32], &'static [i32], &'static [i32], Option<(&'static [i32], &'static [i32])>);
         let cases: &[Case] = &[
-            (
-                "CT-89",
-                &[0, 1, 2],
-                &[3, 4, 5],
-                &[0, 1, 2, 3, 4, 5],
-                Some((&[3, 4, 5], &[3, 4, 5])),
-            ),
-            (
-                "CT-90",
-                &[0, 1, 2],
-                &[0, 1, 3],
-                &[0, 1, 2, 3],
-                Some((&[0, 1, 3], &[0, 1, 3])),
-            ),
+            ("CT-89", &[0, 1, 2], &[3, 4, 5], &[0, 1, 2, 3, 4, 5], Some((&[3, 4, 5], &[3, 4, 5]))),
+            ("CT-90", &[0, 1, 2], &[0, 1, 3], &[0, 1, 2, 3], Some((&[0, 1, 3], &[0, 1, 3]))),
             ("CT-91", &[0, 1, 2], &[0, 1, 3], &[0, 2, 3], Some((&[0, 1, 3], &[0, 3]))),
             ("CT-92", &[0, 1, 2], &[0, 1, 3], &[2, 3], Some((&[0, 1, 3], &[3]))),
             ("CT-93", &[0, 1, 2], &[0, 1, 3], &[0, 1, 2], None),
-            (
-                "CT-94",
-                &[0, 1, 2, 3],
-                &[1, 2, 3, 4, 5],
-                &[0, 1, 2, 4, 5],
-                Some((&[1, 2, 3, 4, 5], &[1, 2, 4, 5])),
-            ),
+            ("CT-94", &[0, 1, 2, 3], &[1, 2, 3, 4, 5], &[0, 1, 2, 4, 5], Some((&[1, 2, 3, 4, 5], &[1, 2, 4, 5]))),
             ("CT-95", &[0, 1, 2, 3, 4], &[2, 3, 4, 5], &[0, 1, 2, 3, 5], None),
         ];
         for (id, current, target, isr, completed) in cases {

@@ -22,10 +22,7 @@ impl Controller {
         turn: &mut Turn<'_>,
     ) -> BrokerRegistrationResponse {
         if let Some(ends_after) = self.old_session(request, turn) {
-            turn.out.explain(Why::OldSessionMayBeAlive {
-                broker: request.broker,
-                ends_after,
-            });
+            turn.out.explain(Why::OldSessionMayBeAlive { broker: request.broker, ends_after });
             return BrokerRegistrationResponse {
                 error: ErrorCode::DuplicateBrokerRegistration,
                 broker_epoch: BrokerEpoch::UNKNOWN,
@@ -51,10 +48,7 @@ impl Controller {
         };
         batch.records.push(registration);
         self.write(batch, turn);
-        BrokerRegistrationResponse {
-            error: ErrorCode::None,
-            broker_epoch,
-        }
+        BrokerRegistrationResponse { error: ErrorCode::None, broker_epoch }
     }
 
     /// The end of a session that forbids this registration: another incarnation was heard of within it, whether fenced or
@@ -62,9 +56,7 @@ impl Controller {
     fn old_session(&self, request: &BrokerRegistrationRequest, turn: &Turn<'_>) -> Option<SimTime> {
         let known = self.image.brokers.get(&request.broker)?;
         let session = turn.config.session_timeout;
-        let alive = self
-            .sessions
-            .has_valid_session(request.broker, known.broker_epoch, turn.at, session);
+        let alive = self.sessions.has_valid_session(request.broker, known.broker_epoch, turn.at, session);
         let refused = alive && known.incarnation != request.incarnation && turn.rules.on(Rule::OldSessionEndsFirst);
         let last_contact = self.sessions.last_contact(request.broker, known.broker_epoch)?;
         refused.then_some(last_contact + session)
@@ -103,11 +95,7 @@ mod tests {
             bench.create("t", &[&[2, 1]], &[("min.insync.replicas", "2")]);
             bench.heartbeat(2, false, true);
             bench.fence(2);
-            let previous = if clean {
-                bench.epoch(2)
-            } else {
-                BrokerEpoch(bench.epoch(2).0 - 1)
-            };
+            let previous = if clean { bench.epoch(2) } else { BrokerEpoch(bench.epoch(2).0 - 1) };
             bench.register(2, Some(previous));
             assert_eq!(bench.state("t-0"), elr);
             assert!(!bench.controller.image().brokers[&BrokerId(2)].in_controlled_shutdown);
@@ -122,13 +110,7 @@ mod tests {
         bench.wait(500);
         assert_eq!(bench.register(1, None), ErrorCode::DuplicateBrokerRegistration);
         let ends_after = SimTime(1_000_000);
-        assert_eq!(
-            bench.reasons(),
-            [Why::OldSessionMayBeAlive {
-                broker: BrokerId(1),
-                ends_after
-            }]
-        );
+        assert_eq!(bench.reasons(), [Why::OldSessionMayBeAlive { broker: BrokerId(1), ends_after }]);
         bench.wait(1_000);
         assert_eq!(bench.register(1, None), ErrorCode::None);
     }

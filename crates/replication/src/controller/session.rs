@@ -30,8 +30,7 @@ impl BrokerHeartbeatTracker {
 
     /// Heard of, and not longer ago than a session. Source: BrokerHeartbeatTracker.hasValidSession.
     pub fn has_valid_session(&self, broker: BrokerId, epoch: BrokerEpoch, at: SimTime, session: Millis) -> bool {
-        self.last_contact(broker, epoch)
-            .is_some_and(|last| !is_expired(last, at, session))
+        self.last_contact(broker, epoch).is_some_and(|last| !is_expired(last, at, session))
     }
 
     /// Removes one entry whose session is over. Source: BrokerHeartbeatTracker.maybeRemoveExpired.
@@ -70,11 +69,7 @@ mod tests {
         // CT-115; in µs since the contact, the last case before it.
         let cases = [(0, false), (1, false), (10_000, false), (10_001, true)];
         for (since, expected) in cases {
-            assert_eq!(
-                is_expired(SimTime(50_000), SimTime(50_000 + since), SESSION),
-                expected,
-                "{since}"
-            );
+            assert_eq!(is_expired(SimTime(50_000), SimTime(50_000 + since), SESSION), expected, "{since}");
         }
         assert!(!is_expired(SimTime(50_000), SimTime(49_000), SESSION));
     }
@@ -84,11 +79,7 @@ mod tests {
         // CT-116
         let mut tracker = heard_of(&[(0, 1), (1, 2), (2, 3)]);
         let later = SimTime(61_000);
-        let mut gone = || {
-            tracker
-                .maybe_remove_expired(later, SESSION)
-                .map(|(broker, ..)| broker.0)
-        };
+        let mut gone = || tracker.maybe_remove_expired(later, SESSION).map(|(broker, ..)| broker.0);
         assert_eq!([gone(), gone(), gone(), gone()], [Some(0), Some(1), Some(2), None]);
     }
 

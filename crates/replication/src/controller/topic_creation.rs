@@ -69,15 +69,11 @@ impl Controller {
             }
             // An empty assignment is none, as on the wire.
             Placement::Assignment(_) => self.placed_partitions(-1, -1, config)?,
-            Placement::Automatic {
-                partitions,
-                replication_factor,
-            } => self.placed_partitions(*partitions, *replication_factor, config)?,
+            Placement::Automatic { partitions, replication_factor } => {
+                self.placed_partitions(*partitions, *replication_factor, config)?
+            }
         };
-        let mut records = vec![MetadataRecord::Topic {
-            topic: id,
-            name: topic.name.clone(),
-        }];
+        let mut records = vec![MetadataRecord::Topic { topic: id, name: topic.name.clone() }];
         records.extend(topic.configs.iter().map(|(name, value)| MetadataRecord::Config {
             resource: ConfigResource::Topic(topic.name.clone()),
             name: name.clone(),
@@ -85,14 +81,10 @@ impl Controller {
         }));
         let clears = clear_elr_records(&self.image, &records);
         records.extend(clears);
-        records.extend(
-            (0..)
-                .zip(partitions)
-                .map(|(number, registration)| MetadataRecord::Partition {
-                    partition: TopicPartition::new(id, number),
-                    registration,
-                }),
-        );
+        records.extend((0..).zip(partitions).map(|(number, registration)| MetadataRecord::Partition {
+            partition: TopicPartition::new(id, number),
+            registration,
+        }));
         Ok(records)
     }
 
@@ -132,10 +124,7 @@ impl Controller {
             initial_registration(&self.image, replicas).ok_or_else(|| {
                 // Kafka says it in this form wherever the partitions belong.
                 let text = "All brokers are currently fenced or in controlled shutdown.";
-                (
-                    ErrorCode::InvalidReplicationFactor,
-                    unable_to_replicate(replication_factor, text),
-                )
+                (ErrorCode::InvalidReplicationFactor, unable_to_replicate(replication_factor, text))
             })
         };
         placed.into_iter().map(first_state).collect()
@@ -191,19 +180,16 @@ fn validate_name(image: &MetadataImage, name: &str) -> Result<(), ApiError> {
     let fault = match name {
         "" => Some("the empty string is not allowed".into()),
         "." | ".." => Some(format!("'{name}' is not allowed")),
-        _ if name.len() > MAX_NAME_LENGTH => Some(format!(
-            "the length of '{name}' is longer than the max allowed length {MAX_NAME_LENGTH}"
-        )),
-        _ if !name.chars().all(legal) => Some(format!(
-            "'{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"
-        )),
+        _ if name.len() > MAX_NAME_LENGTH => {
+            Some(format!("the length of '{name}' is longer than the max allowed length {MAX_NAME_LENGTH}"))
+        }
+        _ if !name.chars().all(legal) => {
+            Some(format!("'{name}' contains one or more characters other than ASCII alphanumerics, '.', '_' and '-'"))
+        }
         _ => None,
     };
     if let Some(fault) = fault {
-        return Err((
-            ErrorCode::InvalidTopicException,
-            format!("Topic name is invalid: {fault}"),
-        ));
+        return Err((ErrorCode::InvalidTopicException, format!("Topic name is invalid: {fault}")));
     }
     if image.topic_ids.contains_key(name) {
         let text = format!("Topic '{name}' already exists.");
@@ -211,11 +197,7 @@ fn validate_name(image: &MetadataImage, name: &str) -> Result<(), ApiError> {
     }
     // Metric names write a dot as an underscore.
     let unified = |name: &str| name.replace('.', "_");
-    match image
-        .topic_ids
-        .keys()
-        .find(|existing| unified(existing) == unified(name))
-    {
+    match image.topic_ids.keys().find(|existing| unified(existing) == unified(name)) {
         Some(existing) => {
             let text = format!("Topic '{name}' collides with existing topic: {existing}");
             Err((ErrorCode::InvalidTopicException, text))
@@ -258,9 +240,7 @@ pub(super) fn validate_assignment(image: &MetadataImage, replicas: &[BrokerId], 
             ));
         }
         if times > 1 {
-            return Err(format!(
-                "The manual partition assignment includes the broker {number} more than once."
-            ));
+            return Err(format!("The manual partition assignment includes the broker {number} more than once."));
         }
     }
     if replicas.len() != expected {
@@ -298,10 +278,7 @@ mod tests {
     use crate::controller::bench::{Bench, ids};
 
     fn automatic(partitions: i32, replication_factor: i32) -> Placement {
-        Placement::Automatic {
-            partitions,
-            replication_factor,
-        }
+        Placement::Automatic { partitions, replication_factor }
     }
 
     #[track_caller]
@@ -317,25 +294,13 @@ mod tests {
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced, or have all their log \
                     directories cordoned.";
         // CT-76
-        refused(
-            &mut bench,
-            "foo",
-            automatic(-1, -1),
-            ErrorCode::InvalidReplicationFactor,
-            text,
-        );
+        refused(&mut bench, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
         // A shutting-down broker is hidden from the placer: see the note of CT-77.
         bench.join(&[0]);
         bench.register(1, None);
         bench.create("other", &[&[0]], &[]);
         bench.heartbeat(0, false, true);
-        refused(
-            &mut bench,
-            "foo",
-            automatic(-1, -1),
-            ErrorCode::InvalidReplicationFactor,
-            text,
-        );
+        refused(&mut bench, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
@@ -350,13 +315,7 @@ mod tests {
         bench.restart_controller();
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced or in controlled \
                     shutdown.";
-        refused(
-            &mut bench,
-            "foo",
-            automatic(1, 3),
-            ErrorCode::InvalidReplicationFactor,
-            text,
-        );
+        refused(&mut bench, "foo", automatic(1, 3), ErrorCode::InvalidReplicationFactor, text);
     }
 
     #[test]
@@ -379,22 +338,10 @@ mod tests {
         bench.register(5, None);
         bench.register(6, None);
         let cases: [(&[&[i32]], &str); 6] = [
-            (
-                &[&[]],
-                "The manual partition assignment includes an empty replica list.",
-            ),
-            (
-                &[&[1, 3]],
-                "The manual partition assignment includes broker 3, but no such broker is registered.",
-            ),
-            (
-                &[&[1, 2, 1]],
-                "The manual partition assignment includes the broker 1 more than once.",
-            ),
-            (
-                &[&[9, 1, 1]],
-                "The manual partition assignment includes the broker 1 more than once.",
-            ),
+            (&[&[]], "The manual partition assignment includes an empty replica list."),
+            (&[&[1, 3]], "The manual partition assignment includes broker 3, but no such broker is registered."),
+            (&[&[1, 2, 1]], "The manual partition assignment includes the broker 1 more than once."),
+            (&[&[9, 1, 1]], "The manual partition assignment includes the broker 1 more than once."),
             (
                 &[&[0, 1], &[2]],
                 "The manual partition assignment includes a partition with 1 replica(s), but this is not consistent with \
@@ -424,18 +371,8 @@ mod tests {
             ("foo", automatic(1, 0), ErrorCode::InvalidReplicationFactor, factor),
             ("foo", automatic(0, 1), ErrorCode::InvalidPartitions, number),
             ("foo", automatic(10_001, 1), ErrorCode::PolicyViolation, many),
-            (
-                "a.b",
-                automatic(1, 1),
-                ErrorCode::TopicAlreadyExists,
-                "Topic 'a.b' already exists.",
-            ),
-            (
-                "a_b",
-                automatic(1, 1),
-                ErrorCode::InvalidTopicException,
-                "Topic 'a_b' collides with existing topic: a.b",
-            ),
+            ("a.b", automatic(1, 1), ErrorCode::TopicAlreadyExists, "Topic 'a.b' already exists."),
+            ("a_b", automatic(1, 1), ErrorCode::InvalidTopicException, "Topic 'a_b' collides with existing topic: a.b"),
             (
                 "",
                 automatic(1, 1),
@@ -460,11 +397,7 @@ mod tests {
         let mut bench = Bench::new(&[]);
         bench.join(&[1, 2]);
         let end = bench.end();
-        bench.create(
-            "t",
-            &[&[1, 2], &[2, 1]],
-            &[("min.insync.replicas", "2"), ("max.message.bytes", "100")],
-        );
+        bench.create("t", &[&[1, 2], &[2, 1]], &[("min.insync.replicas", "2"), ("max.message.bytes", "100")]);
         let records = [
             "topic t",
             "config t min.insync.replicas=2",

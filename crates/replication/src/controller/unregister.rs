@@ -19,10 +19,9 @@ impl Controller {
     ) -> UnregisterBrokerResponse {
         let broker = request.broker;
         let (error, message) = match self.image.brokers.get(&broker) {
-            None => (
-                ErrorCode::BrokerIdNotRegistered,
-                Some(format!("Broker ID {} is not currently registered", broker.0)),
-            ),
+            None => {
+                (ErrorCode::BrokerIdNotRegistered, Some(format!("Broker ID {} is not currently registered", broker.0)))
+            }
             Some(known) => {
                 let batch = unregister(&self.image, turn.rules, broker, known.broker_epoch);
                 self.write(batch, turn);

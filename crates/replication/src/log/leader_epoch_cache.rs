@@ -41,10 +41,7 @@ impl LeaderEpochCache {
     /// Notes that `epoch` starts at `start_offset`. Entries that the new one contradicts go first.
     /// Source: LeaderEpochFileCache.assign, maybeTruncateNonMonotonicEntries.
     pub fn assign(&mut self, epoch: LeaderEpoch, start_offset: Offset) {
-        assert!(
-            epoch >= LeaderEpoch::ZERO && start_offset >= Offset::ZERO,
-            "an epoch entry is not a sentinel"
-        );
+        assert!(epoch >= LeaderEpoch::ZERO && start_offset >= Offset::ZERO, "an epoch entry is not a sentinel");
         if let Some(last) = self.entries.last()
             && last.epoch == epoch
             && last.start_offset <= start_offset
@@ -67,10 +64,7 @@ impl LeaderEpochCache {
             return None;
         }
         if self.latest_epoch() == Some(requested) {
-            return Some(EpochEndOffset {
-                epoch: requested,
-                end_offset: log_end_offset,
-            });
+            return Some(EpochEndOffset { epoch: requested, end_offset: log_end_offset });
         }
         let above = self.entries.partition_point(|entry| entry.epoch <= requested);
         let higher = self.entries.get(above)?;
@@ -78,10 +72,7 @@ impl LeaderEpochCache {
             Some(below) => self.entries[below].epoch,
             None => requested,
         };
-        Some(EpochEndOffset {
-            epoch,
-            end_offset: higher.start_offset,
-        })
+        Some(EpochEndOffset { epoch, end_offset: higher.start_offset })
     }
 
     /// Source: LeaderEpochFileCache.truncateFromEndAsyncFlush.
@@ -118,11 +109,7 @@ mod tests {
 
     fn check_end(entries: &[(i32, i64)], log_end: i64, requested: i32, expected: Option<(i32, i64)>) {
         let found = cache(entries).end_offset_for(LeaderEpoch(requested), Offset(log_end));
-        assert_eq!(
-            found.map(|e| (e.epoch.0, e.end_offset.0)),
-            expected,
-            "epoch {requested} in {entries:?}"
-        );
+        assert_eq!(found.map(|e| (e.epoch.0, e.end_offset.0)), expected, "epoch {requested} in {entries:?}");
     }
 
     #[test]
@@ -200,14 +187,8 @@ mod tests {
         assert_eq!(
             cache.entries(),
             [
-                EpochEntry {
-                    epoch: LeaderEpoch(1),
-                    start_offset: Offset(6)
-                },
-                EpochEntry {
-                    epoch: LeaderEpoch(2),
-                    start_offset: Offset(8)
-                },
+                EpochEntry { epoch: LeaderEpoch(1), start_offset: Offset(6) },
+                EpochEntry { epoch: LeaderEpoch(2), start_offset: Offset(8) },
             ]
         );
     }

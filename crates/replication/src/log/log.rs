@@ -84,10 +84,7 @@ impl Log {
     /// Appends a batch that already has its offset and epoch, and notes its epoch, its producer and what it ends.
     /// Source: UnifiedLog.append.
     pub fn append(&mut self, batch: Arc<RecordBatch>) {
-        assert!(
-            batch.base_offset >= self.log_end_offset,
-            "offsets only rise along a log"
-        );
+        assert!(batch.base_offset >= self.log_end_offset, "offsets only rise along a log");
         assert!(!batch.records.is_empty(), "a batch holds at least one record");
         self.epochs.assign(batch.leader_epoch, batch.base_offset);
         self.log_end_offset = batch.next_offset();
@@ -140,20 +137,13 @@ impl Log {
 
     /// Batches from the one that contains `offset` on.
     pub fn batches_from(&self, offset: Offset) -> impl Iterator<Item = &Arc<RecordBatch>> {
-        let first = self
-            .chunks
-            .partition_point(|chunk| chunk.last().is_some_and(|batch| batch.last_offset() < offset));
-        self.chunks[first..]
-            .iter()
-            .flat_map(|chunk| chunk.iter())
-            .skip_while(move |batch| batch.last_offset() < offset)
+        let first = self.chunks.partition_point(|chunk| chunk.last().is_some_and(|batch| batch.last_offset() < offset));
+        self.chunks[first..].iter().flat_map(|chunk| chunk.iter()).skip_while(move |batch| batch.last_offset() < offset)
     }
 
     /// The batch that holds this offset.
     pub fn batch_at(&self, offset: Offset) -> Option<&Arc<RecordBatch>> {
-        self.batches_from(offset)
-            .next()
-            .filter(|batch| batch.base_offset <= offset)
+        self.batches_from(offset).next().filter(|batch| batch.base_offset <= offset)
     }
 
     /// Cuts the log before the first batch that reaches `target`, and forgets the epochs that began there or later. With
@@ -179,9 +169,7 @@ impl Log {
             self.aborted.truncate_to(target);
             // Nothing is looked for where nothing was known; so what had expired at the start does not come back.
             let nothing_known = self.producers.is_empty();
-            let from = self
-                .producers
-                .truncate_and_reload(self.log_start_offset, target, expired_until);
+            let from = self.producers.truncate_and_reload(self.log_start_offset, target, expired_until);
             if !nothing_known {
                 self.replay_producers(from, false);
             }
@@ -203,10 +191,8 @@ impl Log {
             if self.log_end_offset < checkpointed_start {
                 self.truncate_fully_and_start_at(checkpointed_start);
             }
-            let unflushed: Vec<(LeaderEpoch, Offset)> = self
-                .batches_from(self.recovery_point)
-                .map(|batch| (batch.leader_epoch, batch.base_offset))
-                .collect();
+            let unflushed: Vec<(LeaderEpoch, Offset)> =
+                self.batches_from(self.recovery_point).map(|batch| (batch.leader_epoch, batch.base_offset)).collect();
             for (epoch, base_offset) in unflushed {
                 if self.latest_epoch().is_none_or(|latest| epoch > latest) {
                     self.epochs.assign(epoch, base_offset);
@@ -238,10 +224,7 @@ impl Log {
     /// Source: UnifiedLog.loadProducersFromRecords.
     fn replay_producers(&mut self, from: Offset, with_index: bool) {
         let batches: Vec<Arc<RecordBatch>> = self.batches_from(from).cloned().collect();
-        for batch in batches
-            .iter()
-            .filter(|batch| batch.producer.is_some() && batch.base_offset >= from)
-        {
+        for batch in batches.iter().filter(|batch| batch.producer.is_some() && batch.base_offset >= from) {
             self.note_producer(batch, with_index);
         }
     }
@@ -293,10 +276,7 @@ mod tests {
 
     fn batch(base: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
         let record = |n| Record {
-            id: RecordId {
-                producer: ClientId(0),
-                n,
-            },
+            id: RecordId { producer: ClientId(0), n },
             key: None,
             value: Some("v".into()),
             headers: Vec::new(),
@@ -322,10 +302,7 @@ mod tests {
     fn reading_starts_with_the_batch_that_contains_the_offset() {
         let log = log(100);
         let bases = |from, bound| {
-            log.read(Offset(from), Offset(bound), i64::MAX, true)
-                .iter()
-                .map(|b| b.base_offset.0)
-                .collect::<Vec<_>>()
+            log.read(Offset(from), Offset(bound), i64::MAX, true).iter().map(|b| b.base_offset.0).collect::<Vec<_>>()
         };
         assert_eq!(bases(131, 136), [130, 132, 134]);
         assert_eq!(bases(200, 200), [0i64; 0]);
@@ -374,12 +351,7 @@ mod tests {
         }
         log.epochs.truncate_from_end(Offset(3));
         log.load(false, Offset(0), NOTHING_EXPIRES);
-        let epochs: Vec<_> = log
-            .epochs
-            .entries()
-            .iter()
-            .map(|e| (e.epoch.0, e.start_offset.0))
-            .collect();
+        let epochs: Vec<_> = log.epochs.entries().iter().map(|e| (e.epoch.0, e.start_offset.0)).collect();
         assert_eq!(epochs, [(1, 0), (2, 1), (3, 3)]);
     }
 
@@ -402,10 +374,7 @@ mod tests {
                 }
             }
             log.load(false, Offset(0), NOTHING_EXPIRES);
-            assert_eq!(
-                (log.log_end_offset(), log.recovery_point()),
-                (Offset(100), Offset(recovery_point))
-            );
+            assert_eq!((log.log_end_offset(), log.recovery_point()), (Offset(100), Offset(recovery_point)));
             log.flush();
             assert_eq!(log.recovery_point(), Offset(100));
         }

@@ -82,11 +82,7 @@ impl ProducerStateEntry {
 
     /// What a snapshot file keeps: of the batches only the last. Source: ProducerStateManager.writeSnapshot.
     pub(super) fn as_in_snapshot(&self) -> Self {
-        let mut kept = ProducerStateEntry {
-            retained: Default::default(),
-            count: 0,
-            ..*self
-        };
+        let mut kept = ProducerStateEntry { retained: Default::default(), count: 0, ..*self };
         if let Some(last) = self.batches().last() {
             kept.retained[0] = *last;
             kept.count = 1;
@@ -149,9 +145,7 @@ pub fn find_duplicate(
         known.base_sequence == batch.base_sequence && known.last_sequence() == batch.last_sequence()
     };
     let retained = entry.batches().iter();
-    retained
-        .copied()
-        .find(|known| producer.epoch == entry.producer_epoch && same(&known))
+    retained.copied().find(|known| producer.epoch == entry.producer_epoch && same(&known))
 }
 
 /// Whether a leader takes a client's batch that is no copy. `entry`: what is known of its producer.

@@ -159,34 +159,24 @@ impl ProducerStateManager {
 
     /// Writes a snapshot of what the log before `offset` says. Source: ProducerStateManager.takeSnapshot.
     pub(super) fn take_snapshot(&mut self, offset: Offset, log_start_offset: Offset) {
-        let newest = self
-            .snapshots
-            .last()
-            .map_or(log_start_offset, |snapshot| snapshot.offset);
+        let newest = self.snapshots.last().map_or(log_start_offset, |snapshot| snapshot.offset);
         if offset > newest {
             let producers = self.producers.iter().map(|(id, entry)| (*id, entry.as_in_snapshot()));
-            self.snapshots.push(Snapshot {
-                offset,
-                producers: Arc::new(producers.collect()),
-            });
+            self.snapshots.push(Snapshot { offset, producers: Arc::new(producers.collect()) });
         }
     }
 
     /// Goes back to the newest snapshot that a log of these bounds leaves, and says from which offset on the log has to be
     /// gone through. Source: ProducerStateManager.truncateAndReload, loadFromSnapshot.
     pub(super) fn truncate_and_reload(&mut self, log_start_offset: Offset, end: Offset, expired_until: i64) -> Offset {
-        self.snapshots
-            .retain(|snapshot| snapshot.offset > log_start_offset && snapshot.offset <= end);
+        self.snapshots.retain(|snapshot| snapshot.offset > log_start_offset && snapshot.offset <= end);
         self.producers.clear();
         self.ongoing.clear();
         self.unreplicated.clear();
         let Some(snapshot) = self.snapshots.last() else {
             return log_start_offset;
         };
-        let kept = snapshot
-            .producers
-            .iter()
-            .filter(|(_, entry)| !is_expired(entry, expired_until));
+        let kept = snapshot.producers.iter().filter(|(_, entry)| !is_expired(entry, expired_until));
         self.producers = kept.map(|(id, entry)| (*id, *entry)).collect();
         let open = |(id, entry): (&i64, &ProducerStateEntry)| Some((entry.current_txn_first_offset?, *id));
         self.ongoing = self.producers.iter().filter_map(open).collect();

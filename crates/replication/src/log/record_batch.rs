@@ -89,11 +89,7 @@ pub const RECORD_OVERHEAD: i64 = 21;
 impl Record {
     pub fn size_in_bytes(&self) -> i64 {
         let text = |t: &Option<Arc<str>>| t.as_ref().map_or(0, |t| t.len() as i64);
-        let headers: i64 = self
-            .headers
-            .iter()
-            .map(|h| (h.key.len() + h.value.len()) as i64 + 2)
-            .sum();
+        let headers: i64 = self.headers.iter().map(|h| (h.key.len() + h.value.len()) as i64 + 2).sum();
         RECORD_OVERHEAD + text(&self.key) + text(&self.value) + headers
     }
 }
@@ -116,13 +112,7 @@ impl RecordBatch {
 
     /// Source: EndTransactionMarker, MemoryRecords.withEndTransactionMarker.
     pub fn end_transaction(producer: ProducerIdAndEpoch, marker: EndTransactionMarker, timestamp: i64) -> Self {
-        let record = Record {
-            id: RecordId::CONTROL,
-            key: None,
-            value: None,
-            headers: Vec::new(),
-            timestamp,
-        };
+        let record = Record { id: RecordId::CONTROL, key: None, value: None, headers: Vec::new(), timestamp };
         RecordBatch {
             producer: Some(producer),
             is_transactional: true,
@@ -163,11 +153,7 @@ mod tests {
 
     #[test]
     fn cl_63_after_the_largest_sequence_number_comes_0() {
-        for (from, by, to) in [
-            (0, i32::MAX, i32::MAX),
-            (i32::MAX, 100, 99),
-            (i32::MAX, i32::MAX, i32::MAX - 1),
-        ] {
+        for (from, by, to) in [(0, i32::MAX, i32::MAX), (i32::MAX, 100, 99), (i32::MAX, i32::MAX, i32::MAX - 1)] {
             assert_eq!(increment_sequence(from, by), to, "{from} + {by}");
         }
     }

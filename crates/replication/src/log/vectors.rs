@@ -20,10 +20,7 @@ const MARKER_OF_VERSION_2: AppendOrigin = AppendOrigin::Coordinator { transactio
 /// A batch as its producer sends it, with records of this age in ms.
 fn aged(id: i64, epoch: i16, base_sequence: i32, records: u32, timestamp: i64) -> RecordBatch {
     let record = |n| Record {
-        id: RecordId {
-            producer: ClientId(0),
-            n,
-        },
+        id: RecordId { producer: ClientId(0), n },
         key: None,
         value: Some("v".into()),
         headers: Vec::new(),
@@ -41,35 +38,21 @@ fn data(id: i64, epoch: i16, base_sequence: i32, records: u32) -> RecordBatch {
 }
 
 fn transactional(id: i64, epoch: i16, base_sequence: i32, records: u32) -> RecordBatch {
-    RecordBatch {
-        is_transactional: true,
-        ..data(id, epoch, base_sequence, records)
-    }
+    RecordBatch { is_transactional: true, ..data(id, epoch, base_sequence, records) }
 }
 
 fn plain(records: u32) -> RecordBatch {
-    RecordBatch {
-        producer: None,
-        base_sequence: NO_SEQUENCE,
-        ..data(0, 0, 0, records)
-    }
+    RecordBatch { producer: None, base_sequence: NO_SEQUENCE, ..data(0, 0, 0, records) }
 }
 
 fn marker(id: i64, epoch: i16, result: TransactionResult, coordinator_epoch: i32) -> RecordBatch {
-    let marker = EndTransactionMarker {
-        result,
-        coordinator_epoch,
-    };
+    let marker = EndTransactionMarker { result, coordinator_epoch };
     RecordBatch::end_transaction(ProducerIdAndEpoch { id, epoch }, marker, 0)
 }
 
 /// As a follower: whatever it is.
 fn copy(log: &mut Log, batch: RecordBatch) {
-    log.append(Arc::new(RecordBatch {
-        base_offset: log.log_end_offset(),
-        leader_epoch: LeaderEpoch(0),
-        ..batch
-    }));
+    log.append(Arc::new(RecordBatch { base_offset: log.log_end_offset(), leader_epoch: LeaderEpoch(0), ..batch }));
 }
 
 /// As a leader: the offset it got, or its first copy has.
@@ -143,20 +126,11 @@ fn br_111_the_earliest_of_open_and_uncommitted_transactions_counts() {
 #[test]
 fn br_112_the_index_names_what_was_aborted() {
     let mut log = Log::default();
-    append_all(
-        &mut log,
-        [transactional(1, 0, 0, 5), plain(3), transactional(2, 0, 0, 2)],
-    );
-    append_all(
-        &mut log,
-        [transactional(1, 0, 5, 4), transactional(3, 0, 0, 3), plain(2)],
-    );
+    append_all(&mut log, [transactional(1, 0, 0, 5), plain(3), transactional(2, 0, 0, 2)]);
+    append_all(&mut log, [transactional(1, 0, 5, 4), transactional(3, 0, 0, 3), plain(2)]);
     append_all(&mut log, [transactional(1, 0, 9, 10)]);
     assert_eq!(append_by(&mut log, marker(1, 0, Abort, 0), MARKER), Ok(29));
-    append_all(
-        &mut log,
-        [transactional(2, 0, 2, 6), transactional(4, 0, 0, 3), plain(10)],
-    );
+    append_all(&mut log, [transactional(2, 0, 2, 6), transactional(4, 0, 0, 3), plain(10)]);
     append_all(&mut log, [transactional(3, 0, 3, 9)]);
     assert_eq!(append_by(&mut log, marker(3, 0, Commit, 0), MARKER), Ok(58));
     append_all(&mut log, [transactional(4, 0, 3, 8), transactional(2, 0, 8, 7)]);
@@ -406,13 +380,7 @@ fn an_open_transaction_survives_a_restart() {
 fn with_garbage(records: i64, corrupt: &[i64]) -> Log {
     let mut log = Log::default();
     for offset in 0..records {
-        copy(
-            &mut log,
-            RecordBatch {
-                is_corrupt: corrupt.contains(&offset),
-                ..plain(1)
-            },
-        );
+        copy(&mut log, RecordBatch { is_corrupt: corrupt.contains(&offset), ..plain(1) });
     }
     log
 }

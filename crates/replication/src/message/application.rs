@@ -13,28 +13,13 @@ use crate::log::record_batch::{Header, RecordBatch};
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Command {
     /// To a producer: `send()` once per record, in this order.
-    Send {
-        topic: Arc<str>,
-        records: Vec<RecordToSend>,
-    },
+    Send { topic: Arc<str>, records: Vec<RecordToSend> },
     /// To a consumer: `assign()` this partition as well, and read on from there.
-    Assign {
-        topic: Arc<str>,
-        partition: i32,
-        from: StartPosition,
-    },
+    Assign { topic: Arc<str>, partition: i32, from: StartPosition },
     /// To a consumer: save a position in its own store; `None` saves where it is now.
-    Save {
-        topic: Arc<str>,
-        partition: i32,
-        offset: Option<Offset>,
-    },
+    Save { topic: Arc<str>, partition: i32, offset: Option<Offset> },
     /// To an admin client: one request to one node, one answer, no retry. `tag` comes back with the answer.
-    Request {
-        to: NodeId,
-        request: Box<Request>,
-        tag: u32,
-    },
+    Request { to: NodeId, request: Box<Request>, tag: u32 },
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -78,10 +63,7 @@ pub enum Completion {
         next: Offset,
     },
     /// `poll()` threw: this partition is not read until it is assigned anew.
-    ReadFailed {
-        partition: TopicPartition,
-        error: ReadError,
-    },
+    ReadFailed { partition: TopicPartition, error: ReadError },
     /// A raw request was answered, or its connection was lost.
     Answered { tag: u32, answer: Answer },
 }

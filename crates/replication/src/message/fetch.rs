@@ -21,15 +21,9 @@ use super::metadata::CurrentLeader;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reader {
     /// A follower replica, with its current broker epoch (KIP-903).
-    Replica {
-        broker: BrokerId,
-        broker_epoch: BrokerEpoch,
-    },
+    Replica { broker: BrokerId, broker_epoch: BrokerEpoch },
     /// A consumer (replica id -1).
-    Consumer {
-        isolation: Isolation,
-        rack: Option<Arc<str>>,
-    },
+    Consumer { isolation: Isolation, rack: Option<Arc<str>> },
     /// A debugging reader (replica id -2): reads to the log end, from any replica.
     Debugging,
 }
@@ -95,10 +89,6 @@ pub struct AbortedTransaction {
 
 impl FetchResponse {
     pub fn records(&self) -> usize {
-        self.partitions
-            .iter()
-            .flat_map(|p| &p.records)
-            .map(|batch| batch.records.len())
-            .sum()
+        self.partitions.iter().flat_map(|p| &p.records).map(|batch| batch.records.len()).sum()
     }
 }

@@ -48,11 +48,7 @@ impl Partition {
         };
         let base_offset = duplicate.map_or(log.log_end_offset(), |original| original.base_offset);
         if duplicate.is_none() {
-            log.append(Arc::new(RecordBatch {
-                base_offset,
-                leader_epoch: self.leader_epoch,
-                ..batch.clone()
-            }));
+            log.append(Arc::new(RecordBatch { base_offset, leader_epoch: self.leader_epoch, ..batch.clone() }));
             self.maybe_flush(log);
         }
         Ok(Appended {
@@ -66,16 +62,10 @@ impl Partition {
 
     fn producer_refused(&self, batch: &RecordBatch, because: ProducerFault) -> Why {
         match batch.producer {
-            Some(producer) => Why::ProducerRefused {
-                partition: self.id,
-                producer,
-                base_sequence: batch.base_sequence,
-                because,
-            },
-            None => Why::Refused {
-                partition: self.id,
-                error: because.error(),
-            },
+            Some(producer) => {
+                Why::ProducerRefused { partition: self.id, producer, base_sequence: batch.base_sequence, because }
+            }
+            None => Why::Refused { partition: self.id, error: because.error() },
         }
     }
 

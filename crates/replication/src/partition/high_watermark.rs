@@ -60,10 +60,7 @@ impl Partition {
         let Role::Leader(leader) = &self.role else { return None };
         let (partition, high_watermark) = (self.id, self.high_watermark);
         if high_watermark == log_end_offset {
-            return Some(Why::HighWatermarkAtLogEnd {
-                partition,
-                high_watermark,
-            });
+            return Some(Why::HighWatermarkAtLogEnd { partition, high_watermark });
         }
         let Some(candidate) = self.high_watermark_candidate(log_end_offset, around) else {
             return Some(Why::HighWatermarkFrozen {
@@ -101,9 +98,6 @@ fn counts(leader: &Leader, replica: &Replica, leader_log_end_offset: Offset, aro
         return false;
     }
     leader.isr_state.in_maximal_isr(broker)
-        || (replica.is_caught_up(
-            leader_log_end_offset,
-            around.at,
-            around.config.broker().replica_lag_time_max,
-        ) && super::isr::eligible(replica, around).is_ok())
+        || (replica.is_caught_up(leader_log_end_offset, around.at, around.config.broker().replica_lag_time_max)
+            && super::isr::eligible(replica, around).is_ok())
 }

@@ -20,19 +20,9 @@ use crate::message::alter_partition::{AlteredPartition, ProposedIsr};
 /// A leader's view of its ISR. `isr` is always the one the controller last confirmed.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum IsrState {
-    Committed {
-        isr: Set<BrokerId>,
-    },
-    PendingExpand {
-        isr: Set<BrokerId>,
-        new_in_sync_replica: BrokerId,
-        sent: ProposedIsr,
-    },
-    PendingShrink {
-        isr: Set<BrokerId>,
-        out_of_sync_replicas: Set<BrokerId>,
-        sent: ProposedIsr,
-    },
+    Committed { isr: Set<BrokerId> },
+    PendingExpand { isr: Set<BrokerId>, new_in_sync_replica: BrokerId, sent: ProposedIsr },
+    PendingShrink { isr: Set<BrokerId>, out_of_sync_replicas: Set<BrokerId>, sent: ProposedIsr },
 }
 
 /// What the answer to a proposal did.
@@ -78,10 +68,7 @@ impl IsrState {
     /// The larger of the committed and the proposed ISR.
     pub fn maximal_isr(&self) -> Set<BrokerId> {
         let mut maximal = self.isr().clone();
-        if let IsrState::PendingExpand {
-            new_in_sync_replica, ..
-        } = self
-        {
+        if let IsrState::PendingExpand { new_in_sync_replica, .. } = self {
             maximal.insert(*new_in_sync_replica);
         }
         maximal
@@ -140,11 +127,7 @@ impl Partition {
         let mut members = isr.clone();
         members.insert(follower);
         let sent = self.proposal(&members, around);
-        self.set_isr_state(IsrState::PendingExpand {
-            isr,
-            new_in_sync_replica: follower,
-            sent: sent.clone(),
-        });
+        self.set_isr_state(IsrState::PendingExpand { isr, new_in_sync_replica: follower, sent: sent.clone() });
         Some(sent)
     }
 
@@ -165,16 +148,10 @@ impl Partition {
         let log_end_offset = replica.log_end_offset;
         let rules = &around.config.rules;
         if log_end_offset < self.high_watermark && rules.on(Rule::JoinsFromHighWatermark) {
-            return Err(NotInSync::BelowHighWatermark {
-                log_end_offset,
-                high_watermark: self.high_watermark,
-            });
+            return Err(NotInSync::BelowHighWatermark { log_end_offset, high_watermark: self.high_watermark });
         }
         if log_end_offset < leader.epoch_start_offset && rules.on(Rule::JoinsFromEpochStart) {
-            return Err(NotInSync::BelowEpochStart {
-                log_end_offset,
-                epoch_start_offset: leader.epoch_start_offset,
-            });
+            return Err(NotInSync::BelowEpochStart { log_end_offset, epoch_start_offset: leader.epoch_start_offset });
         }
         Ok(())
     }
@@ -199,20 +176,14 @@ impl Partition {
         let isr = leader.isr_state.isr().clone();
         let members: Set<BrokerId> = isr.difference(&out_of_sync_replicas).copied().collect();
         let sent = self.proposal(&members, around);
-        self.set_isr_state(IsrState::PendingShrink {
-            isr,
-            out_of_sync_replicas,
-            sent: sent.clone(),
-        });
+        self.set_isr_state(IsrState::PendingShrink { isr, out_of_sync_replicas, sent: sent.clone() });
         Some(sent)
     }
 
     /// A member that is not even known as a replica counts as out of sync. Source: Partition.isFollowerOutOfSync.
     fn out_of_sync(&self, leader: &Leader, member: BrokerId, end: Offset, around: &Surroundings<'_>) -> bool {
         let lag_time_max = around.config.broker().replica_lag_time_max;
-        leader
-            .replica(member)
-            .is_none_or(|replica| !replica.is_caught_up(end, around.at, lag_time_max))
+        leader.replica(member).is_none_or(|replica| !replica.is_caught_up(end, around.at, lag_time_max))
     }
 
     /// Why each member that a shrink under way removes is out of sync.
@@ -220,10 +191,7 @@ impl Partition {
         let Role::Leader(leader) = &self.role else {
             return Vec::new();
         };
-        let IsrState::PendingShrink {
-            out_of_sync_replicas, ..
-        } = &leader.isr_state
-        else {
+        let IsrState::PendingShrink { out_of_sync_replicas, .. } = &leader.isr_state else {
             return Vec::new();
         };
         let why = |&member: &BrokerId| Why::OutOfSync {

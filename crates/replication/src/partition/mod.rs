@@ -141,10 +141,7 @@ impl Partition {
     }
 
     pub fn current_leader(&self) -> CurrentLeader {
-        CurrentLeader {
-            leader: self.leader(),
-            leader_epoch: self.leader_epoch,
-        }
+        CurrentLeader { leader: self.leader(), leader_epoch: self.leader_epoch }
     }
 
     /// `min(min.insync.replicas, assigned replicas)`. Source: Partition.effectiveMinIsr.

@@ -33,10 +33,7 @@ impl Partition {
         };
         let has_offset =
             |replica: &&Replica| replica.log_end_offset >= fetch_offset && replica.log_start_offset <= fetch_offset;
-        let members = leader
-            .remote_replicas
-            .iter()
-            .filter(|r| leader.isr_state.isr().contains(&r.broker));
+        let members = leader.remote_replicas.iter().filter(|r| leader.isr_state.isr().contains(&r.broker));
         let best = members.filter(in_rack).filter(has_offset);
         // Furthest ahead, then caught up most lately, then the largest id.
         best.max_by_key(|replica| (replica.log_end_offset, replica.last_caught_up, replica.broker))

@@ -77,13 +77,7 @@ impl Reader {
     }
 
     fn is_read_committed(&self) -> bool {
-        matches!(
-            self,
-            Reader::Consumer {
-                isolation: Isolation::ReadCommitted,
-                ..
-            }
-        )
+        matches!(self, Reader::Consumer { isolation: Isolation::ReadCommitted, .. })
     }
 }
 
@@ -213,10 +207,7 @@ impl Partition {
         let proposal = self.maybe_expand_isr(broker, around);
         let high_watermark_rose =
             before != asked.fetch_offset && self.maybe_increment_high_watermark(leader_log_end_offset, around);
-        Ok(FollowerFetchEffect {
-            proposal,
-            high_watermark_rose,
-        })
+        Ok(FollowerFetchEffect { proposal, high_watermark_rose })
     }
 
     /// Whether a parked fetch would be answered with a divergence, or could no longer be judged. Source: DelayedFetch, case H.
@@ -254,9 +245,7 @@ impl Partition {
         self.check_epoch_and_role(current_leader_epoch, *reader != Reader::Debugging, rules)?;
         let bound = read_bound(&self.offset_snapshot(log), reader, rules);
         let behind_epoch_start = matches!(reader, Reader::Consumer { .. })
-            && self
-                .as_leader()
-                .is_some_and(|leader| leader.epoch_start_offset > self.high_watermark);
+            && self.as_leader().is_some_and(|leader| leader.epoch_start_offset > self.high_watermark);
         let found = match spec {
             OffsetSpec::Earliest => {
                 let start = log.log_start_offset();
@@ -269,11 +258,7 @@ impl Partition {
             }
             OffsetSpec::Latest if behind_epoch_start => None,
             OffsetSpec::Latest => {
-                return Ok(Some(FoundOffset {
-                    offset: bound,
-                    timestamp: -1,
-                    leader_epoch: self.leader_epoch,
-                }));
+                return Ok(Some(FoundOffset { offset: bound, timestamp: -1, leader_epoch: self.leader_epoch }));
             }
             OffsetSpec::MaxTimestamp => record_with_max_timestamp(log),
             OffsetSpec::Timestamp(timestamp) => first_record_since(log, timestamp),
@@ -303,12 +288,7 @@ pub fn read_bound(offsets: &LogOffsetSnapshot, reader: &Reader, rules: &Rules) -
 fn aborted_among(log: &Log, from: Offset, records: &[Arc<RecordBatch>]) -> Vec<AbortedTransaction> {
     let Some(last) = records.last() else { return Vec::new() };
     let found = log.aborted.collect(from, last.next_offset()).into_iter();
-    found
-        .map(|txn| AbortedTransaction {
-            producer_id: txn.producer_id,
-            first_offset: txn.first_offset,
-        })
-        .collect()
+    found.map(|txn| AbortedTransaction { producer_id: txn.producer_id, first_offset: txn.first_offset }).collect()
 }
 
 /// Where an epoch ends in a leader's log, with the largest epoch known up to it. Before KIP-279 the answer did not name it, and

@@ -100,9 +100,7 @@ impl Replica {
     /// Has everything, or had it not too long ago. Source: ReplicaState.isCaughtUp.
     pub fn is_caught_up(&self, leader_log_end_offset: Offset, at: SimTime, lag_time_max: Millis) -> bool {
         self.log_end_offset == leader_log_end_offset
-            || self
-                .last_caught_up
-                .is_some_and(|caught_up| at.since(caught_up) <= lag_time_max.micros())
+            || self.last_caught_up.is_some_and(|caught_up| at.since(caught_up) <= lag_time_max.micros())
     }
 }
 
@@ -122,10 +120,7 @@ mod tests {
             leader_log_end_offset: Offset(leader_end),
             broker_epoch: BrokerEpoch(2),
         };
-        assert_eq!(
-            replica.update_fetch_state(fetch, Some(BrokerEpoch(2)), &Rules::default()),
-            Ok(())
-        );
+        assert_eq!(replica.update_fetch_state(fetch, Some(BrokerEpoch(2)), &Rules::default()), Ok(()));
     }
 
     /// BR-31
@@ -161,10 +156,7 @@ mod tests {
             Err(ErrorCode::NotLeaderOrFollower)
         );
         assert_eq!(replica, before);
-        assert_eq!(
-            replica.update_fetch_state(with_epoch(-1), Some(BrokerEpoch(2)), &Rules::default()),
-            Ok(())
-        );
+        assert_eq!(replica.update_fetch_state(with_epoch(-1), Some(BrokerEpoch(2)), &Rules::default()), Ok(()));
         assert_eq!(replica.log_end_offset, Offset(7));
     }
 
@@ -175,10 +167,7 @@ mod tests {
             let mut replica = Replica::new(BrokerId(2));
             fetch(&mut replica, ms(10), 10, 10);
             replica.reset(ms(50), Offset(11), false, in_isr);
-            assert_eq!(
-                (replica.log_end_offset, replica.log_start_offset),
-                (Offset(10), Offset(1))
-            );
+            assert_eq!((replica.log_end_offset, replica.log_start_offset), (Offset(10), Offset(1)));
             assert_eq!(replica.last_fetch_leader_log_end_offset, Offset(11));
             let expected = in_isr.then_some(ms(50));
             assert_eq!((replica.last_caught_up, replica.last_fetch_time), (expected, expected));

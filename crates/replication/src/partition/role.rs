@@ -41,9 +41,7 @@ impl Partition {
         let isr = registration.isr_set();
         let known = was_leader.as_ref().map_or(&[][..], |leader| &leader.remote_replicas);
         let mut leader = Leader {
-            epoch_start_offset: was_leader
-                .as_ref()
-                .map_or(log.log_end_offset(), |l| l.epoch_start_offset),
+            epoch_start_offset: was_leader.as_ref().map_or(log.log_end_offset(), |l| l.epoch_start_offset),
             remote_replicas: self.remote_replicas(registration, known),
             isr_state: IsrState::Committed { isr },
         };
@@ -67,12 +65,7 @@ impl Partition {
 
     /// Followers that stay assigned keep what is known of them. Source: Partition.updateAssignmentAndIsr.
     fn remote_replicas(&self, registration: &PartitionRegistration, known: &[Replica]) -> Vec<Replica> {
-        let assigned: Set<BrokerId> = registration
-            .replicas
-            .iter()
-            .copied()
-            .filter(|&b| b != self.local)
-            .collect();
+        let assigned: Set<BrokerId> = registration.replicas.iter().copied().filter(|&b| b != self.local).collect();
         let of = |broker| match known.iter().find(|replica| replica.broker == broker) {
             Some(replica) => replica.clone(),
             None => Replica::new(broker),
@@ -87,9 +80,7 @@ impl Partition {
             return None;
         }
         let is_new_epoch = registration.leader_epoch > self.leader_epoch;
-        self.role = Role::Follower(Follower {
-            leader: registration.leader,
-        });
+        self.role = Role::Follower(Follower { leader: registration.leader });
         self.leader_epoch = registration.leader_epoch;
         self.partition_epoch = registration.partition_epoch;
         Some(is_new_epoch)

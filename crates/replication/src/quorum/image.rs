@@ -60,12 +60,7 @@ impl MetadataImage {
             MetadataRecord::UnregisterBroker { broker, .. } => {
                 self.brokers.remove(broker);
             }
-            MetadataRecord::BrokerRegistrationChange {
-                broker,
-                broker_epoch,
-                fenced,
-                in_controlled_shutdown,
-            } => {
+            MetadataRecord::BrokerRegistrationChange { broker, broker_epoch, fenced, in_controlled_shutdown } => {
                 let Some(registration) = self.brokers.get_mut(broker) else {
                     return;
                 };
@@ -79,10 +74,7 @@ impl MetadataImage {
                 self.topics.insert(*topic, name.clone());
                 self.topic_ids.insert(name.clone(), *topic);
             }
-            MetadataRecord::Partition {
-                partition,
-                registration,
-            } => {
+            MetadataRecord::Partition { partition, registration } => {
                 self.partitions.insert(*partition, Arc::new(registration.clone()));
             }
             MetadataRecord::PartitionChange { partition, change } => {
@@ -93,8 +85,7 @@ impl MetadataImage {
             MetadataRecord::RemoveTopic { topic } => {
                 if let Some(name) = self.topics.remove(topic) {
                     self.topic_ids.remove(&name);
-                    self.configs
-                        .retain(|(resource, _), _| *resource != ConfigResource::Topic(name.clone()));
+                    self.configs.retain(|(resource, _), _| *resource != ConfigResource::Topic(name.clone()));
                 }
                 self.partitions.retain(|partition, _| partition.topic != *topic);
             }

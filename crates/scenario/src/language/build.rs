@@ -86,12 +86,9 @@ fn setting_kind(kind: SettingKind) -> String {
 
 fn setting_error(error: ConfigError, name: &str, text: &str, key_at: At, text_at: At) -> StoryError {
     match error {
-        ConfigError::UnknownName { known } => StoryError::new(
-            Code::UnknownKey,
-            key_at,
-            name,
-            format!("settings are {}", choices(known)),
-        ),
+        ConfigError::UnknownName { known } => {
+            StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(known)))
+        }
         ConfigError::NotOfKind { kind } => {
             let written = text.parse::<i64>().is_ok();
             let code = if written { Code::OutOfBounds } else { Code::BadValue };
@@ -113,12 +110,7 @@ fn apply_settings(
 
 pub fn cluster(args: &mut Args<'_>) -> Built {
     if args.declared.cluster.is_some() {
-        return Err(StoryError::new(
-            Code::ClusterTwice,
-            args.at,
-            "cluster",
-            "a story has one, on its first line",
-        ));
+        return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story has one, on its first line"));
     }
     let brokers = given(args.number("brokers")) as i32;
     let racks_at = args.take("racks");
@@ -142,10 +134,7 @@ pub fn cluster(args: &mut Args<'_>) -> Built {
         },
     })?;
     let num_partitions = controller.num_partitions;
-    args.declared.cluster = Some(DeclaredCluster {
-        brokers,
-        num_partitions,
-    });
+    args.declared.cluster = Some(DeclaredCluster { brokers, num_partitions });
     Ok(Command::Cluster(Box::new(ClusterLine {
         brokers,
         racks,
@@ -177,37 +166,23 @@ pub fn topic(args: &mut Args<'_>) -> Built {
                 Some((Value::Number(factor), _)) => factor as i32,
                 _ => -1,
             };
-            TopicPlacement::Automatic {
-                partitions: partitions.map_or(-1, |n| n as i32),
-                replication_factor: factor,
-            }
+            TopicPlacement::Automatic { partitions: partitions.map_or(-1, |n| n as i32), replication_factor: factor }
         }
     };
     let mut scratch = TopicConfig::default();
     apply_settings(args, |name, text| scratch.set(name, text))?;
-    let configs = args
-        .extra
-        .iter()
-        .map(|(name, text, ..)| (name.clone(), text.clone()))
-        .collect();
+    let configs = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone())).collect();
     let count = match &placement {
         TopicPlacement::Assignment(assignment) => assignment.len() as i32,
-        TopicPlacement::Automatic { partitions: -1, .. } => args
-            .declared
-            .cluster
-            .as_ref()
-            .map_or(1, |cluster| cluster.num_partitions),
+        TopicPlacement::Automatic { partitions: -1, .. } => {
+            args.declared.cluster.as_ref().map_or(1, |cluster| cluster.num_partitions)
+        }
         TopicPlacement::Automatic { partitions, .. } => *partitions,
     };
     enough_partitions(args, count)?;
     args.declared.topics.insert(name.clone(), count);
     let asked = asked(args)?;
-    Ok(Command::Topic {
-        name,
-        placement,
-        configs,
-        asked,
-    })
+    Ok(Command::Topic { name, placement, configs, asked })
 }
 
 /// The name of the controller's answer, if the line gives one.
@@ -225,12 +200,7 @@ pub fn create_partitions(args: &mut Args<'_>) -> Built {
         Some((Value::Assignment(assignment), _)) => Some(assignment),
         _ => None,
     };
-    Ok(Command::CreatePartitions {
-        topic,
-        count,
-        assignment,
-        asked: asked(args)?,
-    })
+    Ok(Command::CreatePartitions { topic, count, assignment, asked: asked(args)? })
 }
 
 /// All topics together stay within their bound with so many more partitions.
@@ -240,16 +210,8 @@ fn enough_partitions(args: &Args<'_>, more: i32) -> Result<(), StoryError> {
     if together <= limits::PARTITIONS_TOGETHER {
         return Ok(());
     }
-    let expected = format!(
-        "all topics together have at most {} partitions",
-        limits::PARTITIONS_TOGETHER
-    );
-    Err(StoryError::new(
-        Code::OutOfBounds,
-        args.at,
-        together.to_string(),
-        expected,
-    ))
+    let expected = format!("all topics together have at most {} partitions", limits::PARTITIONS_TOGETHER);
+    Err(StoryError::new(Code::OutOfBounds, args.at, together.to_string(), expected))
 }
 
 /// Settles a producer's settings, or says at `at` what is wrong with them, as the Java client would.
@@ -276,9 +238,7 @@ pub fn producer(args: &mut Args<'_>) -> Built {
     apply_settings(args, |name, text| config.set(name, text))?;
     let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
     let config = settle_producer(config, &names, args.at)?;
-    args.declared
-        .clients
-        .insert(name.clone(), Client::Producer((*config).clone()));
+    args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
     Ok(Command::Producer { name, config })
 }
 
@@ -297,10 +257,7 @@ pub fn consumer(args: &mut Args<'_>) -> Built {
     let mut config = ConsumerConfig::default();
     apply_settings(args, |name, text| config.set(name, text))?;
     args.declared.clients.insert(name.clone(), Client::Consumer);
-    Ok(Command::Consumer {
-        name,
-        config: Box::new(config),
-    })
+    Ok(Command::Consumer { name, config: Box::new(config) })
 }
 
 /// Key, value, headers and number of the records a line asks for.
@@ -315,21 +272,11 @@ fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     };
     if records.value.is_none() {
         let expected = "a record has a key or a value, such as k1 or value=v1";
-        return Err(StoryError::new(
-            Code::MissingArgument,
-            args.at,
-            args.command.name,
-            expected,
-        ));
+        return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
     }
     if records.first.checked_add(records.count).is_none() {
         let expected = "a smaller number is right here";
-        return Err(StoryError::new(
-            Code::OutOfBounds,
-            args.at,
-            records.first.to_string(),
-            expected,
-        ));
+        return Err(StoryError::new(Code::OutOfBounds, args.at, records.first.to_string(), expected));
     }
     let at = args.at;
     args.declared.count_records(records.count as u64, at)?;
@@ -344,12 +291,7 @@ pub fn produce(args: &mut Args<'_>) -> Built {
             let partitions = args.declared.topic(&topic, at)?;
             if partition >= i64::from(partitions) {
                 let expected = format!("{topic} has partitions 0 to {}", partitions - 1);
-                return Err(StoryError::new(
-                    Code::UnknownPartition,
-                    at,
-                    partition.to_string(),
-                    expected,
-                ));
+                return Err(StoryError::new(Code::UnknownPartition, at, partition.to_string(), expected));
             }
             Some(partition as i32)
         }
@@ -358,14 +300,7 @@ pub fn produce(args: &mut Args<'_>) -> Built {
     let (from, config) = sender(args)?;
     let records = records(args)?;
     let every = args.number("rate").map(between_records);
-    Ok(Command::Produce(Produce {
-        every,
-        topic,
-        from,
-        config,
-        records,
-        partition,
-    }))
+    Ok(Command::Produce(Produce { every, topic, from, config, records, partition }))
 }
 
 /// µs from one record to the next, at so many a second.
@@ -375,10 +310,7 @@ fn between_records(rate: i64) -> u64 {
 
 pub fn rate(args: &mut Args<'_>) -> Built {
     let rate = given(args.number("per-second"));
-    Ok(Command::Rate {
-        producer: given(args.text("producer")),
-        every: (rate > 0).then(|| between_records(rate)),
-    })
+    Ok(Command::Rate { producer: given(args.text("producer")), every: (rate > 0).then(|| between_records(rate)) })
 }
 
 /// Which producer sends, and its settings. A Java producer has one `acks`; with another one it is another producer.
@@ -394,18 +326,11 @@ fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryE
     let declared = match args.declared.clients.get(&base) {
         Some(Client::Producer(config)) => Some(config.clone()),
         Some(_) => {
-            return Err(StoryError::new(
-                Code::NameTaken,
-                args.at,
-                base,
-                "write from= and the name of a producer",
-            ));
+            return Err(StoryError::new(Code::NameTaken, args.at, base, "write from= and the name of a producer"));
         }
         None => None,
     };
-    let wanted = acks
-        .or(declared.as_ref().map(|config| config.acks))
-        .unwrap_or(Acks::All);
+    let wanted = acks.or(declared.as_ref().map(|config| config.acks)).unwrap_or(Acks::All);
     if let Some(config) = declared.as_ref().filter(|config| config.acks == wanted) {
         if let Some(wanted) = idempotence.filter(|wanted| *wanted != config.enable_idempotence) {
             let found = format!("enable.idempotence={wanted}");
@@ -429,39 +354,23 @@ fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryE
     // A sibling with acks=all does not inherit that its elder's acks implied idempotence off.
     config.enable_idempotence = idempotence.unwrap_or(config.enable_idempotence || implied_off(&config));
     config.acks = wanted;
-    let written: &[&str] = if idempotence.is_some() {
-        &["acks", "enable.idempotence"]
-    } else {
-        &["acks"]
-    };
+    let written: &[&str] = if idempotence.is_some() { &["acks", "enable.idempotence"] } else { &["acks"] };
     let config = settle_producer(config, written, args.at)?;
-    args.declared
-        .clients
-        .insert(name.clone(), Client::Producer((*config).clone()));
+    args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
     Ok((Implicit { name, new: true }, config))
 }
 
 fn request(args: &mut Args<'_>, request: RawRequest) -> Built {
     let name = args.text("as").unwrap_or_else(|| "answer".into());
     let name = request_name(args, name)?;
-    Ok(Command::Request {
-        name,
-        to: given(args.node("node")),
-        partition: given(args.partition("partition")),
-        request,
-    })
+    Ok(Command::Request { name, to: given(args.node("node")), partition: given(args.partition("partition")), request })
 }
 
 /// Declares a request by its name.
 fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError> {
     let taken = args.declared.clients.contains_key(&name) || args.declared.topics.contains_key(&name);
     if taken {
-        return Err(StoryError::new(
-            Code::NameTaken,
-            args.at,
-            name,
-            "a request has a name of its own",
-        ));
+        return Err(StoryError::new(Code::NameTaken, args.at, name, "a request has a name of its own"));
     }
     args.declared.requests.insert(name.clone());
     Ok(name)
@@ -475,19 +384,12 @@ pub fn request_produce(args: &mut Args<'_>) -> Built {
             "1" => Acks::Leader,
             "all" | "-1" => Acks::All,
             _ => Acks::Invalid(text.parse().map_err(|_| {
-                StoryError::new(
-                    Code::BadValue,
-                    at,
-                    quoted(&text),
-                    "0, 1, all or another small number is right here",
-                )
+                StoryError::new(Code::BadValue, at, quoted(&text), "0, 1, all or another small number is right here")
             })?),
         },
         Some((other, _)) => unreachable!("acks was read as {other:?}"),
     };
-    let timeout = args
-        .duration("timeout")
-        .map_or(30_000, |micros| (micros / 1_000) as i64);
+    let timeout = args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64);
     let records = records(args)?;
     let (numbered, transactional) = numbered(args)?;
     let produce = RawRequest::Produce {
@@ -563,9 +465,7 @@ pub fn request_fetch(args: &mut Args<'_>) -> Built {
 pub fn request_delete_records(args: &mut Args<'_>) -> Built {
     let delete = RawRequest::DeleteRecords {
         before: args.number("before").unwrap_or(-1),
-        timeout: args
-            .duration("timeout")
-            .map_or(30_000, |micros| (micros / 1_000) as i64),
+        timeout: args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64),
     };
     request(args, delete)
 }
@@ -586,25 +486,14 @@ pub fn consume(args: &mut Args<'_>) -> Built {
             Implicit { name, new: false }
         }
         _ => match args.declared.clients.get("consumer") {
-            Some(Client::Consumer) => Implicit {
-                name: "consumer".into(),
-                new: false,
-            },
+            Some(Client::Consumer) => Implicit { name: "consumer".into(), new: false },
             Some(_) => {
-                return Err(StoryError::new(
-                    Code::NameTaken,
-                    args.at,
-                    "consumer",
-                    "write by= and a consumer's name",
-                ));
+                return Err(StoryError::new(Code::NameTaken, args.at, "consumer", "write by= and a consumer's name"));
             }
             None => {
                 args.declared.client_name_is_free("consumer", args.at)?;
                 args.declared.clients.insert("consumer".into(), Client::Consumer);
-                Implicit {
-                    name: "consumer".into(),
-                    new: true,
-                }
+                Implicit { name: "consumer".into(), new: true }
             }
         },
     };
@@ -618,11 +507,7 @@ pub fn consume(args: &mut Args<'_>) -> Built {
 pub fn commit(args: &mut Args<'_>) -> Built {
     let by = args.text("by").unwrap_or_else(|| "consumer".into());
     args.declared.consumer(&by, args.at)?;
-    Ok(Command::Commit {
-        partition: given(args.partition("partition")),
-        by,
-        offset: args.number("offset"),
-    })
+    Ok(Command::Commit { partition: given(args.partition("partition")), by, offset: args.number("offset") })
 }
 
 /// All processes that a line names, in its order.
@@ -679,10 +564,7 @@ of_links! {
 }
 
 pub fn slow_disk(args: &mut Args<'_>) -> Built {
-    Ok(Command::SlowDisk {
-        brokers: nodes(args, "broker"),
-        per_append: within_run(args, "by")?,
-    })
+    Ok(Command::SlowDisk { brokers: nodes(args, "broker"), per_append: within_run(args, "by")? })
 }
 
 pub fn retention(args: &mut Args<'_>) -> Built {
@@ -694,17 +576,11 @@ pub fn retention(args: &mut Args<'_>) -> Built {
 }
 
 pub fn slow(args: &mut Args<'_>) -> Built {
-    Ok(Command::Slow {
-        links: given(args.links("connection")),
-        by: within_run(args, "by")?,
-    })
+    Ok(Command::Slow { links: given(args.links("connection")), by: within_run(args, "by")? })
 }
 
 pub fn step(args: &mut Args<'_>) -> Built {
-    Ok(Command::Step {
-        links: given(args.links("connection")),
-        count: args.number("count").unwrap_or(1),
-    })
+    Ok(Command::Step { links: given(args.links("connection")), count: args.number("count").unwrap_or(1) })
 }
 
 pub fn elect(args: &mut Args<'_>) -> Built {
@@ -712,11 +588,7 @@ pub fn elect(args: &mut Args<'_>) -> Built {
         "unclean" => ElectionType::Unclean,
         _ => ElectionType::Preferred,
     };
-    Ok(Command::Elect {
-        election,
-        partition: args.partition("partition"),
-        asked: asked(args)?,
-    })
+    Ok(Command::Elect { election, partition: args.partition("partition"), asked: asked(args)? })
 }
 
 pub fn reassign(args: &mut Args<'_>) -> Built {
@@ -757,21 +629,13 @@ fn plan(args: &mut Args<'_>) -> Result<Vec<(PartitionName, Vec<i32>)>, StoryErro
     }
     if plan.is_empty() {
         let expected = "partitions with their replicas follow, such as orders-0=4,2,3";
-        return Err(StoryError::new(
-            Code::MissingArgument,
-            args.at,
-            args.command.name,
-            expected,
-        ));
+        return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
     }
     Ok(plan)
 }
 
 pub fn unregister(args: &mut Args<'_>) -> Built {
-    Ok(Command::Unregister {
-        broker: given(args.node("broker")),
-        asked: asked(args)?,
-    })
+    Ok(Command::Unregister { broker: given(args.node("broker")), asked: asked(args)? })
 }
 
 /// The settings that a line gives, of which it needs one at least.
@@ -780,18 +644,9 @@ fn config_of(args: &mut Args<'_>, of: ConfigOf) -> Built {
         let known = args.command.extra.settings();
         let names = choices(known.iter().map(|setting| setting.name));
         let example = format!("a setting=value is needed; settings are {names}");
-        return Err(StoryError::new(
-            Code::MissingArgument,
-            args.at,
-            args.command.name,
-            example,
-        ));
+        return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, example));
     }
-    let settings = args
-        .extra
-        .iter()
-        .map(|(name, text, ..)| (name.clone(), text.clone()))
-        .collect();
+    let settings = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone())).collect();
     let asked = asked(args)?;
     Ok(Command::Config { of, settings, asked })
 }
@@ -843,9 +698,8 @@ pub fn config_producer(args: &mut Args<'_>) -> Built {
             let written = settings.iter().any(|(name, _)| name == setting.name);
             !written && after.get(setting.name) != before.get(setting.name)
         });
-        let settled: Vec<_> = settled
-            .filter_map(|setting| Some((setting.name.to_string(), after.get(setting.name)?)))
-            .collect();
+        let settled: Vec<_> =
+            settled.filter_map(|setting| Some((setting.name.to_string(), after.get(setting.name)?))).collect();
         settings.extend(settled);
     }
     args.declared.clients.insert(name, Client::Producer(*after));
@@ -893,34 +747,21 @@ pub fn run(args: &mut Args<'_>) -> Built {
 }
 
 pub fn run_to(args: &mut Args<'_>) -> Built {
-    Ok(Command::RunTo {
-        time: within_run(args, "time")?,
-        steps: args.number("steps").map(|steps| steps as u64),
-    })
+    Ok(Command::RunTo { time: within_run(args, "time")?, steps: args.number("steps").map(|steps| steps as u64) })
 }
 
 pub fn run_until(args: &mut Args<'_>) -> Built {
     let max = within_run(args, "max")?;
-    Ok(Command::RunUntil {
-        condition: args.condition()?,
-        max,
-    })
+    Ok(Command::RunUntil { condition: args.condition()?, max })
 }
 
 pub fn settle_cluster(args: &mut Args<'_>) -> Built {
-    Ok(Command::Settle {
-        max: within_run(args, "max")?,
-    })
+    Ok(Command::Settle { max: within_run(args, "max")? })
 }
 
 pub fn begin(args: &mut Args<'_>) -> Built {
     if std::mem::replace(&mut args.declared.begun, true) {
-        return Err(StoryError::new(
-            Code::NotPossible,
-            args.at,
-            "begin",
-            "a story begins once",
-        ));
+        return Err(StoryError::new(Code::NotPossible, args.at, "begin", "a story begins once"));
     }
     Ok(Command::Begin)
 }
@@ -930,18 +771,9 @@ pub fn say(args: &mut Args<'_>) -> Built {
         unreachable!("an id is a word");
     };
     if !args.declared.captions.insert(id.clone()) {
-        return Err(StoryError::new(
-            Code::NameTaken,
-            at,
-            id,
-            "every caption has an id of its own",
-        ));
+        return Err(StoryError::new(Code::NameTaken, at, id, "every caption has an id of its own"));
     }
-    Ok(Command::Say {
-        id,
-        headline: given(args.text("headline")),
-        text: args.text("text").unwrap_or_default(),
-    })
+    Ok(Command::Say { id, headline: given(args.text("headline")), text: args.text("text").unwrap_or_default() })
 }
 
 pub fn focus(args: &mut Args<'_>) -> Built {
@@ -961,12 +793,9 @@ pub fn pace(args: &mut Args<'_>) -> Built {
             _ => 1_000_000,
         }))),
         (_, None) => Ok(Command::Pace(Pace::Event)),
-        (_, Some((_, at))) => Err(StoryError::new(
-            Code::UnknownKey,
-            at,
-            "per-second",
-            "event pace has no rate; steady pace has one",
-        )),
+        (_, Some((_, at))) => {
+            Err(StoryError::new(Code::UnknownKey, at, "per-second", "event pace has no rate; steady pace has one"))
+        }
     }
 }
 
@@ -1071,10 +900,7 @@ pub fn print(args: &mut Args<'_>) -> Built {
         value: on("print.value").unwrap_or(true),
         max_messages: None,
     };
-    let formatter = Formatter {
-        max_messages: args.number("max-messages").map(|n| n as u64),
-        ..formatter
-    };
+    let formatter = Formatter { max_messages: args.number("max-messages").map(|n| n as u64), ..formatter };
     let is_consumer = matches!(args.declared.clients.get(&name), Some(Client::Consumer));
     if !is_consumer && formatter != Formatter::default() {
         let expected = "only a consumer has a formatter and a number of messages";

@@ -67,19 +67,11 @@ const fn fact(name: &'static str, kind: FactKind, help: &'static str) -> FactSpe
 }
 
 static REPLICA: &[FactSpec] = &[
-    fact(
-        "role",
-        FactKind::Text,
-        "leader, follower or offline, as this replica sees itself",
-    ),
+    fact("role", FactKind::Text, "leader, follower or offline, as this replica sees itself"),
     fact("epoch", FactKind::Number, "leader epoch it acts in"),
     fact("leo", FactKind::Number, "log end offset"),
     fact("hw", FactKind::Number, "high watermark as this replica knows it"),
-    fact(
-        "last-stable-offset",
-        FactKind::Number,
-        "up to where it lets read-committed consumers read",
-    ),
+    fact("last-stable-offset", FactKind::Number, "up to where it lets read-committed consumers read"),
     fact("log-start", FactKind::Number, "first offset it holds"),
     fact("flushed", FactKind::Number, "everything below is forced to disk"),
     fact("epochs", FactKind::Epochs, "leader epoch cache"),
@@ -95,97 +87,33 @@ static PARTITION: &[FactSpec] = &[
     fact("epoch", FactKind::Number, "leader epoch, as the controller has it"),
     fact("partition-epoch", FactKind::Number, "as the controller has it"),
     fact("isr", FactKind::Brokers, "as the controller has it"),
-    fact(
-        "elr",
-        FactKind::Brokers,
-        "eligible leader replicas, as the controller has them",
-    ),
-    fact(
-        "last-known-elr",
-        FactKind::Brokers,
-        "last known leader, as the controller has it",
-    ),
+    fact("elr", FactKind::Brokers, "eligible leader replicas, as the controller has them"),
+    fact("last-known-elr", FactKind::Brokers, "last known leader, as the controller has it"),
     fact("replicas", FactKind::Brokers, "assigned, as the controller has them"),
     fact("adding", FactKind::Brokers, "of those, the ones a reassignment adds"),
-    fact(
-        "removing",
-        FactKind::Brokers,
-        "of those, the ones a reassignment removes",
-    ),
+    fact("removing", FactKind::Brokers, "of those, the ones a reassignment removes"),
     fact("leo", FactKind::Number, "log end offset of the leader"),
     fact("hw", FactKind::Number, "high watermark of the leader"),
-    fact(
-        "last-stable-offset",
-        FactKind::Number,
-        "last stable offset of the leader",
-    ),
+    fact("last-stable-offset", FactKind::Number, "last stable offset of the leader"),
 ];
 static SERVER: &[FactSpec] = &[
-    fact(
-        "state",
-        FactKind::Text,
-        "starting, running, fenced, stopping, paused or down",
-    ),
+    fact("state", FactKind::Text, "starting, running, fenced, stopping, paused or down"),
     // Metrics of brokers.
-    fact(
-        "UnderReplicatedPartitions",
-        FactKind::Number,
-        "led here with assigned replicas outside the ISR",
-    ),
-    fact(
-        "UnderMinIsrPartitionCount",
-        FactKind::Number,
-        "led here with fewer ISR members than min.insync.replicas",
-    ),
-    fact(
-        "AtMinIsrPartitionCount",
-        FactKind::Number,
-        "led here with just as many ISR members as min.insync.replicas",
-    ),
+    fact("UnderReplicatedPartitions", FactKind::Number, "led here with assigned replicas outside the ISR"),
+    fact("UnderMinIsrPartitionCount", FactKind::Number, "led here with fewer ISR members than min.insync.replicas"),
+    fact("AtMinIsrPartitionCount", FactKind::Number, "led here with just as many ISR members as min.insync.replicas"),
     fact("LeaderCount", FactKind::Number, "partitions led here"),
     fact("PartitionCount", FactKind::Number, "replicas hosted here"),
-    fact(
-        "ReassigningPartitions",
-        FactKind::Number,
-        "led here while they are moved",
-    ),
-    fact(
-        "IsrShrinksPerSec",
-        FactKind::Number,
-        "shrinks confirmed by the controller since the process started",
-    ),
-    fact(
-        "IsrExpandsPerSec",
-        FactKind::Number,
-        "expansions confirmed by the controller since the process started",
-    ),
-    fact(
-        "FailedIsrUpdatesPerSec",
-        FactKind::Number,
-        "AlterPartition answers that were errors",
-    ),
+    fact("ReassigningPartitions", FactKind::Number, "led here while they are moved"),
+    fact("IsrShrinksPerSec", FactKind::Number, "shrinks confirmed by the controller since the process started"),
+    fact("IsrExpandsPerSec", FactKind::Number, "expansions confirmed by the controller since the process started"),
+    fact("FailedIsrUpdatesPerSec", FactKind::Number, "AlterPartition answers that were errors"),
     fact("ProducerIdCount", FactKind::Number, "producers remembered here"),
-    fact(
-        "MaxLag",
-        FactKind::Number,
-        "of the followed partitions: leader's high watermark minus own end, the largest",
-    ),
-    fact(
-        "FailedPartitionsCount",
-        FactKind::Number,
-        "followed partitions that are not fetched any more",
-    ),
+    fact("MaxLag", FactKind::Number, "of the followed partitions: leader's high watermark minus own end, the largest"),
+    fact("FailedPartitionsCount", FactKind::Number, "followed partitions that are not fetched any more"),
     // Metrics of the controller.
-    fact(
-        "OfflinePartitionsCount",
-        FactKind::Number,
-        "partitions without a leader",
-    ),
-    fact(
-        "PreferredReplicaImbalanceCount",
-        FactKind::Number,
-        "partitions not led by their preferred replica",
-    ),
+    fact("OfflinePartitionsCount", FactKind::Number, "partitions without a leader"),
+    fact("PreferredReplicaImbalanceCount", FactKind::Number, "partitions not led by their preferred replica"),
     fact("ActiveBrokerCount", FactKind::Number, "unfenced brokers"),
     fact("FencedBrokerCount", FactKind::Number, "fenced brokers"),
     fact("GlobalTopicCount", FactKind::Number, "topics"),
@@ -211,20 +139,12 @@ static PRODUCER: &[FactSpec] = &[
         FactKind::Number,
         "under which it numbers its batches; none without idempotence, or before it has one",
     ),
-    fact(
-        "producer-epoch",
-        FactKind::Number,
-        "in which it numbers batches at present",
-    ),
+    fact("producer-epoch", FactKind::Number, "in which it numbers batches at present"),
 ];
 static POSITION: &[FactSpec] = &[
     fact("position", FactKind::Number, "next offset it will read"),
     fact("saved", FactKind::Number, "offset in its own store"),
-    fact(
-        "lag",
-        FactKind::Number,
-        "high watermark of the last answer minus position",
-    ),
+    fact("lag", FactKind::Number, "high watermark of the last answer minus position"),
 ];
 static RECORD: &[FactSpec] = &[
     fact("key", FactKind::Text, "its key"),
@@ -235,11 +155,7 @@ static RECORD: &[FactSpec] = &[
     fact("producer-id", FactKind::Number, "of its batch, if that is numbered"),
     fact("producer-epoch", FactKind::Number, "of its batch, if that is numbered"),
     fact("sequence", FactKind::Number, "its own, if its batch is numbered"),
-    fact(
-        "control",
-        FactKind::Text,
-        "commit or abort, if a transaction coordinator wrote it",
-    ),
+    fact("control", FactKind::Text, "commit or abort, if a transaction coordinator wrote it"),
 ];
 static ANSWER: &[FactSpec] = &[
     fact(
@@ -247,27 +163,15 @@ static ANSWER: &[FactSpec] = &[
         FactKind::Text,
         "NONE, Kafka's name of the error, disconnected, waiting, not-expected (acks=0), or not-asked (refused by the tool)",
     ),
-    fact(
-        "message",
-        FactKind::Text,
-        "Kafka's text beside the first error of an administrator's request",
-    ),
+    fact("message", FactKind::Text, "Kafka's text beside the first error of an administrator's request"),
     fact("base-offset", FactKind::Number, "of a Produce"),
     fact("hw", FactKind::Number, "of a Fetch"),
     fact("last-stable-offset", FactKind::Number, "of a Fetch"),
     fact("records", FactKind::Number, "number of records of a Fetch"),
-    fact(
-        "aborted",
-        FactKind::Number,
-        "number of aborted transactions that a Fetch with read_committed names",
-    ),
+    fact("aborted", FactKind::Number, "number of aborted transactions that a Fetch with read_committed names"),
     fact("offset", FactKind::Number, "of a ListOffsets"),
     fact("low-watermark", FactKind::Number, "of a DeleteRecords"),
-    fact(
-        "leader",
-        FactKind::Broker,
-        "hint beside NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH",
-    ),
+    fact("leader", FactKind::Broker, "hint beside NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH"),
 ];
 static TIME: &[FactSpec] = &[
     fact("at", FactKind::Time, "since begin, or since a label"),
@@ -281,16 +185,8 @@ pub static SUBJECTS: &[(&str, &str, &[FactSpec])] = &[
     ("a broker or controller", "b1", SERVER),
     ("a producer", "order-service", PRODUCER),
     ("a consumer's position", "reporting.orders.placed-0", POSITION),
-    (
-        "a record, on the leader or on one broker",
-        "orders.placed-0@42, b2.orders.placed-0@42",
-        RECORD,
-    ),
-    (
-        "the answer to a raw request, or to an administrator",
-        "answer, or its name",
-        ANSWER,
-    ),
+    ("a record, on the leader or on one broker", "orders.placed-0@42, b2.orders.placed-0@42", RECORD),
+    ("the answer to a raw request, or to an administrator", "answer, or its name", ANSWER),
     ("time", "time", TIME),
 ];
 
@@ -325,16 +221,10 @@ impl Subject {
         if let Some((replica, offset)) = text.split_once('@') {
             let offset = offset.parse().map_err(|_| unknown(text, at, declared))?;
             return match Subject::read(replica, at, declared)? {
-                Subject::Replica { broker, partition } => Ok(Subject::Record {
-                    broker: Some(broker),
-                    partition,
-                    offset,
-                }),
-                Subject::Partition(partition) => Ok(Subject::Record {
-                    broker: None,
-                    partition,
-                    offset,
-                }),
+                Subject::Replica { broker, partition } => {
+                    Ok(Subject::Record { broker: Some(broker), partition, offset })
+                }
+                Subject::Partition(partition) => Ok(Subject::Record { broker: None, partition, offset }),
                 _ => Err(unknown(text, at, declared)),
             };
         }
@@ -346,20 +236,15 @@ impl Subject {
             };
         };
         match node(head, declared) {
-            Some(NodeName::Broker(broker)) => Ok(Subject::Replica {
-                broker,
-                partition: partition(rest, at, declared)?,
-            }),
-            Some(NodeName::Client(consumer)) if declared.consumer(&consumer, at).is_ok() => Ok(Subject::Position {
-                consumer,
-                partition: partition(rest, at, declared)?,
-            }),
-            _ if super::value::is_server_name(head) => Err(StoryError::new(
-                Code::UnknownBroker,
-                at,
-                head,
-                declared.brokers_sentence(),
-            )),
+            Some(NodeName::Broker(broker)) => {
+                Ok(Subject::Replica { broker, partition: partition(rest, at, declared)? })
+            }
+            Some(NodeName::Client(consumer)) if declared.consumer(&consumer, at).is_ok() => {
+                Ok(Subject::Position { consumer, partition: partition(rest, at, declared)? })
+            }
+            _ if super::value::is_server_name(head) => {
+                Err(StoryError::new(Code::UnknownBroker, at, head, declared.brokers_sentence()))
+            }
             _ => partition(text, at, declared).map(Subject::Partition),
         }
     }
@@ -367,9 +252,7 @@ impl Subject {
 
 fn unknown(text: &str, at: At, declared: &Declared) -> StoryError {
     let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
-    let names = topics
-        .chain(declared.clients.keys().cloned())
-        .chain(declared.requests.iter().cloned());
+    let names = topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().cloned());
     let expected = format!("one can ask about {}", choices(names.chain(["time".into()])));
     StoryError::new(Code::UnknownSubject, at, quoted(text), expected)
 }
@@ -424,14 +307,12 @@ impl Wanted {
             FactKind::Brokers if text.is_empty() => Ok(Wanted::Brokers(Set::new())),
             FactKind::Brokers => {
                 let ids: Option<Set<i32>> = text.split(',').map(|id| id.parse().ok()).collect();
-                ids.map(Wanted::Brokers)
-                    .ok_or_else(|| bad("broker ids such as 1,2,3 are right here"))
+                ids.map(Wanted::Brokers).ok_or_else(|| bad("broker ids such as 1,2,3 are right here"))
             }
             FactKind::Broker if text == "none" => Ok(Wanted::Broker(None)),
             FactKind::Broker => {
                 let id = text.parse().ok();
-                id.map(|id| Wanted::Broker(Some(id)))
-                    .ok_or_else(|| bad("a broker id or none is right here"))
+                id.map(|id| Wanted::Broker(Some(id))).ok_or_else(|| bad("a broker id or none is right here"))
             }
             FactKind::Epochs if text.is_empty() => Ok(Wanted::Epochs(Vec::new())),
             FactKind::Epochs => {
@@ -522,29 +403,19 @@ impl Condition {
         let about = Subject::read(subject.0, subject.1, declared)?;
         let known = about.facts();
         if facts.is_empty() {
-            let expected = format!(
-                "what to expect follows, such as {}",
-                choices(known.iter().map(|f| format!("{}=…", f.name)))
-            );
+            let expected =
+                format!("what to expect follows, such as {}", choices(known.iter().map(|f| format!("{}=…", f.name))));
             return Err(StoryError::new(Code::MissingArgument, subject.1, subject.0, expected));
         }
         let mut read = Vec::new();
         for (key, text, key_at, text_at) in facts {
             let Some(spec) = known.iter().find(|spec| spec.name == key) else {
-                let expected = format!(
-                    "one can ask {} about {}",
-                    choices(known.iter().map(|f| f.name)),
-                    subject.0
-                );
+                let expected = format!("one can ask {} about {}", choices(known.iter().map(|f| f.name)), subject.0);
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
             read.push((spec, Wanted::read(spec.kind, text, *text_at, declared)?));
         }
-        Ok(Condition {
-            subject: about,
-            subject_text: subject.0.into(),
-            facts: read,
-        })
+        Ok(Condition { subject: about, subject_text: subject.0.into(), facts: read })
     }
 }
 

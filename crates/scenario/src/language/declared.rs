@@ -51,10 +51,7 @@ impl Declared {
     }
 
     pub fn brokers_sentence(&self) -> String {
-        format!(
-            "this cluster has {}",
-            choices(self.brokers().map(|id| format!("b{id}")))
-        )
+        format!("this cluster has {}", choices(self.brokers().map(|id| format!("b{id}"))))
     }
 
     /// Takes it that a line which cannot be read declares what it seems to, so that later lines are not wrong because of it.
@@ -66,19 +63,13 @@ impl Declared {
         let name = name.to_string();
         match command {
             "cluster" => {
-                self.cluster.get_or_insert(DeclaredCluster {
-                    brokers: limits::BROKERS as i32,
-                    num_partitions: 1,
-                });
+                self.cluster.get_or_insert(DeclaredCluster { brokers: limits::BROKERS as i32, num_partitions: 1 });
             }
             "topic" => {
                 self.topics.entry(name).or_insert_with(|| limits::PARTITIONS as i32);
             }
             "producer" => {
-                let config = ProducerConfig {
-                    enable_idempotence: false,
-                    ..ProducerConfig::default()
-                };
+                let config = ProducerConfig { enable_idempotence: false, ..ProducerConfig::default() };
                 self.clients.entry(name).or_insert_with(|| Client::Producer(config));
             }
             "consumer" => {
@@ -103,10 +94,7 @@ impl Declared {
         match self.clients.get(name) {
             Some(Client::Producer(config)) => Ok(config),
             _ => {
-                let producers = self
-                    .clients
-                    .iter()
-                    .filter(|(_, client)| matches!(client, Client::Producer(_)));
+                let producers = self.clients.iter().filter(|(_, client)| matches!(client, Client::Producer(_)));
                 let expected = format!("producers are {}", choices(producers.map(|(name, _)| name)));
                 Err(StoryError::new(Code::UnknownClient, at, quoted(name), expected))
             }
@@ -128,12 +116,7 @@ impl Declared {
     pub fn client_name_is_free(&self, name: &str, at: At) -> Result<(), StoryError> {
         let taken = self.clients.contains_key(name) || self.topics.contains_key(name);
         if taken || is_server_name(name) || matches!(name, "all" | "time" | "admin" | "answer") {
-            return Err(StoryError::new(
-                Code::NameTaken,
-                at,
-                name,
-                "every client has a name of its own",
-            ));
+            return Err(StoryError::new(Code::NameTaken, at, name, "every client has a name of its own"));
         }
         if self.clients.len() >= limits::CLIENTS {
             let expected = format!("a story has at most {} clients", limits::CLIENTS);
@@ -149,11 +132,6 @@ impl Declared {
             return Ok(());
         }
         let expected = format!("a story sends at most {} records", limits::RECORDS);
-        Err(StoryError::new(
-            Code::OutOfBounds,
-            at,
-            self.records.to_string(),
-            expected,
-        ))
+        Err(StoryError::new(Code::OutOfBounds, at, self.records.to_string(), expected))
     }
 }

@@ -86,24 +86,14 @@ pub struct StoryError {
 
 impl StoryError {
     pub fn new(code: Code, at: (u32, u32), found: impl Into<String>, expected: impl Into<String>) -> Self {
-        StoryError {
-            code,
-            line: at.0,
-            column: at.1,
-            found: found.into(),
-            expected: expected.into(),
-        }
+        StoryError { code, line: at.0, column: at.1, found: found.into(), expected: expected.into() }
     }
 }
 
 impl fmt::Display for StoryError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let what = self.code.phrase().replacen("{}", &self.found, 1);
-        write!(
-            f,
-            "line {}, column {}: {what}; {}",
-            self.line, self.column, self.expected
-        )
+        write!(f, "line {}, column {}: {what}; {}", self.line, self.column, self.expected)
     }
 }
 
@@ -130,10 +120,7 @@ mod tests {
     #[test]
     fn the_sentence_says_place_found_and_right() {
         let error = StoryError::new(Code::UnknownBroker, (7, 12), "b9", "this cluster has b1, b2, b3");
-        assert_eq!(
-            error.to_string(),
-            "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3"
-        );
+        assert_eq!(error.to_string(), "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3");
     }
 
     #[test]

@@ -37,11 +37,7 @@ pub fn usage(spec: &Spec) -> String {
 
 fn argument(out: &mut String, arg: &Arg, written: &str) {
     let what = arg.kind.describe();
-    let help = if arg.help.is_empty() {
-        String::new()
-    } else {
-        format!("; {}", arg.help)
-    };
+    let help = if arg.help.is_empty() { String::new() } else { format!("; {}", arg.help) };
     let _ = writeln!(out, "- `{written}`: {what}{help}");
 }
 
@@ -78,23 +74,12 @@ pub fn page() -> String {
                 let _ = write!(out, "\nSettings:\n\n");
             }
             for setting in settings {
-                let default = if setting.default.is_empty() {
-                    "empty"
-                } else {
-                    setting.default
-                };
+                let default = if setting.default.is_empty() { "empty" } else { setting.default };
                 let _ = writeln!(out, "- `{}` (default {default}): {}", setting.name, setting.meaning);
             }
-            let lab = if spec.lab {
-                "The lab does it on a real cluster."
-            } else {
-                "The lab does not do it."
-            };
-            let menus: Vec<String> = spec
-                .menu
-                .iter()
-                .map(|(of, label)| format!("of a {}: “{label}”", of.name()))
-                .collect();
+            let lab = if spec.lab { "The lab does it on a real cluster." } else { "The lab does not do it." };
+            let menus: Vec<String> =
+                spec.menu.iter().map(|(of, label)| format!("of a {}: “{label}”", of.name())).collect();
             let menus = match menus.is_empty() {
                 true => String::new(),
                 false => format!(" In the menu {}.", menus.join("; ")),

@@ -48,10 +48,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
     let words = tokens(number, text)?;
     let Some(first) = words.first() else { return Ok(None) };
     let at = (number, first.column);
-    let second = words
-        .get(1)
-        .filter(|word| word.key.is_none())
-        .map(|word| word.text.as_str());
+    let second = words.get(1).filter(|word| word.key.is_none()).map(|word| word.text.as_str());
     let Some(spec) = find(&first.text, second).filter(|_| first.key.is_none()) else {
         return Err(unknown_command(first, at));
     };
@@ -60,13 +57,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
         let expected = "a story begins with a line such as cluster brokers=3";
         return Err(StoryError::new(Code::NoCluster, at, spec.name, expected));
     }
-    let mut args = Args {
-        at,
-        command: spec,
-        values: Vec::new(),
-        extra: Vec::new(),
-        declared,
-    };
+    let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared };
     read(&mut args, number, arguments)?;
     let command = (spec.build)(&mut args)?;
     Ok(Some(Line {
@@ -114,12 +105,7 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
         };
         let is_given = args.values.iter().any(|(given, ..)| *given == arg.name);
         if is_given && arg.need != Need::Many {
-            return Err(StoryError::new(
-                Code::KeyTwice,
-                (number, word.column),
-                arg.name,
-                "once is right",
-            ));
+            return Err(StoryError::new(Code::KeyTwice, (number, word.column), arg.name, "once is right"));
         }
         let value = arg.kind.read(&word.text, at, args.declared)?;
         args.values.push((arg.name, value, at));
@@ -132,10 +118,7 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
     if let Some(arg) = missing {
         let end = words.last().map_or(args.at, |word| (number, word.column));
         let after = words.last().map_or(spec.name.to_string(), |word| quoted(&word.whole()));
-        let by_key = spec
-            .keys
-            .iter()
-            .any(|key| key.name == arg.name && arg.need == Need::Must);
+        let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.need == Need::Must);
         let what = match by_key {
             true => format!("{}=… is needed: {}", arg.name, arg.kind.describe()),
             false => format!("{} is needed: {}", arg.name, arg.kind.describe()),
@@ -164,10 +147,9 @@ fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> R
     if !known {
         let own = spec.keys.iter().map(|arg| arg.name);
         let settings: Vec<&str> = match spec.extra {
-            Extra::Settings(registries) => registries
-                .iter()
-                .flat_map(|settings| settings.iter().map(|s| s.name))
-                .collect(),
+            Extra::Settings(registries) => {
+                registries.iter().flat_map(|settings| settings.iter().map(|s| s.name)).collect()
+            }
             Extra::Facts | Extra::Plan | Extra::Nothing => Vec::new(),
         };
         let all: Vec<&str> = own.chain(settings).collect();

@@ -127,47 +127,25 @@ pub struct Spec {
 }
 
 const fn must(name: &'static str, kind: Kind, help: &'static str) -> Arg {
-    Arg {
-        name,
-        kind,
-        need: Need::Must,
-        help,
-    }
+    Arg { name, kind, need: Need::Must, help }
 }
 
 const fn may(name: &'static str, kind: Kind, help: &'static str) -> Arg {
-    Arg {
-        name,
-        kind,
-        need: Need::May,
-        help,
-    }
+    Arg { name, kind, need: Need::May, help }
 }
 
 const fn many(name: &'static str, kind: Kind, help: &'static str) -> Arg {
-    Arg {
-        name,
-        kind,
-        need: Need::Many,
-        help,
-    }
+    Arg { name, kind, need: Need::Many, help }
 }
 
 const fn count(least: i64, most: i64) -> Kind {
     Kind::Count { least, most }
 }
 
-const LEADER_EPOCH: Arg = may(
-    "epoch",
-    count(0, i32::MAX as i64),
-    "leader epoch the client believes in; not checked when left out",
-);
+const LEADER_EPOCH: Arg =
+    may("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; not checked when left out");
 const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
-const REQUEST_NAME: Arg = may(
-    "as",
-    Kind::Name,
-    "name by which `expect` asks about the answer; `answer` when left out",
-);
+const REQUEST_NAME: Arg = may("as", Kind::Name, "name by which `expect` asks about the answer; `answer` when left out");
 /// Of what is asked of the controller.
 const ASKED: Arg = may(
     "as",
@@ -177,16 +155,9 @@ const ASKED: Arg = may(
 const EXCLUDE_INTERNAL: Arg = may("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
 const TRUE_PRINTS: &str = "true prints it; false when left out";
 const ISOLATION: Arg = may("isolation", Kind::Isolation, "read_uncommitted when left out");
-const REPLICAS: Arg = must(
-    "replicas",
-    Kind::Replicas,
-    "where it shall be, the preferred leader first",
-);
-const ADDITIONAL: Arg = may(
-    "additional",
-    Kind::Bool,
-    "false refuses it while another reassignment is under way; true when left out",
-);
+const REPLICAS: Arg = must("replicas", Kind::Replicas, "where it shall be, the preferred leader first");
+const ADDITIONAL: Arg =
+    may("additional", Kind::Bool, "false refuses it while another reassignment is under way; true when left out");
 const FACTOR_CHANGE: Arg = may(
     "allow-replication-factor-change",
     Kind::Bool,
@@ -199,16 +170,9 @@ static LINKS: &[Arg] = &[must("connection", Kind::Links, "")];
 const TO_NODE: Arg = must("node", Kind::Broker, "who is asked");
 const OF_PARTITION: Arg = must("partition", Kind::Partition, "");
 const WAIT: Arg = may("max", Kind::Duration, "longest wait; one minute when left out");
-const RECORD_COUNT: Arg = may(
-    "count",
-    count(1, limits::RECORDS_AT_ONCE),
-    "how many records; `{n}` in key and value is the number of each",
-);
-const RECORD_FIRST: Arg = may(
-    "first",
-    count(0, i64::MAX),
-    "number of the first record; 0 when left out",
-);
+const RECORD_COUNT: Arg =
+    may("count", count(1, limits::RECORDS_AT_ONCE), "how many records; `{n}` in key and value is the number of each");
+const RECORD_FIRST: Arg = may("first", count(0, i64::MAX), "number of the first record; 0 when left out");
 
 /// Every command.
 pub static COMMANDS: &[Spec] = &[
@@ -223,11 +187,7 @@ pub static COMMANDS: &[Spec] = &[
                 "broker processes, b1 onwards; one controller, c1, stands apart",
             ),
             may("racks", Kind::Racks, "rack of each broker"),
-            may(
-                "seed",
-                count(0, i64::MAX),
-                "decides latencies and time-outs within their ranges; 1 when left out",
-            ),
+            may("seed", count(0, i64::MAX), "decides latencies and time-outs within their ranges; 1 when left out"),
         ],
         extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
         help: "Starts a cluster and waits until every broker is unfenced. Static settings of brokers and controller go here.",
@@ -241,16 +201,8 @@ pub static COMMANDS: &[Spec] = &[
         words: &[must("name", Kind::NewTopic, "")],
         keys: &[
             may("assignment", Kind::Assignment, ""),
-            may(
-                "partitions",
-                count(1, limits::PARTITIONS),
-                "left to num.partitions when left out",
-            ),
-            may(
-                "replication-factor",
-                count(1, limits::BROKERS),
-                "left to default.replication.factor when left out",
-            ),
+            may("partitions", count(1, limits::PARTITIONS), "left to num.partitions when left out"),
+            may("replication-factor", count(1, limits::BROKERS), "left to default.replication.factor when left out"),
             ASKED,
         ],
         extra: Extra::Settings(&[TopicConfig::SETTINGS]),
@@ -264,20 +216,9 @@ pub static COMMANDS: &[Spec] = &[
         group: Group::Administration,
         words: &[
             must("topic", Kind::Topic, ""),
-            must(
-                "count",
-                count(1, limits::PARTITIONS),
-                "how many it shall have, those it has included",
-            ),
+            must("count", count(1, limits::PARTITIONS), "how many it shall have, those it has included"),
         ],
-        keys: &[
-            may(
-                "assignment",
-                Kind::Assignment,
-                "of the new ones; left to the controller when left out",
-            ),
-            ASKED,
-        ],
+        keys: &[may("assignment", Kind::Assignment, "of the new ones; left to the controller when left out"), ASKED],
         extra: Extra::Nothing,
         help: "kafka-topics --alter --partitions: a topic gets more partitions. Records stay where they are.",
         menu: &[(MenuOf::Topic, "Add partitions")],
@@ -320,10 +261,7 @@ pub static COMMANDS: &[Spec] = &[
     Spec {
         name: "produce",
         group: Group::Clients,
-        words: &[
-            must("topic", Kind::Topic, ""),
-            may("key", Kind::Text, "the same as key="),
-        ],
+        words: &[must("topic", Kind::Topic, ""), may("key", Kind::Text, "the same as key=")],
         keys: &[
             may("key", Kind::Text, ""),
             may("value", Kind::Text, "the key's text when left out"),
@@ -346,11 +284,7 @@ pub static COMMANDS: &[Spec] = &[
                 count(1, limits::RATE),
                 "records per second, one by one, as time goes on; all at once when left out",
             ),
-            may(
-                "from",
-                Kind::Name,
-                "the producer; `producer` when left out, introduced by its first record",
-            ),
+            may("from", Kind::Name, "the producer; `producer` when left out, introduced by its first record"),
         ],
         extra: Extra::Nothing,
         help: "Hands records to a Java producer's send(): metadata, partitioner, batching, retries are the client's.",
@@ -382,32 +316,16 @@ pub static COMMANDS: &[Spec] = &[
             may("value", Kind::Text, "the key's text when left out"),
             RECORD_COUNT,
             RECORD_FIRST,
-            may(
-                "timeout",
-                Kind::Duration,
-                "how long the broker may park it; 30s when left out",
-            ),
+            may("timeout", Kind::Duration, "how long the broker may park it; 30s when left out"),
             may(
                 "producer-id",
                 count(0, i64::MAX),
                 "as an idempotent producer numbers its batches; not numbered when left out",
             ),
             may("producer-epoch", PRODUCER_EPOCH, "with a producer id; 0 when left out"),
-            may(
-                "sequence",
-                count(0, i32::MAX as i64),
-                "of the first record, with a producer id; 0 when left out",
-            ),
-            may(
-                "transactional",
-                Kind::Bool,
-                "part of a transaction of that producer; false when left out",
-            ),
-            may(
-                "corrupt",
-                Kind::Bool,
-                "bits of the batch have changed on the way; false when left out",
-            ),
+            may("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; 0 when left out"),
+            may("transactional", Kind::Bool, "part of a transaction of that producer; false when left out"),
+            may("corrupt", Kind::Bool, "bits of the batch have changed on the way; false when left out"),
             REQUEST_NAME,
         ],
         extra: Extra::Nothing,
@@ -424,11 +342,7 @@ pub static COMMANDS: &[Spec] = &[
             must("producer-id", count(0, i64::MAX), "whose transaction ends"),
             may("producer-epoch", PRODUCER_EPOCH, "0 when left out"),
             must("result", Kind::Word(&["commit", "abort"]), ""),
-            may(
-                "coordinator-epoch",
-                count(0, i32::MAX as i64),
-                "of the transaction coordinator; 0 when left out",
-            ),
+            may("coordinator-epoch", count(0, i32::MAX as i64), "of the transaction coordinator; 0 when left out"),
             may(
                 "transaction-version",
                 count(0, 2),
@@ -450,16 +364,8 @@ pub static COMMANDS: &[Spec] = &[
             must("offset", count(0, i64::MAX), "first offset wanted"),
             LEADER_EPOCH,
             ISOLATION,
-            may(
-                "reader",
-                Kind::Word(&["consumer", "debugging"]),
-                "debugging reads to the log end, from any replica",
-            ),
-            may(
-                "wait",
-                Kind::Duration,
-                "how long the broker may park it; 0 when left out",
-            ),
+            may("reader", Kind::Word(&["consumer", "debugging"]), "debugging reads to the log end, from any replica"),
+            may("wait", Kind::Duration, "how long the broker may park it; 0 when left out"),
             may("min-bytes", count(0, i32::MAX as i64), "1 when left out"),
             REQUEST_NAME,
         ],
@@ -474,16 +380,8 @@ pub static COMMANDS: &[Spec] = &[
         group: Group::Clients,
         words: &[TO_NODE, OF_PARTITION],
         keys: &[
-            may(
-                "before",
-                count(0, i64::MAX),
-                "records below this offset go; all that are committed when left out",
-            ),
-            may(
-                "timeout",
-                Kind::Duration,
-                "how long the broker may wait for the other replicas; 30s when left out",
-            ),
+            may("before", count(0, i64::MAX), "records below this offset go; all that are committed when left out"),
+            may("timeout", Kind::Duration, "how long the broker may wait for the other replicas; 30s when left out"),
             REQUEST_NAME,
         ],
         extra: Extra::Nothing,
@@ -508,16 +406,8 @@ pub static COMMANDS: &[Spec] = &[
         group: Group::Clients,
         words: &[OF_PARTITION],
         keys: &[
-            may(
-                "from",
-                Kind::StartPosition,
-                "earliest when left out; saved = from its own store, else the earliest",
-            ),
-            may(
-                "by",
-                Kind::Name,
-                "the consumer; `consumer` when left out, introduced by its first use",
-            ),
+            may("from", Kind::StartPosition, "earliest when left out; saved = from its own store, else the earliest"),
+            may("by", Kind::Name, "the consumer; `consumer` when left out, introduced by its first use"),
         ],
         extra: Extra::Nothing,
         help: "Assigns a partition to a consumer, which reads on from there for as long as it runs.",
@@ -769,10 +659,7 @@ pub static COMMANDS: &[Spec] = &[
         keys: &[ASKED],
         extra: Extra::Nothing,
         help: "kafka-leader-election.",
-        menu: &[
-            (MenuOf::Partition, "Elect a leader"),
-            (MenuOf::Cluster, "Elect leaders everywhere"),
-        ],
+        menu: &[(MenuOf::Partition, "Elect a leader"), (MenuOf::Cluster, "Elect leaders everywhere")],
         lab: true,
         build: build::elect,
     },
@@ -904,11 +791,7 @@ pub static COMMANDS: &[Spec] = &[
         name: "run to",
         group: Group::Time,
         words: &[must("time", Kind::Duration, "since begin")],
-        keys: &[may(
-            "steps",
-            count(0, i64::MAX),
-            "only so many of the steps due at that very moment",
-        )],
+        keys: &[may("steps", count(0, i64::MAX), "only so many of the steps due at that very moment")],
         extra: Extra::Nothing,
         help: "Goes on to a moment; written by the page to place what a person did.",
         menu: &[],
@@ -978,11 +861,7 @@ pub static COMMANDS: &[Spec] = &[
         name: "pace",
         group: Group::Telling,
         words: &[must("pace", Kind::Word(&["event", "steady"]), "")],
-        keys: &[may(
-            "per-second",
-            Kind::Duration,
-            "of steady pace: model time per second; 1s when left out",
-        )],
+        keys: &[may("per-second", Kind::Duration, "of steady pace: model time per second; 1s when left out")],
         extra: Extra::Nothing,
         help: "How fast the page plays from here on: by events, or at a steady rate.",
         menu: &[],
@@ -1065,11 +944,7 @@ pub static COMMANDS: &[Spec] = &[
     Spec {
         name: "get-offsets",
         group: Group::Checking,
-        words: &[may(
-            "of",
-            Kind::Thing,
-            "a topic or a partition; every partition when left out",
-        )],
+        words: &[may("of", Kind::Thing, "a topic or a partition; every partition when left out")],
         keys: &[
             may(
                 "time",
@@ -1121,11 +996,7 @@ pub static COMMANDS: &[Spec] = &[
     Spec {
         name: "print",
         group: Group::Checking,
-        words: &[must(
-            "name",
-            Kind::Name,
-            "of a producer, a consumer, or what was asked of the controller",
-        )],
+        words: &[must("name", Kind::Name, "of a producer, a consumer, or what was asked of the controller")],
         keys: &[
             may("print.timestamp", Kind::Bool, TRUE_PRINTS),
             may("print.partition", Kind::Bool, TRUE_PRINTS),
@@ -1134,11 +1005,7 @@ pub static COMMANDS: &[Spec] = &[
             may("print.headers", Kind::Bool, TRUE_PRINTS),
             may("print.key", Kind::Bool, TRUE_PRINTS),
             may("print.value", Kind::Bool, "true when left out"),
-            may(
-                "max-messages",
-                count(1, limits::RECORDS as i64),
-                "after which a consumer ends",
-            ),
+            may("max-messages", count(1, limits::RECORDS as i64), "after which a consumer ends"),
         ],
         extra: Extra::Nothing,
         help: "Prints what a tool has printed so far: kafka-console-producer, kafka-console-consumer with its formatter, or the tool whose request was answered.",
@@ -1176,18 +1043,10 @@ mod tests {
     #[test]
     fn names_are_distinct_and_arguments_stand_in_order() {
         for (place, spec) in COMMANDS.iter().enumerate() {
-            assert!(
-                COMMANDS[..place].iter().all(|other| other.name != spec.name),
-                "{}",
-                spec.name
-            );
+            assert!(COMMANDS[..place].iter().all(|other| other.name != spec.name), "{}", spec.name);
             let optional = spec.words.iter().skip_while(|arg| arg.need == Need::Must);
             assert!(optional.clone().all(|arg| arg.need != Need::Must), "{}", spec.name);
-            assert!(
-                spec.words.iter().rev().skip(1).all(|arg| arg.need != Need::Many),
-                "{}",
-                spec.name
-            );
+            assert!(spec.words.iter().rev().skip(1).all(|arg| arg.need != Need::Many), "{}", spec.name);
         }
     }
 

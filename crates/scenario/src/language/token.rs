@@ -45,13 +45,7 @@ pub fn tokens(line: u32, text: &str) -> Result<Vec<Token>, StoryError> {
 
 fn word(line: u32, rest: &mut std::iter::Peekable<impl Iterator<Item = (char, u32)>>) -> Result<Token, StoryError> {
     let column = rest.peek().map_or(1, |(_, column)| *column);
-    let mut token = Token {
-        key: None,
-        text: String::new(),
-        column,
-        text_column: column,
-        end: column,
-    };
+    let mut token = Token { key: None, text: String::new(), column, text_column: column, end: column };
     let mut quoted_from = None;
     let mut was_quoted = false;
     while let Some((c, at)) = rest.next_if(|(c, _)| quoted_from.is_some() || !c.is_whitespace()) {
@@ -76,12 +70,7 @@ fn word(line: u32, rest: &mut std::iter::Peekable<impl Iterator<Item = (char, u3
             }
             (c, _) if c.is_control() => {
                 let found = format!("U+{:04X}", u32::from(c));
-                return Err(StoryError::new(
-                    Code::ControlCharacter,
-                    (line, at),
-                    found,
-                    "plain text is right",
-                ));
+                return Err(StoryError::new(Code::ControlCharacter, (line, at), found, "plain text is right"));
             }
             (c, _) => token.text.push(c),
         }
@@ -90,12 +79,7 @@ fn word(line: u32, rest: &mut std::iter::Peekable<impl Iterator<Item = (char, u3
         Some(at) => {
             let found: String = token.text.chars().take(20).collect();
             let expected = "a closing \" belongs on the same line";
-            Err(StoryError::new(
-                Code::UnclosedQuote,
-                (line, at),
-                format!("\"{found}"),
-                expected,
-            ))
+            Err(StoryError::new(Code::UnclosedQuote, (line, at), format!("\"{found}"), expected))
         }
         None => Ok(token),
     }
@@ -107,10 +91,7 @@ mod tests {
 
     fn check(text: &str, expected: &[(&str, &str, u32)]) {
         let found = tokens(1, text).unwrap();
-        let found: Vec<_> = found
-            .iter()
-            .map(|t| (t.key.as_deref().unwrap_or(""), t.text.as_str(), t.column))
-            .collect();
+        let found: Vec<_> = found.iter().map(|t| (t.key.as_deref().unwrap_or(""), t.text.as_str(), t.column)).collect();
         assert_eq!(found, expected, "{text}");
     }
 
@@ -119,14 +100,8 @@ mod tests {
         check("", &[]);
         check("  # only a comment", &[]);
         check("crash b1 # now", &[("", "crash", 1), ("", "b1", 7)]);
-        check(
-            "produce t k#1 acks=1",
-            &[("", "produce", 1), ("", "t", 9), ("", "k#1", 11), ("acks", "1", 15)],
-        );
-        check(
-            r#"say a "b  c" text="d=e""#,
-            &[("", "say", 1), ("", "a", 5), ("", "b  c", 7), ("text", "d=e", 14)],
-        );
+        check("produce t k#1 acks=1", &[("", "produce", 1), ("", "t", 9), ("", "k#1", 11), ("acks", "1", 15)]);
+        check(r#"say a "b  c" text="d=e""#, &[("", "say", 1), ("", "a", 5), ("", "b  c", 7), ("text", "d=e", 14)]);
         check(r#"x "a \"b\" \\""#, &[("", "x", 1), ("", r#"a "b" \"#, 3)]);
         check(r#""a=b""#, &[("", "a=b", 1)]);
         check(r#""a\tb""#, &[("", "a\tb", 1)]);

@@ -90,10 +90,7 @@ pub const PURPOSES: [(&str, Purpose); 6] = [
 
 /// `fetch`, `alter-partition`, …
 pub fn purpose_name(purpose: Purpose) -> &'static str {
-    PURPOSES
-        .iter()
-        .find(|(_, p)| *p == purpose)
-        .map_or("client", |(name, _)| name)
+    PURPOSES.iter().find(|(_, p)| *p == purpose).map_or("client", |(name, _)| name)
 }
 
 /// What an argument is.
@@ -208,14 +205,7 @@ impl Kind {
 
     /// Reads an argument.
     pub fn read(self, text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
-        let bad = || {
-            StoryError::new(
-                Code::BadValue,
-                at,
-                quoted(text),
-                format!("{} is right here", self.describe()),
-            )
-        };
+        let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("{} is right here", self.describe()));
         match self {
             Kind::Broker => Ok(Value::Node(broker(text, at, declared)?)),
             Kind::Server => Ok(Value::Node(server(text, at, declared)?)),
@@ -268,17 +258,13 @@ impl Kind {
                 "earliest" => Ok(Value::StartPosition(StartPosition::Earliest)),
                 "latest" => Ok(Value::StartPosition(StartPosition::Latest)),
                 "saved" => Ok(Value::StartPosition(StartPosition::Saved)),
-                _ => whole(text)
-                    .map(|n| Value::StartPosition(StartPosition::Offset(Offset(n))))
-                    .ok_or_else(bad),
+                _ => whole(text).map(|n| Value::StartPosition(StartPosition::Offset(Offset(n)))).ok_or_else(bad),
             },
             Kind::OffsetSpec => match text {
                 "latest" => Ok(Value::OffsetSpec(OffsetSpec::Latest)),
                 "earliest" => Ok(Value::OffsetSpec(OffsetSpec::Earliest)),
                 "max-timestamp" => Ok(Value::OffsetSpec(OffsetSpec::MaxTimestamp)),
-                _ => whole(text)
-                    .map(|n| Value::OffsetSpec(OffsetSpec::Timestamp(n)))
-                    .ok_or_else(bad),
+                _ => whole(text).map(|n| Value::OffsetSpec(OffsetSpec::Timestamp(n))).ok_or_else(bad),
             },
             Kind::Word(words) => match words.contains(&text) {
                 true => Ok(Value::Text(text.into())),
@@ -291,11 +277,7 @@ impl Kind {
 /// A word as an error shows it: within quotes where it would not be seen otherwise.
 pub fn quoted(text: &str) -> String {
     let shown: String = text.chars().take(40).collect();
-    if shown.is_empty() || shown.contains(' ') {
-        format!("\"{shown}\"")
-    } else {
-        shown
-    }
+    if shown.is_empty() || shown.contains(' ') { format!("\"{shown}\"") } else { shown }
 }
 
 fn is_name(text: &str) -> bool {
@@ -307,8 +289,7 @@ fn is_name(text: &str) -> bool {
 
 /// Whether a word would be read as a broker or controller.
 pub fn is_server_name(text: &str) -> bool {
-    text.strip_prefix(['b', 'c'])
-        .is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()))
+    text.strip_prefix(['b', 'c']).is_some_and(|digits| !digits.is_empty() && digits.bytes().all(|b| b.is_ascii_digit()))
 }
 
 fn name(text: &str, at: At) -> Result<String, StoryError> {
@@ -331,12 +312,7 @@ fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryErro
         return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
     }
     if declared.topics.contains_key(text) {
-        return Err(StoryError::new(
-            Code::NameTaken,
-            at,
-            text,
-            "every topic is created once",
-        ));
+        return Err(StoryError::new(Code::NameTaken, at, text, "every topic is created once"));
     }
     if declared.topics.len() >= limits::TOPICS {
         let expected = format!("a story has at most {} topics", limits::TOPICS);
@@ -346,18 +322,10 @@ fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryErro
 }
 
 fn broker(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryError> {
-    let id = text
-        .strip_prefix('b')
-        .and_then(whole)
-        .and_then(|id| i32::try_from(id).ok());
+    let id = text.strip_prefix('b').and_then(whole).and_then(|id| i32::try_from(id).ok());
     match id.filter(|id| declared.brokers().contains(id)) {
         Some(id) => Ok(NodeName::Broker(id)),
-        None => Err(StoryError::new(
-            Code::UnknownBroker,
-            at,
-            quoted(text),
-            declared.brokers_sentence(),
-        )),
+        None => Err(StoryError::new(Code::UnknownBroker, at, quoted(text), declared.brokers_sentence())),
     }
 }
 
@@ -374,33 +342,22 @@ fn server(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryErro
 
 /// Any process by its name.
 pub fn node(text: &str, declared: &Declared) -> Option<NodeName> {
-    server(text, (0, 0), declared).ok().or_else(|| {
-        declared
-            .clients
-            .contains_key(text)
-            .then(|| NodeName::Client(text.into()))
-    })
+    server(text, (0, 0), declared)
+        .ok()
+        .or_else(|| declared.clients.contains_key(text).then(|| NodeName::Client(text.into())))
 }
 
 pub fn partition(text: &str, at: At, declared: &Declared) -> Result<PartitionName, StoryError> {
-    let parts = text
-        .rsplit_once('-')
-        .and_then(|(topic, index)| Some((topic, whole(index)?)));
+    let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, whole(index)?)));
     let Some((topic, index)) = parts else {
         let expected = format!("{} is right here", Kind::Partition.describe());
         return Err(StoryError::new(Code::UnknownPartition, at, quoted(text), expected));
     };
     let partitions = declared.topic(topic, at)?;
     match i32::try_from(index).ok().filter(|index| *index < partitions) {
-        Some(partition) => Ok(PartitionName {
-            topic: topic.into(),
-            partition,
-        }),
+        Some(partition) => Ok(PartitionName { topic: topic.into(), partition }),
         None => {
-            let expected = format!(
-                "{topic} has {}",
-                choices((0..partitions).map(|p| format!("{topic}-{p}")))
-            );
+            let expected = format!("{topic} has {}", choices((0..partitions).map(|p| format!("{topic}-{p}"))));
             Err(StoryError::new(Code::UnknownPartition, at, quoted(text), expected))
         }
     }
@@ -428,33 +385,19 @@ fn links(text: &str, at: At, declared: &Declared) -> Result<LinksName, StoryErro
         Some((ends, purpose)) => match PURPOSES.iter().find(|(name, _)| *name == purpose) {
             Some((_, purpose)) => (ends, Some(*purpose)),
             None => {
-                return Err(unknown(format!(
-                    "a purpose is one of {}",
-                    choices(PURPOSES.map(|p| p.0))
-                )));
+                return Err(unknown(format!("a purpose is one of {}", choices(PURPOSES.map(|p| p.0)))));
             }
         },
     };
     // A client's name may hold dashes: the right dash is the one with a process on either side.
-    let found = ends
-        .char_indices()
-        .filter(|(_, c)| matches!(c, '-' | '>'))
-        .find_map(|(place, c)| {
-            let (from, to) = (node(&ends[..place], declared)?, node(&ends[place + 1..], declared)?);
-            (from != to).then_some(LinkName {
-                from,
-                to,
-                purpose,
-                both_ways: c == '-',
-            })
-        });
+    let found = ends.char_indices().filter(|(_, c)| matches!(c, '-' | '>')).find_map(|(place, c)| {
+        let (from, to) = (node(&ends[..place], declared)?, node(&ends[place + 1..], declared)?);
+        (from != to).then_some(LinkName { from, to, purpose, both_ways: c == '-' })
+    });
     found.map(LinksName::One).ok_or_else(|| {
         let processes = declared.brokers().map(|id| format!("b{id}")).chain(["c1".to_string()]);
         let clients = declared.clients.keys().cloned();
-        unknown(format!(
-            "write b3-b1, b2>b1 or b2>b1:fetch; the processes are {}",
-            choices(processes.chain(clients))
-        ))
+        unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; the processes are {}", choices(processes.chain(clients))))
     })
 }
 
@@ -512,12 +455,8 @@ pub fn print_duration(micros: u64) -> String {
 }
 
 fn headers(text: &str) -> Option<Vec<(String, String)>> {
-    let pairs = text
-        .split(',')
-        .map(|pair| pair.split_once(':').filter(|(key, _)| !key.is_empty()));
-    pairs
-        .map(|pair| pair.map(|(key, value)| (key.into(), value.into())))
-        .collect()
+    let pairs = text.split(',').map(|pair| pair.split_once(':').filter(|(key, _)| !key.is_empty()));
+    pairs.map(|pair| pair.map(|(key, value)| (key.into(), value.into()))).collect()
 }
 
 /// The replicas of one partition: `1,2,3`.
@@ -541,9 +480,7 @@ fn replicas(list: &str, kind: Kind, at: At, declared: &Declared) -> Result<Vec<i
 
 fn assignment(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
     let lists = text.split('/');
-    let partitions: Result<Vec<_>, _> = lists
-        .map(|list| replicas(list, Kind::Assignment, at, declared))
-        .collect();
+    let partitions: Result<Vec<_>, _> = lists.map(|list| replicas(list, Kind::Assignment, at, declared)).collect();
     let partitions = partitions?;
     let same_length = partitions.iter().all(|replicas| replicas.len() == partitions[0].len());
     if !same_length {

@@ -30,21 +30,12 @@ use super::topics::ids;
 /// What was asked of the controller and answered or not, up to a position: commands with what they have printed, oldest
 /// first. Of a plan for `kafka-reassign-partitions` its file comes before it.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
-    let asked = history
-        .choices()
-        .iter()
-        .filter(|(_, choice)| asks_controller(&choice.act));
-    let tags: Vec<u32> = asked
-        .map(|(at, _)| *at as u32)
-        .filter(|tag| Position::from(*tag) < to)
-        .collect();
+    let asked = history.choices().iter().filter(|(_, choice)| asks_controller(&choice.act));
+    let tags: Vec<u32> = asked.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to).collect();
     let mut printed = Vec::new();
     for tag in tags {
         if let Some(Request::AlterPartitionReassignments(moved)) = request_at(history, tag) {
-            let plan = moved
-                .partitions
-                .iter()
-                .filter_map(|of| Some((of, of.replicas.as_deref()?)));
+            let plan = moved.partitions.iter().filter_map(|of| Some((of, of.replicas.as_deref()?)));
             let plan = plan.map(|(of, replicas)| (&*of.partition.topic, of.partition.partition, replicas));
             if moved.partitions.iter().any(|of| of.replicas.is_some()) {
                 printed.push(Printout::of("cat plan.json".into(), json(plan) + "\n"));
@@ -56,11 +47,7 @@ pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
 }
 
 fn asks_controller(act: &Act) -> bool {
-    let Act::Operate(Operation::Command {
-        command: Command::Request { to, .. },
-        ..
-    }) = act
-    else {
+    let Act::Operate(Operation::Command { command: Command::Request { to, .. }, .. }) = act else {
         return false;
     };
     matches!(to, NodeId::Controller(_))
@@ -68,10 +55,7 @@ fn asks_controller(act: &Act) -> bool {
 
 fn request_at(history: &History, tag: u32) -> Option<Request> {
     match history.act_at(Position::from(tag)) {
-        Act::Operate(Operation::Command {
-            command: Command::Request { request, .. },
-            ..
-        }) => Some(*request),
+        Act::Operate(Operation::Command { command: Command::Request { request, .. }, .. }) => Some(*request),
         _ => None,
     }
 }
@@ -160,11 +144,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         },
         Request::AlterPartitionReassignments(request) => {
             let executes = executes(request);
-            let mut output = if executes {
-                current_assignment(request, before)
-            } else {
-                String::new()
-            };
+            let mut output = if executes { current_assignment(request, before) } else { String::new() };
             match (answer, response) {
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
                     output.push_str(&reassigned(executes, &response.partitions));
@@ -206,11 +186,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         },
         _ => return None,
     };
-    Some(Printout {
-        command,
-        output,
-        done: answer.is_some(),
-    })
+    Some(Printout { command, output, done: answer.is_some() })
 }
 
 /// What the tool does not even ask for. Source: TopicCommandOptions.checkArgs; observed on 4.3.1.
@@ -230,9 +206,7 @@ fn assignment_mistake(assignment: &[&Vec<BrokerId>]) -> Option<String> {
         let twice = (1..replicas.len()).find(|at| replicas[..*at].contains(&replicas[*at]));
         if let Some(at) = twice {
             let id = replicas[at].0;
-            return Some(format!(
-                "Partition replica lists may not contain duplicate entries: {id}"
-            ));
+            return Some(format!("Partition replica lists may not contain duplicate entries: {id}"));
         }
         if replicas.len() != assignment[0].len() {
             let ids = ids(replicas).replace(',', ", ");
@@ -311,10 +285,7 @@ fn create_command(topic: &CreatableTopic) -> String {
         Placement::Assignment(assignment) => {
             let _ = write!(command, " --replica-assignment {}", assignment_text(assignment));
         }
-        Placement::Automatic {
-            partitions,
-            replication_factor,
-        } => {
+        Placement::Automatic { partitions, replication_factor } => {
             for (option, number) in [("partitions", partitions), ("replication-factor", replication_factor)] {
                 if *number != -1 {
                     let _ = write!(command, " --{option} {number}");
@@ -336,11 +307,7 @@ fn assignment_text(assignment: &[Vec<BrokerId>]) -> String {
 
 /// An assignment is given for all partitions, those that are there among them.
 fn partitions_command(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> String {
-    let CreatePartitionsRequest {
-        topic,
-        count,
-        assignments,
-    } = request;
+    let CreatePartitionsRequest { topic, count, assignments } = request;
     let mut command = format!("kafka-topics.sh --alter --topic {topic} --partitions {count}");
     if let Some(new) = assignments {
         let all: Vec<Vec<BrokerId>> = assigned.iter().chain(new).cloned().collect();
@@ -367,10 +334,7 @@ fn configs_command(request: &AlterConfigsRequest) -> String {
         ConfigResource::Cluster => command += " --entity-type brokers --entity-default",
     }
     let joined = |of: &mut dyn Iterator<Item = String>| of.collect::<Vec<_>>().join(",");
-    let set = request
-        .configs
-        .iter()
-        .filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
+    let set = request.configs.iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
     let set = joined(&mut { set });
     let deleted = request.configs.iter().filter(|(_, value)| value.is_none());
     let deleted = joined(&mut deleted.map(|(name, _)| name.to_string()));
@@ -413,28 +377,17 @@ fn elected(request: &ElectLeadersRequest, response: &ElectLeadersResponse) -> St
     let mut out = String::new();
     if !succeeded.is_empty() {
         let names = succeeded.join(", ");
-        let _ = writeln!(
-            out,
-            "Successfully completed leader election ({election}) for partitions {names}"
-        );
+        let _ = writeln!(out, "Successfully completed leader election ({election}) for partitions {names}");
     }
     if !needless.is_empty() {
-        let _ = writeln!(
-            out,
-            "Valid replica already elected for partitions {}",
-            needless.join(", ")
-        );
+        let _ = writeln!(out, "Valid replica already elected for partitions {}", needless.join(", "));
     }
     let mut suppressed = Vec::new();
     for (name, error, message) in &response.partitions {
         if matches!(error, ErrorCode::None | ErrorCode::ElectionNotNeeded) {
             continue;
         }
-        let exception = format!(
-            "{}: {}",
-            error.exception(),
-            message.as_deref().unwrap_or(error.message())
-        );
+        let exception = format!("{}: {}", error.exception(), message.as_deref().unwrap_or(error.message()));
         let _ = writeln!(
             out,
             "Error completing leader election ({election}) for partition: {}: {exception}",
@@ -444,10 +397,7 @@ fn elected(request: &ElectLeadersRequest, response: &ElectLeadersResponse) -> St
     }
     if !suppressed.is_empty() {
         let failure = format!("{} replica(s) could not be elected", suppressed.len());
-        let _ = writeln!(
-            out,
-            "{failure}\norg.apache.kafka.tools.AdminCommandFailedException: {failure}"
-        );
+        let _ = writeln!(out, "{failure}\norg.apache.kafka.tools.AdminCommandFailedException: {failure}");
         for exception in suppressed {
             let _ = writeln!(out, "\tSuppressed: {exception}");
         }
@@ -463,11 +413,7 @@ fn partition_text(name: &NamedPartition) -> String {
 fn reassign_command(request: &AlterPartitionReassignmentsRequest, under_way: bool) -> String {
     let executes = executes(request);
     let mut command = String::from("kafka-reassign-partitions.sh ");
-    command += if executes {
-        "--execute"
-    } else {
-        "--cancel --preserve-throttles"
-    };
+    command += if executes { "--execute" } else { "--cancel --preserve-throttles" };
     command += " --reassignment-json-file plan.json";
     if executes && under_way {
         command += " --additional";
@@ -486,9 +432,7 @@ fn current_assignment(request: &AlterPartitionReassignmentsRequest, before: &Clu
     };
     let mut current: Vec<_> = request.partitions.iter().filter_map(current).collect();
     current.sort();
-    let current = current
-        .iter()
-        .map(|(topic, partition, replicas)| (&**topic, *partition, &**replicas));
+    let current = current.iter().map(|(topic, partition, replicas)| (&**topic, *partition, &**replicas));
     format!(
         "Current partition replica assignment\n\n{}\n\nSave this to use as the --reassignment-json-file option during rollback\n",
         placed_json(before, current)
@@ -512,10 +456,7 @@ fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<S
     if !refused.is_empty() {
         let mut out = match executes {
             true => "Error reassigning partition(s):\n".to_string(),
-            false => format!(
-                "Error cancelling partition reassignment{} for:\n",
-                plural(refused.len())
-            ),
+            false => format!("Error cancelling partition reassignment{} for:\n", plural(refused.len())),
         };
         for (name, error, message) in refused {
             let text = message.as_deref().unwrap_or(error.message());
@@ -524,16 +465,10 @@ fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<S
         return out;
     }
     match (executes, done.len()) {
-        (true, count) => format!(
-            "Successfully started partition reassignment{} for {}\n",
-            plural(count),
-            names(&done)
-        ),
+        (true, count) => format!("Successfully started partition reassignment{} for {}\n", plural(count), names(&done)),
         (false, 0) => format!("None of the specified partition reassignments are active.\n{NO_MOVES}"),
-        (false, count) => format!(
-            "Successfully cancelled partition reassignment{} for: {}\n{NO_MOVES}",
-            plural(count),
-            names(&done)
-        ),
+        (false, count) => {
+            format!("Successfully cancelled partition reassignment{} for: {}\n{NO_MOVES}", plural(count), names(&done))
+        }
     }
 }

@@ -56,9 +56,7 @@ pub struct Count {
 
 pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
     let mut command = String::from("kafka-console-consumer.sh");
-    let node = cluster
-        .client_named(name)
-        .and_then(|id| cluster.node(NodeId::Client(id)));
+    let node = cluster.client_named(name).and_then(|id| cluster.node(NodeId::Client(id)));
     if let Some(Node::Consumer(consumer)) = node
         && let Some(first) = consumer.assigned().keys().next()
     {
@@ -93,14 +91,7 @@ pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, coun
         return out;
     }
     for completion in &step.completed {
-        let Completion::Received {
-            partition,
-            batches,
-            left_out,
-            from,
-            next,
-        } = completion
-        else {
+        let Completion::Received { partition, batches, left_out, from, next } = completion else {
             continue;
         };
         for batch in batches.iter().filter(|batch| !left_out.contains(&batch.base_offset)) {
@@ -136,10 +127,7 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
         fields.push(format!("Epoch:{}", batch.leader_epoch.0));
     }
     if formatter.headers {
-        let headers = record
-            .headers
-            .iter()
-            .map(|header| format!("{}:{}", header.key, header.value));
+        let headers = record.headers.iter().map(|header| format!("{}:{}", header.key, header.value));
         let headers: Vec<String> = headers.collect();
         fields.push(match headers.is_empty() {
             true => "NO_HEADERS".into(),

@@ -42,21 +42,10 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
     };
     let mut out = String::new();
     for why in &step.explained {
-        if let Why::BatchRetried {
-            partition,
-            error,
-            attempts,
-            correlation,
-            disconnected_from,
-        } = why
-        {
+        if let Why::BatchRetried { partition, error, attempts, correlation, disconnected_from } = why {
             let left = i64::from(config.retries) - i64::from(*attempts);
             let lost = disconnected_from.map_or(String::new(), |broker| disconnection(broker.0, *error));
-            let lost = if lost.is_empty() {
-                lost
-            } else {
-                format!(". Error Message: {lost}")
-            };
+            let lost = if lost.is_empty() { lost } else { format!(". Error Message: {lost}") };
             let message = format!(
                 "[Producer clientId={name}] Got error produce response with correlation id {} on topic-partition {}, \
                  retrying ({left} attempts left). Error: {}{lost}",
@@ -69,23 +58,9 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
         }
     }
     for completion in &step.completed {
-        if let Completion::Sent {
-            partition,
-            outcome: SendOutcome::Failed { error, .. },
-            failed,
-            ..
-        } = completion
-        {
+        if let Completion::Sent { partition, outcome: SendOutcome::Failed { error, .. }, failed, .. } = completion {
             for record in failed {
-                out.push_str(&log_failure(
-                    step,
-                    world,
-                    config,
-                    record,
-                    failed.len(),
-                    *partition,
-                    *error,
-                ));
+                out.push_str(&log_failure(step, world, config, record, failed.len(), *partition, *error));
             }
         }
     }
@@ -93,11 +68,7 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
 }
 
 fn disconnection(broker: i32, error: ErrorCode) -> String {
-    let how = if error == ErrorCode::RequestTimedOut {
-        " due to timeout"
-    } else {
-        ""
-    };
+    let how = if error == ErrorCode::RequestTimedOut { " due to timeout" } else { "" };
     format!("Disconnected from node {broker}{how}")
 }
 
@@ -151,9 +122,7 @@ fn config(world: &World, id: NodeId) -> Option<&ProducerConfig> {
 /// The process that acted in a step.
 pub(super) fn acted(step: &Step) -> Option<NodeId> {
     match &step.happening {
-        Happening::Arrived {
-            connection, direction, ..
-        } => Some(match direction {
+        Happening::Arrived { connection, direction, .. } => Some(match direction {
             simulation::act::Direction::Request => connection.to,
             simulation::act::Direction::Response => connection.from,
         }),

@@ -26,20 +26,13 @@ pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> String
     let mut usable: Vec<UsableBroker> = Vec::new();
     for id in brokers.iter().copied().map(BrokerId).collect::<Set<_>>() {
         if let Some(registered) = image.brokers.get(&id).filter(|registered| !registered.fenced) {
-            usable.push(UsableBroker {
-                id,
-                rack: registered.rack.as_deref().map(Into::into),
-                fenced: false,
-            });
+            usable.push(UsableBroker { id, rack: registered.rack.as_deref().map(Into::into), fenced: false });
         }
     }
     let (mut current, mut proposed) = (Vec::new(), Vec::new());
     for topic in topics.iter().collect::<Set<_>>() {
         let id = image.topic_ids.get(topic.as_str());
-        let of_topic = image
-            .partitions
-            .iter()
-            .filter(|(partition, _)| Some(&partition.topic) == id);
+        let of_topic = image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id);
         let replicas: Vec<&Vec<BrokerId>> = of_topic.map(|(_, partition)| &partition.replicas).collect();
         let factor = replicas.first().map_or(0, |first| first.len());
         let mut draws = 0;
@@ -55,11 +48,7 @@ pub fn generate(cluster: &Cluster, topics: &[String], brokers: &[i32]) -> String
                 );
             }
         };
-        current.extend(
-            (0..)
-                .zip(&replicas)
-                .map(|(n, replicas)| (topic.as_str(), n, (*replicas).clone())),
-        );
+        current.extend((0..).zip(&replicas).map(|(n, replicas)| (topic.as_str(), n, (*replicas).clone())));
         proposed.extend((0..).zip(assigned).map(|(n, replicas)| (topic.as_str(), n, replicas)));
     }
     let mut out = String::new();

@@ -56,11 +56,7 @@ pub struct Printout {
 
 impl Printout {
     pub(crate) fn of(command: String, output: String) -> Self {
-        Printout {
-            command,
-            output,
-            done: true,
-        }
+        Printout { command, output, done: true }
     }
 }
 
@@ -126,24 +122,14 @@ pub struct Console {
 
 impl Console {
     pub fn new(tool: Tool) -> Self {
-        Console {
-            tool,
-            seen: 0,
-            printed: Vec::new(),
-            count: console_consumer::Count::default(),
-        }
+        Console { tool, seen: 0, printed: Vec::new(), count: console_consumer::Count::default() }
     }
 
     /// What it has printed at the position a history is at. The history is the one it was asked about before.
     pub fn print(&mut self, history: &mut History) -> Printout {
         let position = history.position();
         if position > self.seen {
-            let Console {
-                tool,
-                seen,
-                printed,
-                count,
-            } = self;
+            let Console { tool, seen, printed, count } = self;
             history.each_step(*seen, position, &mut |step, world| {
                 let lines = match tool {
                     Tool::ConsoleProducer(name) => console_producer::lines(step, world, name),

@@ -149,10 +149,7 @@ pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> String {
                     ErrorCode::LeaderNotAvailable | ErrorCode::RequestTimedOut => format!("{exception}: {NO_LEADER}"),
                     other => format!("{}: {}", other.exception(), other.message()),
                 };
-                let _ = writeln!(
-                    out,
-                    "Skip getting offsets for topic-partition {name} due to error: {text}"
-                );
+                let _ = writeln!(out, "Skip getting offsets for topic-partition {name} due to error: {text}");
             }
         }
     }
@@ -172,10 +169,7 @@ fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Result<Option<i6
     };
     let hosted = broker.partitions.get(&id).zip(cluster.log(leader, id));
     let (partition, log) = hosted.ok_or(ErrorCode::UnknownTopicOrPartition)?;
-    let reader = Reader::Consumer {
-        isolation: Isolation::ReadUncommitted,
-        rack: None,
-    };
+    let reader = Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: None };
     let found = partition.find_offset(log, &reader, None, spec, &cluster.rules)?;
     Ok(found.map(|found| found.offset.0).filter(|offset| *offset >= 0))
 }

@@ -39,13 +39,7 @@ pub(super) fn placed_json<'a>(
     cluster: &Cluster,
     partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>,
 ) -> String {
-    json_with(partitions, |id| {
-        if is_alive(cluster, id) {
-            "/tmp/kafka-logs"
-        } else {
-            "any"
-        }
-    })
+    json_with(partitions, |id| if is_alive(cluster, id) { "/tmp/kafka-logs" } else { "any" })
 }
 
 /// A broker that clients are told of.
@@ -62,9 +56,7 @@ pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, a
     }
     let unknown = targets.into_iter().find(|id| !is_alive(cluster, *id))?;
     let text = format!("Unknown broker id {}", unknown.0);
-    Some(format!(
-        "Error: {text}\norg.apache.kafka.tools.AdminCommandFailedException: {text}\n\n"
-    ))
+    Some(format!("Error: {text}\norg.apache.kafka.tools.AdminCommandFailedException: {text}\n\n"))
 }
 
 fn json_with<'a>(
@@ -102,10 +94,8 @@ pub fn list(cluster: &Cluster) -> String {
         let of_topic = partitions.into_iter().flatten().filter(|(known, _)| known.topic == *id);
         for (id, partition) in of_topic.filter(|(_, partition)| is_under_way(partition)) {
             let _ = write!(out, "{topic}-{}: replicas: {}.", id.partition, ids(&partition.replicas));
-            for (what, brokers) in [
-                ("adding", &partition.adding_replicas),
-                ("removing", &partition.removing_replicas),
-            ] {
+            for (what, brokers) in [("adding", &partition.adding_replicas), ("removing", &partition.removing_replicas)]
+            {
                 if !brokers.is_empty() {
                     let _ = write!(out, " {what}: {}.", ids(brokers));
                 }
@@ -128,9 +118,7 @@ pub fn verify(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)]) -> String {
     let mut out = String::from("Status of partition reassignment:\n");
     let (mut under_way, mut brokers) = (false, Set::new());
     for (name, target) in &plan {
-        let found = cluster
-            .partition_named(&name.topic, name.partition)
-            .and_then(|id| cluster.registration(id));
+        let found = cluster.partition_named(&name.topic, name.partition).and_then(|id| cluster.registration(id));
         let target: Vec<BrokerId> = target.iter().copied().map(BrokerId).collect();
         brokers.extend(target.iter().copied());
         let empty: &[BrokerId] = &[];
@@ -158,20 +146,12 @@ pub fn verify(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)]) -> String {
         let topics: Set<&str> = plan.iter().map(|(name, _)| name.topic.as_str()).collect();
         let topics: Vec<&str> = topics.into_iter().collect();
         let count = plural(brokers.len());
-        let _ = writeln!(
-            out,
-            "Clearing broker-level throttles on broker{count} {}",
-            ids(&brokers)
-        );
+        let _ = writeln!(out, "Clearing broker-level throttles on broker{count} {}", ids(&brokers));
         if brokers.iter().any(|id| !is_alive(cluster, *id)) {
             out.push_str(UNREACHABLE);
         } else {
             let count = plural(topics.len());
-            let _ = writeln!(
-                out,
-                "Clearing topic-level throttles on topic{count} {}",
-                topics.join(",")
-            );
+            let _ = writeln!(out, "Clearing topic-level throttles on topic{count} {}", topics.join(","));
         }
     }
     out

@@ -28,10 +28,7 @@ pub struct Described {
 
 impl Described {
     pub fn of(topic: &str) -> Self {
-        Described {
-            topic: Some(topic.into()),
-            ..Described::default()
-        }
+        Described { topic: Some(topic.into()), ..Described::default() }
     }
 }
 
@@ -56,26 +53,17 @@ impl Only {
     ];
 
     pub fn named(name: &str) -> Option<Only> {
-        Only::ALL
-            .iter()
-            .find(|(known, _)| *known == name)
-            .map(|(_, only)| *only)
+        Only::ALL.iter().find(|(known, _)| *known == name).map(|(_, only)| *only)
     }
 
     pub fn name(self) -> &'static str {
-        Only::ALL
-            .iter()
-            .find(|(_, only)| *only == self)
-            .map_or("", |(name, _)| name)
+        Only::ALL.iter().find(|(_, only)| *only == self).map_or("", |(name, _)| name)
     }
 }
 
 /// Kafka's own topics. Nothing here makes one, but a story may. Source: Topic.INTERNAL_TOPICS.
 pub(super) fn is_internal(topic: &str) -> bool {
-    matches!(
-        topic,
-        "__consumer_offsets" | "__transaction_state" | "__share_group_state"
-    )
+    matches!(topic, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
 }
 
 /// The command as one would type it, without where the cluster is.
@@ -104,9 +92,7 @@ fn image(cluster: &Cluster, from: Option<i32>) -> Option<&MetadataImage> {
     };
     match from {
         Some(id) => broker(NodeId::Broker(BrokerId(id))),
-        None => cluster
-            .metadata()
-            .or_else(|| cluster.slots.keys().find_map(|id| broker(*id))),
+        None => cluster.metadata().or_else(|| cluster.slots.keys().find_map(|id| broker(*id))),
     }
 }
 
@@ -119,15 +105,8 @@ pub fn describe(cluster: &Cluster, wanted: &Described) -> String {
         );
         return out;
     };
-    if let Some(topic) = wanted
-        .topic
-        .as_deref()
-        .filter(|topic| !image.topic_ids.contains_key(*topic))
-    {
-        let _ = writeln!(
-            out,
-            "Error while executing topic command : Topic '{topic}' does not exist as expected"
-        );
+    if let Some(topic) = wanted.topic.as_deref().filter(|topic| !image.topic_ids.contains_key(*topic)) {
+        let _ = writeln!(out, "Error while executing topic command : Topic '{topic}' does not exist as expected");
     }
     for (name, id) in &image.topic_ids {
         let is_wanted = wanted.topic.as_deref().is_none_or(|topic| topic == &**name);
@@ -208,37 +187,19 @@ fn describe_partition(
     );
     if !(registration.adding_replicas.is_empty() && registration.removing_replicas.is_empty()) {
         let (adding, removing) = (&registration.adding_replicas, &registration.removing_replicas);
-        let _ = write!(
-            out,
-            "\tAdding Replicas: {}\tRemoving Replicas: {}",
-            ids(adding),
-            ids(removing)
-        );
+        let _ = write!(out, "\tAdding Replicas: {}\tRemoving Replicas: {}", ids(adding), ids(removing));
     }
-    let _ = writeln!(
-        out,
-        "\tElr: {}\tLastKnownElr: {}",
-        ids(&registration.elr),
-        ids(&registration.last_known_elr)
-    );
+    let _ = writeln!(out, "\tElr: {}\tLastKnownElr: {}", ids(&registration.elr), ids(&registration.last_known_elr));
 }
 
 /// In the order of Kafka's hash map of a topic's settings. Source: Config.entries, String.hashCode; observed on 4.3.1.
-static ORDER: [&str; 4] = [
-    "min.insync.replicas",
-    "flush.messages",
-    "max.message.bytes",
-    "unclean.leader.election.enable",
-];
+static ORDER: [&str; 4] =
+    ["min.insync.replicas", "flush.messages", "max.message.bytes", "unclean.leader.election.enable"];
 
 /// What is not Kafka's built-in default: the topic's own settings, and what the whole cluster has.
 fn configs(image: &MetadataImage, name: &str) -> String {
     let of = |resource: ConfigResource| {
-        image
-            .configs
-            .iter()
-            .filter(move |((of, _), _)| *of == resource)
-            .map(|((_, name), value)| (name, value))
+        image.configs.iter().filter(move |((of, _), _)| *of == resource).map(|((_, name), value)| (name, value))
     };
     let mut configs: Map<_, _> = of(ConfigResource::Cluster).collect();
     configs.extend(of(ConfigResource::Topic(name.into())));
@@ -258,11 +219,7 @@ fn uuid(id: TopicId) -> String {
     const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let bits = (u128::from(Digest::of(&("topic", id))) << 64) | u128::from(Digest::of(&("id", id)));
     let letter = |n: u32| {
-        let group = if n == 21 {
-            (bits << 4) & 0x3f
-        } else {
-            bits >> (122 - 6 * n)
-        };
+        let group = if n == 21 { (bits << 4) & 0x3f } else { bits >> (122 - 6 * n) };
         LETTERS[(group & 0x3f) as usize] as char
     };
     // Kafka draws again while an id begins with a dash.

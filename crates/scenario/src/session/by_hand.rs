@@ -108,11 +108,7 @@ impl Session {
             return Err(StoryError::new(Code::NotPossible, (number, 1), text, expected));
         };
         let end = self.end();
-        let base = if time > end.time {
-            end.position
-        } else {
-            self.last_before(time)
-        };
+        let base = if time > end.time { end.position } else { self.last_before(time) };
         let position = base.saturating_add(steps);
         if position <= end.position {
             // Another engine may take fewer steps at that moment.
@@ -129,12 +125,7 @@ impl Session {
     fn again(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         if number as usize > limits::LINES {
             let expected = format!("a story has at most {} lines", limits::LINES);
-            return Err(StoryError::new(
-                Code::TextTooLong,
-                (number, 1),
-                "another line",
-                expected,
-            ));
+            return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
         }
         let Some(line) = line(number, text, &mut self.declared)? else {
             return Ok(());

@@ -26,9 +26,7 @@ pub fn acknowledged(world: &World, partition: TopicPartition) -> Vec<(Offset, Re
         if batch.partition == Some(partition)
             && batch.acks == Some(Acks::All)
             && let Some(told) = batch.told
-            && let Outcome::Acknowledged {
-                base_offset: Some(offset),
-            } = told.outcome
+            && let Outcome::Acknowledged { base_offset: Some(offset) } = told.outcome
         {
             acknowledged.push((offset, batch.first));
         }
@@ -50,10 +48,6 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let kept = |(offset, _): &(Offset, RecordId)| *offset >= deleted;
     for (offset, first) in acknowledged(world, partition).into_iter().filter(kept) {
         let there = log.batch_at(offset).is_some_and(|batch| batch.records[0].id == first);
-        report.expect(
-            there,
-            &[leader],
-            &[("offset", offset.0), ("record", i64::from(first.n))],
-        );
+        report.expect(there, &[leader], &[("offset", offset.0), ("record", i64::from(first.n))]);
     }
 }

@@ -17,9 +17,7 @@ pub const INVARIANT: Invariant = Invariant {
     seen: |world, partition| {
         let logs = world.cluster.logs(partition);
         let missing = |offset| logs.iter().any(|(_, log)| log.batch_at(offset).is_none());
-        acknowledged(world, partition)
-            .last()
-            .is_some_and(|(offset, _)| missing(*offset))
+        acknowledged(world, partition).last().is_some_and(|(offset, _)| missing(*offset))
     },
 };
 
@@ -40,9 +38,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let kept = |(offset, _): &(Offset, RecordId)| *offset >= deleted;
     for (offset, first) in acknowledged(world, partition).into_iter().filter(kept) {
         let holds = |batch: &replication::log::record_batch::RecordBatch| batch.records[0].id == first;
-        let somewhere = logs
-            .iter()
-            .any(|(_, log)| log.batch_at(offset).is_some_and(|batch| holds(batch)));
+        let somewhere = logs.iter().any(|(_, log)| log.batch_at(offset).is_some_and(|batch| holds(batch)));
         report.expect(somewhere, &[], &[("offset", offset.0), ("record", i64::from(first.n))]);
     }
 }

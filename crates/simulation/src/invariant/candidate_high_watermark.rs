@@ -21,10 +21,7 @@ pub const INVARIANT: Invariant = Invariant {
             return false;
         };
         let behind = |b: &BrokerId| {
-            world
-                .cluster
-                .log(*b, partition)
-                .is_some_and(|log| log.log_end_offset() < leader.log_end_offset)
+            world.cluster.log(*b, partition).is_some_and(|log| log.log_end_offset() < leader.log_end_offset)
         };
         record.isr.iter().any(behind)
     },
@@ -43,10 +40,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         }
         let known_whole = |member: &&BrokerId| !is_lossy_unknown(world, image, **member, partition);
         for member in candidates(record).filter(known_whole) {
-            let end = world
-                .cluster
-                .log(*member, partition)
-                .map_or(0, |log| log.log_end_offset().0);
+            let end = world.cluster.log(*member, partition).map_or(0, |log| log.log_end_offset().0);
             report.expect(
                 end >= replica.high_watermark.0,
                 &[leader, *member],

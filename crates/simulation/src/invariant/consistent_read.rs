@@ -29,25 +29,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         return;
     }
     let deleted = deleted_below(world, partition);
-    for read in world
-        .ghosts
-        .reads
-        .iter()
-        .filter(|(key, _)| key.1 == partition)
-        .flat_map(|(_, reads)| reads.iter())
-    {
-        let mut held = log
-            .batches_from(read.from.max(deleted))
-            .take_while(|batch| batch.base_offset < read.next);
+    for read in world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition).flat_map(|(_, reads)| reads.iter()) {
+        let mut held = log.batches_from(read.from.max(deleted)).take_while(|batch| batch.base_offset < read.next);
         let same = held.all(|batch| batch.leader_epoch == read.epoch);
         report.expect(
             same && log.log_end_offset() >= read.next,
             &[leader],
-            &[
-                ("from", read.from.0),
-                ("next", read.next.0),
-                ("epoch", i64::from(read.epoch.0)),
-            ],
+            &[("from", read.from.0), ("next", read.next.0), ("epoch", i64::from(read.epoch.0))],
         );
     }
 }

@@ -14,11 +14,7 @@ pub const INVARIANT: Invariant = Invariant {
     sometimes: "an epoch begins above offset 0",
     seen: |world, partition| {
         let later = |entry: &replication::log::leader_epoch_cache::EpochEntry| entry.start_offset.0 > 0;
-        world
-            .cluster
-            .logs(partition)
-            .iter()
-            .any(|(_, log)| log.epochs.entries().iter().any(later))
+        world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().iter().any(later))
     },
 };
 
@@ -29,10 +25,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             report.expect(
                 pair[0].epoch < pair[1].epoch && pair[0].start_offset < pair[1].start_offset,
                 &[broker],
-                &[
-                    ("epoch", i64::from(pair[1].epoch.0)),
-                    ("start_offset", pair[1].start_offset.0),
-                ],
+                &[("epoch", i64::from(pair[1].epoch.0)), ("start_offset", pair[1].start_offset.0)],
             );
         }
         if let Some(last) = entries.last() {

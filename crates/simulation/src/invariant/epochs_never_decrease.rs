@@ -13,12 +13,7 @@ pub const INVARIANT: Invariant = Invariant {
     source: "PartitionRegistration.merge; KIP-101, KIP-497",
     check: Check::Step(check),
     sometimes: "a partition is in its second leader epoch",
-    seen: |world, partition| {
-        world
-            .cluster
-            .registration(partition)
-            .is_some_and(|r| r.leader_epoch.0 > 0)
-    },
+    seen: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.leader_epoch.0 > 0),
 };
 
 fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut Report) {
@@ -32,21 +27,11 @@ fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut
         let risen = old.partition_epoch < new.partition_epoch && old.leader_epoch <= new.leader_epoch;
         report.expect(old == new || risen, &[], &epochs);
     }
-    let terms = after
-        .ghosts
-        .partitions
-        .get(&partition)
-        .map_or(&[][..], |ghost| &ghost.terms);
+    let terms = after.ghosts.partitions.get(&partition).map_or(&[][..], |ghost| &ghost.terms);
     for (broker, replica) in after.cluster.replicas(partition) {
         if replica.role == Role::Leader {
-            let elected = terms
-                .iter()
-                .any(|t| t.epoch == replica.leader_epoch && t.leader == Some(broker));
-            report.expect(
-                elected,
-                &[broker],
-                &[("leader_epoch", i64::from(replica.leader_epoch.0))],
-            );
+            let elected = terms.iter().any(|t| t.epoch == replica.leader_epoch && t.leader == Some(broker));
+            report.expect(elected, &[broker], &[("leader_epoch", i64::from(replica.leader_epoch.0))]);
         }
     }
 }

@@ -20,9 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn batches(world: &World, partition: TopicPartition) -> impl Iterator<Item = &BatchGhost> {
     let senders = world.ghosts.senders.values();
-    senders
-        .flat_map(|sender| sender.batches.iter())
-        .filter(move |batch| batch.partition == Some(partition))
+    senders.flat_map(|sender| sender.batches.iter()).filter(move |batch| batch.partition == Some(partition))
 }
 
 fn refused_before_append(batch: &BatchGhost) -> bool {
@@ -40,10 +38,6 @@ fn refused_before_append(batch: &BatchGhost) -> bool {
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     for batch in batches(world, partition).filter(|batch| refused_before_append(batch)) {
         let brokers: Vec<_> = batch.append.iter().map(|append| append.broker).collect();
-        report.expect(
-            batch.append.is_none(),
-            &brokers,
-            &[("record", i64::from(batch.first.n))],
-        );
+        report.expect(batch.append.is_none(), &brokers, &[("record", i64::from(batch.first.n))]);
     }
 }

@@ -40,10 +40,7 @@ struct Held {
 impl Held {
     fn of(slot: &Slot, partition: TopicPartition) -> Held {
         let Some(Node::Broker(broker)) = slot.node() else {
-            return Held {
-                log: slot.disk.logs.get(&partition).cloned(),
-                ..Held::default()
-            };
+            return Held { log: slot.disk.logs.get(&partition).cloned(), ..Held::default() };
         };
         Held {
             log: slot.disk.logs.get(&partition).cloned(),
@@ -60,10 +57,7 @@ impl Held {
         };
         let applied = process.and_then(|broker| broker.metadata.image.partitions.get(&partition));
         same(self.log.as_ref(), slot.disk.logs.get(&partition))
-            && same(
-                self.replica.as_ref(),
-                process.and_then(|broker| broker.partitions.get(&partition)),
-            )
+            && same(self.replica.as_ref(), process.and_then(|broker| broker.partitions.get(&partition)))
             && same(self.applied.as_ref(), applied)
     }
 

@@ -60,10 +60,7 @@ fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut
             report.expect(
                 fetched == registered,
                 &[*member],
-                &[
-                    ("registered_broker_epoch", registered.0),
-                    ("fetched_broker_epoch", fetched.0),
-                ],
+                &[("registered_broker_epoch", registered.0), ("fetched_broker_epoch", fetched.0)],
             );
         }
     }

@@ -23,8 +23,7 @@ pub const INVARIANT: Invariant = Invariant {
         let replicas = world.cluster.replicas(partition);
         replicas.iter().any(|(broker, replica)| {
             let log = world.cluster.log(*broker, partition);
-            log.and_then(first_open)
-                .is_some_and(|first| first < replica.high_watermark)
+            log.and_then(first_open).is_some_and(|first| first < replica.high_watermark)
         })
     },
 };

@@ -13,15 +13,9 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::State(check),
     sometimes: "a new leader's high watermark is below the one its predecessor had reached",
     seen: |world, partition| {
-        let reached = world
-            .ghosts
-            .partitions
-            .get(&partition)
-            .map(|ghost| ghost.true_high_watermark);
+        let reached = world.ghosts.partitions.get(&partition).map(|ghost| ghost.true_high_watermark);
         let leader = world.cluster.acting_leader(partition);
-        leader
-            .zip(reached)
-            .is_some_and(|((_, replica), reached)| replica.high_watermark < reached)
+        leader.zip(reached).is_some_and(|((_, replica), reached)| replica.high_watermark < reached)
     },
 };
 
@@ -39,10 +33,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         report.expect(
             replica.high_watermark >= ghost.true_high_watermark,
             &[leader],
-            &[
-                ("high_watermark", replica.high_watermark.0),
-                ("reached_before", ghost.true_high_watermark.0),
-            ],
+            &[("high_watermark", replica.high_watermark.0), ("reached_before", ghost.true_high_watermark.0)],
         );
     }
 }

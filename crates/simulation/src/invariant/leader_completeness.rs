@@ -15,10 +15,7 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::Step(check),
     sometimes: "a leader begins above offset 0",
     seen: |world, partition| {
-        let leading = world
-            .cluster
-            .acting_leader(partition)
-            .and_then(|(b, _)| world.cluster.leading(b, partition));
+        let leading = world.cluster.acting_leader(partition).and_then(|(b, _)| world.cluster.leading(b, partition));
         leading.is_some_and(|leading| leading.epoch_start_offset.0 > 0)
     },
 };

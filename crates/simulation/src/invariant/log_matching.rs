@@ -16,9 +16,7 @@ pub const INVARIANT: Invariant = Invariant {
     sometimes: "two replicas have different high watermarks",
     seen: |world, partition| {
         let replicas = world.cluster.replicas(partition);
-        replicas
-            .windows(2)
-            .any(|pair| pair[0].1.high_watermark != pair[1].1.high_watermark)
+        replicas.windows(2).any(|pair| pair[0].1.high_watermark != pair[1].1.high_watermark)
     },
 };
 

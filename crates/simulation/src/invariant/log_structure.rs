@@ -16,13 +16,7 @@ pub const INVARIANT: Invariant = Invariant {
     source: "UnifiedLog.append, UnifiedLog.updateHighWatermark",
     check: Check::State(check),
     sometimes: "a log holds two leader epochs",
-    seen: |world, partition| {
-        world
-            .cluster
-            .logs(partition)
-            .iter()
-            .any(|(_, log)| log.epochs.entries().len() > 1)
-    },
+    seen: |world, partition| world.cluster.logs(partition).iter().any(|(_, log)| log.epochs.entries().len() > 1),
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
@@ -38,18 +32,12 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             report.expect(
                 follows(next, batch.base_offset),
                 &[broker],
-                &[
-                    ("base_offset", batch.base_offset.0),
-                    ("expected", next.map_or(-1, |n| n.0)),
-                ],
+                &[("base_offset", batch.base_offset.0), ("expected", next.map_or(-1, |n| n.0))],
             );
             report.expect(
                 epoch.is_none_or(|epoch| epoch <= batch.leader_epoch),
                 &[broker],
-                &[
-                    ("base_offset", batch.base_offset.0),
-                    ("leader_epoch", i64::from(batch.leader_epoch.0)),
-                ],
+                &[("base_offset", batch.base_offset.0), ("leader_epoch", i64::from(batch.leader_epoch.0))],
             );
             next = Some(batch.next_offset());
             epoch = Some(batch.leader_epoch);
@@ -58,10 +46,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         report.expect(
             follows(next, end) && log.log_start_offset() <= end,
             &[broker],
-            &[
-                ("log_start_offset", log.log_start_offset().0),
-                ("log_end_offset", end.0),
-            ],
+            &[("log_start_offset", log.log_start_offset().0), ("log_end_offset", end.0)],
         );
     }
     for (broker, replica) in world.cluster.replicas(partition) {

@@ -218,11 +218,7 @@ fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
 ///
 /// Source: LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
 fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
-    let starts = world
-        .cluster
-        .logs(partition)
-        .into_iter()
-        .map(|(_, log)| log.log_start_offset());
+    let starts = world.cluster.logs(partition).into_iter().map(|(_, log)| log.log_start_offset());
     starts.max().unwrap_or(Offset::ZERO)
 }
 
@@ -255,10 +251,7 @@ fn first_difference(a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
     let start = a.log_start_offset().max(b.log_start_offset());
     // A log start may lie within a batch.
     let below = |batch: &&Arc<RecordBatch>| batch.base_offset.max(start) < bound;
-    let (mut left, mut right) = (
-        a.batches_from(start).take_while(below),
-        b.batches_from(start).take_while(below),
-    );
+    let (mut left, mut right) = (a.batches_from(start).take_while(below), b.batches_from(start).take_while(below));
     loop {
         match (left.next(), right.next()) {
             (None, None) => return None,

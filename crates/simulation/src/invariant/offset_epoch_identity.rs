@@ -20,9 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
             let bound = a.log_end_offset().min(b.log_end_offset());
             first_difference(a, b, bound).is_some()
         };
-        logs.iter()
-            .enumerate()
-            .any(|(n, (_, a))| logs[n + 1..].iter().any(|(_, b)| differ(a, b)))
+        logs.iter().enumerate().any(|(n, (_, a))| logs[n + 1..].iter().any(|(_, b)| differ(a, b)))
     },
 };
 

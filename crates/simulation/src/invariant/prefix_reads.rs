@@ -13,9 +13,7 @@ pub const INVARIANT: Invariant = Invariant {
     sometimes: "a consumer has read ten batches",
     seen: |world, partition| {
         let reads = world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition);
-        reads
-            .flat_map(|(_, reads)| reads.iter())
-            .any(|read| read.next.0 - read.from.0 >= 10)
+        reads.flat_map(|(_, reads)| reads.iter()).any(|read| read.next.0 - read.from.0 >= 10)
     },
 };
 

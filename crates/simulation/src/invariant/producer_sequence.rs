@@ -97,8 +97,6 @@ fn ghost_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<&'a BatchGhost>
 }
 
 fn was_recognised(ghost: &BatchGhost) -> bool {
-    let acknowledged = ghost
-        .told
-        .is_some_and(|told| matches!(told.outcome, Outcome::Acknowledged { .. }));
+    let acknowledged = ghost.told.is_some_and(|told| matches!(told.outcome, Outcome::Acknowledged { .. }));
     ghost.attempts >= 2 && acknowledged && ghost.append.is_some() && ghost.copies.is_empty()
 }

@@ -24,18 +24,13 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some((leader, replica)) = world.cluster.acting_leader(partition) else {
         return;
     };
-    let (Some(leading), Some(record)) = (
-        world.cluster.leading(leader, partition),
-        world.cluster.registration(partition),
-    ) else {
+    let (Some(leading), Some(record)) =
+        (world.cluster.leading(leader, partition), world.cluster.registration(partition))
+    else {
         return;
     };
     let epoch = ("partition_epoch", i64::from(record.partition_epoch.0));
-    report.expect(
-        leading.proposed_isr.is_some() || leading.maximal_isr == leading.isr,
-        &[leader],
-        &[epoch],
-    );
+    report.expect(leading.proposed_isr.is_some() || leading.maximal_isr == leading.isr, &[leader], &[epoch]);
     // Metadata made it forget a proposal that the controller then accepted; its next news tells it.
     let ghost = world.ghosts.partitions.get(&partition);
     let stands_at = Some((replica.leader_epoch, replica.partition_epoch));

@@ -15,12 +15,7 @@ pub const INVARIANT: Invariant = Invariant {
     source: "PartitionChangeBuilder.build, PartitionRegistration; KIP-966",
     check: Check::State(check),
     sometimes: "a partition has an ISR smaller than its assignment",
-    seen: |world, partition| {
-        world
-            .cluster
-            .registration(partition)
-            .is_some_and(|r| r.isr.len() < r.replicas.len())
-    },
+    seen: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.isr.len() < r.replicas.len()),
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
@@ -37,21 +32,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
         report.expect(record.isr.contains(&leader), &[leader], &[epoch]);
     }
     let min_isr = image.effective_min_insync_replicas(partition);
-    let real_elr = record
-        .elr
-        .iter()
-        .filter(|member| record.replicas.contains(member))
-        .count();
+    let real_elr = record.elr.iter().filter(|member| record.replicas.contains(member)).count();
     let enough = record.isr.len() as i32 >= min_isr;
-    report.expect(
-        !enough || real_elr == 0,
-        &record.elr,
-        &[epoch, ("min_isr", i64::from(min_isr))],
-    );
+    report.expect(!enough || real_elr == 0, &record.elr, &[epoch, ("min_isr", i64::from(min_isr))]);
     let empty = record.isr.is_empty();
-    report.expect(
-        !empty || (image.elr_enabled() && record.leader.is_none()),
-        &[],
-        &[epoch],
-    );
+    report.expect(!empty || (image.elr_enabled() && record.leader.is_none()), &[], &[epoch]);
 }

@@ -16,11 +16,7 @@ pub const INVARIANT: Invariant = Invariant {
     sometimes: "two brokers believe that they lead",
     seen: |world, partition| {
         let replicas = world.cluster.replicas(partition);
-        replicas
-            .iter()
-            .filter(|(_, replica)| replica.role == Role::Leader)
-            .count()
-            > 1
+        replicas.iter().filter(|(_, replica)| replica.role == Role::Leader).count() > 1
     },
 };
 
@@ -34,14 +30,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     for (leader, replica) in world.cluster.replicas(partition) {
         if replica.role == Role::Leader {
             let members = record.isr.iter().copied();
-            holds_committed(
-                world,
-                image,
-                partition,
-                (leader, replica.high_watermark),
-                members,
-                report,
-            );
+            holds_committed(world, image, partition, (leader, replica.high_watermark), members, report);
         }
     }
 }

@@ -19,10 +19,7 @@ pub const INVARIANT: Invariant = Invariant {
     check: Check::State(check),
     sometimes: "a leader has committed records",
     seen: |world, partition| {
-        world
-            .cluster
-            .acting_leader(partition)
-            .is_some_and(|(_, replica)| replica.high_watermark > Offset::ZERO)
+        world.cluster.acting_leader(partition).is_some_and(|(_, replica)| replica.high_watermark > Offset::ZERO)
     },
 };
 
@@ -41,14 +38,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                     .is_some_and(|record| record.replicas.contains(member) && !record.adding_replicas.contains(member))
             };
             let members = leading.isr.iter().copied().filter(stays);
-            holds_committed(
-                world,
-                image,
-                partition,
-                (leader, replica.high_watermark),
-                members,
-                report,
-            );
+            holds_committed(world, image, partition, (leader, replica.high_watermark), members, report);
         }
     }
 }
@@ -71,10 +61,7 @@ pub fn holds_committed(
             Some(log) => first_difference(of_leader, log, high_watermark),
         };
         if let Some(offset) = missing {
-            report.broken(
-                &[leader, member],
-                &[("offset", offset.0), ("high_watermark", high_watermark.0)],
-            );
+            report.broken(&[leader, member], &[("offset", offset.0), ("high_watermark", high_watermark.0)]);
         }
     }
 }

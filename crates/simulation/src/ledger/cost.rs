@@ -77,12 +77,7 @@ impl Ledger<'_> {
                     }
                 }
                 if bytes > 0 {
-                    all.push(OnDisk {
-                        partition,
-                        broker,
-                        bytes,
-                        flushed,
-                    });
+                    all.push(OnDisk { partition, broker, bytes, flushed });
                 }
             }
         }
@@ -110,13 +105,8 @@ mod tests {
 
     #[test]
     fn of_an_even_number_the_lower_of_the_two_in_the_middle_is_the_median() {
-        let cases: [(&[u64], u64); 5] = [
-            (&[7], 7),
-            (&[9, 2], 2),
-            (&[5, 5_000_000, 6], 6),
-            (&[4, 1, 3, 2], 2),
-            (&[8, 8, 8, 1], 8),
-        ];
+        let cases: [(&[u64], u64); 5] =
+            [(&[7], 7), (&[9, 2], 2), (&[5, 5_000_000, 6], 6), (&[4, 1, 3, 2], 2), (&[8, 8, 8, 1], 8)];
         for (waits, expected) in cases {
             let (least, most) = (*waits.iter().min().unwrap(), *waits.iter().max().unwrap());
             assert_eq!(median(waits, least, most), expected, "{waits:?}");

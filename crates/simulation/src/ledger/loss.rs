@@ -57,7 +57,10 @@ pub enum Cause {
         asked: bool,
     },
     /// ISR and ELR were empty, and the last known leader was elected.
-    LastKnownLeader { leader: BrokerId, epoch: LeaderEpoch },
+    LastKnownLeader {
+        leader: BrokerId,
+        epoch: LeaderEpoch,
+    },
     /// It was in the page cache only of brokers that lost power.
     Unflushed {
         brokers: Vec<BrokerId>,
@@ -68,9 +71,15 @@ pub enum Cause {
         elected: Option<(BrokerId, LeaderEpoch)>,
     },
     /// Kafka would have kept it; a rule of it is switched off.
-    RuleOff { leader: BrokerId, epoch: LeaderEpoch },
+    RuleOff {
+        leader: BrokerId,
+        epoch: LeaderEpoch,
+    },
     /// A leader came without it, and nothing of the above is why.
-    LeaderWithout { leader: BrokerId, epoch: LeaderEpoch },
+    LeaderWithout {
+        leader: BrokerId,
+        epoch: LeaderEpoch,
+    },
 }
 
 /// A setting and the value that would have changed the outcome.
@@ -111,10 +120,7 @@ impl Ledger<'_> {
         let told_at = batch.told.map_or(SimTime::ZERO, |told| told.at);
         let (Some(append), Some(partition)) = (places(batch).next_back(), batch.partition) else {
             return Lost {
-                cause: Cause::NeverAppended {
-                    sent_to: batch.sent_to,
-                    turned_away: batch.turned_away,
-                },
+                cause: Cause::NeverAppended { sent_to: batch.sent_to, turned_away: batch.turned_away },
                 at: told_at,
                 promised,
                 kept_with: vec![vec![Setting::Acks(Acks::Leader)]],
@@ -132,12 +138,7 @@ impl Ledger<'_> {
             true => self.kept_with(&case, &cause),
             false => Vec::new(),
         };
-        Lost {
-            cause,
-            at,
-            promised,
-            kept_with,
-        }
+        Lost { cause, at, promised, kept_with }
     }
 
     /// What would have kept a batch from being appended twice.
@@ -187,33 +188,18 @@ impl Ledger<'_> {
             return self.cause_without_election(case, append);
         };
         if append.step > term.step {
-            return Cause::DeposedLeader {
-                appended_by: append.broker,
-                leader,
-                epoch,
-            };
+            return Cause::DeposedLeader { appended_by: append.broker, leader, epoch };
         }
         let before = |removal: &&Removal| removal.step < term.step;
-        let its_own = case
-            .removals
-            .iter()
-            .filter(before)
-            .rfind(|removal| removal.broker == leader);
+        let its_own = case.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
         let elected = Some((leader, epoch));
         match (its_own.map(|removal| removal.cause), term.election) {
             (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => harmed(case, cause, elected),
-            (_, Election::Unclean) => Cause::UncleanElection {
-                leader,
-                epoch,
-                asked: term.asked,
-            },
+            (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: term.asked },
             (_, Election::LastKnownLeader) => Cause::LastKnownLeader { leader, epoch },
-            (_, Election::Clean) if case.batch.committed.is_none() => Cause::NotCopied {
-                appended_by: append.broker,
-                end: self.how_ended(append, &term),
-                leader,
-                epoch,
-            },
+            (_, Election::Clean) if case.batch.committed.is_none() => {
+                Cause::NotCopied { appended_by: append.broker, end: self.how_ended(append, &term), leader, epoch }
+            }
             (_, Election::Clean | Election::WithoutConsent) => self.unexplained(leader, epoch),
         }
     }
@@ -283,19 +269,9 @@ impl Ledger<'_> {
         }
         let image = self.world.cluster.metadata();
         let min_insync_replicas = image.map_or(1, |image| image.effective_min_insync_replicas(case.partition));
-        let registers_late = [
-            Rule::UncleanShutdownLeavesElr,
-            Rule::NewIncarnationLeavesIsr,
-            Rule::OldSessionEndsFirst,
-        ];
-        let off: Vec<Setting> = self
-            .world
-            .cluster
-            .rules
-            .off()
-            .filter(|rule| registers_late.contains(rule))
-            .map(Setting::Rule)
-            .collect();
+        let registers_late = [Rule::UncleanShutdownLeavesElr, Rule::NewIncarnationLeavesIsr, Rule::OldSessionEndsFirst];
+        let off: Vec<Setting> =
+            self.world.cluster.rules.off().filter(|rule| registers_late.contains(rule)).map(Setting::Rule).collect();
         if !off.is_empty() && is_led {
             vec![off]
         } else if min_insync_replicas < 2 {
@@ -326,11 +302,7 @@ impl Case<'_> {
 /// Disks lost it: these brokers', until somebody led without it.
 fn harmed(case: &Case<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
     let in_time = |removal: &&Removal| case.term.is_none_or(|term| removal.step < term.step);
-    let same = case
-        .removals
-        .iter()
-        .filter(in_time)
-        .filter(|removal| removal.cause == cause);
+    let same = case.removals.iter().filter(in_time).filter(|removal| removal.cause == cause);
     let brokers: Set<BrokerId> = same.map(|removal| removal.broker).collect();
     let brokers = brokers.iter().copied().collect();
     match cause {

@@ -62,30 +62,18 @@ pub struct Ledger<'a> {
 impl<'a> Ledger<'a> {
     /// `track` is that of the run; what it holds of later steps is not looked at.
     pub fn new(world: &'a World, track: &'a Track) -> Self {
-        Ledger {
-            world,
-            track,
-            on_the_way: on_the_way(world),
-        }
+        Ledger { world, track, on_the_way: on_the_way(world) }
     }
 
     /// Of a record that is in no batch yet.
     pub fn fate_outside_a_batch(&self, sender: ClientId) -> Fate {
-        if self.still_tries(sender) {
-            Fate::Waiting
-        } else {
-            Fate::NotStored
-        }
+        if self.still_tries(sender) { Fate::Waiting } else { Fate::NotStored }
     }
 
     pub fn fate(&self, batch: &BatchGhost) -> Fate {
         if let Some((place, high_watermark)) = self.places_at_leader(batch).next() {
             let next = place.base_offset + i64::from(batch.records);
-            return if next <= high_watermark {
-                Fate::Committed
-            } else {
-                Fate::Uncommitted
-            };
+            return if next <= high_watermark { Fate::Committed } else { Fate::Uncommitted };
         }
         if self.is_undecided(batch) {
             return Fate::Undecided;
@@ -148,9 +136,7 @@ impl<'a> Ledger<'a> {
         let of_partition = of_partition.filter(|loss| Some(loss.partition) == batch.partition);
         let with_it = of_partition.filter(|loss| {
             let among = |place: &Append| {
-                let at = loss
-                    .batches
-                    .partition_point(|lost| lost.base_offset < place.base_offset);
+                let at = loss.batches.partition_point(|lost| lost.base_offset < place.base_offset);
                 loss.batches
                     .get(at)
                     .is_some_and(|lost| lost.records[0].id == batch.first && lost.leader_epoch == place.epoch)

@@ -22,11 +22,8 @@ impl Asking<'_> {
         };
         let last_contact_ago = self.last_contact(id, registration).map(|at| self.ago(at));
         if registration.fenced {
-            let mut chain = one(Because::BrokerIsFenced {
-                broker: id.0,
-                last_contact_ago,
-                was_heard: self.was_heard(id),
-            });
+            let mut chain =
+                one(Because::BrokerIsFenced { broker: id.0, last_contact_ago, was_heard: self.was_heard(id) });
             chain.extend(self.stays_fenced(id, registration));
             return chain;
         }
@@ -34,14 +31,7 @@ impl Asking<'_> {
             let mut chain = one(Because::BrokerIsShuttingDown { broker: id.0 });
             if let Some(Why::ShutdownWaits { leads, behind, .. }) = self.heartbeat_waits(id) {
                 let behind = numbers(behind.iter().map(|(broker, _)| broker));
-                chain.push(
-                    Because::ShutdownWaits {
-                        broker: id.0,
-                        leads,
-                        behind,
-                    }
-                    .into(),
-                );
+                chain.push(Because::ShutdownWaits { broker: id.0, leads, behind }.into());
             }
             chain.extend(self.next_heartbeat(id));
             return chain;
@@ -49,12 +39,7 @@ impl Asking<'_> {
         let mut chain = Chain::new();
         if let (Some(last_contact_ago), Some(ends)) = (last_contact_ago, self.session_ends(id)) {
             chain.push(
-                Because::BrokerIsUnfenced {
-                    broker: id.0,
-                    last_contact_ago,
-                    session_ends_in: self.ahead(ends),
-                }
-                .into(),
+                Because::BrokerIsUnfenced { broker: id.0, last_contact_ago, session_ends_in: self.ahead(ends) }.into(),
             );
         }
         chain.extend(self.next_heartbeat(id));
@@ -67,9 +52,7 @@ impl Asking<'_> {
 
     /// Whether the registered incarnation has sent a heartbeat.
     fn was_heard(self, id: BrokerId) -> bool {
-        let state = self
-            .controller()
-            .and_then(|(controller, _)| controller.heartbeat_state(id));
+        let state = self.controller().and_then(|(controller, _)| controller.heartbeat_state(id));
         state.is_some_and(|state| state.metadata_offset >= 0)
     }
 
@@ -88,21 +71,10 @@ impl Asking<'_> {
                 let ends_in = self.ahead(ends);
                 chain.push(Because::OldSession { broker: id.0, ends_in }.into());
             }
-        } else if let Some(Why::StaysFenced {
-            metadata_offset,
-            registration_offset,
-            ..
-        }) = self.heartbeat_waits(id)
+        } else if let Some(Why::StaysFenced { metadata_offset, registration_offset, .. }) = self.heartbeat_waits(id)
             && metadata_offset < registration_offset
         {
-            chain.push(
-                Because::NeedsOwnRegistration {
-                    broker: id.0,
-                    metadata_offset,
-                    registration_offset,
-                }
-                .into(),
-            );
+            chain.push(Because::NeedsOwnRegistration { broker: id.0, metadata_offset, registration_offset }.into());
             chain.extend(self.metadata(id));
             return chain;
         }
@@ -136,38 +108,24 @@ impl Asking<'_> {
     }
 
     fn is_cut_off(self, id: BrokerId) -> bool {
-        let blocked = self
-            .to_controller(id, Purpose::Heartbeat)
-            .is_none_or(|connection| self.blocked(connection).is_some());
+        let blocked =
+            self.to_controller(id, Purpose::Heartbeat).is_none_or(|connection| self.blocked(connection).is_some());
         blocked || self.process_obstacle(NodeId::Broker(id)).is_some()
     }
 
     pub(super) fn to_controller(self, id: BrokerId, purpose: Purpose) -> Option<Connection> {
-        Some(Connection {
-            from: NodeId::Broker(id),
-            to: self.controller_node()?,
-            purpose,
-        })
+        Some(Connection { from: NodeId::Broker(id), to: self.controller_node()?, purpose })
     }
 
     /// What keeps messages of a connection from arriving, one way or the other.
     pub(super) fn blocked(self, Connection { from, to, purpose }: Connection) -> Option<Because> {
         let purpose = Some(purpose);
         let there = self.link_is(Path { from, to, purpose });
-        there.or_else(|| {
-            self.link_is(Path {
-                from: to,
-                to: from,
-                purpose,
-            })
-        })
+        there.or_else(|| self.link_is(Path { from: to, to: from, purpose }))
     }
 
     fn last_contact(self, id: BrokerId, registration: &BrokerRegistration) -> Option<SimTime> {
-        self.controller()?
-            .0
-            .sessions()
-            .last_contact(id, registration.broker_epoch)
+        self.controller()?.0.sessions().last_contact(id, registration.broker_epoch)
     }
 
     fn session_ends(self, id: BrokerId) -> Option<SimTime> {
@@ -178,11 +136,7 @@ impl Asking<'_> {
 
     /// When the controller fences an unfenced broker from which no heartbeat can come; `None` when one can.
     pub(super) fn session_end(self, id: BrokerId) -> Option<Because> {
-        let unfenced = self
-            .image
-            .brokers
-            .get(&id)
-            .is_some_and(|registration| !registration.fenced);
+        let unfenced = self.image.brokers.get(&id).is_some_and(|registration| !registration.fenced);
         let (controller, slot) = self.controller()?;
         if !unfenced || !self.is_cut_off(id) || self.process_obstacle(NodeId::Controller(controller.id())).is_some() {
             return None;
@@ -202,10 +156,7 @@ impl Asking<'_> {
         };
         let metadata_offset = broker.metadata.image.end_offset;
         if metadata_offset >= self.image.end_offset && broker.metadata.published {
-            return one(Because::MetadataUpToDate {
-                broker: id.0,
-                metadata_offset,
-            });
+            return one(Because::MetadataUpToDate { broker: id.0, metadata_offset });
         }
         let mut chain = one(Because::MetadataBehind {
             broker: id.0,
@@ -227,14 +178,7 @@ impl Asking<'_> {
             chain.extend(self.request(connection, correlation));
         } else if let Some(ends_in) = self.timer(node, Timer::MetadataFetchRetry) {
             chain.extend(self.process_obstacle(connection.to).map(Into::into));
-            chain.push(
-                Because::TriesAgain {
-                    node: self.node(node),
-                    setting: String::new(),
-                    ends_in,
-                }
-                .into(),
-            );
+            chain.push(Because::TriesAgain { node: self.node(node), setting: String::new(), ends_in }.into());
         }
         chain
     }

@@ -22,12 +22,7 @@ pub(super) struct Lines {
 
 impl Lines {
     pub fn of<A>(id: ClientId, client: &NetworkClient<A>) -> Self {
-        let mut lines = Lines {
-            client: id,
-            metadata: None,
-            connecting: Vec::new(),
-            oldest: Vec::new(),
-        };
+        let mut lines = Lines { client: id, metadata: None, connecting: Vec::new(), oldest: Vec::new() };
         for (broker, connection) in client.connections() {
             let Some(first) = connection.in_flight.front() else {
                 continue;
@@ -52,9 +47,7 @@ impl Asking<'_> {
         let node = self.node(NodeId::Client(lines.client));
         let to = |known: &[(BrokerId, CorrelationId)]| {
             let found = known.iter().find(|(to, _)| *to == broker);
-            found.map_or(Chain::new(), |(_, correlation)| {
-                self.to_broker(lines.client, broker, *correlation)
-            })
+            found.map_or(Chain::new(), |(_, correlation)| self.to_broker(lines.client, broker, *correlation))
         };
         match because {
             NodeNotReady::MetadataFirst => {
@@ -64,11 +57,7 @@ impl Asking<'_> {
             }
             NodeNotReady::Connecting => to(&lines.connecting),
             NodeNotReady::InFlightLimit => {
-                let mut chain = one(Because::InFlightLimit {
-                    node,
-                    broker: broker.0,
-                    limit,
-                });
+                let mut chain = one(Because::InFlightLimit { node, broker: broker.0, limit });
                 chain.extend(to(&lines.oldest));
                 chain
             }
@@ -79,13 +68,11 @@ impl Asking<'_> {
     fn reconnects(self, lines: &Lines, broker: BrokerId) -> Chain {
         let client = NodeId::Client(lines.client);
         let obstacle = self.process_obstacle(NodeId::Broker(broker));
-        let again = self
-            .timer(client, Timer::Reconnect(broker))
-            .map(|ends_in| Because::TriesAgain {
-                node: self.node(client),
-                setting: "reconnect.backoff.ms".to_string(),
-                ends_in,
-            });
+        let again = self.timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
+            node: self.node(client),
+            setting: "reconnect.backoff.ms".to_string(),
+            ends_in,
+        });
         obstacle.into_iter().chain(again).map(Into::into).collect()
     }
 
@@ -110,9 +97,7 @@ impl Asking<'_> {
             Timer::Reconnect(broker) => Some((alarm.at, *broker)),
             _ => None,
         });
-        soonest
-            .min()
-            .map_or(Chain::new(), |(_, broker)| self.reconnects(lines, broker))
+        soonest.min().map_or(Chain::new(), |(_, broker)| self.reconnects(lines, broker))
     }
 
     fn to_broker(self, client: ClientId, broker: BrokerId, correlation: CorrelationId) -> Chain {
@@ -121,9 +106,5 @@ impl Asking<'_> {
 }
 
 pub(super) fn client_connection(client: ClientId, broker: BrokerId) -> Connection {
-    Connection {
-        from: NodeId::Client(client),
-        to: NodeId::Broker(broker),
-        purpose: Purpose::Client,
-    }
+    Connection { from: NodeId::Client(client), to: NodeId::Broker(broker), purpose: Purpose::Client }
 }

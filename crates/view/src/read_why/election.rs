@@ -35,11 +35,7 @@ pub(super) fn leadership(history: &mut History, past: &mut Past, partition: &str
 fn began(ghosts: &Ghosts, id: TopicPartition) -> Option<(Term, Option<BrokerId>)> {
     let terms = &ghosts.partitions.get(&id)?.terms;
     let leader = terms.last()?.leader?;
-    let same = terms
-        .iter()
-        .rev()
-        .take_while(|term| term.leader == Some(leader))
-        .count();
+    let same = terms.iter().rev().take_while(|term| term.leader == Some(leader)).count();
     let first = terms.len() - same;
     let before = terms[..first].iter().rev().find_map(|term| term.leader);
     Some((terms[first], before))
@@ -104,11 +100,7 @@ impl Asking<'_> {
         let mut branches = Vec::new();
         let acting = held(self.cluster, leader, id);
         if !acting.is_some_and(|held| held.as_leader().is_some() && held.leader_epoch == record.leader_epoch) {
-            let mut behind = one(Because::DoesNotActYet {
-                broker: leader.0,
-                partition: partition.clone(),
-                epoch,
-            });
+            let mut behind = one(Because::DoesNotActYet { broker: leader.0, partition: partition.clone(), epoch });
             behind.extend(self.metadata(leader));
             branches.push(behind);
         }
@@ -185,10 +177,7 @@ impl Asking<'_> {
         if let Some(obstacle) = self.process_obstacle(controller) {
             return one(obstacle);
         }
-        one(Because::PreferredCheck {
-            broker: broker.0,
-            ends_in: self.timer(controller, Timer::PreferredLeaderCheck),
-        })
+        one(Because::PreferredCheck { broker: broker.0, ends_in: self.timer(controller, Timer::PreferredLeaderCheck) })
     }
 
     /// What would end a leadership: its broker's session.
@@ -200,10 +189,7 @@ impl Asking<'_> {
             && let Some(Because::BrokerIsUnfenced { session_ends_in, .. }) =
                 chain.first().map(|first| first.because.clone())
         {
-            chain = one(Because::LeadsUntil {
-                broker: leader.0,
-                session_ends_in,
-            });
+            chain = one(Because::LeadsUntil { broker: leader.0, session_ends_in });
         }
         chain
     }
@@ -215,17 +201,10 @@ impl Asking<'_> {
         };
         let partition = self.name(id);
         if let Some(leader) = record.leader {
-            let mut chain = one(Because::DoesNotActYet {
-                broker: leader.0,
-                partition,
-                epoch: record.leader_epoch.0,
-            });
+            let mut chain = one(Because::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
             chain.extend(match self.process_obstacle(NodeId::Broker(leader)) {
                 // It is down or stands still: its session decides.
-                Some(obstacle) => std::iter::once(obstacle)
-                    .chain(self.session_end(leader))
-                    .map(Into::into)
-                    .collect(),
+                Some(obstacle) => std::iter::once(obstacle).chain(self.session_end(leader)).map(Into::into).collect(),
                 None => self.metadata(leader),
             });
             return chain;
@@ -265,9 +244,6 @@ impl Asking<'_> {
         let allowed = self.image.topic_config(id.topic).unclean_leader_election;
         let controller = self.controller_node();
         let ends_in = controller.and_then(|controller| self.timer(controller, Timer::UncleanElectionCheck));
-        one(Because::UncleanElection {
-            allowed,
-            ends_in: ends_in.filter(|_| allowed),
-        })
+        one(Because::UncleanElection { allowed, ends_in: ends_in.filter(|_| allowed) })
     }
 }

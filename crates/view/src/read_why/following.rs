@@ -32,26 +32,17 @@ impl Asking<'_> {
                 on_record: epoch,
             };
             // Whoever is behind has to hear; a leader that was deposed has to hear it too.
-            let late = if own.is_some_and(|held| held.leader_epoch.0 > epoch) {
-                leader
-            } else {
-                follower
-            };
+            let late = if own.is_some_and(|held| held.leader_epoch.0 > epoch) { leader } else { follower };
             return std::iter::once(acts.into()).chain(self.metadata(late)).collect();
         }
         if broker.failed_partitions.contains(&id) {
-            return one(Because::FetchingStopped {
-                broker: follower.0,
-                partition,
-            });
+            return one(Because::FetchingStopped { broker: follower.0, partition });
         }
         let fetcher = broker.fetchers.get(&leader);
         let Some((fetcher, state)) = fetcher.and_then(|fetcher| Some((fetcher, fetcher.state(id)?))) else {
             // One that stops gives up what it has lost its place in.
             let stops = Because::BrokerIsShuttingDown { broker: follower.0 };
-            return std::iter::once(stops.into())
-                .chain(self.next_heartbeat(follower))
-                .collect();
+            return std::iter::once(stops.into()).chain(self.next_heartbeat(follower)).collect();
         };
         let node = NodeId::Broker(follower);
         let delayed = state.delayed_until.filter(|_| state.is_delayed(self.now()));
@@ -72,21 +63,12 @@ impl Asking<'_> {
         };
         let request = self.request(fetch_connection(follower, leader), awaited.correlation);
         let Some(asked_for) = fetcher.asks_for(id) else {
-            let without = Because::FetchWithoutIt {
-                broker: follower.0,
-                leader: leader.0,
-                partition,
-            };
+            let without = Because::FetchWithoutIt { broker: follower.0, leader: leader.0, partition };
             return std::iter::once(without.into()).chain(request).collect();
         };
         // It asks for other partitions too.
         let named = |mut cause: Cause| {
-            if let Because::FetchParked {
-                partition: of,
-                fetch_offset,
-                ..
-            } = &mut cause.because
-            {
+            if let Because::FetchParked { partition: of, fetch_offset, .. } = &mut cause.because {
                 (*of, *fetch_offset) = (partition.clone(), asked_for.0);
             }
             cause
@@ -114,10 +96,7 @@ impl Asking<'_> {
         }
         let partition = self.name(id);
         if let Some(obstacle) = self.proposes_in_vain(leader.id) {
-            let needs = Because::IsrNeedsController {
-                leader: leader.id.0,
-                partition,
-            };
+            let needs = Because::IsrNeedsController { leader: leader.id.0, partition };
             chain.extend([needs, obstacle].map(Into::into));
             return chain;
         }
@@ -176,10 +155,7 @@ impl Asking<'_> {
             return (None, true);
         }
         let counts = |other: BrokerId| leader.high_watermark_waits_for(&slot.disk, id, other, self.now(), &slot.config);
-        let others = leading
-            .remote_replicas
-            .iter()
-            .map(|replica| (replica.broker, replica.log_end_offset));
+        let others = leading.remote_replicas.iter().map(|replica| (replica.broker, replica.log_end_offset));
         let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
         let waited_for = others.filter(|(other, _)| counts(*other) && stays(other));
         let to = waited_for.map(|(_, at)| at).min().unwrap_or(end).min(end);
@@ -216,9 +192,5 @@ fn first_after(next: SimTime, period: Micros, moment: SimTime) -> SimTime {
 }
 
 pub(super) fn fetch_connection(follower: BrokerId, leader: BrokerId) -> Connection {
-    Connection {
-        from: NodeId::Broker(follower),
-        to: NodeId::Broker(leader),
-        purpose: Purpose::Fetch,
-    }
+    Connection { from: NodeId::Broker(follower), to: NodeId::Broker(leader), purpose: Purpose::Fetch }
 }

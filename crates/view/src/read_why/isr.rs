@@ -26,11 +26,7 @@ impl<'a> Asking<'a> {
             return Chain::new();
         };
         if !record.replicas.contains(&replica) {
-            return one(Because::NotAReplica {
-                broker: replica.0,
-                partition,
-                assigned: numbers(&record.replicas),
-            });
+            return one(Because::NotAReplica { broker: replica.0, partition, assigned: numbers(&record.replicas) });
         }
         let on_record = record.isr.contains(&replica);
         let Some(led) = self.led(id) else {
@@ -43,12 +39,9 @@ impl<'a> Asking<'a> {
         }
         let state = &led.leader.isr_state;
         if state.is_joining(replica) {
-            return std::iter::once(Cause::from(Because::Joining {
-                broker: replica.0,
-                partition,
-            }))
-            .chain(self.proposal(id, led.broker.id))
-            .collect();
+            return std::iter::once(Cause::from(Because::Joining { broker: replica.0, partition }))
+                .chain(self.proposal(id, led.broker.id))
+                .collect();
         }
         if state.is_leaving(replica) {
             let known = led.leader.replica(replica);
@@ -79,10 +72,7 @@ impl<'a> Asking<'a> {
     fn member_on_record(self, id: TopicPartition, replica: BrokerId, on_record: bool) -> Because {
         let partition = self.name(id);
         if !on_record {
-            return Because::NotInIsr {
-                broker: replica.0,
-                partition,
-            };
+            return Because::NotInIsr { broker: replica.0, partition };
         }
         let known = self.led(id).and_then(|led| led.leader.replica(replica));
         let log_end_offset = self.cluster.log(replica, id).map_or(0, |log| log.log_end_offset().0);
@@ -98,15 +88,10 @@ impl<'a> Asking<'a> {
     fn leader_as_member(self, id: TopicPartition, led: &Led<'_>, on_record: bool) -> Chain {
         let broker = led.broker.id;
         if on_record {
-            return one(Because::LeaderIsInIsr {
-                broker: broker.0,
-                partition: self.name(id),
-            });
+            return one(Because::LeaderIsInIsr { broker: broker.0, partition: self.name(id) });
         }
         let head = self.member_on_record(id, broker, false);
-        std::iter::once(head.into())
-            .chain(self.leader_has_other_isr(id, led))
-            .collect()
+        std::iter::once(head.into()).chain(self.leader_has_other_isr(id, led)).collect()
     }
 
     fn leader_has_other_isr(self, id: TopicPartition, led: &Led<'_>) -> Chain {
@@ -131,18 +116,10 @@ impl<'a> Asking<'a> {
             }
             let session = self.session_end(replica);
             return session.map_or_else(
-                || {
-                    one(Because::AtLeadersEnd {
-                        broker: replica.0,
-                        limit: limit.0 as i64,
-                    })
-                },
+                || one(Because::AtLeadersEnd { broker: replica.0, limit: limit.0 as i64 }),
                 |ends| {
-                    let mut chain: Chain = self
-                        .process_obstacle(NodeId::Broker(replica))
-                        .map(Into::into)
-                        .into_iter()
-                        .collect();
+                    let mut chain: Chain =
+                        self.process_obstacle(NodeId::Broker(replica)).map(Into::into).into_iter().collect();
                     chain.push(ends.into());
                     chain
                 },
@@ -151,12 +128,7 @@ impl<'a> Asking<'a> {
         let mut chain = self.fetching(id, led.broker.id, replica);
         if self.is_moving(&chain) {
             chain.push(
-                Because::MayLag {
-                    broker: replica.0,
-                    limit: limit.0 as i64,
-                    ends_in: self.ahead(lag_ends),
-                }
-                .into(),
+                Because::MayLag { broker: replica.0, limit: limit.0 as i64, ends_in: self.ahead(lag_ends) }.into(),
             );
         } else {
             chain.extend(self.will_leave(id, leader, replica));
@@ -169,26 +141,17 @@ impl<'a> Asking<'a> {
         let leader = led.broker.id;
         let why = led.broker.why_not_in_isr(id, replica, self.now(), &led.slot.config);
         let Some(Why::NotYetInSync { because, .. }) = why else {
-            let joins = one(Because::JoinsWithNextFetch {
-                broker: replica.0,
-                partition: self.name(id),
-            });
+            let joins = one(Because::JoinsWithNextFetch { broker: replica.0, partition: self.name(id) });
             let fetching = self.fetching(id, leader, replica);
             return branch(joins, vec![fetching]);
         };
         let lacks = match because {
-            NotInSync::BelowHighWatermark {
-                log_end_offset,
-                high_watermark,
-            } => Because::NeedsHighWatermark {
+            NotInSync::BelowHighWatermark { log_end_offset, high_watermark } => Because::NeedsHighWatermark {
                 broker: replica.0,
                 log_end_offset: log_end_offset.0,
                 high_watermark: high_watermark.0,
             },
-            NotInSync::BelowEpochStart {
-                log_end_offset,
-                epoch_start_offset,
-            } => Because::NeedsEpochStart {
+            NotInSync::BelowEpochStart { log_end_offset, epoch_start_offset } => Because::NeedsEpochStart {
                 broker: replica.0,
                 log_end_offset: log_end_offset.0,
                 epoch_start_offset: epoch_start_offset.0,
@@ -204,25 +167,16 @@ impl<'a> Asking<'a> {
                 return self.not_active(leader, replica);
             }
         };
-        std::iter::once(lacks.into())
-            .chain(self.fetching(id, leader, replica))
-            .collect()
+        std::iter::once(lacks.into()).chain(self.fetching(id, leader, replica)).collect()
     }
 
     fn not_active(self, leader: BrokerId, replica: BrokerId) -> Chain {
-        if self.image.is_active(replica) {
-            self.metadata(leader)
-        } else {
-            self.session(replica)
-        }
+        if self.image.is_active(replica) { self.metadata(leader) } else { self.session(replica) }
     }
 
     /// The proposal that a leader has made and the controller has not answered.
     pub(super) fn proposal(self, id: TopicPartition, leader: BrokerId) -> Chain {
-        let mut chain = one(Because::ProposalPending {
-            partition: self.name(id),
-            leader: leader.0,
-        });
+        let mut chain = one(Because::ProposalPending { partition: self.name(id), leader: leader.0 });
         let Some((broker, _)) = self.broker(leader) else {
             return chain;
         };
@@ -231,13 +185,9 @@ impl<'a> Asking<'a> {
             to: NodeId::Controller(broker.controller),
             purpose: Purpose::AlterPartition,
         };
-        let retries = self
-            .timer(NodeId::Broker(leader), Timer::AlterPartitionRetry)
-            .map(|ends_in| Because::TriesAgain {
-                node: self.node(NodeId::Broker(leader)),
-                setting: String::new(),
-                ends_in,
-            });
+        let retries = self.timer(NodeId::Broker(leader), Timer::AlterPartitionRetry).map(|ends_in| {
+            Because::TriesAgain { node: self.node(NodeId::Broker(leader)), setting: String::new(), ends_in }
+        });
         let queued = broker.alter_partition.queued.contains_key(&id);
         chain.extend(match (self.unanswered(connection), retries) {
             (Some(correlation), _) if queued => self.request(connection, correlation),

@@ -81,29 +81,19 @@ struct Asking<'a> {
 
 impl<'a> Asking<'a> {
     fn of(world: &'a World, image: &'a MetadataImage) -> Self {
-        Asking {
-            cluster: &world.cluster,
-            ghosts: &world.ghosts,
-            image,
-        }
+        Asking { cluster: &world.cluster, ghosts: &world.ghosts, image }
     }
 
     fn answer(self, question: &Question) -> Option<Chain> {
         Some(match question {
             Question::Record { partition, offset } => self.record(self.find(partition)?, *offset),
-            Question::Readable {
-                consumer,
-                partition,
-                offset,
-            } => self.readable(consumer, self.find(partition)?, *offset)?,
-            Question::HighWatermark {
-                partition,
-                broker: None,
-            } => self.high_watermark(self.find(partition)?, None),
-            Question::HighWatermark {
-                partition,
-                broker: Some(broker),
-            } => self.replica_high_watermark(self.find(partition)?, BrokerId(*broker)),
+            Question::Readable { consumer, partition, offset } => {
+                self.readable(consumer, self.find(partition)?, *offset)?
+            }
+            Question::HighWatermark { partition, broker: None } => self.high_watermark(self.find(partition)?, None),
+            Question::HighWatermark { partition, broker: Some(broker) } => {
+                self.replica_high_watermark(self.find(partition)?, BrokerId(*broker))
+            }
             Question::Membership { partition, broker } => self.membership(self.find(partition)?, BrokerId(*broker)),
             Question::Parked { key } => self.parked(key)?,
             Question::Message { key } => self.message(key)?,
@@ -188,10 +178,8 @@ impl<'a> Asking<'a> {
     fn process_obstacle(self, node: NodeId) -> Option<Because> {
         let slot = self.cluster.slot(node)?;
         let state = process_state(slot, ProcessState::Running);
-        matches!(state, ProcessState::Down | ProcessState::Paused).then(|| Because::ProcessIs {
-            node: self.node(node),
-            state,
-        })
+        matches!(state, ProcessState::Down | ProcessState::Paused)
+            .then(|| Because::ProcessIs { node: self.node(node), state })
     }
 
     /// Who acts as leader: the one on record, or before the metadata has spread whoever believes it still is.

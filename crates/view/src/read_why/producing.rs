@@ -27,28 +27,17 @@ impl<'a> Asking<'a> {
         let Some((producer, config)) = self.producer(client) else {
             return self.raw_waits(client);
         };
-        let queued: Vec<&ProducerBatch> = producer
-            .accumulator()
-            .queues()
-            .values()
-            .flat_map(|queue| &queue.batches)
-            .collect();
+        let queued: Vec<&ProducerBatch> =
+            producer.accumulator().queues().values().flat_map(|queue| &queue.batches).collect();
         let count = |batches: &[&ProducerBatch]| batches.iter().map(|batch| batch.records().len() as u32).sum::<u32>();
         let in_flight: Vec<InFlight<'_>> = in_flight(producer).collect();
-        let sent: u32 = in_flight
-            .iter()
-            .flat_map(|(.., batches)| batches.iter())
-            .map(|batch| batch.records().len() as u32)
-            .sum();
+        let sent: u32 =
+            in_flight.iter().flat_map(|(.., batches)| batches.iter()).map(|batch| batch.records().len() as u32).sum();
         let waiting = count(&queued) + producer.calls().len() as u32;
         if waiting + sent == 0 {
             return Some(one(Because::NothingWaits { node: self.node(node) }));
         }
-        let head = one(Because::ProducerHas {
-            producer: self.node(node),
-            waiting,
-            in_flight: sent,
-        });
+        let head = one(Because::ProducerHas { producer: self.node(node), waiting, in_flight: sent });
         let mut branches = vec![self.call_waits(client, producer, config)];
         let queues = producer.accumulator().queues();
         let partitions = queues.iter().filter(|(_, queue)| !queue.batches.is_empty());
@@ -73,17 +62,12 @@ impl<'a> Asking<'a> {
         }
         let links = self.cluster.network.links().filter(|link| link.connection.from == node);
         let open = links.flat_map(|link| link.unanswered.iter().map(|asked| (link.connection, asked.correlation)));
-        let branches: Vec<Chain> = open
-            .map(|(connection, correlation)| self.request(connection, correlation))
-            .collect();
+        let branches: Vec<Chain> =
+            open.map(|(connection, correlation)| self.request(connection, correlation)).collect();
         let head = one(if branches.is_empty() {
             Because::NothingWaits { node: self.node(node) }
         } else {
-            Because::ProducerHas {
-                producer: self.node(node),
-                waiting: 0,
-                in_flight: branches.len() as u32,
-            }
+            Because::ProducerHas { producer: self.node(node), waiting: 0, in_flight: branches.len() as u32 }
         });
         Some(branch(head, branches))
     }
@@ -138,25 +122,16 @@ impl<'a> Asking<'a> {
                 };
                 std::iter::once(knows.into()).chain(rest).collect()
             }
-            BatchWaits::Lingers { until } => one(Because::Lingers {
-                partition,
-                ends_in: self.ahead(until),
-            }),
+            BatchWaits::Lingers { until } => one(Because::Lingers { partition, ends_in: self.ahead(until) }),
             BatchWaits::BacksOff { .. } => {
                 let timer = self.timer(NodeId::Client(client), Timer::RetryBackoff(id));
                 timer.map_or(Chain::new(), |ends_in| {
-                    one(Because::TriesAgain {
-                        node,
-                        setting: "retry.backoff.ms".to_string(),
-                        ends_in,
-                    })
+                    one(Because::TriesAgain { node, setting: "retry.backoff.ms".to_string(), ends_in })
                 })
             }
             BatchWaits::NoProducerId => {
                 let head = one(Because::NoProducerId { node });
-                head.into_iter()
-                    .chain(self.producer_id_waits(client, producer, &lines))
-                    .collect()
+                head.into_iter().chain(self.producer_id_waits(client, producer, &lines)).collect()
             }
             BatchWaits::Muted
             | BatchWaits::EarlierEpochInFlight
@@ -164,10 +139,7 @@ impl<'a> Asking<'a> {
             | BatchWaits::EarlierSequenceInFlight { .. } => {
                 let of_partition = |(.., batches): &InFlight<'_>| batches.iter().any(|batch| batch.partition == id);
                 let before = in_flight(producer).find(of_partition);
-                let behind = Because::BatchBehindAnother {
-                    partition,
-                    numbered: because != BatchWaits::Muted,
-                };
+                let behind = Because::BatchBehindAnother { partition, numbered: because != BatchWaits::Muted };
                 let rest = before.map_or(Chain::new(), |request| self.in_flight(client, request));
                 std::iter::once(behind.into()).chain(rest).collect()
             }
@@ -214,24 +186,16 @@ impl<'a> Asking<'a> {
             Some(IdState::BacksOff) => {
                 let timer = self.timer(node, Timer::ProducerIdRetry);
                 timer.map_or(Chain::new(), |ends_in| {
-                    one(Because::TriesAgain {
-                        node: self.node(node),
-                        setting: "retry.backoff.ms".to_string(),
-                        ends_in,
-                    })
+                    one(Because::TriesAgain { node: self.node(node), setting: "retry.backoff.ms".to_string(), ends_in })
                 })
             }
             Some(IdState::Asked) => {
                 let asks =
                     |asked: &Asked<ProducerAsked>| matches!(asked, Asked::Application(ProducerAsked::InitProducerId));
-                let mut requests = producer
-                    .client()
-                    .connections()
-                    .iter()
-                    .filter_map(|(broker, connection)| {
-                        let request = connection.in_flight.iter().find(|request| asks(&request.asked))?;
-                        Some((*broker, request.correlation))
-                    });
+                let mut requests = producer.client().connections().iter().filter_map(|(broker, connection)| {
+                    let request = connection.in_flight.iter().find(|request| asks(&request.asked))?;
+                    Some((*broker, request.correlation))
+                });
                 requests.next().map_or(Chain::new(), |(broker, correlation)| {
                     self.request(client_connection(client, broker), correlation)
                 })

@@ -32,10 +32,8 @@ impl<'a> Asking<'a> {
             0 => Some(one(Because::NothingWaits { node: self.node(node) })),
             1 => branches.pop(),
             _ => {
-                let head = one(Because::ConsumerAssigned {
-                    consumer: self.node(node),
-                    partitions: branches.len() as u32,
-                });
+                let head =
+                    one(Because::ConsumerAssigned { consumer: self.node(node), partitions: branches.len() as u32 });
                 Some(branch(head, branches))
             }
         }
@@ -58,11 +56,8 @@ impl<'a> Asking<'a> {
         let node = self.node(NodeId::Client(client));
         let partition = format!("{}-{}", name.topic, name.partition);
         let lines = Lines::of(client, consumer.client());
-        let unsettled = |resets| Because::PositionUnsettled {
-            consumer: node.clone(),
-            partition: partition.clone(),
-            resets,
-        };
+        let unsettled =
+            |resets| Because::PositionUnsettled { consumer: node.clone(), partition: partition.clone(), resets };
         let id = self.find(&partition);
         match consumer.why_not_read(name, self.now(), config) {
             Some(NotRead::FetchInFlight { broker, since }) => {
@@ -85,9 +80,7 @@ impl<'a> Asking<'a> {
             }
             Some(NotRead::NotInMetadata) => {
                 let knows = Because::KnowsNoLeader { node, partition };
-                std::iter::once(knows.into())
-                    .chain(self.metadata_request(&lines))
-                    .collect()
+                std::iter::once(knows.into()).chain(self.metadata_request(&lines)).collect()
             }
             Some(NotRead::NoLeader) => {
                 let record = id.and_then(|id| self.image.partitions.get(&id));
@@ -100,15 +93,10 @@ impl<'a> Asking<'a> {
             }
             Some(because @ (NotRead::AwaitsReset | NotRead::AwaitsValidation)) => {
                 let head = unsettled(because == NotRead::AwaitsReset);
-                std::iter::once(head.into())
-                    .chain(self.question_waits(client, consumer, id))
-                    .collect()
+                std::iter::once(head.into()).chain(self.question_waits(client, consumer, id)).collect()
             }
             Some(NotRead::NodeNotReady { broker, because }) => self.not_ready(&lines, broker, because, IN_FLIGHT),
-            Some(NotRead::Failed) => one(Because::ReadFailed {
-                consumer: node,
-                partition,
-            }),
+            Some(NotRead::Failed) => one(Because::ReadFailed { consumer: node, partition }),
             None => Chain::new(),
         }
     }
@@ -138,9 +126,9 @@ impl<'a> Asking<'a> {
             let of_partition = connection.in_flight.iter().filter(|request| asks(&request.asked));
             of_partition.map(|request| (*broker, request.correlation))
         });
-        requests.next().map_or(Chain::new(), |(broker, correlation)| {
-            self.request(client_connection(client, broker), correlation)
-        })
+        requests
+            .next()
+            .map_or(Chain::new(), |(broker, correlation)| self.request(client_connection(client, broker), correlation))
     }
 
     /// A record that is committed, and that a consumer of committed transactions may not have yet.
@@ -155,13 +143,11 @@ impl<'a> Asking<'a> {
     ) -> Option<Because> {
         let leading = held(self.cluster, leader, id).filter(|_| isolation == Isolation::ReadCommitted)?;
         let last_stable_offset = leading.last_stable_offset(self.cluster.log(leader, id)?).0;
-        (last_stable_offset..leading.high_watermark.0)
-            .contains(&offset)
-            .then(|| Because::RecordNotStable {
-                consumer: self.node(NodeId::Client(client)),
-                offset,
-                last_stable_offset,
-            })
+        (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| Because::RecordNotStable {
+            consumer: self.node(NodeId::Client(client)),
+            offset,
+            last_stable_offset,
+        })
     }
 
     /// Whether a consumer may read a record, has read it, or what keeps it.
@@ -172,15 +158,9 @@ impl<'a> Asking<'a> {
             return Some(one(obstacle));
         }
         let (process, config) = self.consumer(client)?;
-        let name = process
-            .assigned()
-            .keys()
-            .find(|name| self.find(&named(name)) == Some(id));
+        let name = process.assigned().keys().find(|name| self.find(&named(name)) == Some(id));
         let Some(name) = name else {
-            return Some(one(Because::NotAssigned {
-                consumer,
-                partition: self.name(id),
-            }));
+            return Some(one(Because::NotAssigned { consumer, partition: self.name(id) }));
         };
         let position = process.assigned().get(name).and_then(|assigned| assigned.position());
         let position = position.map(|position| position.offset.0);
@@ -189,24 +169,13 @@ impl<'a> Asking<'a> {
             let read =
                 reads.is_some_and(|reads| reads.iter().any(|read| read.from.0 <= offset && offset < read.next.0));
             return Some(one(if read {
-                Because::ConsumerHasRead {
-                    consumer,
-                    offset,
-                    position,
-                }
+                Because::ConsumerHasRead { consumer, offset, position }
             } else {
-                Because::ConsumerPassedOver {
-                    consumer,
-                    offset,
-                    position,
-                }
+                Because::ConsumerPassedOver { consumer, offset, position }
             }));
         }
         let Some(leader) = self.leader(id) else {
-            let head = Because::RecordUndecided {
-                partition: self.name(id),
-                offset,
-            };
+            let head = Because::RecordUndecided { partition: self.name(id), offset };
             return Some(std::iter::once(head.into()).chain(self.no_leader(id)).collect());
         };
         if let Some(deleted) = self.deleted(id, leader, offset) {
@@ -217,20 +186,11 @@ impl<'a> Asking<'a> {
         }
         let high_watermark = held(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         Some(if offset >= high_watermark {
-            let mut chain = one(Because::RecordNotReadable {
-                consumer,
-                offset,
-                high_watermark,
-            });
+            let mut chain = one(Because::RecordNotReadable { consumer, offset, high_watermark });
             chain.extend(self.not_committed(id, leader, offset));
             chain
         } else {
-            let mut chain = one(Because::RecordReadable {
-                consumer,
-                offset,
-                high_watermark,
-                position,
-            });
+            let mut chain = one(Because::RecordReadable { consumer, offset, high_watermark, position });
             chain.extend(self.partition_waits(client, process, config, name));
             chain
         })

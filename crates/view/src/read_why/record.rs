@@ -30,11 +30,7 @@ impl<'a> Asking<'a> {
         }
         let high_watermark = held(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         if offset < high_watermark {
-            let committed = Because::RecordCommitted {
-                partition,
-                offset,
-                high_watermark,
-            };
+            let committed = Because::RecordCommitted { partition, offset, high_watermark };
             return vec![committed.into(), self.lies_on(id, offset).into()];
         }
         self.not_committed(id, leader, offset)
@@ -55,18 +51,10 @@ impl<'a> Asking<'a> {
         let high_watermark = held(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         let log_end_offset = self.cluster.log(leader, id).map_or(0, |log| log.log_end_offset().0);
         if offset >= log_end_offset {
-            let head = Because::RecordNotThere {
-                partition,
-                offset,
-                log_end_offset,
-            };
+            let head = Because::RecordNotThere { partition, offset, log_end_offset };
             return vec![head.into(), self.lies_on(id, offset).into()];
         }
-        let mut chain = one(Because::RecordNotCommitted {
-            partition,
-            offset,
-            high_watermark,
-        });
+        let mut chain = one(Because::RecordNotCommitted { partition, offset, high_watermark });
         chain.extend(self.high_watermark(id, Some(offset)));
         chain
     }
@@ -74,27 +62,20 @@ impl<'a> Asking<'a> {
     /// The replicas whose logs have at this offset what the leader has there, or without a leader anything.
     fn lies_on(self, id: TopicPartition, offset: i64) -> Because {
         let epoch_in = |log: &Log| log.batch_at(Offset(offset)).map(|batch| batch.leader_epoch);
-        let leaders = self
-            .leader(id)
-            .and_then(|leader| self.cluster.log(leader, id))
-            .and_then(epoch_in);
+        let leaders = self.leader(id).and_then(|leader| self.cluster.log(leader, id)).and_then(epoch_in);
         let logs = self.cluster.logs(id);
         // One epoch has one leader, and it wrote one record there.
         let same = |log: &Log| epoch_in(log).is_some_and(|epoch| leaders.is_none_or(|leaders| leaders == epoch));
         let holding = logs.iter().filter(|(_, log)| same(log));
-        let holders: Vec<(BrokerId, bool)> = holding
-            .map(|(broker, log)| (*broker, log.recovery_point().0 > offset))
-            .collect();
+        let holders: Vec<(BrokerId, bool)> =
+            holding.map(|(broker, log)| (*broker, log.recovery_point().0 > offset)).collect();
         self.lies(id, offset, &holders)
     }
 
     /// By who has it, and whether it is flushed there.
     fn lies(self, id: TopicPartition, offset: i64, holders: &[(BrokerId, bool)]) -> Because {
         if holders.is_empty() {
-            return Because::LiesNowhere {
-                partition: self.name(id),
-                offset,
-            };
+            return Because::LiesNowhere { partition: self.name(id), offset };
         }
         let flushed = holders.iter().filter(|(_, flushed)| *flushed);
         Because::LiesOn {
@@ -105,10 +86,7 @@ impl<'a> Asking<'a> {
     }
 
     fn sent(self, producer: &str, n: u32) -> Option<(RecordId, &'a RecordGhost, Option<&'a BatchGhost>)> {
-        let id = RecordId {
-            producer: self.client(producer)?,
-            n,
-        };
+        let id = RecordId { producer: self.client(producer)?, n };
         let (record, batch) = self.ghosts.record(id)?;
         Some((id, record, batch))
     }
@@ -152,29 +130,14 @@ impl<'a> Asking<'a> {
                     ever_sent: !matches!(error, SendError::Timeout { ever_sent: false }),
                     after,
                 };
-                std::iter::once(failed.into())
-                    .chain(self.stored(ledger, id, batch))
-                    .collect()
+                std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()
             }
             Outcome::Refused(code) => {
-                let failed = Because::ToldFailed {
-                    producer,
-                    error: code.name().to_string(),
-                    ever_sent: true,
-                    after,
-                };
-                std::iter::once(failed.into())
-                    .chain(self.stored(ledger, id, batch))
-                    .collect()
+                let failed = Because::ToldFailed { producer, error: code.name().to_string(), ever_sent: true, after };
+                std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()
             }
             Outcome::Unknown => std::iter::once(
-                Because::ToldFailed {
-                    producer,
-                    error: "disconnected".to_string(),
-                    ever_sent: true,
-                    after,
-                }
-                .into(),
+                Because::ToldFailed { producer, error: "disconnected".to_string(), ever_sent: true, after }.into(),
             )
             .chain(self.stored(ledger, id, batch))
             .collect(),
@@ -201,9 +164,7 @@ impl<'a> Asking<'a> {
                 request.map_or(Chain::new(), |request| self.in_flight(client, request))
             }
             // The process that sent it is gone, and with it whoever would be told.
-            None => one(Because::SenderGone {
-                producer: self.node(NodeId::Client(client)),
-            }),
+            None => one(Because::SenderGone { producer: self.node(NodeId::Client(client)) }),
         })
     }
 
@@ -211,9 +172,7 @@ impl<'a> Asking<'a> {
     fn stored(self, ledger: &Ledger<'_>, id: RecordId, batch: Option<&'a BatchGhost>) -> Chain {
         let appended = batch.and_then(|batch| Some((batch, batch.append?, batch.partition?)));
         let Some((batch, append, partition)) = appended else {
-            return one(Because::NeverStored {
-                producer: self.node(NodeId::Client(id.producer)),
-            });
+            return one(Because::NeverStored { producer: self.node(NodeId::Client(id.producer)) });
         };
         let offset = append.base_offset.0 + i64::from(id.n - batch.first.n);
         let stored = Because::StoredBy {
@@ -259,10 +218,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     let Some(batch) = batch.filter(|_| fate == Fate::Lost) else {
         if let (Fate::Undecided, Some(partition)) = (fate, batch.and_then(|batch| batch.partition)) {
             let lies = chain.pop();
-            return Some(branch(
-                chain,
-                vec![lies.into_iter().collect(), asking.no_leader(partition)],
-            ));
+            return Some(branch(chain, vec![lies.into_iter().collect(), asking.no_leader(partition)]));
         }
         return Some(chain);
     };
@@ -290,18 +246,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
         .into()
     }));
     let acks = ledger::acks(world, id.producer, Some(batch)).map(read_board::acks);
-    chain.push(
-        Because::Promised {
-            acks: acks.unwrap_or_default(),
-        }
-        .into(),
-    );
-    chain.push(
-        Because::KeptWith {
-            ways: read_ledger::ways(&lost.kept_with),
-            promised: lost.promised,
-        }
-        .into(),
-    );
+    chain.push(Because::Promised { acks: acks.unwrap_or_default() }.into());
+    chain.push(Because::KeptWith { ways: read_ledger::ways(&lost.kept_with), promised: lost.promised }.into());
     Some(chain)
 }

@@ -43,12 +43,7 @@ pub(super) fn refusal(history: &mut History, past: &mut Past, question: &Questio
 /// Positions of refusals up to the one looked at, newest first.
 fn refusals(history: &History) -> impl Iterator<Item = Position> {
     let here = history.position();
-    let is_refusal = |kind| {
-        matches!(
-            kind,
-            MomentKind::ProduceRefused | MomentKind::FetchRefused | MomentKind::Refused
-        )
-    };
+    let is_refusal = |kind| matches!(kind, MomentKind::ProduceRefused | MomentKind::FetchRefused | MomentKind::Refused);
     let moments = history.track().moments().rev();
     let refusals = moments.filter(move |moment| moment.position <= here && is_refusal(moment.kind));
     refusals.map(|moment| moment.position)
@@ -99,14 +94,10 @@ impl Asking<'_> {
         match change {
             Change::ProduceAnswered { client, error, .. } if error.is_error() => Some(NodeId::Client(*client)),
             Change::FetchAnswered { reader, error, .. } if error.is_error() => Some(*reader),
-            Change::Told { client, completion } => matches!(
-                completion,
-                Completion::Sent {
-                    outcome: SendOutcome::Failed { .. },
-                    ..
-                }
-            )
-            .then_some(NodeId::Client(*client)),
+            Change::Told { client, completion } => {
+                matches!(completion, Completion::Sent { outcome: SendOutcome::Failed { .. }, .. })
+                    .then_some(NodeId::Client(*client))
+            }
             _ => None,
         }
     }
@@ -114,13 +105,7 @@ impl Asking<'_> {
     fn refused(self, ledger: &Ledger<'_>, observed: &Observed, change: &Change) -> Option<Chain> {
         let from = self.refuses(change)?;
         match change {
-            Change::ProduceAnswered {
-                broker,
-                partition,
-                base_offset,
-                error,
-                ..
-            } => {
+            Change::ProduceAnswered { broker, partition, base_offset, error, .. } => {
                 let mut chain = one(self.refusal_of("Produce", from, *broker, *partition, *error));
                 chain.extend(match error {
                     ErrorCode::NotEnoughReplicas => self.not_enough(observed, *partition),
@@ -132,20 +117,12 @@ impl Asking<'_> {
                 });
                 Some(chain)
             }
-            Change::FetchAnswered {
-                broker,
-                partition,
-                error,
-                ..
-            } => {
+            Change::FetchAnswered { broker, partition, error, .. } => {
                 let mut chain = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
                 chain.extend(self.because_of(*error, from, *broker, *partition));
                 Some(chain)
             }
-            Change::Told {
-                completion: Completion::Sent { records, .. },
-                ..
-            } => {
+            Change::Told { completion: Completion::Sent { records, .. }, .. } => {
                 let record = records.first()?;
                 self.acknowledgement(ledger, &self.node(from), record.n)
             }
@@ -165,39 +142,25 @@ impl Asking<'_> {
 
     fn not_enough(self, observed: &Observed, id: TopicPartition) -> Chain {
         let said = observed.step.explained.iter().find_map(|why| match why {
-            Why::NotEnoughReplicas {
-                partition,
-                isr,
-                min_insync_replicas,
-            } if *partition == id => Some((isr, *min_insync_replicas)),
+            Why::NotEnoughReplicas { partition, isr, min_insync_replicas } if *partition == id => {
+                Some((isr, *min_insync_replicas))
+            }
             _ => None,
         });
         let Some((isr, min_insync_replicas)) = said else {
             return Chain::new();
         };
-        let head = one(Because::NotEnoughReplicas {
-            partition: self.name(id),
-            isr: numbers(isr),
-            min_insync_replicas,
-        });
-        let replicas = self
-            .image
-            .partitions
-            .get(&id)
-            .into_iter()
-            .flat_map(|record| &record.replicas);
+        let head = one(Because::NotEnoughReplicas { partition: self.name(id), isr: numbers(isr), min_insync_replicas });
+        let replicas = self.image.partitions.get(&id).into_iter().flat_map(|record| &record.replicas);
         let missing = replicas.filter(|replica| !isr.contains(replica));
         branch(head, missing.map(|replica| self.membership(id, *replica)).collect())
     }
 
     fn producer_fault(self, observed: &Observed, id: TopicPartition) -> Chain {
         let said = observed.step.explained.iter().find_map(|why| match why {
-            Why::ProducerRefused {
-                partition,
-                producer,
-                base_sequence,
-                because,
-            } if *partition == id => Some((producer, *base_sequence, *because)),
+            Why::ProducerRefused { partition, producer, base_sequence, because } if *partition == id => {
+                Some((producer, *base_sequence, *because))
+            }
             _ => None,
         });
         said.map_or_else(Chain::new, |(producer, sequence, fault)| {
@@ -214,11 +177,7 @@ impl Asking<'_> {
     /// The high watermark, as the broker that gave up had it.
     fn too_late(self, broker: BrokerId, id: TopicPartition, offset: i64) -> Chain {
         let high_watermark = held(self.cluster, broker, id).map_or(-1, |held| held.high_watermark.0);
-        let mut chain = one(Because::HighWatermarkTooLate {
-            partition: self.name(id),
-            offset,
-            high_watermark,
-        });
+        let mut chain = one(Because::HighWatermarkTooLate { partition: self.name(id), offset, high_watermark });
         chain.extend(self.high_watermark_of(id, broker, Some(offset)));
         chain
     }
@@ -278,10 +237,6 @@ impl Asking<'_> {
     /// The metadata of that one of two brokers which is further behind.
     fn behind(self, follower: BrokerId, leader: BrokerId, id: TopicPartition) -> Chain {
         let epoch_of = |broker| held(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
-        self.metadata(if epoch_of(follower) > epoch_of(leader) {
-            leader
-        } else {
-            follower
-        })
+        self.metadata(if epoch_of(follower) > epoch_of(leader) { leader } else { follower })
     }
 }

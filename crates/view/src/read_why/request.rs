@@ -24,11 +24,7 @@ impl Asking<'_> {
 
     /// A request that has no answer yet, and what keeps the answer.
     pub(super) fn request(self, connection: Connection, correlation: CorrelationId) -> Chain {
-        let link = self
-            .cluster
-            .network
-            .find(connection)
-            .map(|id| self.cluster.network.link(id));
+        let link = self.cluster.network.find(connection).map(|id| self.cluster.network.link(id));
         let travels = link.and_then(|link| {
             let answer = self.on_lane(link, Direction::Response, correlation);
             answer.or_else(|| self.on_lane(link, Direction::Request, correlation))
@@ -60,13 +56,7 @@ impl Asking<'_> {
         let path = link.path(direction);
         let mut chain = Chain::new();
         if place > 0 && !lane.is_blocked() {
-            chain.push(
-                Because::Behind {
-                    api: api.clone(),
-                    before: place as u32,
-                }
-                .into(),
-            );
+            chain.push(Because::Behind { api: api.clone(), before: place as u32 }.into());
         }
         let receiver = link.receiver(direction);
         if lane.is_blocked() {
@@ -83,13 +73,7 @@ impl Asking<'_> {
             chain.push(self.link_is(path)?.into());
             chain.extend(self.gives_up(link.connection, correlation).map(Into::into));
         } else if lane.in_socket {
-            chain.push(
-                Because::WaitsInSocket {
-                    api,
-                    node: self.node(receiver),
-                }
-                .into(),
-            );
+            chain.push(Because::WaitsInSocket { api, node: self.node(receiver) }.into());
             chain.extend(self.process_obstacle(receiver).map(Into::into));
         } else if let Some(busy_with) = busy(link, direction) {
             chain.push(
@@ -104,12 +88,7 @@ impl Asking<'_> {
         } else {
             if let Condition { slow: Some(by), .. } = self.cluster.network.condition_of(path) {
                 chain.push(
-                    Because::LinkSlow {
-                        from: self.node(path.from),
-                        to: self.node(path.to),
-                        by: by.0 as i64,
-                    }
-                    .into(),
+                    Because::LinkSlow { from: self.node(path.from), to: self.node(path.to), by: by.0 as i64 }.into(),
                 );
             }
             // Where the receiver is down the message still travels; its connection is refused when it arrives.
@@ -164,13 +143,7 @@ impl Asking<'_> {
             return Chain::new();
         };
         let waits = process.why_produce_waits(key).into_iter().filter_map(|why| match why {
-            Why::ProduceWaits {
-                partition,
-                required_offset,
-                high_watermark,
-                until,
-                ..
-            } => {
+            Why::ProduceWaits { partition, required_offset, high_watermark, until, .. } => {
                 let mut chain = one(Because::ProduceWaits {
                     partition: self.name(partition),
                     required_offset: required_offset.0,
@@ -221,20 +194,13 @@ impl Asking<'_> {
             });
         }
         let waits = process.why_fetch_waits(key).into_iter().filter_map(|why| match why {
-            Why::FetchWaits {
-                partition,
-                fetch_offset,
-                until,
-            } => {
+            Why::FetchWaits { partition, fetch_offset, until } => {
                 let waits = Because::FetchWaits {
                     partition: self.name(partition),
                     fetch_offset: fetch_offset.0,
                     ends_in: self.ahead(until),
                 };
-                let log_end_offset = slot
-                    .disk
-                    .log(partition)
-                    .map_or(fetch_offset, |log| log.log_end_offset());
+                let log_end_offset = slot.disk.log(partition).map_or(fetch_offset, |log| log.log_end_offset());
                 let from = parked.requester.connection.from;
                 let high_watermark = process.partitions.get(&partition)?.high_watermark;
                 let unstable = || {
@@ -289,11 +255,7 @@ impl Asking<'_> {
             Condition { held: true, .. } => LinkState::Held,
             _ => return None,
         };
-        Some(Because::LinkIs {
-            from: self.node(path.from),
-            to: self.node(path.to),
-            state,
-        })
+        Some(Because::LinkIs { from: self.node(path.from), to: self.node(path.to), state })
     }
 
     /// When the side that asked gives the request up; not before it can.
@@ -318,11 +280,7 @@ impl Asking<'_> {
                 (setting, self.timer(from, Timer::RequestTimeout(correlation))?)
             }
         };
-        Some(Because::GivesUp {
-            node: self.node(connection.from),
-            setting: setting.to_string(),
-            ends_in,
-        })
+        Some(Because::GivesUp { node: self.node(connection.from), setting: setting.to_string(), ends_in })
     }
 
     /// The API of a request that its receiver works on.

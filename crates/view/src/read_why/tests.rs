@@ -64,10 +64,9 @@ fn is_root(because: &Because) -> bool {
         | ProducerFault { .. }
         | Refused { .. } => true,
         // Decided by the rule alone.
-        NotElected { because, .. } => !matches!(
-            because,
-            Unelected::NotRegistered | Unelected::Fenced | Unelected::ShuttingDown
-        ),
+        NotElected { because, .. } => {
+            !matches!(because, Unelected::NotRegistered | Unelected::Fenced | Unelected::ShuttingDown)
+        }
         _ => false,
     }
 }
@@ -113,34 +112,17 @@ pub(super) struct Run {
 
 impl Run {
     pub(super) fn start(seed: u64) -> Self {
-        let shape = Shape {
-            seed,
-            brokers: BROKERS,
-            partitions: PARTITIONS,
-            consumer: true,
-            ..Shape::default()
-        };
+        let shape = Shape { seed, brokers: BROKERS, partitions: PARTITIONS, consumer: true, ..Shape::default() };
         let mut workload = Workload::start(shape);
         for (name, acks, enable_idempotence) in [
             ("order-service-1", Acks::Leader, false),
             ("order-service-0", Acks::None, false),
             ("order-service-idempotent", Acks::All, true),
         ] {
-            let config = ProducerConfig {
-                acks,
-                enable_idempotence,
-                ..ProducerConfig::default()
-            };
-            workload.operate(Operation::AddClient {
-                name: name.into(),
-                kind: ClientKind::Producer(config),
-            });
+            let config = ProducerConfig { acks, enable_idempotence, ..ProducerConfig::default() };
+            workload.operate(Operation::AddClient { name: name.into(), kind: ClientKind::Producer(config) });
         }
-        Run {
-            history: workload.history,
-            dice: Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1),
-            sent: [0; 4],
-        }
+        Run { history: workload.history, dice: Dice(seed.wrapping_mul(0x9e37_79b9_7f4a_7c15) | 1), sent: [0; 4] }
     }
 
     fn operate(&mut self, operation: Operation) {
@@ -162,27 +144,14 @@ impl Run {
             partition: Some(partition),
         };
         let records = (first..first + count).map(record).collect();
-        self.operate(Operation::Command {
-            client: producer,
-            command: Command::Send {
-                topic: TOPIC.into(),
-                records,
-            },
-        });
+        self.operate(Operation::Command { client: producer, command: Command::Send { topic: TOPIC.into(), records } });
     }
 
     fn node(&mut self) -> NodeId {
         match self.dice.roll(20) {
             0 => NodeId::Client(PRODUCERS[0]),
             1 => NodeId::Client(ClientId(2)),
-            2 => *self
-                .history
-                .world()
-                .cluster
-                .slots
-                .keys()
-                .find(|id| matches!(id, NodeId::Controller(_)))
-                .unwrap(),
+            2 => *self.history.world().cluster.slots.keys().find(|id| matches!(id, NodeId::Controller(_))).unwrap(),
             _ => NodeId::Broker(BrokerId(1 + self.dice.roll(BROKERS as u64) as i32)),
         }
     }
@@ -204,10 +173,7 @@ impl Run {
             13 | 14 => Operation::Heal(links),
             15 => Operation::Hold(one_way),
             16 => Operation::Release(one_way),
-            _ => Operation::Slow {
-                links,
-                latency: Micros(20_000),
-            },
+            _ => Operation::Slow { links, latency: Micros(20_000) },
         };
         self.operate(harm);
     }
@@ -238,68 +204,37 @@ impl Run {
             &world.cluster,
             &world.ghosts,
             Clock { begin: SimTime(0) },
-            &Seen {
-                records: 1_000,
-                ..Seen::default()
-            },
+            &Seen { records: 1_000, ..Seen::default() },
         );
         let mut questions = Vec::new();
         for partition in &board.partitions {
             let name = || partition.name.clone();
             questions.push(Question::Leadership { partition: name() });
-            questions.push(Question::HighWatermark {
-                partition: name(),
-                broker: None,
-            });
+            questions.push(Question::HighWatermark { partition: name(), broker: None });
             for broker in 1..=BROKERS {
-                questions.push(Question::Membership {
-                    partition: name(),
-                    broker,
-                });
+                questions.push(Question::Membership { partition: name(), broker });
             }
             for replica in &partition.replicas {
                 let broker = Some(replica.broker);
-                questions.push(Question::HighWatermark {
-                    partition: name(),
-                    broker,
-                });
+                questions.push(Question::HighWatermark { partition: name(), broker });
             }
             let end = partition.replicas.iter().map(|replica| replica.log_end_offset).max();
             for offset in 0..=end.unwrap_or(0) {
-                questions.push(Question::Record {
-                    partition: name(),
-                    offset,
-                });
-                questions.push(Question::Readable {
-                    consumer: "consumer".into(),
-                    partition: name(),
-                    offset,
-                });
+                questions.push(Question::Record { partition: name(), offset });
+                questions.push(Question::Readable { consumer: "consumer".into(), partition: name(), offset });
             }
         }
         for (producer, sender) in &world.ghosts.senders {
             let producer = world.cluster.clients[producer.0 as usize].to_string();
             for n in 0..sender.records.len() as u32 {
-                questions.push(Question::Acknowledgement {
-                    producer: producer.clone(),
-                    n,
-                });
-                questions.push(Question::Loss {
-                    producer: producer.clone(),
-                    n,
-                });
+                questions.push(Question::Acknowledgement { producer: producer.clone(), n });
+                questions.push(Question::Loss { producer: producer.clone(), n });
             }
         }
-        questions.extend(board.parked.iter().map(|parked| Question::Parked {
-            key: parked.key.clone(),
-        }));
-        questions.extend(board.messages.iter().map(|message| Question::Message {
-            key: message.key.clone(),
-        }));
+        questions.extend(board.parked.iter().map(|parked| Question::Parked { key: parked.key.clone() }));
+        questions.extend(board.messages.iter().map(|message| Question::Message { key: message.key.clone() }));
         for client in &world.cluster.clients {
-            questions.push(Question::LastRefusal {
-                node: client.to_string(),
-            });
+            questions.push(Question::LastRefusal { node: client.to_string() });
             let node = client.to_string();
             questions.push(match &*node {
                 "consumer" => Question::Consumer { node },
@@ -309,9 +244,7 @@ impl Run {
         for broker in 1..=BROKERS {
             questions.push(Question::Session { broker });
             questions.push(Question::Metadata { broker });
-            questions.push(Question::LastRefusal {
-                node: format!("b{broker}"),
-            });
+            questions.push(Question::LastRefusal { node: format!("b{broker}") });
         }
         questions
     }
@@ -352,11 +285,7 @@ pub(super) fn told(chain: &[Cause]) -> String {
     let one = |cause: &Cause| {
         let branches: Vec<String> = cause.branches.iter().map(|branch| told(&branch.chain)).collect();
         let text = format!("{:?}", cause.because);
-        if branches.is_empty() {
-            text
-        } else {
-            format!("{text} [{}]", branches.join(" | "))
-        }
+        if branches.is_empty() { text } else { format!("{text} [{}]", branches.join(" | ")) }
     };
     chain.iter().map(one).collect::<Vec<_>>().join(" -> ")
 }

@@ -33,22 +33,14 @@ impl Asking<'_> {
         let partition = self.name(id);
         match broker.why_high_watermark(&slot.disk, id, self.now(), &slot.config) {
             Some(Why::HighWatermarkAtLogEnd { high_watermark, .. }) => {
-                let at_end = Because::HighWatermarkAtLogEnd {
-                    partition,
-                    high_watermark: high_watermark.0,
-                };
+                let at_end = Because::HighWatermarkAtLogEnd { partition, high_watermark: high_watermark.0 };
                 // Nothing is written while it stands still.
                 let stands = self.process_obstacle(NodeId::Broker(leader));
                 let ends = stands.as_ref().and_then(|_| self.session_end(leader));
                 let all = std::iter::once(at_end).chain(stands).chain(ends);
                 all.map(Into::into).collect()
             }
-            Some(Why::HighWatermarkFrozen {
-                high_watermark,
-                isr,
-                min_insync_replicas,
-                ..
-            }) => {
+            Some(Why::HighWatermarkFrozen { high_watermark, isr, min_insync_replicas, .. }) => {
                 let frozen = one(Because::HighWatermarkFrozen {
                     partition,
                     high_watermark: high_watermark.0,
@@ -60,12 +52,7 @@ impl Asking<'_> {
                 let missing = missing.filter(|replica| !isr.contains(replica));
                 branch(frozen, missing.map(|replica| self.membership(id, *replica)).collect())
             }
-            Some(Why::HighWatermarkHeldBack {
-                high_watermark,
-                by,
-                counted,
-                ..
-            }) => {
+            Some(Why::HighWatermarkHeldBack { high_watermark, by, counted, .. }) => {
                 let end = slot.disk.log(id).map_or(Offset::ZERO, |log| log.log_end_offset());
                 let by = match past {
                     Some(past) => counted.iter().copied().filter(|(_, at)| at.0 <= past).collect(),
@@ -87,10 +74,7 @@ impl Asking<'_> {
         end: Offset,
     ) -> Chain {
         let partition = self.name(id);
-        let position = |(broker, at): &(BrokerId, Offset)| Position {
-            broker: broker.0,
-            log_end_offset: at.0,
-        };
+        let position = |(broker, at): &(BrokerId, Offset)| Position { broker: broker.0, log_end_offset: at.0 };
         let own = (leader.id, end);
         let positions = std::iter::once(&own).chain(&counted).map(position).collect();
         let least = counted.iter().map(|(_, at)| *at).min().unwrap_or(end).min(end);
@@ -99,21 +83,11 @@ impl Asking<'_> {
         }
         let high_watermark = high_watermark.0;
         let head = if least.0 == high_watermark {
-            Because::HighWatermarkIsSmallest {
-                partition,
-                high_watermark,
-                counted: positions,
-            }
+            Because::HighWatermarkIsSmallest { partition, high_watermark, counted: positions }
         } else {
-            Because::HighWatermarkDoesNotGoBack {
-                partition,
-                high_watermark,
-                counted: positions,
-            }
+            Because::HighWatermarkDoesNotGoBack { partition, high_watermark, counted: positions }
         };
-        let holders = by
-            .iter()
-            .map(|(holder, _)| self.held_back_by(id, (leader, slot), *holder));
+        let holders = by.iter().map(|(holder, _)| self.held_back_by(id, (leader, slot), *holder));
         branch(one(head), holders.collect())
     }
 
@@ -138,13 +112,7 @@ impl Asking<'_> {
             }
         };
         if let Some(because) = counted_as {
-            chain.push(
-                Because::CountedThough {
-                    broker: follower.0,
-                    because,
-                }
-                .into(),
-            );
+            chain.push(Because::CountedThough { broker: follower.0, because }.into());
         }
         if counted_as == Some(CountedAs::Leaving) {
             chain.extend(self.proposal(id, leader.id));
@@ -185,11 +153,7 @@ impl Asking<'_> {
         let leaders = held(self.cluster, leader, id).map_or(Offset::ZERO, |held| held.high_watermark);
         let (partition, high_watermark) = (self.name(id), own.high_watermark.0);
         if high_watermark >= leaders.0 {
-            return one(Because::FollowerHasHighWatermark {
-                broker: broker.0,
-                partition,
-                high_watermark,
-            });
+            return one(Because::FollowerHasHighWatermark { broker: broker.0, partition, high_watermark });
         }
         let mut chain = one(Because::FollowerHighWatermark {
             broker: broker.0,
@@ -198,10 +162,7 @@ impl Asking<'_> {
             leader: leader.0,
             leaders: leaders.0,
         });
-        if self
-            .cluster
-            .log(broker, id)
-            .is_some_and(|log| log.log_end_offset() >= leaders)
+        if self.cluster.log(broker, id).is_some_and(|log| log.log_end_offset() >= leaders)
             && self.cluster.is_told_no_more(leader, broker, id)
         {
             chain.extend(one(Because::ToldWithDivergence {

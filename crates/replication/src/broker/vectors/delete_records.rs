@@ -10,22 +10,14 @@ use crate::message::fetch::FetchedPartition;
 use crate::message::{Request, Response};
 
 fn request(before: i64) -> Request {
-    Request::DeleteRecords(DeleteRecordsRequest {
-        timeout: Millis(5_000),
-        partitions: vec![(id(0), Offset(before))],
-    })
+    Request::DeleteRecords(DeleteRecordsRequest { timeout: Millis(5_000), partitions: vec![(id(0), Offset(before))] })
 }
 
 fn told(response: Option<Response>) -> Option<(ErrorCode, i64)> {
     let Response::DeleteRecords(response) = response? else {
         panic!("another answer");
     };
-    let [
-        DeletedRecords {
-            error, low_watermark, ..
-        },
-    ] = response.partitions[..]
-    else {
+    let [DeletedRecords { error, low_watermark, .. }] = response.partitions[..] else {
         panic!("one partition");
     };
     Some((error, low_watermark.0))
@@ -79,10 +71,7 @@ fn a_deposed_leader_says_so() {
     let mut bench = leader(25);
     let (number, _) = bench.request(request(10));
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
-    assert_eq!(
-        told(bench.answer_to(number)),
-        Some((ErrorCode::NotLeaderOrFollower, -1))
-    );
+    assert_eq!(told(bench.answer_to(number)), Some((ErrorCode::NotLeaderOrFollower, -1)));
     let (_, answer) = bench.request(request(10));
     assert_eq!(told(answer), Some((ErrorCode::NotLeaderOrFollower, -1)));
 }
@@ -91,17 +80,8 @@ fn a_deposed_leader_says_so() {
 fn a_follower_takes_over_the_log_start_of_its_leader() {
     let mut bench = Bench::with_log(log(&[(0, 0)], 10));
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 0, 0);
-    bench.answer_fetch(
-        2,
-        FetchedPartition {
-            log_start_offset: Offset(4),
-            ..answer(10, Vec::new())
-        },
-    );
-    assert_eq!(
-        (bench.log().log_start_offset(), bench.epochs()),
-        (Offset(4), vec![(0, 4)])
-    );
+    bench.answer_fetch(2, FetchedPartition { log_start_offset: Offset(4), ..answer(10, Vec::new()) });
+    assert_eq!((bench.log().log_start_offset(), bench.epochs()), (Offset(4), vec![(0, 4)]));
 }
 
 #[test]

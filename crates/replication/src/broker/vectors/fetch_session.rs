@@ -17,19 +17,13 @@ fn leader() -> Bench {
 }
 
 fn in_session(broker: i32, offset: i64) -> Fetch {
-    Fetch {
-        begins_session: false,
-        ..follower(broker, offset)
-    }
+    Fetch { begins_session: false, ..follower(broker, offset) }
 }
 
 #[test]
 fn what_was_told_with_a_divergence_is_not_told_again() {
     let mut bench = leader();
-    let diverging = Fetch {
-        last_epoch: Some(1),
-        ..follower(3, 4)
-    };
+    let diverging = Fetch { last_epoch: Some(1), ..follower(3, 4) };
     let first = bench.fetch(diverging);
     assert!(first.diverging_epoch.is_some());
     assert_eq!((first.high_watermark, first.told_before), (Offset(3), false));

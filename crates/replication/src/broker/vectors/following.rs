@@ -51,11 +51,7 @@ fn br_72_br_73_a_leader_says_where_the_logs_part() {
         (9, 17, None),
         (10, 17, None),
     ] {
-        assert_eq!(
-            told(&mut bench, last_epoch, offset),
-            Ok(expected),
-            "epoch {last_epoch} at {offset}"
-        );
+        assert_eq!(told(&mut bench, last_epoch, offset), Ok(expected), "epoch {last_epoch} at {offset}");
     }
     assert_eq!(told(&mut bench, 11, 5), Err(ErrorCode::OffsetOutOfRange));
 }
@@ -63,20 +59,12 @@ fn br_72_br_73_a_leader_says_where_the_logs_part() {
 #[test]
 fn br_74_br_75_below_the_log_start_is_out_of_range_even_when_diverging() {
     let mut bench = with_history();
-    bench
-        .disk
-        .log_mut(id(0))
-        .unwrap()
-        .maybe_increment_log_start_offset(Offset(5));
+    bench.disk.log_mut(id(0)).unwrap().maybe_increment_log_start_offset(Offset(5));
     assert_eq!(told(&mut bench, 2, 8), Ok(Some((2, 5))));
     assert_eq!(told(&mut bench, 0, 5), Ok(None));
     assert_eq!(told(&mut bench, 3, 5), Ok(None));
     assert_eq!(told(&mut bench, 0, 0), Err(ErrorCode::OffsetOutOfRange));
-    bench
-        .disk
-        .log_mut(id(0))
-        .unwrap()
-        .maybe_increment_log_start_offset(Offset(10));
+    bench.disk.log_mut(id(0)).unwrap().maybe_increment_log_start_offset(Offset(10));
     assert_eq!(told(&mut bench, 5, 6), Err(ErrorCode::OffsetOutOfRange));
     assert_eq!(told(&mut bench, 3, 6), Err(ErrorCode::OffsetOutOfRange));
 }
@@ -86,15 +74,7 @@ fn br_76_br_77_the_epoch_is_checked_before_leadership() {
     use ErrorCode::*;
     for (leader, expected) in [
         (1, [None, None, FencedLeaderEpoch, UnknownLeaderEpoch]),
-        (
-            2,
-            [
-                NotLeaderOrFollower,
-                NotLeaderOrFollower,
-                FencedLeaderEpoch,
-                UnknownLeaderEpoch,
-            ],
-        ),
+        (2, [NotLeaderOrFollower, NotLeaderOrFollower, FencedLeaderEpoch, UnknownLeaderEpoch]),
     ] {
         let mut bench = Bench::new(&[]);
         bench.partition(0, &[1, 2], &[1, 2], Some(leader), 5, 1);
@@ -113,10 +93,7 @@ fn br_76_br_77_the_epoch_is_checked_before_leadership() {
 fn br_78_a_replica_the_leader_does_not_know_yet_tries_again() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
-    assert_eq!(
-        bench.fetch(follower(3, 0).epoch(0)).error,
-        ErrorCode::UnknownLeaderEpoch
-    );
+    assert_eq!(bench.fetch(follower(3, 0).epoch(0)).error, ErrorCode::UnknownLeaderEpoch);
     assert_eq!(bench.fetch(follower(3, 0)).error, ErrorCode::NotLeaderOrFollower);
     bench.partition(0, &[1, 2, 3], &[1, 2], Some(1), 0, 1);
     assert_eq!(bench.fetch(follower(3, 0).epoch(0)).error, ErrorCode::None);
@@ -128,10 +105,7 @@ fn br_79_a_refused_fetch_leaves_no_trace_at_the_leader() {
     bench.fetch(follower(2, 0).epoch(5));
     assert_eq!(bench.fetch(follower(2, 4).epoch(4)).error, ErrorCode::FencedLeaderEpoch);
     assert_eq!(bench.fetch(follower(2, 11).epoch(5)).error, ErrorCode::OffsetOutOfRange);
-    assert_eq!(
-        bench.fetch(follower(2, 5).epoch(5).last_epoch(3)).error,
-        ErrorCode::None
-    );
+    assert_eq!(bench.fetch(follower(2, 5).epoch(5).last_epoch(3)).error, ErrorCode::None);
     assert_eq!(bench.remote(2).0, 0, "nor does a diverging one");
 }
 
@@ -140,10 +114,7 @@ fn br_80_br_81_a_parked_fetch_is_answered_when_it_can_no_longer_be_served() {
     let mut bench = Bench::leader(5, &[1, 2], &[]);
     let parked = bench.park(follower(2, 10).epoch(5).last_epoch(4).waits(1 << 30));
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
-    assert_eq!(
-        bench.fetched(parked).map(|a| a.error),
-        Some(ErrorCode::FencedLeaderEpoch)
-    );
+    assert_eq!(bench.fetched(parked).map(|a| a.error), Some(ErrorCode::FencedLeaderEpoch));
 }
 
 /// A follower of 2 in this epoch, on this log.
@@ -154,18 +125,12 @@ fn following(epoch: i32, log: Log) -> Bench {
 }
 
 fn refused(error: ErrorCode) -> FetchedPartition {
-    FetchedPartition {
-        error,
-        ..answer(-1, Vec::new())
-    }
+    FetchedPartition { error, ..answer(-1, Vec::new()) }
 }
 
 fn diverging(epoch: i32, end: i64, high_watermark: i64) -> FetchedPartition {
     FetchedPartition {
-        diverging_epoch: Some(EpochEndOffset {
-            epoch: LeaderEpoch(epoch),
-            end_offset: Offset(end),
-        }),
+        diverging_epoch: Some(EpochEndOffset { epoch: LeaderEpoch(epoch), end_offset: Offset(end) }),
         ..answer(high_watermark, Vec::new())
     }
 }
@@ -175,10 +140,7 @@ fn follow_to_the_end(bench: &mut Bench, leader: &Log, high_watermark: i64) -> u3
     for rounds in 0..20 {
         let (offset, _, last_epoch) = bench.asked_of(2).expect("a fetch");
         let end = last_epoch.map(|epoch| {
-            leader
-                .epochs
-                .end_offset_for(LeaderEpoch(epoch), leader.log_end_offset())
-                .expect("a known epoch")
+            leader.epochs.end_offset_for(LeaderEpoch(epoch), leader.log_end_offset()).expect("a known epoch")
         });
         let apart = end.filter(|end| Some(end.epoch.0) < last_epoch || end.end_offset.0 < offset);
         if offset == leader.log_end_offset().0 && apart.is_none() {
@@ -189,10 +151,7 @@ fn follow_to_the_end(bench: &mut Bench, leader: &Log, high_watermark: i64) -> u3
             2,
             match apart {
                 Some(end) => diverging(end.epoch.0, end.end_offset.0, high_watermark),
-                None => answer(
-                    high_watermark,
-                    leader.read(Offset(offset), leader.log_end_offset(), 1 << 20, true),
-                ),
+                None => answer(high_watermark, leader.read(Offset(offset), leader.log_end_offset(), 1 << 20, true)),
             },
         );
     }
@@ -209,10 +168,7 @@ fn br_82_a_follower_copies_what_it_fetched_and_takes_the_high_watermark() {
     assert_eq!(bench.asked_of(2), Some((0, 0, None)));
     bench.answer_fetch(2, answer(2, vec![batch(0, 2, 0)]));
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (2, 2));
-    assert_eq!(
-        (bench.epochs(), bench.asked_of(2)),
-        (vec![(0, 0)], Some((2, 0, Some(0))))
-    );
+    assert_eq!((bench.epochs(), bench.asked_of(2)), (vec![(0, 0)], Some((2, 0, Some(0)))));
 }
 
 #[test]
@@ -268,11 +224,7 @@ fn number_of_last_fetch(bench: &Bench) -> u64 {
 
 #[test]
 fn br_84_other_errors_are_tried_again_after_the_back_off() {
-    for error in [
-        ErrorCode::UnknownLeaderEpoch,
-        ErrorCode::NotLeaderOrFollower,
-        ErrorCode::UnknownTopicId,
-    ] {
+    for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::NotLeaderOrFollower, ErrorCode::UnknownTopicId] {
         let mut bench = following(1, Log::default());
         let first = number_of_last_fetch(&bench);
         bench.answer_fetch(2, refused(error));
@@ -365,14 +317,7 @@ fn br_91_a_leader_whose_log_ends_earlier_makes_its_follower_cut() {
     let mut bench = following(1, log(&[(0, 0)], 3));
     bench.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
     bench.answer_offset(2, ErrorCode::None, 0);
-    assert_eq!(
-        (
-            bench.log_end_offset(),
-            bench.log().log_start_offset().0,
-            bench.high_watermark()
-        ),
-        (0, 0, 0)
-    );
+    assert_eq!((bench.log_end_offset(), bench.log().log_start_offset().0, bench.high_watermark()), (0, 0, 0));
     assert_eq!(bench.asked_of(2), Some((0, 1, None)));
 }
 
@@ -419,10 +364,7 @@ fn br_95_an_answer_from_before_a_new_epoch_is_ignored() {
 #[test]
 fn br_96_a_corrupt_batch_is_not_written_and_fetched_again_later() {
     let mut bench = following(1, log(&[(0, 0)], 3));
-    let corrupt = Arc::new(RecordBatch {
-        is_corrupt: true,
-        ..(*batch(4, 1, 1)).clone()
-    });
+    let corrupt = Arc::new(RecordBatch { is_corrupt: true, ..(*batch(4, 1, 1)).clone() });
     bench.answer_fetch(2, answer(5, vec![batch(3, 1, 1), corrupt]));
     assert_eq!(bench.log_end_offset(), 3, "nothing of that answer is kept");
     let is_delayed = |bench: &Bench| {
@@ -446,9 +388,7 @@ fn br_97_a_batch_below_the_log_start_is_taken_only_by_an_empty_log_that_it_strad
             let partition = Arc::make_mut(bench.broker.partitions.get_mut(&id(0)).unwrap());
             partition.append_as_follower(log, &[batch(base, records, 0)], &Rules::default())
         };
-        outcome
-            .ok()
-            .map(|()| (bench.log().log_start_offset().0, bench.log_end_offset()))
+        outcome.ok().map(|()| (bench.log().log_start_offset().0, bench.log_end_offset()))
     };
     assert_eq!(append(Log::starting_at(Offset(5)), 3, 1), None);
     assert_eq!(append(Log::starting_at(Offset(5)), 4, 3), Some((4, 7)));
@@ -522,18 +462,10 @@ fn an_unanswered_fetch_is_given_up_after_the_socket_timeout() {
 #[test]
 fn one_fetch_covers_all_partitions_of_a_source_in_turn() {
     let mut bench = Bench::new(&[]);
-    bench.metadata(
-        (0..3)
-            .map(|n| registration(n, &[1, 2], &[1, 2], Some(2), 0, 0))
-            .collect(),
-    );
+    bench.metadata((0..3).map(|n| registration(n, &[1, 2], &[1, 2], Some(2), 0, 0)).collect());
     let asked = |bench: &Bench| {
         let fetcher = &bench.broker.fetchers[&BrokerId(2)];
-        fetcher
-            .partitions
-            .iter()
-            .map(|(id, _)| id.partition)
-            .collect::<Vec<_>>()
+        fetcher.partitions.iter().map(|(id, _)| id.partition).collect::<Vec<_>>()
     };
     assert_eq!(asked(&bench), [0, 1, 2]);
     bench.answer_fetch(2, answer(0, vec![batch(0, 1, 0)]));

@@ -127,10 +127,7 @@ fn br_11_one_fetch_may_be_good_for_one_partition_and_not_for_another() {
     }
     let fetch = follower(2, 1).epoch(0).partitions(&[(0, 1), (1, 1)]).waits(1);
     let answers = bench.fetch_all(fetch).1.expect("an answer at once");
-    assert_eq!(
-        (answers[0].error, answers[0].high_watermark),
-        (ErrorCode::None, Offset(0))
-    );
+    assert_eq!((answers[0].error, answers[0].high_watermark), (ErrorCode::None, Offset(0)));
     assert_eq!(answers[0].records.len(), 1);
     assert_eq!(bench.high_watermark(), 1);
     assert_eq!(answers[1].error, ErrorCode::UnknownLeaderEpoch);
@@ -144,20 +141,14 @@ fn br_12_an_immediate_answer_carries_the_old_high_watermark_and_a_parked_one_the
     let (produce, none) = bench.produce(0, 2, Acks::All);
     assert_eq!(none, None);
     assert_eq!(bench.fetch(follower(2, 2)).high_watermark, Offset(0));
-    assert_eq!(
-        bench.produced(produce).map(|p| (p.error, p.base_offset)),
-        Some((ErrorCode::None, Offset(0)))
-    );
+    assert_eq!(bench.produced(produce).map(|p| (p.error, p.base_offset)), Some((ErrorCode::None, Offset(0))));
     let mut fetch = follower(2, 2).waits(1_000);
     fetch.max_wait = 1_000;
     let parked = bench.park(fetch);
     bench.run(999);
     assert_eq!(bench.fetched(parked), None);
     bench.run(1);
-    assert_eq!(
-        bench.fetched(parked).map(|answer| answer.high_watermark),
-        Some(Offset(2))
-    );
+    assert_eq!(bench.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(2)));
 }
 
 /// oracle.md 4.4: the empty fetch that moves the high watermark is parked, and its answer carries the new one.
@@ -169,10 +160,7 @@ fn a_followers_own_fetch_learns_the_high_watermark_it_moved_by_its_parked_answer
     let parked = bench.park(follower(2, 2).waits(1));
     assert_eq!(bench.high_watermark(), 2);
     bench.run(500);
-    assert_eq!(
-        bench.fetched(parked).map(|answer| answer.high_watermark),
-        Some(Offset(2))
-    );
+    assert_eq!(bench.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(2)));
 }
 
 /// oracle.md 4.4, recording i: leader 3/1, follower fetches at 2 and gets one record.
@@ -204,30 +192,17 @@ fn br_14_br_15_losing_leadership_answers_parked_produces() {
     let (produce, _) = bench.produce(0, 3, Acks::All);
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 1, 1);
     let answer = bench.produced(produce).expect("an answer");
-    assert_eq!(
-        (answer.error, answer.base_offset),
-        (ErrorCode::NotLeaderOrFollower, Offset(0))
-    );
+    assert_eq!((answer.error, answer.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(0)));
     let hint = answer.current_leader.expect("a hint");
     assert_eq!((hint.leader.map(|b| b.0), hint.leader_epoch.0), (Some(2), 1));
     assert!(bench.replica().as_leader().is_none());
     assert_eq!(bench.replica().leader_epoch.0, 1);
-    assert_eq!(
-        bench
-            .timers
-            .keys()
-            .filter(|t| matches!(t, Timer::DelayedProduce(_)))
-            .count(),
-        0
-    );
+    assert_eq!(bench.timers.keys().filter(|t| matches!(t, Timer::DelayedProduce(_))).count(), 0);
 }
 
 #[test]
 fn br_16_losing_leadership_answers_parked_fetches() {
-    for (epoch, error) in [
-        (None, ErrorCode::NotLeaderOrFollower),
-        (Some(0), ErrorCode::FencedLeaderEpoch),
-    ] {
+    for (epoch, error) in [(None, ErrorCode::NotLeaderOrFollower), (Some(0), ErrorCode::FencedLeaderEpoch)] {
         let mut bench = Bench::new(&[]);
         bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
         let mut fetch = follower(2, 0).waits(1 << 30);
@@ -247,10 +222,7 @@ fn below_min_isr_acks_all_is_refused_before_the_append_and_acks_1_is_not() {
     bench.topic_config("min.insync.replicas", "2");
     bench.partition(0, &[1, 2, 3], &[1], Some(1), 0, 2);
     let (_, answer) = bench.produce(0, 1, Acks::All);
-    assert_eq!(
-        answer.map(|a| (a.error, a.base_offset)),
-        Some((ErrorCode::NotEnoughReplicas, Offset(-1)))
-    );
+    assert_eq!(answer.map(|a| (a.error, a.base_offset)), Some((ErrorCode::NotEnoughReplicas, Offset(-1))));
     assert_eq!(bench.log_end_offset(), 0);
     bench.append(1);
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (1, 0));
@@ -270,10 +242,7 @@ fn appended_then_stuck_below_min_isr_times_out_with_its_offset_and_commits_later
     assert_eq!(bench.produced(produce), None);
     bench.run(1);
     let answer = bench.produced(produce).expect("an answer");
-    assert_eq!(
-        (answer.error, answer.base_offset),
-        (ErrorCode::RequestTimedOut, Offset(1))
-    );
+    assert_eq!((answer.error, answer.base_offset), (ErrorCode::RequestTimedOut, Offset(1)));
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (2, 0));
     bench.metadata(vec![registered(2, 102, false, false)]);
     bench.fetch(follower(2, 2));
@@ -306,11 +275,7 @@ fn br_18_br_19_consumers_read_below_the_high_watermark_and_followers_everything(
         for offset in 0..=5 {
             let answer = bench.fetch(consumer(offset));
             assert_eq!(answer.error, ErrorCode::None);
-            assert_eq!(
-                answer.records.is_empty(),
-                offset >= high_watermark,
-                "at {offset} with HW {high_watermark}"
-            );
+            assert_eq!(answer.records.is_empty(), offset >= high_watermark, "at {offset} with HW {high_watermark}");
         }
         assert_eq!(bench.fetch(consumer(6)).error, ErrorCode::OffsetOutOfRange);
         assert_eq!(bench.fetch(consumer(6)).high_watermark, Offset(-1));
@@ -340,16 +305,11 @@ fn a_lowered_min_isr_moves_nothing_until_the_next_append() {
     bench.topic_config("min.insync.replicas", "5");
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 0, 0);
     bench.append(1);
-    [2, 3]
-        .into_iter()
-        .for_each(|broker| drop(bench.fetch(follower(broker, 1))));
+    [2, 3].into_iter().for_each(|broker| drop(bench.fetch(follower(broker, 1))));
     assert_eq!(bench.high_watermark(), 1);
     bench.metadata(vec![registered(3, 103, true, false)]);
     bench.partition(0, &[1, 2, 3], &[1, 2], Some(1), 0, 1);
-    assert_eq!(
-        bench.produce(0, 1, Acks::All).1.map(|a| a.error),
-        Some(ErrorCode::NotEnoughReplicas)
-    );
+    assert_eq!(bench.produce(0, 1, Acks::All).1.map(|a| a.error), Some(ErrorCode::NotEnoughReplicas));
     bench.append(1);
     bench.fetch(follower(2, 2));
     assert_eq!(bench.high_watermark(), 1);
@@ -361,11 +321,7 @@ fn a_lowered_min_isr_moves_nothing_until_the_next_append() {
         },
         registration(0, &[1, 2, 3], &[1, 2], Some(1), 0, 2),
     ]);
-    assert_eq!(
-        bench.high_watermark(),
-        1,
-        "the roles of a change come before its settings"
-    );
+    assert_eq!(bench.high_watermark(), 1, "the roles of a change come before its settings");
     bench.append(1);
     assert_eq!(bench.high_watermark(), 2);
     bench.fetch(follower(2, 3));
@@ -404,16 +360,10 @@ fn a_follower_refuses_a_produce_and_names_the_leader() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 0, 0);
     let answer = bench.produce(0, 1, Acks::Leader).1.expect("an answer");
-    assert_eq!(
-        (answer.error, answer.base_offset),
-        (ErrorCode::NotLeaderOrFollower, Offset(-1))
-    );
+    assert_eq!((answer.error, answer.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(-1)));
     let hint = answer.current_leader.expect("a hint");
     assert_eq!((hint.leader.map(|b| b.0), hint.leader_epoch.0), (Some(2), 0));
-    assert_eq!(
-        bench.produce(9, 1, Acks::Leader).1.map(|a| a.error),
-        Some(ErrorCode::UnknownTopicOrPartition)
-    );
+    assert_eq!(bench.produce(9, 1, Acks::Leader).1.map(|a| a.error), Some(ErrorCode::UnknownTopicOrPartition));
 }
 
 #[test]
@@ -434,13 +384,7 @@ fn with_replication_factor_one_a_record_is_committed_by_its_append() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1], &[1], Some(1), 0, 0);
     let (_, answer) = bench.produce(0, 2, Acks::All);
-    assert_eq!(
-        answer.map(|a| (a.error, a.base_offset)),
-        Some((ErrorCode::None, Offset(0)))
-    );
+    assert_eq!(answer.map(|a| (a.error, a.base_offset)), Some((ErrorCode::None, Offset(0))));
     assert_eq!(bench.high_watermark(), 2);
-    assert_eq!(
-        bench.list_offset(Reader::Debugging, OffsetSpec::Latest, None),
-        (ErrorCode::None, 2)
-    );
+    assert_eq!(bench.list_offset(Reader::Debugging, OffsetSpec::Latest, None), (ErrorCode::None, 2));
 }

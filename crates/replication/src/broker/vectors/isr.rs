@@ -66,11 +66,7 @@ fn br_26_a_follower_joins_only_from_where_the_leaders_epoch_began() {
     assert_eq!(bench.led().epoch_start_offset.0, 5);
     for offset in [0, 1] {
         bench.fetch(follower(2, offset));
-        assert_eq!(
-            (bench.proposed(), bench.maximal_isr()),
-            (None, vec![1, 3]),
-            "at {offset}"
-        );
+        assert_eq!((bench.proposed(), bench.maximal_isr()), (None, vec![1, 3]), "at {offset}");
     }
     bench.fetch(follower(2, 5));
     assert_eq!(bench.maximal_isr(), [1, 2, 3]);
@@ -88,10 +84,7 @@ fn br_27_a_fenced_or_stopping_follower_is_not_proposed() {
         bench.fetch(follower(2, 10));
         assert_eq!(bench.maximal_isr(), [1, 2]);
         bench.alter_partition(ErrorCode::IneligibleReplica, 1);
-        assert_eq!(
-            (bench.maximal_isr(), is_pending(&bench), bench.proposed()),
-            (vec![1], false, None)
-        );
+        assert_eq!((bench.maximal_isr(), is_pending(&bench), bench.proposed()), (vec![1], false, None));
         bench.metadata(vec![registered(2, 102, fenced, in_controlled_shutdown)]);
         bench.fetch(follower(2, 10));
         assert_eq!(bench.proposed(), None);
@@ -173,10 +166,7 @@ fn br_41_a_refused_shrink_stays_pending() {
     let mut bench = shrinking();
     bench.alter_partition(ErrorCode::InvalidUpdateVersion, 1);
     assert!(matches!(bench.led().isr_state, IsrState::PendingShrink { .. }));
-    assert_eq!(
-        (bench.isr(), bench.high_watermark(), bench.proposed()),
-        (vec![1, 2], 0, None)
-    );
+    assert_eq!((bench.isr(), bench.high_watermark(), bench.proposed()), (vec![1, 2], 0, None));
 }
 
 #[test]
@@ -186,10 +176,7 @@ fn br_42_br_43_any_other_error_sends_the_same_proposal_again() {
         bench.alter_partition(error, 1);
         assert_eq!((bench.proposed_isr(), bench.high_watermark()), (Some(vec![1]), 0));
         bench.alter_partition(ErrorCode::None, 2);
-        assert_eq!(
-            (bench.isr(), bench.high_watermark(), bench.proposed()),
-            (vec![1], 10, None)
-        );
+        assert_eq!((bench.isr(), bench.high_watermark(), bench.proposed()), (vec![1], 10, None));
     }
 }
 
@@ -242,11 +229,7 @@ fn on_its_way(bench: &Bench) -> Vec<i32> {
     let Request::AlterPartition(request) = &bench.asked[&Bench::controller(Purpose::AlterPartition)].1 else {
         panic!("no AlterPartition")
     };
-    request
-        .partitions
-        .iter()
-        .map(|proposal| proposal.partition.partition)
-        .collect()
+    request.partitions.iter().map(|proposal| proposal.partition.partition).collect()
 }
 
 fn answer_only(bench: &mut Bench, partition: i32) {
@@ -281,11 +264,7 @@ fn br_47_br_48_one_request_carries_all_that_waited_for_the_one_before() {
 
 #[test]
 fn br_49_a_refused_request_is_sent_again_after_50_ms() {
-    for error in [
-        ErrorCode::StaleBrokerEpoch,
-        ErrorCode::UnknownServerError,
-        ErrorCode::UnsupportedVersion,
-    ] {
+    for error in [ErrorCode::StaleBrokerEpoch, ErrorCode::UnknownServerError, ErrorCode::UnsupportedVersion] {
         let mut bench = expanding();
         bench.alter_partition_failed(error);
         assert_eq!(bench.proposed_isr(), Some(vec![1, 2]));

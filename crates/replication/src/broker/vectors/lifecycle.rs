@@ -34,18 +34,12 @@ fn a_broker_registers_catches_up_and_asks_to_be_unfenced() {
     let mut bench = Bench::starting(Disk::default(), &[]);
     assert!(matches!(last(&bench).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(-1)));
     bench.register(7);
-    assert_eq!(
-        (heartbeat(&bench).want_fence, heartbeat(&bench).current_metadata_offset),
-        (true, -1)
-    );
+    assert_eq!((heartbeat(&bench).want_fence, heartbeat(&bench).current_metadata_offset), (true, -1));
     bench.heartbeat(false, true, false);
     assert_eq!(bench.broker.lifecycle.state, BrokerState::Starting);
     bench.metadata(vec![registered(1, 7, true, false)]);
     bench.run(10);
-    assert_eq!(
-        (heartbeat(&bench).want_fence, heartbeat(&bench).current_metadata_offset),
-        (true, 0)
-    );
+    assert_eq!((heartbeat(&bench).want_fence, heartbeat(&bench).current_metadata_offset), (true, 0));
     bench.heartbeat(true, true, false);
     assert_eq!(bench.broker.lifecycle.state, BrokerState::Recovery);
     assert!(!heartbeat(&bench).want_fence, "at once");
@@ -91,16 +85,9 @@ fn nothing_is_done_with_metadata_before_the_controller_says_that_it_is_all() {
     use crate::message::metadata_fetch::MetadataFetchResponse;
     let mut bench = Bench::starting(Disk::default(), &[]);
     bench.register(7);
-    let topic = MetadataRecord::Topic {
-        topic: TOPIC,
-        name: "t".into(),
-    };
+    let topic = MetadataRecord::Topic { topic: TOPIC, name: "t".into() };
     let part = |base_offset, record: MetadataRecord| {
-        Response::MetadataFetch(MetadataFetchResponse {
-            base_offset,
-            records: vec![record.into()],
-            high_watermark: 3,
-        })
+        Response::MetadataFetch(MetadataFetchResponse { base_offset, records: vec![record.into()], high_watermark: 3 })
     };
     let metadata = Bench::controller(Purpose::Metadata);
     bench.answer(metadata, part(0, topic));
@@ -178,10 +165,7 @@ fn without_a_controller_metadata_is_asked_for_ever_more_slowly() {
 
 #[test]
 fn br_100_the_marker_of_a_clean_stop_serves_once() {
-    let disk = Disk {
-        clean_shutdown: Some(BrokerEpoch(9)),
-        ..Disk::default()
-    };
+    let disk = Disk { clean_shutdown: Some(BrokerEpoch(9)), ..Disk::default() };
     let mut bench = Bench::starting(disk, &[]);
     assert!(matches!(last(&bench).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(9)));
     bench.register(7);
@@ -203,10 +187,7 @@ fn a_restarted_broker_has_its_log_without_an_empty_epoch_and_its_checkpointed_hi
     assert_eq!((bench.high_watermark(), bench.epochs()), (2, vec![(0, 0), (1, 2)]));
     let mut again = Bench::starting(bench.disk, &[]);
     again.metadata(vec![
-        MetadataRecord::Topic {
-            topic: TOPIC,
-            name: "t".into(),
-        },
+        MetadataRecord::Topic { topic: TOPIC, name: "t".into() },
         registered(2, 102, false, false),
         registration(0, &[1, 2], &[2], Some(2), 2, 2),
     ]);
@@ -222,10 +203,7 @@ fn logs_that_are_not_assigned_any_more_go_at_the_start() {
     let mut disk = Disk::default();
     disk.logs.insert(id(0), log(&[(0, 0)], 3).into());
     let mut bench = Bench::starting(disk, &[]);
-    bench.metadata(vec![MetadataRecord::Topic {
-        topic: TOPIC,
-        name: "t".into(),
-    }]);
+    bench.metadata(vec![MetadataRecord::Topic { topic: TOPIC, name: "t".into() }]);
     assert!(!bench.disk.logs.is_empty(), "not before it is registered");
     bench.register(7);
     bench.heartbeat(true, true, false);

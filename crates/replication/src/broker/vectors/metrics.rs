@@ -5,11 +5,7 @@ use crate::broker::bench::*;
 
 fn of(bench: &Bench, name: &str) -> i64 {
     let metrics = bench.broker.metrics(&bench.disk);
-    metrics
-        .iter()
-        .find(|metric| metric.name == name)
-        .expect("it is reported")
-        .value
+    metrics.iter().find(|metric| metric.name == name).expect("it is reported").value
 }
 
 #[test]

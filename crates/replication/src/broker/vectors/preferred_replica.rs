@@ -24,15 +24,9 @@ fn in_rack(broker: i32, rack: &str) -> MetadataRecord {
 /// Where a consumer of this rack that fetches at offset 1 is sent, and how many batches it gets.
 fn sent_to(bench: &mut Bench, rack: &str, min_bytes: i32) -> (Option<i32>, usize) {
     let mut fetch = consumer(1).waits(min_bytes);
-    fetch.reader = Reader::Consumer {
-        isolation: Isolation::ReadUncommitted,
-        rack: Some(Arc::from(rack)),
-    };
+    fetch.reader = Reader::Consumer { isolation: Isolation::ReadUncommitted, rack: Some(Arc::from(rack)) };
     let answer = bench.fetch(fetch);
-    (
-        answer.preferred_read_replica.map(|broker| broker.0),
-        answer.records.len(),
-    )
+    (answer.preferred_read_replica.map(|broker| broker.0), answer.records.len())
 }
 
 /// Leader 1 in rack a with LEO 4, 2 in a at 2, 3 in b at 3, 4 in b at 4; all in the ISR but those left out.
@@ -47,13 +41,8 @@ fn racks(isr: &[i32], settings: &[(&str, &str)]) -> Bench {
     bench
 }
 
-const AWARE: &[(&str, &str)] = &[
-    ("broker.rack", "a"),
-    (
-        "replica.selector.class",
-        "org.apache.kafka.common.replica.RackAwareReplicaSelector",
-    ),
-];
+const AWARE: &[(&str, &str)] =
+    &[("broker.rack", "a"), ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector")];
 
 #[test]
 fn br_119_a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {

@@ -82,10 +82,7 @@ fn br_136_a_refusal_for_sequence_tells_the_log_start() {
     let (_, answer) = bench.produce_batch(0, numbered(7, 0, 13, 1), Acks::Leader);
     let answer = answer.expect("a refusal at once");
     assert_eq!(answer.error, ErrorCode::OutOfOrderSequenceNumber);
-    assert_eq!(
-        (answer.base_offset, answer.log_start_offset),
-        (Offset::UNKNOWN, Offset(0))
-    );
+    assert_eq!((answer.base_offset, answer.log_start_offset), (Offset::UNKNOWN, Offset(0)));
     let refused = Why::ProducerRefused {
         partition: id(0),
         producer: PRODUCER,
@@ -112,20 +109,15 @@ fn a_new_leader_recognises_what_it_copied() {
     bench.answer_fetch(2, answer(1, records));
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 1, 1);
     assert_eq!(bench.append_batch(numbered(7, 0, 1, 1)), (ErrorCode::None, 1));
-    assert_eq!(
-        bench.append_batch(numbered(7, 0, 3, 1)).0,
-        ErrorCode::OutOfOrderSequenceNumber
-    );
+    assert_eq!(bench.append_batch(numbered(7, 0, 3, 1)).0, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(bench.append_batch(numbered(7, 0, 2, 1)), (ErrorCode::None, 2));
 }
 
 /// 7.6, BR-134 with the clock: by the timestamp of its newest record, at the first check after that.
 #[test]
 fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
-    let mut bench = leader(&[
-        ("producer.id.expiration.ms", "5000"),
-        ("producer.id.expiration.check.interval.ms", "1000"),
-    ]);
+    let mut bench =
+        leader(&[("producer.id.expiration.ms", "5000"), ("producer.id.expiration.check.interval.ms", "1000")]);
     let fresh = |bench: &Bench| {
         let mut batch = numbered(7, 0, 0, 1);
         let mut record = batch.records[0].clone();
@@ -147,10 +139,7 @@ fn a_marker_from_a_client_and_a_producer_without_sequences_are_refused() {
     let mut bench = leader(&[]);
     bench.end_transaction(7, 0, crate::log::record_batch::TransactionResult::Commit);
     let marker = bench.log().last_batch().expect("the marker").as_ref().clone();
-    let forged = RecordBatch {
-        base_offset: Offset::ZERO,
-        ..marker
-    };
+    let forged = RecordBatch { base_offset: Offset::ZERO, ..marker };
     let unnumbered = numbered(7, 0, NO_SEQUENCE, 1);
     for batch in [forged, unnumbered] {
         assert_eq!(bench.append_batch(batch).0, ErrorCode::InvalidRecord);
@@ -167,24 +156,15 @@ fn init_producer_id(bench: &mut Bench) -> (ErrorCode, Option<ProducerIdAndEpoch>
 }
 
 fn give_block(bench: &mut Bench, first_producer_id: i64) {
-    let block = ProducerIdsBlock {
-        first_producer_id,
-        size: 1_000,
-    };
-    let response = Response::AllocateProducerIds(AllocateProducerIdsResponse {
-        error: ErrorCode::None,
-        block: Some(block),
-    });
+    let block = ProducerIdsBlock { first_producer_id, size: 1_000 };
+    let response =
+        Response::AllocateProducerIds(AllocateProducerIdsResponse { error: ErrorCode::None, block: Some(block) });
     bench.answer(Bench::controller(Purpose::Forwarding), response);
 }
 
 /// Blocks asked for since the last look.
 fn blocks_asked(bench: &mut Bench) -> usize {
-    bench
-        .asked
-        .remove(&Bench::controller(Purpose::Forwarding))
-        .is_some()
-        .into()
+    bench.asked.remove(&Bench::controller(Purpose::Forwarding)).is_some().into()
 }
 
 /// I3.
@@ -197,10 +177,7 @@ fn ids_come_from_blocks_of_the_controller() {
     give_block(&mut bench, 4_000);
     for n in 0..=900 {
         assert_eq!(blocks_asked(&mut bench), usize::from(n == 0), "before {n}");
-        let given = ProducerIdAndEpoch {
-            id: 4_000 + n,
-            epoch: 0,
-        };
+        let given = ProducerIdAndEpoch { id: 4_000 + n, epoch: 0 };
         assert_eq!(init_producer_id(&mut bench), (ErrorCode::None, Some(given)));
     }
     // The 901st id makes it ask for the next block, which it begins when this one is used up.

@@ -35,42 +35,20 @@ fn br_117_a_new_leader_does_not_say_where_the_end_is_before_it_is_sure() {
         bench.append(records);
     }
     let since = |ms: i64| OffsetSpec::Timestamp(started.as_millis() + ms);
-    [2, 3]
-        .into_iter()
-        .for_each(|broker| drop(bench.fetch(follower(broker, 2))));
+    [2, 3].into_iter().for_each(|broker| drop(bench.fetch(follower(broker, 2))));
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (5, 2));
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 1, 1);
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 2, 2);
     let reader = || consumer(0).reader;
-    assert_eq!(
-        bench.list_offset(reader(), OffsetSpec::Latest, None).0,
-        ErrorCode::OffsetNotAvailable
-    );
-    assert_eq!(
-        bench.list_offset(follower(2, 0).reader, OffsetSpec::Latest, None),
-        (ErrorCode::None, 5)
-    );
-    assert_eq!(
-        bench.list_offset(reader(), OffsetSpec::Earliest, None),
-        (ErrorCode::None, 0)
-    );
+    assert_eq!(bench.list_offset(reader(), OffsetSpec::Latest, None).0, ErrorCode::OffsetNotAvailable);
+    assert_eq!(bench.list_offset(follower(2, 0).reader, OffsetSpec::Latest, None), (ErrorCode::None, 5));
+    assert_eq!(bench.list_offset(reader(), OffsetSpec::Earliest, None), (ErrorCode::None, 0));
     assert_eq!(bench.list_offset(reader(), since(11), None), (ErrorCode::None, 1));
-    assert_eq!(
-        bench.list_offset(reader(), since(100), None).0,
-        ErrorCode::OffsetNotAvailable
-    );
-    [2, 3]
-        .into_iter()
-        .for_each(|broker| drop(bench.fetch(follower(broker, 5))));
-    assert_eq!(
-        bench.list_offset(reader(), OffsetSpec::Latest, None),
-        (ErrorCode::None, 5)
-    );
+    assert_eq!(bench.list_offset(reader(), since(100), None).0, ErrorCode::OffsetNotAvailable);
+    [2, 3].into_iter().for_each(|broker| drop(bench.fetch(follower(broker, 5))));
+    assert_eq!(bench.list_offset(reader(), OffsetSpec::Latest, None), (ErrorCode::None, 5));
     assert_eq!(bench.list_offset(reader(), since(100), None), (ErrorCode::None, -1));
-    assert_eq!(
-        bench.list_offset(reader(), OffsetSpec::MaxTimestamp, None),
-        (ErrorCode::None, 2)
-    );
+    assert_eq!(bench.list_offset(reader(), OffsetSpec::MaxTimestamp, None), (ErrorCode::None, 2));
 }
 
 #[test]
@@ -85,10 +63,7 @@ fn br_118_only_a_debugging_reader_may_ask_a_follower() {
         assert_eq!(bench.list_offset(reader, OffsetSpec::Latest, None).0, expected);
     }
     bench.partition(0, &[2, 3], &[2, 3], Some(2), 0, 1);
-    assert_eq!(
-        bench.list_offset(Reader::Debugging, OffsetSpec::Latest, None).0,
-        ErrorCode::NotLeaderOrFollower
-    );
+    assert_eq!(bench.list_offset(Reader::Debugging, OffsetSpec::Latest, None).0, ErrorCode::NotLeaderOrFollower);
 }
 
 /// BR-121, BR-122: a follower serves consumers up to its own high watermark.
@@ -112,10 +87,7 @@ fn a_consumer_beyond_the_high_watermark_is_answered_at_once_and_empty() {
     }
     for offset in [2, 3] {
         let answer = bench.fetch(consumer(offset).waits(1));
-        assert_eq!(
-            (answer.error, answer.records.len(), answer.high_watermark),
-            (ErrorCode::None, 0, Offset(0))
-        );
+        assert_eq!((answer.error, answer.records.len(), answer.high_watermark), (ErrorCode::None, 0, Offset(0)));
     }
     // Within the batch that begins at the high watermark it waits, as at the high watermark itself.
     for offset in [0, 1] {
@@ -162,13 +134,7 @@ fn the_answer_to_a_lost_connection_goes_nowhere() {
     bench.fetch(follower(2, 1));
     bench.run(30_000);
     assert_eq!((bench.produced(produce), bench.fetched(fetch)), (None, None));
-    assert_eq!(
-        (
-            bench.broker.produces.iter().count(),
-            bench.broker.fetches.iter().count()
-        ),
-        (0, 0)
-    );
+    assert_eq!((bench.broker.produces.iter().count(), bench.broker.fetches.iter().count()), (0, 0));
     assert_eq!(bench.high_watermark(), 1);
 }
 
@@ -185,9 +151,7 @@ fn the_end_of_an_epoch_is_told_by_the_leader_only() {
                 leader_epoch: LeaderEpoch(epoch),
             }],
         }));
-        let Some(Response::OffsetForLeaderEpoch(answer)) = answer else {
-            panic!("no answer")
-        };
+        let Some(Response::OffsetForLeaderEpoch(answer)) = answer else { panic!("no answer") };
         let answer = &answer.partitions[0];
         (answer.error, answer.leader_epoch.0, answer.end_offset.0)
     };
@@ -204,15 +168,10 @@ fn metadata_shows_no_leader_that_is_fenced() {
     bench.metadata(vec![registered(2, 102, true, false)]);
     let names = ["t", "u"].map(Into::into).to_vec();
     let (_, answer) = bench.request(Request::Metadata(MetadataRequest { topics: Some(names) }));
-    let Some(Response::Metadata(answer)) = answer else {
-        panic!("no answer")
-    };
+    let Some(Response::Metadata(answer)) = answer else { panic!("no answer") };
     assert_eq!(answer.brokers.iter().map(|b| b.0).collect::<Vec<_>>(), [1, 3, 4]);
     let partition = &answer.topics[0].partitions[0];
-    assert_eq!(
-        (partition.error, partition.leader),
-        (ErrorCode::LeaderNotAvailable, None)
-    );
+    assert_eq!((partition.error, partition.leader), (ErrorCode::LeaderNotAvailable, None));
     assert_eq!(partition.leader_epoch, LeaderEpoch(3));
     assert_eq!(partition.offline_replicas.iter().map(|b| b.0).collect::<Vec<_>>(), [2]);
     assert_eq!(answer.topics[1].error, ErrorCode::UnknownTopicOrPartition);
@@ -243,11 +202,6 @@ fn the_first_batch_comes_whatever_the_limits() {
             })
             .collect(),
     }));
-    let Some(Response::Fetch(answer)) = answer else {
-        panic!("no answer")
-    };
-    assert_eq!(
-        answer.partitions.iter().map(|p| p.records.len()).collect::<Vec<_>>(),
-        [1, 0]
-    );
+    let Some(Response::Fetch(answer)) = answer else { panic!("no answer") };
+    assert_eq!(answer.partitions.iter().map(|p| p.records.len()).collect::<Vec<_>>(), [1, 0]);
 }

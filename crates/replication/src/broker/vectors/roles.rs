@@ -20,10 +20,7 @@ fn br_53_br_54_without_a_new_leader_epoch_nothing_begins_anew() {
     bench.append(2);
     bench.fetch(follower(2, 0));
     bench.partition(0, &[1, 2], &[1], Some(1), 8, 2);
-    assert_eq!(
-        (bench.led().epoch_start_offset, bench.epochs()),
-        (Offset(0), vec![(8, 0)])
-    );
+    assert_eq!((bench.led().epoch_start_offset, bench.epochs()), (Offset(0), vec![(8, 0)]));
     assert_eq!(bench.remote(2).0, 0);
     assert_eq!(bench.replica().partition_epoch.0, 2);
 }
@@ -44,25 +41,14 @@ fn br_56_br_60_br_61_fetching_begins_anew_only_with_a_new_leader_epoch() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
     bench.answer_fetch(2, answer(0, vec![batch(0, 2, 0)]));
-    let asked = |bench: &Bench| {
-        bench
-            .asked
-            .get(&(NodeId::Broker(BrokerId(2)), Purpose::Fetch))
-            .map(|a| a.0)
-    };
+    let asked = |bench: &Bench| bench.asked.get(&(NodeId::Broker(BrokerId(2)), Purpose::Fetch)).map(|a| a.0);
     let before = asked(&bench);
     bench.partition(0, &[1, 2, 3], &[1, 2], Some(2), 0, 1);
     assert_eq!(asked(&bench), before);
-    assert_eq!(
-        bench.broker.fetchers[&BrokerId(2)].state(id(0)).map(|s| s.lag),
-        Some(Some(0))
-    );
+    assert_eq!(bench.broker.fetchers[&BrokerId(2)].state(id(0)).map(|s| s.lag), Some(Some(0)));
     bench.partition(0, &[1, 2, 3], &[1, 2], Some(2), 1, 2);
     let anew = bench.broker.fetchers[&BrokerId(2)].state(id(0)).expect("a fetch state");
-    assert_eq!(
-        (anew.current_leader_epoch.0, anew.fetch_offset, anew.lag),
-        (1, Offset(2), None)
-    );
+    assert_eq!((anew.current_leader_epoch.0, anew.fetch_offset, anew.lag), (1, Offset(2), None));
     bench.partition(0, &[1, 2, 3], &[1, 3], Some(3), 2, 3);
     assert!(!bench.broker.fetchers.contains_key(&BrokerId(2)));
     assert!(bench.disconnected(), "the idle fetcher gives up its parked fetch");
@@ -101,10 +87,7 @@ fn br_62_a_stopping_broker_does_not_follow_where_it_lost_its_place() {
     bench.partition(1, &[1, 3], &[1], Some(1), 0, 0);
     bench.partition(2, &[1, 3], &[3], Some(3), 0, 0);
     bench.input(crate::input::Input::Stop);
-    bench.metadata(vec![
-        registration(0, &[1, 2, 3], &[2], Some(2), 1, 1),
-        registration(1, &[1, 3], &[], None, 1, 1),
-    ]);
+    bench.metadata(vec![registration(0, &[1, 2, 3], &[2], Some(2), 1, 1), registration(1, &[1, 3], &[], None, 1, 1)]);
     let epoch = |bench: &Bench, n| bench.broker.partitions[&id(n)].leader_epoch.0;
     assert_eq!((epoch(&bench, 0), epoch(&bench, 1), epoch(&bench, 2)), (1, 1, 0));
     assert!(!bench.broker.fetchers.contains_key(&BrokerId(2)));
@@ -128,27 +111,15 @@ fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_h
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
     bench.answer_fetch(2, answer(1, vec![batch(0, 3, 0)]));
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (3, 1));
-    bench.metadata(vec![
-        registered(2, 102, true, false),
-        registration(0, &[1, 2, 3], &[1, 3], Some(1), 1, 1),
-    ]);
+    bench.metadata(vec![registered(2, 102, true, false), registration(0, &[1, 2, 3], &[1, 3], Some(1), 1, 1)]);
     assert_eq!((bench.high_watermark(), bench.epochs()), (1, vec![(0, 0), (1, 3)]));
     let latest = crate::message::list_offsets::OffsetSpec::Latest;
-    assert_eq!(
-        bench.list_offset(consumer(0).reader, latest, None).0,
-        ErrorCode::OffsetNotAvailable
-    );
+    assert_eq!(bench.list_offset(consumer(0).reader, latest, None).0, ErrorCode::OffsetNotAvailable);
     let parked = bench.park(follower(3, 3).epoch(1).last_epoch(0).waits(1));
     assert_eq!(bench.high_watermark(), 3);
-    assert_eq!(
-        bench.list_offset(consumer(0).reader, latest, None),
-        (ErrorCode::None, 3)
-    );
+    assert_eq!(bench.list_offset(consumer(0).reader, latest, None), (ErrorCode::None, 3));
     bench.run(500);
-    assert_eq!(
-        bench.fetched(parked).map(|answer| answer.high_watermark),
-        Some(Offset(3))
-    );
+    assert_eq!(bench.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(3)));
 }
 
 #[test]
@@ -159,14 +130,8 @@ fn a_partition_taken_away_answers_what_waited_for_it_and_leaves_no_log() {
     let fetch = bench.park(follower(2, 0).epoch(0).waits(1 << 30));
     bench.partition(0, &[2], &[2], Some(2), 1, 1);
     let produced = bench.produced(produce).expect("an answer");
-    assert_eq!(
-        (produced.error, produced.base_offset),
-        (ErrorCode::NotLeaderOrFollower, Offset(0))
-    );
-    assert_eq!(
-        bench.fetched(fetch).map(|a| a.error),
-        Some(ErrorCode::NotLeaderOrFollower)
-    );
+    assert_eq!((produced.error, produced.base_offset), (ErrorCode::NotLeaderOrFollower, Offset(0)));
+    assert_eq!(bench.fetched(fetch).map(|a| a.error), Some(ErrorCode::NotLeaderOrFollower));
     assert!(bench.disk.log(id(0)).is_none());
     assert!(bench.broker.partitions.is_empty());
 }

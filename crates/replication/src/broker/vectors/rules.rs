@@ -23,12 +23,7 @@ fn check<T: PartialEq + Debug>(
         if off {
             bench.config.rules.switch_off(rule);
         }
-        assert_eq!(
-            steps(&mut bench),
-            expected,
-            "{rule:?} {}",
-            if off { "off" } else { "on" }
-        );
+        assert_eq!(steps(&mut bench), expected, "{rule:?} {}", if off { "off" } else { "on" });
     }
 }
 
@@ -69,27 +64,17 @@ fn divergence_names_epoch() {
 #[test]
 fn fetch_fenced_by_leader_epoch() {
     let (with, without) = (ErrorCode::FencedLeaderEpoch, ErrorCode::None);
-    check(
-        Rule::FetchFencedByLeaderEpoch,
-        with,
-        without,
-        leader(&[1, 2]),
-        |bench| bench.fetch(follower(2, 3).epoch(4)).error,
-    );
+    check(Rule::FetchFencedByLeaderEpoch, with, without, leader(&[1, 2]), |bench| {
+        bench.fetch(follower(2, 3).epoch(4)).error
+    });
 }
 
 #[test]
 fn joins_from_epoch_start() {
-    check(
-        Rule::JoinsFromEpochStart,
-        None,
-        Some(vec![1, 2, 3]),
-        leader(&[1, 3]),
-        |bench| {
-            bench.fetch(follower(2, 5));
-            bench.proposed_isr()
-        },
-    );
+    check(Rule::JoinsFromEpochStart, None, Some(vec![1, 2, 3]), leader(&[1, 3]), |bench| {
+        bench.fetch(follower(2, 5));
+        bench.proposed_isr()
+    });
 }
 
 #[test]
@@ -108,86 +93,56 @@ fn joins_from_high_watermark() {
 
 #[test]
 fn unknown_follower_holds_high_watermark() {
-    check(
-        Rule::UnknownFollowerHoldsHighWatermark,
-        0,
-        10,
-        leader(&[1, 2, 3]),
-        |bench| {
-            bench.fetch(follower(2, 10));
-            bench.high_watermark()
-        },
-    );
+    check(Rule::UnknownFollowerHoldsHighWatermark, 0, 10, leader(&[1, 2, 3]), |bench| {
+        bench.fetch(follower(2, 10));
+        bench.high_watermark()
+    });
 }
 
 #[test]
 fn leaving_member_holds_high_watermark() {
-    check(
-        Rule::LeavingMemberHoldsHighWatermark,
-        3,
-        10,
-        leader(&[1, 2, 3]),
-        |bench| {
-            bench.fetch(follower(3, 3));
-            bench.wait(30_001);
-            bench.shrink_check();
-            bench.fetch(follower(3, 3));
-            bench.fetch(follower(2, 10));
-            bench.high_watermark()
-        },
-    );
+    check(Rule::LeavingMemberHoldsHighWatermark, 3, 10, leader(&[1, 2, 3]), |bench| {
+        bench.fetch(follower(3, 3));
+        bench.wait(30_001);
+        bench.shrink_check();
+        bench.fetch(follower(3, 3));
+        bench.fetch(follower(2, 10));
+        bench.high_watermark()
+    });
 }
 
 #[test]
 fn joining_member_holds_high_watermark() {
-    check(
-        Rule::JoiningMemberHoldsHighWatermark,
-        10,
-        11,
-        leader(&[1, 3]),
-        |bench| {
-            bench.fetch(follower(3, 10));
-            bench.fetch(follower(2, 10));
-            bench.append(1);
-            bench.fetch(follower(3, 11));
-            bench.high_watermark()
-        },
-    );
+    check(Rule::JoiningMemberHoldsHighWatermark, 10, 11, leader(&[1, 3]), |bench| {
+        bench.fetch(follower(3, 10));
+        bench.fetch(follower(2, 10));
+        bench.append(1);
+        bench.fetch(follower(3, 11));
+        bench.high_watermark()
+    });
 }
 
 #[test]
 fn fetch_from_current_incarnation() {
     let (with, without) = (ErrorCode::NotLeaderOrFollower, ErrorCode::None);
-    check(
-        Rule::FetchFromCurrentIncarnation,
-        with,
-        without,
-        leader(&[1, 2]),
-        |bench| bench.fetch(follower(2, 3).broker_epoch(1)).error,
-    );
+    check(Rule::FetchFromCurrentIncarnation, with, without, leader(&[1, 2]), |bench| {
+        bench.fetch(follower(2, 3).broker_epoch(1)).error
+    });
 }
 
 #[test]
 fn proposes_current_incarnation() {
-    check(
-        Rule::ProposesCurrentIncarnation,
-        None,
-        Some(vec![1, 2, 3]),
-        leader(&[1, 3]),
-        |bench| {
-            bench.fetch(follower(2, 10).broker_epoch(150));
-            bench.proposed_isr()
-        },
-    );
+    check(Rule::ProposesCurrentIncarnation, None, Some(vec![1, 2, 3]), leader(&[1, 3]), |bench| {
+        bench.fetch(follower(2, 10).broker_epoch(150));
+        bench.proposed_isr()
+    });
 }
 
 #[test]
 fn new_epoch_restarts_fetching() {
     check(Rule::NewEpochRestartsFetching, 6, 5, follower_of_2, |bench| {
         bench.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
-        bench.broker.fetchers[&BrokerId(2)]
-            .state(id(0))
-            .map_or(-1, |state| state.current_leader_epoch.0)
+        bench.broker.fetchers[&BrokerId(2)].state(id(0)).map_or(-1, |state| state.current_leader_epoch.0)
     });
 }
 
@@ -203,22 +158,16 @@ fn answer_is_for_present_epoch() {
 #[test]
 fn answer_is_for_present_offset() {
     // The log is cut between the request and its answer, which continues what was there before.
-    check(
-        Rule::AnswerIsForPresentOffset,
-        (4, 0),
-        (11, 1),
-        follower_of_2,
-        |bench| {
-            bench.answer_fetch(2, answer(3, Vec::new()));
-            let log = bench.disk.log_mut(id(0)).expect("a log");
-            log.truncate_to(Offset(4), NOTHING_EXPIRES);
-            let fetcher = bench.broker.fetchers.get_mut(&BrokerId(2)).expect("a fetcher");
-            fetcher.partitions[0].1.fetch_offset = crate::base::offset::Offset(4);
-            bench.answer_fetch(2, answer(3, vec![batch(10, 1, 5)]));
-            let gap = bench.log().batch_at(crate::base::offset::Offset(10)).map_or(0, |_| 1);
-            (bench.log_end_offset(), gap)
-        },
-    );
+    check(Rule::AnswerIsForPresentOffset, (4, 0), (11, 1), follower_of_2, |bench| {
+        bench.answer_fetch(2, answer(3, Vec::new()));
+        let log = bench.disk.log_mut(id(0)).expect("a log");
+        log.truncate_to(Offset(4), NOTHING_EXPIRES);
+        let fetcher = bench.broker.fetchers.get_mut(&BrokerId(2)).expect("a fetcher");
+        fetcher.partitions[0].1.fetch_offset = crate::base::offset::Offset(4);
+        bench.answer_fetch(2, answer(3, vec![batch(10, 1, 5)]));
+        let gap = bench.log().batch_at(crate::base::offset::Offset(10)).map_or(0, |_| 1);
+        (bench.log_end_offset(), gap)
+    });
 }
 
 #[test]
@@ -266,20 +215,14 @@ fn truncation_forgets_empty_epochs() {
 #[test]
 fn refused_proposal_stays_pending() {
     let (with, without) = ((vec![1, 2, 3], 0), (vec![1, 2], 10));
-    check(
-        Rule::RefusedProposalStaysPending,
-        with,
-        without,
-        leader(&[1, 2, 3]),
-        |bench| {
-            bench.wait(1);
-            bench.fetch(follower(2, 10));
-            bench.wait(30_001);
-            bench.shrink_check();
-            bench.alter_partition(ErrorCode::InvalidUpdateVersion, 1);
-            (bench.isr(), bench.high_watermark())
-        },
-    );
+    check(Rule::RefusedProposalStaysPending, with, without, leader(&[1, 2, 3]), |bench| {
+        bench.wait(1);
+        bench.fetch(follower(2, 10));
+        bench.wait(30_001);
+        bench.shrink_check();
+        bench.alter_partition(ErrorCode::InvalidUpdateVersion, 1);
+        (bench.isr(), bench.high_watermark())
+    });
 }
 
 #[test]
@@ -302,7 +245,5 @@ fn sequences_have_no_gaps() {
 
 #[test]
 fn consumers_read_committed() {
-    check(Rule::ConsumersReadCommitted, 0, 10, leader(&[1, 2]), |bench| {
-        bench.fetch(consumer(0)).records.len()
-    });
+    check(Rule::ConsumersReadCommitted, 0, 10, leader(&[1, 2]), |bench| bench.fetch(consumer(0)).records.len());
 }

@@ -37,11 +37,7 @@ fn br_109_read_committed_reads_up_to_the_first_open_or_uncommitted_transaction()
         for offset in [0, 8, 14, 26, 27, 28].into_iter().filter(|at| *at <= end) {
             let read = bench.fetch(read_committed(offset));
             assert_eq!(read.error, ErrorCode::None);
-            assert_eq!(
-                read.records.is_empty(),
-                offset >= expected,
-                "from {offset}, up to {expected}"
-            );
+            assert_eq!(read.records.is_empty(), offset >= expected, "from {offset}, up to {expected}");
             assert_eq!(read.last_stable_offset, Offset(expected));
         }
     };
@@ -97,10 +93,7 @@ fn what_was_aborted_is_sent_and_named_to_read_committed_readers_only() {
     bench.append(1);
     bench.end_transaction(1, 0, Abort);
     bench.fetch(follower(2, 4));
-    let aborted = AbortedTransaction {
-        producer_id: 1,
-        first_offset: Offset(0),
-    };
+    let aborted = AbortedTransaction { producer_id: 1, first_offset: Offset(0) };
     for (reader, named) in [(read_committed(0), vec![aborted]), (consumer(0), vec![])] {
         let read = bench.fetch(reader);
         assert_eq!((read.records.len(), read.aborted_transactions), (3, named));
@@ -130,11 +123,9 @@ fn br_116_the_latest_offset_depends_on_who_asks() {
     bench.append(2);
     for (high_watermark, at) in [(0, 0), (1, 1)] {
         bench.fetch(follower(2, at));
-        for (reader, latest) in [
-            (follower(2, 0).reader, 3),
-            (consumer(0).reader, high_watermark),
-            (read_committed(0).reader, 0),
-        ] {
+        for (reader, latest) in
+            [(follower(2, 0).reader, 3), (consumer(0).reader, high_watermark), (read_committed(0).reader, 0)]
+        {
             let found = bench.list_offset(reader.clone(), OffsetSpec::Latest, None);
             assert_eq!(found, (ErrorCode::None, latest), "{reader:?}");
             let earliest = bench.list_offset(reader, OffsetSpec::Earliest, None);

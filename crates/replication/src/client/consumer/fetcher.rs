@@ -97,12 +97,7 @@ impl Consumer {
         out: &mut Outbox,
     ) {
         self.give_up_offline_replicas(at);
-        let busy: Set<BrokerId> = self
-            .client
-            .in_flight()
-            .filter(|(.., asked)| asked.is_fetch())
-            .map(|f| f.0)
-            .collect();
+        let busy: Set<BrokerId> = self.client.in_flight().filter(|(.., asked)| asked.is_fetch()).map(|f| f.0).collect();
         let mut by_node: Map<BrokerId, Vec<(AskedPartition<Offset>, FetchPosition)>> = Map::new();
         let mut leader_missing = false;
         for (name, partition) in &self.assigned {
@@ -111,10 +106,7 @@ impl Consumer {
             };
             match self.target(name, partition, at) {
                 Some(node) if busy.contains(&node) => {}
-                Some(node) => by_node
-                    .entry(node)
-                    .or_default()
-                    .push((asked(name, id, position.offset), position)),
+                Some(node) => by_node.entry(node).or_default().push((asked(name, id, position.offset), position)),
                 None => leader_missing = true,
             }
         }
@@ -194,10 +186,7 @@ impl Consumer {
 
     /// A refused partition's new leader is used at once. Source: AbstractFetch.handleFetchSuccess; KIP-951.
     fn apply_leader_hint(&mut self, asked: &[AskedPartition<Offset>], fetched: &FetchedPartition) {
-        let refused = matches!(
-            fetched.error,
-            ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch
-        );
+        let refused = matches!(fetched.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
         let (true, Some(hint)) = (refused, fetched.current_leader) else {
             return;
         };
@@ -233,18 +222,12 @@ impl Consumer {
                 self.client.metadata.request_update(false);
             }
             FetchVerdict::Reset(strategy) => {
-                out.explain(Why::PositionOutOfRange {
-                    partition: one.id,
-                    position: position.offset,
-                });
+                out.explain(Why::PositionOutOfRange { partition: one.id, position: position.offset });
                 partition.request_reset(strategy);
             }
             FetchVerdict::Fail(error) => {
                 partition.state = FetchState::Failed(position, error);
-                out.complete(Completion::ReadFailed {
-                    partition: one.id,
-                    error,
-                });
+                out.complete(Completion::ReadFailed { partition: one.id, error });
             }
         }
     }
@@ -260,11 +243,7 @@ impl Consumer {
 }
 
 pub(super) fn asked<Q>(name: &NamedPartition, id: TopicPartition, question: Q) -> AskedPartition<Q> {
-    AskedPartition {
-        name: name.clone(),
-        id,
-        question,
-    }
+    AskedPartition { name: name.clone(), id, question }
 }
 
 /// Hands the records to the application and moves the position behind the last batch.
@@ -283,11 +262,7 @@ fn take_records(
     if let Some(replica) = fetched.preferred_read_replica {
         partition.update_preferred_read_replica(replica, at + config.metadata_max_age);
     }
-    let Some(last) = fetched
-        .records
-        .last()
-        .filter(|batch| batch.next_offset() > position.offset)
-    else {
+    let Some(last) = fetched.records.last().filter(|batch| batch.next_offset() > position.offset) else {
         return;
     };
     let next = last.next_offset();

@@ -101,11 +101,7 @@ impl Consumer {
             Input::Command(Command::Assign { topic, partition, from }) => {
                 self.assign(named(topic, *partition), *from, at);
             }
-            Input::Command(Command::Save {
-                topic,
-                partition,
-                offset,
-            }) => self.save(named(topic, *partition), *offset),
+            Input::Command(Command::Save { topic, partition, offset }) => self.save(named(topic, *partition), *offset),
             Input::Command(_) | Input::Retention(..) => {}
             Input::Stop => {
                 out.exit();
@@ -159,11 +155,7 @@ impl Consumer {
                 if let (Some(id), Some(epoch)) = (self.id_of(&name), offset_epoch) {
                     self.client.metadata.update_last_seen_epoch_if_newer(id, epoch);
                 }
-                let position = FetchPosition {
-                    offset,
-                    offset_epoch,
-                    current_leader: self.current_leader(&name),
-                };
+                let position = FetchPosition { offset, offset_epoch, current_leader: self.current_leader(&name) };
                 let mut partition = AssignedPartition::new(FetchState::Fetching(position));
                 partition.seek_unvalidated(position);
                 partition
@@ -176,14 +168,8 @@ impl Consumer {
     fn save(&mut self, name: NamedPartition, offset: Option<Offset>) {
         let position = self.assigned.get(&name).and_then(AssignedPartition::position);
         let saved = match (offset, position) {
-            (Some(offset), _) => SavedOffset {
-                offset,
-                leader_epoch: None,
-            },
-            (None, Some(position)) => SavedOffset {
-                offset: position.offset,
-                leader_epoch: position.offset_epoch,
-            },
+            (Some(offset), _) => SavedOffset { offset, leader_epoch: None },
+            (None, Some(position)) => SavedOffset { offset: position.offset, leader_epoch: position.offset_epoch },
             (None, None) => return,
         };
         self.saved.insert(name, saved);
@@ -243,14 +229,10 @@ impl Consumer {
             match asked {
                 Asked::Fetch(asked) => self.handle_lost_fetch(&asked),
                 Asked::ListOffsets(asked) => {
-                    asked
-                        .iter()
-                        .for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
+                    asked.iter().for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
                 }
                 Asked::Validation(asked) => {
-                    asked
-                        .iter()
-                        .for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
+                    asked.iter().for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
                 }
             }
         }
@@ -266,10 +248,7 @@ impl Consumer {
 }
 
 fn named(topic: &Arc<str>, partition: i32) -> NamedPartition {
-    NamedPartition {
-        topic: topic.clone(),
-        partition,
-    }
+    NamedPartition { topic: topic.clone(), partition }
 }
 
 fn id_of(metadata: &Metadata, name: &NamedPartition) -> Option<TopicPartition> {
@@ -282,10 +261,7 @@ fn current_leader(metadata: &Metadata, name: &NamedPartition) -> LeaderAndEpoch 
 }
 
 fn reader(config: &ConsumerConfig) -> Reader {
-    Reader::Consumer {
-        isolation: config.isolation,
-        rack: config.rack.as_deref().map(Arc::from),
-    }
+    Reader::Consumer { isolation: config.isolation, rack: config.rack.as_deref().map(Arc::from) }
 }
 
 /// What the outside may see.
@@ -351,10 +327,7 @@ impl Consumer {
         {
             return Some(NotRead::FetchInFlight { broker, since });
         }
-        match (
-            self.client.readiness(broker, &ClientSettings::from(config)),
-            partition.state,
-        ) {
+        match (self.client.readiness(broker, &ClientSettings::from(config)), partition.state) {
             (Err(because), _) => Some(NotRead::NodeNotReady { broker, because }),
             (Ok(()), FetchState::AwaitReset(_)) => Some(NotRead::AwaitsReset),
             (Ok(()), FetchState::AwaitValidation(_)) => Some(NotRead::AwaitsValidation),

@@ -47,8 +47,7 @@ impl Consumer {
                 partitions: partitions.iter().map(question).collect(),
             });
             self.mark_asked(&partitions, node, at);
-            self.client
-                .send(node, request, Asked::Validation(partitions), at, settings, out);
+            self.client.send(node, request, Asked::Validation(partitions), at, settings, out);
         }
     }
 
@@ -78,8 +77,7 @@ impl Consumer {
                 partitions: partitions.iter().map(question).collect(),
             });
             self.mark_asked(&partitions, node, at);
-            self.client
-                .send(node, request, Asked::ListOffsets(partitions), at, settings, out);
+            self.client.send(node, request, Asked::ListOffsets(partitions), at, settings, out);
         }
     }
 
@@ -144,19 +142,13 @@ impl Consumer {
                 self.ask_again_later(&one.name, one.id, at, config, out);
                 continue;
             };
-            self.client
-                .metadata
-                .update_last_seen_epoch_if_newer(one.id, answer.leader_epoch);
+            self.client.metadata.update_last_seen_epoch_if_newer(one.id, answer.leader_epoch);
             let current_leader = self.client.metadata.current_leader(one.id);
             let Some(partition) = self.assigned.get_mut(&one.name) else {
                 continue;
             };
             if partition.state == FetchState::AwaitReset(one.question) {
-                partition.seek_unvalidated(FetchPosition {
-                    offset: answer.offset,
-                    offset_epoch: None,
-                    current_leader,
-                });
+                partition.seek_unvalidated(FetchPosition { offset: answer.offset, offset_epoch: None, current_leader });
             }
         }
     }
@@ -185,18 +177,10 @@ impl Consumer {
             }
             partition.question = Question::NotAsked;
             let position = one.question;
-            match validate(
-                position,
-                answer.leader_epoch,
-                answer.end_offset,
-                config.auto_offset_reset,
-            ) {
+            match validate(position, answer.leader_epoch, answer.end_offset, config.auto_offset_reset) {
                 Validation::Valid => partition.state = FetchState::Fetching(position),
                 Validation::Reset(strategy) => {
-                    out.explain(Why::PositionOutOfRange {
-                        partition: one.id,
-                        position: position.offset,
-                    });
+                    out.explain(Why::PositionOutOfRange { partition: one.id, position: position.offset });
                     partition.request_reset(strategy);
                 }
                 Validation::Truncated { to, epoch } => {
@@ -206,11 +190,8 @@ impl Consumer {
                         end_offset: to,
                         leader_epoch: epoch,
                     });
-                    partition.state = FetchState::Fetching(FetchPosition {
-                        offset: to,
-                        offset_epoch: Some(epoch),
-                        ..position
-                    });
+                    partition.state =
+                        FetchState::Fetching(FetchPosition { offset: to, offset_epoch: Some(epoch), ..position });
                 }
                 Validation::Failed(error) => fail(partition, position, one.id, error, out),
             }

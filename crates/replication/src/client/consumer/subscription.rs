@@ -144,27 +144,19 @@ impl AssignedPartition {
             return false;
         }
         self.preferred_read_replica = None;
-        self.seek_unvalidated(FetchPosition {
-            current_leader,
-            ..position
-        });
+        self.seek_unvalidated(FetchPosition { current_leader, ..position });
         true
     }
 
     /// The replica to read from instead of the leader. Source: SubscriptionState.preferredReadReplica.
     pub fn preferred_read_replica(&self, at: SimTime) -> Option<BrokerId> {
-        self.preferred_read_replica
-            .filter(|preferred| at <= preferred.until)
-            .map(|preferred| preferred.broker)
+        self.preferred_read_replica.filter(|preferred| at <= preferred.until).map(|preferred| preferred.broker)
     }
 
     /// The leader named a replica; naming the same one again does not prolong its time.
     /// Source: SubscriptionState.updatePreferredReadReplica.
     pub fn update_preferred_read_replica(&mut self, broker: BrokerId, until: SimTime) {
-        if self
-            .preferred_read_replica
-            .is_none_or(|preferred| preferred.broker != broker)
-        {
+        if self.preferred_read_replica.is_none_or(|preferred| preferred.broker != broker) {
             self.preferred_read_replica = Some(PreferredReadReplica { broker, until });
         }
     }
@@ -188,20 +180,13 @@ pub fn validate(
     policy: AutoOffsetReset,
 ) -> Validation {
     let undefined = answer_epoch < LeaderEpoch::ZERO || end_offset < Offset::ZERO;
-    let truncation = |divergent_offset| {
-        Validation::Failed(ReadError::LogTruncation {
-            position: position.offset,
-            divergent_offset,
-        })
-    };
+    let truncation =
+        |divergent_offset| Validation::Failed(ReadError::LogTruncation { position: position.offset, divergent_offset });
     match reset_strategy(policy) {
         Some(strategy) if undefined => Validation::Reset(strategy),
         None if undefined => truncation(None),
         _ if end_offset >= position.offset => Validation::Valid,
-        Some(_) => Validation::Truncated {
-            to: end_offset,
-            epoch: answer_epoch,
-        },
+        Some(_) => Validation::Truncated { to: end_offset, epoch: answer_epoch },
         None => truncation(Some(end_offset)),
     }
 }
@@ -240,10 +225,7 @@ mod tests {
             offset_epoch: Some(LeaderEpoch(5)),
             current_leader: LeaderAndEpoch::UNKNOWN,
         };
-        let truncated = |to, epoch| Validation::Truncated {
-            to: Offset(to),
-            epoch: LeaderEpoch(epoch),
-        };
+        let truncated = |to, epoch| Validation::Truncated { to: Offset(to), epoch: LeaderEpoch(epoch) };
         let table = [
             (5, 15, Validation::Valid),
             (5, 10, Validation::Valid),

@@ -29,11 +29,7 @@ fn reading(settings: &[(&str, &str)], from: StartPosition, partitions: &[(i32, i
 }
 
 fn assign(stand: &mut ConsumerStand, index: i32, from: StartPosition) {
-    stand.input(Input::Command(&Command::Assign {
-        topic: "t".into(),
-        partition: index,
-        from,
-    }));
+    stand.input(Input::Command(&Command::Assign { topic: "t".into(), partition: index, from }));
 }
 
 fn at(offset: i64) -> StartPosition {
@@ -79,21 +75,12 @@ fn empty(index: i32) -> FetchedPartition {
 }
 
 fn refused(index: i32, error: ErrorCode) -> FetchedPartition {
-    FetchedPartition {
-        error,
-        high_watermark: Offset::UNKNOWN,
-        ..empty(index)
-    }
+    FetchedPartition { error, high_watermark: Offset::UNKNOWN, ..empty(index) }
 }
 
 fn batch(base_offset: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
-    let record = |n| Record {
-        id: RecordId { producer: ME, n },
-        key: None,
-        value: None,
-        headers: Vec::new(),
-        timestamp: 0,
-    };
+    let record =
+        |n| Record { id: RecordId { producer: ME, n }, key: None, value: None, headers: Vec::new(), timestamp: 0 };
     Arc::new(RecordBatch {
         base_offset: Offset(base_offset),
         leader_epoch: LeaderEpoch(epoch),
@@ -116,9 +103,7 @@ fn answer_list_offsets(stand: &mut ConsumerStand, error: ErrorCode, offset: i64,
         leader_epoch: LeaderEpoch(epoch),
         current_leader: None,
     };
-    let response = ListOffsetsResponse {
-        partitions: vec![listed],
-    };
+    let response = ListOffsetsResponse { partitions: vec![listed] };
     stand.answer(&request, Response::ListOffsets(response));
 }
 
@@ -130,9 +115,7 @@ fn answer_validation(stand: &mut ConsumerStand, epoch: i32, end_offset: i64) {
         leader_epoch: LeaderEpoch(epoch),
         end_offset: Offset(end_offset),
     };
-    let response = OffsetForLeaderEpochResponse {
-        partitions: vec![answer],
-    };
+    let response = OffsetForLeaderEpochResponse { partitions: vec![answer] };
     stand.answer(&request, Response::OffsetForLeaderEpoch(response));
 }
 
@@ -152,11 +135,7 @@ fn cl_103_104_reading_moves_the_position_and_its_epoch() {
     assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(99))])]);
     answer_fetch(
         &mut stand,
-        vec![FetchedPartition {
-            records: vec![batch(0, 3, 1)],
-            high_watermark: Offset(3),
-            ..empty(0)
-        }],
+        vec![FetchedPartition { records: vec![batch(0, 3, 1)], high_watermark: Offset(3), ..empty(0) }],
     );
     assert_eq!(position(&stand, 0), Some((3, Some(1))));
     assert_eq!(
@@ -176,13 +155,7 @@ fn cl_103_104_reading_moves_the_position_and_its_epoch() {
 #[test]
 fn a_position_inside_a_batch_reads_from_there() {
     let mut stand = reading(&[], at(1), &[(1, 0)]);
-    answer_fetch(
-        &mut stand,
-        vec![FetchedPartition {
-            records: vec![batch(0, 3, 0)],
-            ..empty(0)
-        }],
-    );
+    answer_fetch(&mut stand, vec![FetchedPartition { records: vec![batch(0, 3, 0)], ..empty(0) }]);
     let Some(Completion::Received { from, next, .. }) = stand.completed.pop() else {
         panic!();
     };
@@ -194,25 +167,14 @@ fn one_fetch_per_broker_carries_all_its_partitions() {
     let mut stand = reading(&[], at(0), &[(1, 0), (2, 0), (1, 0)]);
     assign(&mut stand, 1, at(0));
     assign(&mut stand, 2, at(7));
-    assert_eq!(
-        fetches(&stand),
-        [(1, vec![(0, 0, Some(0))]), (2, vec![(1, 0, Some(0))])]
-    );
+    assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(0))]), (2, vec![(1, 0, Some(0))])]);
     let since = stand.at;
     assert_eq!(
-        stand
-            .client
-            .why_not_read(&name(2), stand.at, &ConsumerConfig::default()),
-        Some(NotRead::FetchInFlight {
-            broker: BrokerId(1),
-            since
-        })
+        stand.client.why_not_read(&name(2), stand.at, &ConsumerConfig::default()),
+        Some(NotRead::FetchInFlight { broker: BrokerId(1), since })
     );
     answer_fetch(&mut stand, vec![empty(0)]);
-    assert_eq!(
-        fetches(&stand),
-        [(2, vec![(1, 0, Some(0))]), (1, vec![(0, 0, Some(0)), (2, 7, Some(0))])]
-    );
+    assert_eq!(fetches(&stand), [(2, vec![(1, 0, Some(0))]), (1, vec![(0, 0, Some(0)), (2, 7, Some(0))])]);
 }
 
 /// CL-117, CL-118, and records-lead.
@@ -223,11 +185,7 @@ fn cl_117_118_lag_is_the_high_watermark_or_last_stable_offset_less_the_position(
     assert_eq!(lag(&stand, Isolation::ReadUncommitted), None);
     answer_fetch(
         &mut stand,
-        vec![FetchedPartition {
-            high_watermark: Offset(100),
-            last_stable_offset: Offset(50),
-            ..empty(0)
-        }],
+        vec![FetchedPartition { high_watermark: Offset(100), last_stable_offset: Offset(50), ..empty(0) }],
     );
     assert_eq!(lag(&stand, Isolation::ReadUncommitted), Some(100));
     assert_eq!(lag(&stand, Isolation::ReadCommitted), Some(50));
@@ -289,9 +247,7 @@ fn cl_16_a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
     answer_list_offsets(&mut stand, ErrorCode::None, 0, 4);
     stand.advance(1_000);
     assert_eq!(fetches(&stand), []);
-    let not_read = stand
-        .client
-        .why_not_read(&name(0), stand.at, &ConsumerConfig::default());
+    let not_read = stand.client.why_not_read(&name(0), stand.at, &ConsumerConfig::default());
     assert_eq!(not_read, Some(NotRead::NoLeader));
     stand.cluster = Some(cluster(&[(2, 4)]));
     stand.advance(1_000);
@@ -312,13 +268,7 @@ fn cl_98_errors_of_a_wrong_leader_refresh_metadata() {
         ErrorCode::InconsistentTopicId,
     ] {
         let mut stand = reading(&[("client.rack", "r")], at(0), &[(1, 3)]);
-        answer_fetch(
-            &mut stand,
-            vec![FetchedPartition {
-                preferred_read_replica: Some(BrokerId(3)),
-                ..empty(0)
-            }],
-        );
+        answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(3)), ..empty(0) }]);
         assert_eq!(fetches(&stand)[0].0, 3);
         let asked = stand.metadata_requests;
         answer_fetch(&mut stand, vec![refused(0, error)]);
@@ -332,13 +282,7 @@ fn cl_98_errors_of_a_wrong_leader_refresh_metadata() {
 #[test]
 fn cl_99_out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
     let mut stand = reading(&[], at(9), &[(1, 0)]);
-    answer_fetch(
-        &mut stand,
-        vec![FetchedPartition {
-            preferred_read_replica: Some(BrokerId(2)),
-            ..empty(0)
-        }],
-    );
+    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     assert_eq!(position(&stand, 0), Some((9, None)));
     assert_eq!(fetches(&stand), [(1, vec![(0, 9, Some(0))])]);
@@ -351,13 +295,7 @@ fn cl_100_out_of_range_at_the_leader_resets_as_configured() {
         let mut stand = reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
         answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
         assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
-        assert_eq!(
-            stand.explained,
-            [Why::PositionOutOfRange {
-                partition: partition(0),
-                position: Offset(9)
-            }]
-        );
+        assert_eq!(stand.explained, [Why::PositionOutOfRange { partition: partition(0), position: Offset(9) }]);
     }
 }
 
@@ -367,13 +305,7 @@ fn cl_101_without_a_reset_policy_the_application_is_told() {
     let mut stand = reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
     answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
-    assert_eq!(
-        stand.completed,
-        [Completion::ReadFailed {
-            partition: partition(0),
-            error
-        }]
-    );
+    assert_eq!(stand.completed, [Completion::ReadFailed { partition: partition(0), error }]);
     stand.advance(10_000);
     assert_eq!(fetches(&stand), []);
     assign(&mut stand, 0, at(0));
@@ -393,13 +325,7 @@ fn cl_102_a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
         let mut stand = reading(&[], at(0), &[(1, 3)]);
         answer_fetch(&mut stand, vec![refused(0, error)]);
         let error = ReadError::Broker(error);
-        assert_eq!(
-            stand.completed,
-            [Completion::ReadFailed {
-                partition: partition(0),
-                error
-            }]
-        );
+        assert_eq!(stand.completed, [Completion::ReadFailed { partition: partition(0), error }]);
     }
 }
 
@@ -407,21 +333,9 @@ fn cl_102_a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
 #[test]
 fn cl_105_a_preferred_replica_must_be_known() {
     let mut stand = reading(&[], at(0), &[(1, 0)]);
-    answer_fetch(
-        &mut stand,
-        vec![FetchedPartition {
-            preferred_read_replica: Some(BrokerId(2)),
-            ..empty(0)
-        }],
-    );
+    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     assert_eq!(fetches(&stand)[0].0, 2);
-    answer_fetch(
-        &mut stand,
-        vec![FetchedPartition {
-            preferred_read_replica: Some(BrokerId(9)),
-            ..empty(0)
-        }],
-    );
+    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(9)), ..empty(0) }]);
     assert_eq!(fetches(&stand)[0].0, 1);
     assert!(stand.client.client().metadata.update_requested());
 }
@@ -430,13 +344,7 @@ fn cl_105_a_preferred_replica_must_be_known() {
 #[test]
 fn cl_106_a_lost_fetch_ends_the_preference() {
     let mut stand = reading(&[], at(0), &[(1, 0)]);
-    answer_fetch(
-        &mut stand,
-        vec![FetchedPartition {
-            preferred_read_replica: Some(BrokerId(2)),
-            ..empty(0)
-        }],
-    );
+    answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     stand.disconnect(2);
     assert_eq!(stand.client.assigned()[&name(0)].preferred_read_replica, None);
     stand.advance(200);
@@ -447,13 +355,7 @@ fn cl_106_a_lost_fetch_ends_the_preference() {
 fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerStand {
     let mut stand = reading(settings, at(9), &[(1, 5)]);
     stand.cluster = Some(cluster(&[(2, 6)]));
-    answer_fetch(
-        &mut stand,
-        vec![FetchedPartition {
-            records: vec![batch(9, 1, 5)],
-            ..empty(0)
-        }],
-    );
+    answer_fetch(&mut stand, vec![FetchedPartition { records: vec![batch(9, 1, 5)], ..empty(0) }]);
     stand.completed.clear();
     answer_fetch(&mut stand, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
     stand.requests.clear();
@@ -469,10 +371,7 @@ fn cl_109_110_a_new_leader_is_asked_whether_it_has_the_position() {
         panic!("{:?}", stand.requests);
     };
     let asked = &request.partitions[0];
-    assert_eq!(
-        (asked.leader_epoch, asked.current_leader_epoch),
-        (LeaderEpoch(5), Some(LeaderEpoch(6)))
-    );
+    assert_eq!((asked.leader_epoch, asked.current_leader_epoch), (LeaderEpoch(5), Some(LeaderEpoch(6))));
     assert!(!is_fetching(&stand));
     answer_validation(&mut stand, 5, 15);
     assert_eq!(position(&stand, 0), Some((10, Some(5))));
@@ -504,36 +403,20 @@ fn cl_112_113_truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() 
     for (epoch, end, divergent_offset) in [(7, 5, Some(Offset(5))), (-1, -1, None)] {
         let mut stand = after_leader_change(&[("auto.offset.reset", "none")]);
         answer_validation(&mut stand, epoch, end);
-        let error = ReadError::LogTruncation {
-            position: Offset(10),
-            divergent_offset,
-        };
-        assert_eq!(
-            stand.completed,
-            [Completion::ReadFailed {
-                partition: partition(0),
-                error
-            }]
-        );
+        let error = ReadError::LogTruncation { position: Offset(10), divergent_offset };
+        assert_eq!(stand.completed, [Completion::ReadFailed { partition: partition(0), error }]);
         assert_eq!(position(&stand, 0), Some((10, Some(5))));
     }
     let mut stand = after_leader_change(&[("auto.offset.reset", "earliest")]);
     answer_validation(&mut stand, -1, -1);
-    assert_eq!(
-        stand.client.assigned()[&name(0)].state,
-        FetchState::AwaitReset(OffsetSpec::Earliest)
-    );
+    assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(OffsetSpec::Earliest));
 }
 
 /// CL-114: the position moved while it was asked about.
 #[test]
 fn cl_114_an_answer_about_another_position_is_ignored() {
     let mut stand = after_leader_change(&[]);
-    stand.input(Input::Command(&Command::Save {
-        topic: "t".into(),
-        partition: 0,
-        offset: None,
-    }));
+    stand.input(Input::Command(&Command::Save { topic: "t".into(), partition: 0, offset: None }));
     assign(&mut stand, 0, at(20));
     answer_validation(&mut stand, 5, 5);
     assert_eq!(position(&stand, 0), Some((20, None)));
@@ -578,28 +461,16 @@ fn cl_116_a_leader_hint_redirects_the_partition_it_names() {
     answer_fetch(&mut stand, vec![empty(0)]);
     assign(&mut stand, 1, at(0));
     answer_fetch(&mut stand, vec![empty(0)]);
-    let hint = CurrentLeader {
-        leader: Some(BrokerId(3)),
-        leader_epoch: LeaderEpoch(105),
-    };
+    let hint = CurrentLeader { leader: Some(BrokerId(3)), leader_epoch: LeaderEpoch(105) };
     answer_fetch(
         &mut stand,
         vec![
-            FetchedPartition {
-                current_leader: Some(hint),
-                ..refused(0, ErrorCode::NotLeaderOrFollower)
-            },
-            FetchedPartition {
-                records: vec![batch(0, 2, 5)],
-                ..empty(1)
-            },
+            FetchedPartition { current_leader: Some(hint), ..refused(0, ErrorCode::NotLeaderOrFollower) },
+            FetchedPartition { records: vec![batch(0, 2, 5)], ..empty(1) },
         ],
     );
     assert!(stand.client.client().metadata.update_requested());
-    assert_eq!(
-        fetches(&stand),
-        [(1, vec![(1, 2, Some(5))]), (3, vec![(0, 0, Some(105))])]
-    );
+    assert_eq!(fetches(&stand), [(1, vec![(1, 2, Some(5))]), (3, vec![(0, 0, Some(105))])]);
 }
 
 #[test]
@@ -625,10 +496,7 @@ fn a_consumer_without_an_assignment_contacts_nobody() {
 #[test]
 fn markers_and_aborted_records_are_gone_past_unseen() {
     let of = |base: i64, producer: i64, control: Option<TransactionResult>| {
-        let marker = |result| EndTransactionMarker {
-            result,
-            coordinator_epoch: 0,
-        };
+        let marker = |result| EndTransactionMarker { result, coordinator_epoch: 0 };
         Arc::new(RecordBatch {
             producer: Some(ProducerIdAndEpoch { id: producer, epoch: 0 }),
             is_transactional: true,
@@ -649,10 +517,7 @@ fn markers_and_aborted_records_are_gone_past_unseen() {
         of(7, 2, commit),
         of(8, 1, commit),
     ];
-    let aborted = AbortedTransaction {
-        producer_id: 1,
-        first_offset: Offset(0),
-    };
+    let aborted = AbortedTransaction { producer_id: 1, first_offset: Offset(0) };
     for (isolation, from, expected) in [
         ("read_committed", 0, vec![0, 2, 5, 7, 8]),
         ("read_committed", 2, vec![2, 5, 7, 8]),

@@ -127,9 +127,7 @@ impl RecordAccumulator {
 
     fn all_batches_full(&self, partition: TopicPartition) -> bool {
         let queue = self.queues.get(&partition);
-        queue
-            .and_then(|queue| queue.batches.back())
-            .is_none_or(ProducerBatch::is_full)
+        queue.and_then(|queue| queue.batches.back()).is_none_or(ProducerBatch::is_full)
     }
 
     fn candidates(&self, topic: TopicId, snapshot: &Snapshot) -> Candidates {
@@ -141,9 +139,7 @@ impl RecordAccumulator {
                 .filter(|(partition, _)| snapshot.leader(**partition).is_some())
                 .map(|(partition, _)| (partition.partition, queued(partition)))
                 .collect(),
-            all_known: snapshot
-                .partitions_of(topic)
-                .all(|(partition, _)| self.appended_to.contains(partition)),
+            all_known: snapshot.partitions_of(topic).all(|(partition, _)| self.appended_to.contains(partition)),
         }
     }
 
@@ -176,10 +172,7 @@ impl RecordAccumulator {
             return Err(BatchWaits::Muted);
         }
         if first.should_backoff() {
-            return Err(BatchWaits::BacksOff {
-                since: first.last_attempt,
-                attempts: first.attempts,
-            });
+            return Err(BatchWaits::BacksOff { since: first.last_attempt, attempts: first.attempts });
         }
         let until = first.last_attempt + config.linger;
         if queued > 1 || first.is_full() || until <= at || closing {
@@ -226,10 +219,7 @@ impl RecordAccumulator {
         let Some(led) = snapshot.led_by.get(&node) else {
             return Vec::new();
         };
-        let begin = self
-            .drain_index
-            .get(&node)
-            .map_or(0, |last| led.partition_point(|p| p < last));
+        let begin = self.drain_index.get(&node).map_or(0, |last| led.partition_point(|p| p < last));
         let begin = if begin < led.len() { begin } else { 0 };
         let (after, before) = (&led[begin..], &led[..begin]);
         let mut drained = Vec::new();
@@ -244,10 +234,7 @@ impl RecordAccumulator {
                 stopped_at = Some(partition);
                 break;
             }
-            if transactions
-                .as_ref()
-                .is_some_and(|transactions| transactions.stops(batch).is_some())
-            {
+            if transactions.as_ref().is_some_and(|transactions| transactions.stops(batch).is_some()) {
                 stopped_at = Some(partition);
                 break;
             }
@@ -305,9 +292,7 @@ impl RecordAccumulator {
         let place = match sequence(&batch) {
             None => 0,
             Some(own) => {
-                let lower = batches
-                    .iter()
-                    .take_while(|other| sequence(other).is_some_and(|other| other < own));
+                let lower = batches.iter().take_while(|other| sequence(other).is_some_and(|other| other < own));
                 lower.count()
             }
         };

@@ -177,17 +177,10 @@ impl ProducerBatch {
             Records::Closed(records) => records.clone(),
             Records::Open(records) => records.as_slice().into(),
         };
-        let batch = RecordBatch {
-            attempt: self.attempts,
-            ..RecordBatch::of(records)
-        };
+        let batch = RecordBatch { attempt: self.attempts, ..RecordBatch::of(records) };
         match self.producer_state {
             None => batch,
-            Some(state) => RecordBatch {
-                producer: Some(state.producer),
-                base_sequence: state.base_sequence,
-                ..batch
-            },
+            Some(state) => RecordBatch { producer: Some(state.producer), base_sequence: state.base_sequence, ..batch },
         }
     }
 
@@ -196,11 +189,7 @@ impl ProducerBatch {
     /// numbers are those the records had.
     /// Source: ProducerBatch.split; RecordAccumulator.splitAndReenqueue.
     pub fn split(&self, batch_size: i64, mut number: u64) -> Vec<ProducerBatch> {
-        let largest = self
-            .records()
-            .iter()
-            .map(|record| BATCH_OVERHEAD + record.size_in_bytes())
-            .max();
+        let largest = self.records().iter().map(|record| BATCH_OVERHEAD + record.size_in_bytes()).max();
         let target = match self.is_split {
             true => (self.size_in_bytes / 2).max(largest.unwrap_or(0)),
             false => batch_size,
@@ -244,10 +233,7 @@ mod tests {
         let mut batch = ProducerBatch::new(0, TopicPartition::new(TopicId(1), 0), 16_384, SimTime::ZERO);
         for (n, value) in values.iter().enumerate() {
             let record = Record {
-                id: RecordId {
-                    producer: ClientId(0),
-                    n: n as u32,
-                },
+                id: RecordId { producer: ClientId(0), n: n as u32 },
                 key: None,
                 value: Some(Arc::from(*value)),
                 headers: Vec::new(),

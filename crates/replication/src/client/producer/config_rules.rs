@@ -121,11 +121,7 @@ mod tests {
             (&[on], Ok(true)),
         ];
         for (written, expected) in table {
-            assert_eq!(
-                settled(written).map(|config| config.enable_idempotence),
-                *expected,
-                "{written:?}"
-            );
+            assert_eq!(settled(written).map(|config| config.enable_idempotence), *expected, "{written:?}");
         }
     }
 
@@ -140,28 +136,14 @@ mod tests {
 
     #[test]
     fn a_written_delivery_timeout_must_cover_linger_and_request_a_default_is_raised() {
-        assert_eq!(
-            settled(&[("request.timeout.ms", "200000")]).unwrap().delivery_timeout,
-            Millis(200_005)
-        );
-        assert_eq!(
-            settled(&[("delivery.timeout.ms", "30004")]),
-            Err(ConfigException::DeliveryTimeoutTooShort)
-        );
-        assert_eq!(
-            settled(&[("delivery.timeout.ms", "30005")]).unwrap().delivery_timeout,
-            Millis(30_005)
-        );
+        assert_eq!(settled(&[("request.timeout.ms", "200000")]).unwrap().delivery_timeout, Millis(200_005));
+        assert_eq!(settled(&[("delivery.timeout.ms", "30004")]), Err(ConfigException::DeliveryTimeoutTooShort));
+        assert_eq!(settled(&[("delivery.timeout.ms", "30005")]).unwrap().delivery_timeout, Millis(30_005));
     }
 
     #[test]
     fn a_reconnect_backoff_written_alone_does_not_grow() {
-        assert_eq!(
-            settled(&[("reconnect.backoff.ms", "20")])
-                .unwrap()
-                .reconnect_backoff_max,
-            Millis(20)
-        );
+        assert_eq!(settled(&[("reconnect.backoff.ms", "20")]).unwrap().reconnect_backoff_max, Millis(20));
         assert_eq!(settled(&[]).unwrap().reconnect_backoff_max, Millis(1_000));
     }
 }

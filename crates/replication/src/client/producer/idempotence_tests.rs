@@ -33,14 +33,8 @@ fn ready(epoch: i16, settings: &[(&str, &str)], partitions: &[(i32, i32)]) -> Pr
 
 fn give_id(stand: &mut ProducerStand, id: i64, epoch: i16) {
     let request = stand.next_request().expect("an InitProducerId");
-    assert!(
-        matches!(request.body, Body::Request(Request::InitProducerId(_))),
-        "{request:?}"
-    );
-    let response = InitProducerIdResponse {
-        error: ErrorCode::None,
-        producer: Some(ProducerIdAndEpoch { id, epoch }),
-    };
+    assert!(matches!(request.body, Body::Request(Request::InitProducerId(_))), "{request:?}");
+    let response = InitProducerIdResponse { error: ErrorCode::None, producer: Some(ProducerIdAndEpoch { id, epoch }) };
     stand.answer(&request, Response::InitProducerId(response));
 }
 
@@ -83,9 +77,7 @@ fn answer_nth(stand: &mut ProducerStand, n: usize, error: ErrorCode, base_offset
         log_start_offset: Offset(log_start_offset),
         current_leader: None,
     });
-    let response = Response::Produce(ProduceResponse {
-        partitions: answers.collect(),
-    });
+    let response = Response::Produce(ProduceResponse { partitions: answers.collect() });
     stand.answer(&request, response);
 }
 
@@ -106,16 +98,11 @@ fn outcomes(stand: &mut ProducerStand) -> Vec<SendOutcome> {
 }
 
 fn acknowledged(offset: i64) -> SendOutcome {
-    SendOutcome::Acknowledged {
-        base_offset: Some(Offset(offset)),
-    }
+    SendOutcome::Acknowledged { base_offset: Some(Offset(offset)) }
 }
 
 fn failed(error: SendError, at_ms: u64) -> SendOutcome {
-    SendOutcome::Failed {
-        error,
-        at: SimTime(at_ms * 1_000),
-    }
+    SendOutcome::Failed { error, at: SimTime(at_ms * 1_000) }
 }
 
 fn manager(stand: &ProducerStand) -> &TransactionManager {
@@ -123,9 +110,7 @@ fn manager(stand: &ProducerStand) -> &TransactionManager {
 }
 
 fn numbering(stand: &ProducerStand, index: i32) -> Numbering {
-    manager(stand)
-        .numbering(partition(index))
-        .expect("a numbered partition")
+    manager(stand).numbering(partition(index)).expect("a numbered partition")
 }
 
 /// Next sequence, and the last acknowledged.
@@ -155,10 +140,7 @@ fn an_id_is_asked_for_at_the_start_and_nothing_is_sent_before() {
     assert_eq!(waits(&stand, 0), Some(BatchWaits::NoProducerId));
     assert_eq!(stand.requests.len(), 1);
     let request = stand.next_request().expect("an InitProducerId");
-    let loading = InitProducerIdResponse {
-        error: ErrorCode::CoordinatorLoadInProgress,
-        producer: None,
-    };
+    let loading = InitProducerIdResponse { error: ErrorCode::CoordinatorLoadInProgress, producer: None };
     stand.answer(&request, Response::InitProducerId(loading));
     assert_eq!(manager(&stand).id_state(), IdState::BacksOff);
     stand.advance(99);
@@ -189,10 +171,7 @@ fn nothing_expires_while_an_id_is_asked_for() {
     stand.input(Input::Timer(Timer::DeliveryTimeout));
     assert_eq!(outcomes(&mut stand), []);
     give_id(&mut stand, ID, 0);
-    assert_eq!(
-        outcomes(&mut stand),
-        [failed(SendError::Timeout { ever_sent: true }, 1_500)]
-    );
+    assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
 }
 
 #[test]
@@ -241,9 +220,7 @@ fn cl_52_answers_out_of_order_put_the_batches_back_in_order() {
     answer_nth(&mut stand, 1, ErrorCode::OutOfOrderSequenceNumber, -1, -1);
     refuse(&mut stand, ErrorCode::NotLeaderOrFollower);
     let queue = stand.client.accumulator().queues()[&partition(0)].batches.iter();
-    let queued: Vec<_> = queue
-        .filter_map(|batch| Some(batch.producer_state()?.base_sequence))
-        .collect();
+    let queued: Vec<_> = queue.filter_map(|batch| Some(batch.producer_state()?.base_sequence)).collect();
     assert_eq!(queued, [0, 1]);
     for (offset, value) in [(0, "a"), (1, "b")] {
         stand.advance(240);
@@ -276,10 +253,8 @@ fn cl_54_a_gap_before_the_next_batch_begins_a_new_epoch() {
     refuse(&mut stand, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&stand), 1);
     assert_eq!(sequences(&stand, 0), (1, None));
-    let bumped = Why::EpochBumped {
-        producer: Some(ProducerIdAndEpoch { id: ID, epoch: 1 }),
-        partitions: vec![partition(0)],
-    };
+    let bumped =
+        Why::EpochBumped { producer: Some(ProducerIdAndEpoch { id: ID, epoch: 1 }), partitions: vec![partition(0)] };
     assert!(stand.explained.contains(&bumped));
     stand.advance(120);
     assert_eq!(in_flight(&stand), [numbered(0, "c", 1, 0)]);
@@ -383,10 +358,7 @@ fn cl_60_with_nothing_left_in_flight_nobody_knows_and_a_new_epoch_begins() {
     send(&mut stand, 0, "a");
     refuse(&mut stand, ErrorCode::RequestTimedOut);
     stand.advance(1_500);
-    assert_eq!(
-        manager(&stand).producer(),
-        Some(ProducerIdAndEpoch { id: ID, epoch: 1 })
-    );
+    assert_eq!(manager(&stand).producer(), Some(ProducerIdAndEpoch { id: ID, epoch: 1 }));
     assert_eq!(numbering(&stand, 0).unresolved, None);
     assert_eq!(sequences(&stand, 0), (0, None));
 }
@@ -420,10 +392,7 @@ fn cl_62_when_epochs_are_used_up_a_new_id_is_asked_for() {
     send(&mut stand, 0, "a");
     send(&mut stand, 1, "x");
     refuse(&mut stand, ErrorCode::OutOfOrderSequenceNumber);
-    let no_id = Why::EpochBumped {
-        producer: None,
-        partitions: vec![partition(0)],
-    };
+    let no_id = Why::EpochBumped { producer: None, partitions: vec![partition(0)] };
     assert!(stand.explained.contains(&no_id));
     // The other partition's batch is answered as ever, and keeps its number.
     refuse(&mut stand, ErrorCode::NotLeaderOrFollower);
@@ -451,10 +420,7 @@ fn cl_64_a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
     // In flight: a, b, c to broker 1 and x, y to broker 2.
     accept(&mut stand, 0);
     answer_nth(&mut stand, 2, ErrorCode::None, 0, 0);
-    assert_eq!(
-        in_flight(&stand),
-        [numbered(0, "b", 1, 1), numbered(0, "c", 1, 2), numbered(1, "y", 1, 1)]
-    );
+    assert_eq!(in_flight(&stand), [numbered(0, "b", 1, 1), numbered(0, "c", 1, 2), numbered(1, "y", 1, 1)]);
     refuse(&mut stand, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&stand), 2);
     assert_eq!(sequences(&stand, 0), (2, None));

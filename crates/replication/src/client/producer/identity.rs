@@ -39,10 +39,7 @@ impl Producer {
             return false;
         }
         if let Some(bump) = transactions.maybe_bump_epoch() {
-            out.explain(Why::EpochBumped {
-                producer: bump.producer,
-                partitions: bump.partitions,
-            });
+            out.explain(Why::EpochBumped { producer: bump.producer, partitions: bump.partitions });
             self.renumber(bump.rewritten);
         }
         match self.transactions.as_ref().map(TransactionManager::id_state) {
@@ -56,16 +53,14 @@ impl Producer {
     /// Source: TransactionManager.InitProducerIdHandler; NetworkClientUtils.awaitReady.
     fn ask_for_id(&mut self, at: SimTime, settings: &ClientSettings, out: &mut Outbox) {
         self.client.maybe_update_metadata(at, settings, out);
-        let (Some(node), Some(transactions)) = (
-            self.client.ready_least_loaded(at, settings, out),
-            &mut self.transactions,
-        ) else {
+        let (Some(node), Some(transactions)) =
+            (self.client.ready_least_loaded(at, settings, out), &mut self.transactions)
+        else {
             return;
         };
         transactions.id_asked();
         let request = Request::InitProducerId(InitProducerIdRequest {});
-        self.client
-            .send(node, request, Asked::InitProducerId, at, settings, out);
+        self.client.send(node, request, Asked::InitProducerId, at, settings, out);
     }
 
     /// Source: TransactionManager.InitProducerIdHandler.handleResponse.

@@ -156,10 +156,7 @@ impl Producer {
             }
             Input::Timer(timer) => self.timer_fired(timer, at, config, &settings, out),
             Input::Command(Command::Send { topic, records }) if !self.closing => {
-                let call = |record: &RecordToSend| Call {
-                    topic: topic.clone(),
-                    record: record.clone(),
-                };
+                let call = |record: &RecordToSend| Call { topic: topic.clone(), record: record.clone() };
                 self.calls.extend(records.iter().map(call));
             }
             Input::Command(_) | Input::Retention(..) => {}
@@ -256,14 +253,8 @@ impl Producer {
         match &mut self.metadata_wait {
             None => {
                 out.set_timer(Timer::MaxBlock, config.max_block);
-                out.explain(Why::SendWaitsForMetadata {
-                    topic: call.topic.clone(),
-                    until: at + config.max_block,
-                });
-                self.metadata_wait = Some(MetadataWait {
-                    since: at,
-                    update_version: version,
-                });
+                out.explain(Why::SendWaitsForMetadata { topic: call.topic.clone(), until: at + config.max_block });
+                self.metadata_wait = Some(MetadataWait { since: at, update_version: version });
             }
             Some(wait) if wait.update_version < version => wait.update_version = version,
             Some(_) => return,
@@ -322,21 +313,9 @@ impl Producer {
     /// The first call ends without having reached the accumulator.
     fn fail_call(&mut self, error: SendError, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.pop_front() {
-            let RecordToSend {
-                id,
-                key,
-                value,
-                headers,
-                ..
-            } = call.record;
+            let RecordToSend { id, key, value, headers, .. } = call.record;
             let timestamp = at.as_millis();
-            let record = Record {
-                id,
-                key,
-                value,
-                headers,
-                timestamp,
-            };
+            let record = Record { id, key, value, headers, timestamp };
             fail_record(call.topic, &record, error, at, out);
         }
     }
@@ -353,12 +332,7 @@ fn fail_record(topic: Arc<str>, record: &Record, error: SendError, at: SimTime, 
 
 fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> FailedRecord {
     let bytes = |text: &Option<Arc<str>>| text.as_ref().map(|text| text.len() as u32);
-    FailedRecord {
-        topic,
-        key: bytes(&record.key),
-        value: bytes(&record.value),
-        created,
-    }
+    FailedRecord { topic, key: bytes(&record.key), value: bytes(&record.value), created }
 }
 
 /// What the outside may see.
@@ -379,12 +353,10 @@ impl Producer {
 
     /// Batches sent and not answered: the leader asked, since when, and the batches of the request.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &Vec<ProducerBatch>)> {
-        self.client
-            .in_flight()
-            .filter_map(|(broker, since, asked)| match asked {
-                Asked::Produce(batches) => Some((broker, since, batches)),
-                Asked::InitProducerId => None,
-            })
+        self.client.in_flight().filter_map(|(broker, since, asked)| match asked {
+            Asked::Produce(batches) => Some((broker, since, batches)),
+            Asked::InitProducerId => None,
+        })
     }
 
     /// How an idempotent producer numbers its batches; `None` without idempotence.
@@ -438,9 +410,7 @@ impl Producer {
     /// Why the first batch of a partition's queue has not left.
     pub fn why_batch_waits(&self, partition: TopicPartition, at: SimTime, config: &ProducerConfig) -> Option<Why> {
         let snapshot = self.client.metadata.snapshot();
-        let readiness = self
-            .accumulator
-            .readiness(partition, snapshot, at, config, self.closing)?;
+        let readiness = self.accumulator.readiness(partition, snapshot, at, config, self.closing)?;
         let unsent = self.accumulator.queues().get(&partition)?.batches.front()?;
         let transactions = self.transactions.as_ref();
         let stops = transactions.and_then(|transactions| transactions.stops(unsent));
@@ -459,10 +429,7 @@ impl Producer {
 /// `Timer::DeliveryTimeout` runs exactly while a batch can expire.
 impl Producer {
     fn set_delivery_timer(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
-        let undone = self
-            .in_flight()
-            .flat_map(|(_, _, batches)| batches)
-            .filter(|batch| !batch.is_done);
+        let undone = self.in_flight().flat_map(|(_, _, batches)| batches).filter(|batch| !batch.is_done);
         let in_flight = undone.map(|batch| batch.created + config.delivery_timeout).min();
         let wanted = in_flight.into_iter().chain(self.accumulator.next_expiry(config)).min();
         if wanted == self.delivery_timer {

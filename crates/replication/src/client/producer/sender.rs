@@ -56,11 +56,7 @@ struct Carrier {
 
 impl Answer {
     fn without_offsets(error: ErrorCode) -> Self {
-        Answer {
-            error,
-            base_offset: Offset::UNKNOWN,
-            log_start_offset: Offset::UNKNOWN,
-        }
+        Answer { error, base_offset: Offset::UNKNOWN, log_start_offset: Offset::UNKNOWN }
     }
 }
 
@@ -112,10 +108,7 @@ impl Producer {
                 false => false,
             };
             let over = self.accumulator.set_timers(at, config, self.closing, out);
-            let concludes = self
-                .transactions
-                .as_ref()
-                .is_some_and(TransactionManager::has_conclusions);
+            let concludes = self.transactions.as_ref().is_some_and(TransactionManager::has_conclusions);
             if !sent && !over && !concludes {
                 break;
             }
@@ -131,9 +124,7 @@ impl Producer {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> bool {
-        let check = self
-            .accumulator
-            .ready(self.client.metadata.snapshot(), at, config, self.closing);
+        let check = self.accumulator.ready(self.client.metadata.snapshot(), at, config, self.closing);
         for topic in check.unknown_leader_topics {
             if let Some(name) = self.client.metadata.snapshot().names.get(&topic).cloned() {
                 self.client.metadata.add_topic(&name, at);
@@ -145,9 +136,7 @@ impl Producer {
         for node in check.nodes {
             if self.client.ready(node, at, settings, out).is_ok() {
                 let snapshot = self.client.metadata.snapshot();
-                let batches = self
-                    .accumulator
-                    .drain(node, snapshot, at, config, self.transactions.as_mut());
+                let batches = self.accumulator.drain(node, snapshot, at, config, self.transactions.as_mut());
                 if !batches.is_empty() {
                     drained.push((node, batches));
                 }
@@ -206,23 +195,16 @@ impl Producer {
         let request = Request::Produce(ProduceRequest {
             acks: config.acks,
             timeout: config.request_timeout,
-            batches: batches
-                .iter_mut()
-                .map(|batch| (batch.partition, batch.to_record_batch()))
-                .collect(),
+            batches: batches.iter_mut().map(|batch| (batch.partition, batch.to_record_batch())).collect(),
         });
         if config.acks != Acks::None {
-            self.client
-                .send(node, request, Asked::Produce(batches), at, settings, out);
+            self.client.send(node, request, Asked::Produce(batches), at, settings, out);
             return;
         }
         // Nobody answers: what has left is done.
         self.client.send_unanswered(node, request, out);
         for batch in batches {
-            let nobody_asks = Carrier {
-                correlation: CorrelationId(0),
-                disconnected_from: None,
-            };
+            let nobody_asks = Carrier { correlation: CorrelationId(0), disconnected_from: None };
             let done = Answer::without_offsets(ErrorCode::None);
             self.complete_batch(batch, done, nobody_asks, at, config, out);
         }
@@ -253,17 +235,11 @@ impl Producer {
                     log_start_offset: answer.log_start_offset,
                 },
             };
-            let carrier = Carrier {
-                correlation: envelope.correlation,
-                disconnected_from: None,
-            };
+            let carrier = Carrier { correlation: envelope.correlation, disconnected_from: None };
             self.complete_batch(batch, answer, carrier, at, config, out);
         }
         for answer in answers {
-            let refused = matches!(
-                answer.error,
-                ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch
-            );
+            let refused = matches!(answer.error, ErrorCode::NotLeaderOrFollower | ErrorCode::FencedLeaderEpoch);
             if let (true, Some(hint)) = (refused, answer.current_leader) {
                 self.client.metadata.apply_leader_hint(answer.partition, hint);
             }
@@ -283,10 +259,7 @@ impl Producer {
             false => ErrorCode::NetworkException,
         };
         for (correlation, asked) in lost.requests {
-            let carrier = Carrier {
-                correlation,
-                disconnected_from: Some(lost.broker),
-            };
+            let carrier = Carrier { correlation, disconnected_from: Some(lost.broker) };
             match asked {
                 Asked::InitProducerId => self.producer_id_failed(config, out),
                 Asked::Produce(batches) => {
@@ -314,8 +287,7 @@ impl Producer {
         match verdict {
             Verdict::AlreadyDone => {}
             Verdict::Split => {
-                self.accumulator
-                    .split_and_reenqueue(&batch, config, self.transactions.as_mut());
+                self.accumulator.split_and_reenqueue(&batch, config, self.transactions.as_mut());
             }
             Verdict::Succeed => {
                 let base_offset = Some(answer.base_offset).filter(|offset| *offset >= Offset::ZERO);

@@ -61,14 +61,10 @@ fn answer(stand: &mut ProducerStand, error: ErrorCode, base_offset: i64, hint: O
         error,
         base_offset: Offset(base_offset),
         log_start_offset: Offset::ZERO,
-        current_leader: hint.map(|(leader, epoch)| CurrentLeader {
-            leader: Some(BrokerId(leader)),
-            leader_epoch: LeaderEpoch(epoch),
-        }),
+        current_leader: hint
+            .map(|(leader, epoch)| CurrentLeader { leader: Some(BrokerId(leader)), leader_epoch: LeaderEpoch(epoch) }),
     });
-    let response = Response::Produce(ProduceResponse {
-        partitions: partitions.collect(),
-    });
+    let response = Response::Produce(ProduceResponse { partitions: partitions.collect() });
     stand.answer(&request, response);
 }
 
@@ -82,16 +78,11 @@ fn outcomes(stand: &mut ProducerStand) -> Vec<SendOutcome> {
 }
 
 fn acknowledged(offset: i64) -> SendOutcome {
-    SendOutcome::Acknowledged {
-        base_offset: Some(Offset(offset)),
-    }
+    SendOutcome::Acknowledged { base_offset: Some(Offset(offset)) }
 }
 
 fn failed(error: SendError, at_ms: u64) -> SendOutcome {
-    SendOutcome::Failed {
-        error,
-        at: SimTime(at_ms * 1_000),
-    }
+    SendOutcome::Failed { error, at: SimTime(at_ms * 1_000) }
 }
 
 #[test]
@@ -118,16 +109,9 @@ fn cl_09_send_gives_up_after_max_block() {
         stand.advance(59_999);
         assert_eq!(outcomes(&mut stand), []);
         stand.advance(1);
-        assert_eq!(
-            outcomes(&mut stand),
-            [failed(SendError::Timeout { ever_sent: false }, 60_000)]
-        );
+        assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: false }, 60_000)]);
         // It asked about every 100 ms: 120 at the longest, so that it found out soon.
-        assert!(
-            (500..=502).contains(&stand.metadata_requests),
-            "{}",
-            stand.metadata_requests
-        );
+        assert!((500..=502).contains(&stand.metadata_requests), "{}", stand.metadata_requests);
     }
 }
 
@@ -136,14 +120,8 @@ fn a_topic_that_appears_ends_the_wait() {
     let mut stand = ready(&[], &[]);
     stand.send(0, &["a"]);
     stand.advance(1_000);
-    let id = RecordId {
-        producer: ClientId(0),
-        n: 0,
-    };
-    assert_eq!(
-        stand.client.record_state(id),
-        Some(RecordState::WaitsForMetadata { since: SimTime(0) })
-    );
+    let id = RecordId { producer: ClientId(0), n: 0 };
+    assert_eq!(stand.client.record_state(id), Some(RecordState::WaitsForMetadata { since: SimTime(0) }));
     stand.cluster = Some(cluster(&[(2, 0)]));
     stand.advance(120);
     assert!(!stand.timers.contains_key(&Timer::MaxBlock));
@@ -160,10 +138,7 @@ fn cl_25_a_batch_lingers() {
     assert_eq!(waiting(&stand), []);
     assert_eq!(
         stand.client.why_batch_waits(partition(0), stand.at, config(&stand)),
-        Some(Why::BatchWaits {
-            partition: partition(0),
-            because: BatchWaits::Lingers { until: SimTime(10_000) }
-        })
+        Some(Why::BatchWaits { partition: partition(0), because: BatchWaits::Lingers { until: SimTime(10_000) } })
     );
     stand.advance(1);
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)])]);
@@ -185,10 +160,7 @@ fn cl_26_a_full_batch_does_not_linger() {
 fn a_batch_size_of_zero_sends_every_record_alone() {
     let mut stand = ready(&[("batch.size", "0"), ("linger.ms", "10")], &[(1, 0)]);
     stand.send(0, &["a", "b"]);
-    assert_eq!(
-        waiting(&stand),
-        [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]
-    );
+    assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
 }
 
 /// CL-27.
@@ -217,21 +189,12 @@ fn a_ready_partition_takes_the_others_of_its_node_along() {
 /// S8: a request ends at `max.request.size`; the next begins where it ended. 83 bytes a batch.
 #[test]
 fn a_request_stops_at_its_size_and_the_next_begins_there() {
-    let mut stand = ready(
-        &[("linger.ms", "10"), ("max.request.size", "170")],
-        &[(1, 0), (1, 0), (1, 0)],
-    );
+    let mut stand = ready(&[("linger.ms", "10"), ("max.request.size", "170")], &[(1, 0), (1, 0), (1, 0)]);
     for index in 0..3 {
         stand.send(index, &["a"]);
     }
     stand.advance(10);
-    assert_eq!(
-        waiting(&stand),
-        [
-            (1, vec![batch(0, "a", 0), batch(1, "a", 0)]),
-            (1, vec![batch(2, "a", 0)])
-        ]
-    );
+    assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0), batch(1, "a", 0)]), (1, vec![batch(2, "a", 0)])]);
 }
 
 /// CL-28, CL-35: the leader moves while the first batch is in flight, and the second waits for it all the same.
@@ -244,17 +207,11 @@ fn cl_28_35_with_one_in_flight_a_partition_is_muted_until_its_batch_came_to_its_
     stand.cluster = Some(cluster(&[(2, 1), (3, 1)]));
     stand.input(Input::Timer(Timer::MetadataMaxAge));
     stand.advance(1_000);
-    assert_eq!(
-        stand.client.client().metadata.snapshot().leader(partition(0)),
-        Some(BrokerId(2))
-    );
+    assert_eq!(stand.client.client().metadata.snapshot().leader(partition(0)), Some(BrokerId(2)));
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)])]);
     assert_eq!(
         stand.client.why_batch_waits(partition(0), stand.at, config(&stand)),
-        Some(Why::BatchWaits {
-            partition: partition(0),
-            because: BatchWaits::Muted
-        })
+        Some(Why::BatchWaits { partition: partition(0), because: BatchWaits::Muted })
     );
     answer(&mut stand, ErrorCode::None, 0, None);
     assert_eq!(waiting(&stand), [(2, vec![batch(0, "b", 0)])]);
@@ -315,22 +272,13 @@ fn cl_38_an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent()
     let Body::Request(Request::Produce(produce)) = &stand.requests[0].body else {
         panic!();
     };
-    assert_eq!(
-        (produce.batches[0].1.producer, produce.batches[0].1.base_sequence),
-        (None, -1)
-    );
+    assert_eq!((produce.batches[0].1.producer, produce.batches[0].1.base_sequence), (None, -1));
     answer(&mut stand, ErrorCode::InvalidRecord, -1, None);
-    assert_eq!(
-        outcomes(&mut stand),
-        [failed(SendError::Broker(ErrorCode::InvalidRecord), 0)]
-    );
+    assert_eq!(outcomes(&mut stand), [failed(SendError::Broker(ErrorCode::InvalidRecord), 0)]);
 }
 
-const SHORT_DELIVERY: &[(&str, &str)] = &[
-    ("linger.ms", "0"),
-    ("delivery.timeout.ms", "1500"),
-    ("request.timeout.ms", "1500"),
-];
+const SHORT_DELIVERY: &[(&str, &str)] =
+    &[("linger.ms", "0"), ("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
 
 /// CL-39, CL-40: whatever answer waits at exactly 1500 ms, the record has timed out, and nothing more is sent.
 #[test]
@@ -341,10 +289,7 @@ fn cl_39_40_expiry_comes_before_an_answer_of_the_same_moment() {
         // The answer is handled before the timers of that moment.
         stand.at = SimTime(1_500_000);
         answer(&mut stand, error, 0, None);
-        assert_eq!(
-            outcomes(&mut stand),
-            [failed(SendError::Timeout { ever_sent: true }, 1_500)]
-        );
+        assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
         stand.advance(10_000);
         assert_eq!(waiting(&stand), []);
     }
@@ -357,62 +302,40 @@ fn cl_41_an_expired_batch_is_not_split() {
     stand.send(0, &["a", "b"]);
     stand.at = SimTime(1_500_000);
     answer(&mut stand, ErrorCode::MessageTooLarge, -1, None);
-    assert_eq!(
-        outcomes(&mut stand),
-        [failed(SendError::Timeout { ever_sent: true }, 1_500)]
-    );
+    assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
     assert_eq!(waiting(&stand), []);
 }
 
 /// CL-29, and the time-out of a batch that never left the queue.
 #[test]
 fn cl_29_a_queued_batch_expires_too() {
-    let mut stand = ready(
-        &[("delivery.timeout.ms", "3200"), ("request.timeout.ms", "3000")],
-        &[(0, 3)],
-    );
+    let mut stand = ready(&[("delivery.timeout.ms", "3200"), ("request.timeout.ms", "3000")], &[(0, 3)]);
     stand.send(0, &["a"]);
     stand.advance(3_199);
     assert_eq!(
         stand.client.why_batch_waits(partition(0), stand.at, config(&stand)),
-        Some(Why::BatchWaits {
-            partition: partition(0),
-            because: BatchWaits::NoLeader
-        })
+        Some(Why::BatchWaits { partition: partition(0), because: BatchWaits::NoLeader })
     );
     assert_eq!(outcomes(&mut stand), []);
     stand.advance(1);
-    assert_eq!(
-        outcomes(&mut stand),
-        [failed(SendError::Timeout { ever_sent: false }, 3_200)]
-    );
+    assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: false }, 3_200)]);
 }
 
 /// CL-36: batch 2 goes out only after the pass in which batch 1's request came to its end.
 #[test]
 fn cl_36_an_expired_batch_mutes_its_partition_until_its_answer_comes() {
     let mut stand = ready(&[], &[(1, 0)]);
-    for (name, value) in SHORT_DELIVERY
-        .iter()
-        .chain(&[("max.in.flight.requests.per.connection", "1")])
-    {
-        let ProcessConfig::Producer(config) = &mut stand.config.process else {
-            panic!()
-        };
+    for (name, value) in SHORT_DELIVERY.iter().chain(&[("max.in.flight.requests.per.connection", "1")]) {
+        let ProcessConfig::Producer(config) = &mut stand.config.process else { panic!() };
         config.set(name, value).unwrap();
     }
-    let ProcessConfig::Producer(config) = &mut stand.config.process else {
-        panic!()
-    };
+    let ProcessConfig::Producer(config) = &mut stand.config.process else { panic!() };
     config.request_timeout = Millis(10_000);
     stand.send(0, &["a"]);
     stand.advance(750);
     stand.send(0, &["b"]);
     stand.advance(750);
-    assert_eq!(
-        outcomes(&mut stand),
-        [failed(SendError::Timeout { ever_sent: true }, 1_500)]
-    );
+    assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: true }, 1_500)]);
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)])]);
     answer(&mut stand, ErrorCode::None, 0, None);
     assert_eq!(outcomes(&mut stand), []);
@@ -424,15 +347,10 @@ fn cl_36_an_expired_batch_mutes_its_partition_until_its_answer_comes() {
 fn cl_42_a_batch_too_large_for_the_broker_is_sent_in_parts() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0)]);
     stand.send(0, &["a", "b"]);
-    let ProcessConfig::Producer(config) = &mut stand.config.process else {
-        panic!()
-    };
+    let ProcessConfig::Producer(config) = &mut stand.config.process else { panic!() };
     config.batch_size = 83;
     answer(&mut stand, ErrorCode::MessageTooLarge, -1, None);
-    assert_eq!(
-        waiting(&stand),
-        [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]
-    );
+    assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
     answer(&mut stand, ErrorCode::None, 0, None);
     answer(&mut stand, ErrorCode::None, 1, None);
     assert_eq!(outcomes(&mut stand), [acknowledged(0), acknowledged(1)]);
@@ -443,22 +361,14 @@ fn a_single_record_too_large_for_the_broker_fails() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0)]);
     stand.send(0, &["a"]);
     answer(&mut stand, ErrorCode::MessageTooLarge, -1, None);
-    assert_eq!(
-        outcomes(&mut stand),
-        [failed(SendError::Broker(ErrorCode::MessageTooLarge), 0)]
-    );
+    assert_eq!(outcomes(&mut stand), [failed(SendError::Broker(ErrorCode::MessageTooLarge), 0)]);
 }
 
 #[test]
 fn a_record_larger_than_a_request_fails_before_it_is_sent() {
     let mut stand = ready(&[("max.request.size", "90")], &[(1, 0)]);
     stand.send(0, &["123456789"]);
-    let Some(Completion::Sent {
-        partition: None,
-        outcome,
-        ..
-    }) = stand.completed.pop()
-    else {
+    let Some(Completion::Sent { partition: None, outcome, .. }) = stand.completed.pop() else {
         panic!();
     };
     assert_eq!(outcome, failed(SendError::Broker(ErrorCode::MessageTooLarge), 0));
@@ -511,19 +421,13 @@ fn cl_31_45_a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
     stand.cluster = None;
     answer(&mut stand, ErrorCode::NotLeaderOrFollower, -1, None);
     assert!(stand.client.client().metadata.update_requested());
-    assert_eq!(
-        stand.client.client().metadata.snapshot().leader(partition(0)),
-        Some(BrokerId(1))
-    );
+    assert_eq!(stand.client.client().metadata.snapshot().leader(partition(0)), Some(BrokerId(1)));
     assert!(stand.timers.contains_key(&Timer::RetryBackoff(partition(0))));
     assert_eq!(
         stand.client.why_batch_waits(partition(0), stand.at, config(&stand)),
         Some(Why::BatchWaits {
             partition: partition(0),
-            because: BatchWaits::BacksOff {
-                since: SimTime(0),
-                attempts: 1
-            }
+            because: BatchWaits::BacksOff { since: SimTime(0), attempts: 1 }
         })
     );
 }
@@ -545,9 +449,7 @@ fn cl_19_20_a_timeout_closes_the_connection_and_reverses_the_queue() {
     stand.advance(1);
     assert_eq!(stand.closed, [to(1)]);
     let queue = stand.client.accumulator().queues()[&partition(0)].batches.iter();
-    let values: Vec<_> = queue
-        .map(|batch| batch.records()[0].value.as_deref().unwrap())
-        .collect();
+    let values: Vec<_> = queue.map(|batch| batch.records()[0].value.as_deref().unwrap()).collect();
     assert_eq!(values, ["c", "b", "a"]);
     assert!(stand.client.client().metadata.update_requested());
     let retried = |error| Why::BatchRetried {
@@ -568,12 +470,7 @@ fn cl_47_acks_0_is_done_when_it_has_left() {
     stand.send(0, &["a"]);
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)])]);
     assert_eq!(outcomes(&mut stand), [SendOutcome::Acknowledged { base_offset: None }]);
-    assert!(
-        !stand
-            .timers
-            .keys()
-            .any(|timer| matches!(timer, Timer::RequestTimeout(_)))
-    );
+    assert!(!stand.timers.keys().any(|timer| matches!(timer, Timer::RequestTimeout(_))));
 }
 
 #[test]
@@ -590,10 +487,7 @@ fn acks_0_does_not_send_into_a_connection_that_cannot_be_opened() {
 
 #[test]
 fn no_more_requests_are_in_flight_than_allowed() {
-    let mut stand = ready(
-        &[("linger.ms", "0"), ("max.in.flight.requests.per.connection", "2")],
-        &[(1, 0)],
-    );
+    let mut stand = ready(&[("linger.ms", "0"), ("max.in.flight.requests.per.connection", "2")], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         stand.send(0, &[value]);
     }
@@ -602,10 +496,7 @@ fn no_more_requests_are_in_flight_than_allowed() {
         stand.client.why_batch_waits(partition(0), stand.at, config(&stand)),
         Some(Why::BatchWaits {
             partition: partition(0),
-            because: BatchWaits::NodeNotReady {
-                leader: BrokerId(1),
-                because: NodeNotReady::InFlightLimit
-            }
+            because: BatchWaits::NodeNotReady { leader: BrokerId(1), because: NodeNotReady::InFlightLimit }
         })
     );
     answer(&mut stand, ErrorCode::None, 0, None);
@@ -676,11 +567,7 @@ fn the_error_table_of_produce() {
         stand.cluster = None;
         answer(&mut stand, error, -1, None);
         assert_eq!(stand.client.has_undone_batches(), retries, "{error:?}");
-        assert_eq!(
-            stand.client.client().metadata.update_requested(),
-            refreshes,
-            "{error:?}"
-        );
+        assert_eq!(stand.client.client().metadata.update_requested(), refreshes, "{error:?}");
         let expected = match retries {
             true => vec![],
             false => vec![failed(SendError::Broker(error), 0)],

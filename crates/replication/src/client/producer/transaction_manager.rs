@@ -189,10 +189,7 @@ impl TransactionManager {
         }
         let base_sequence = entry.next_sequence;
         entry.next_sequence = increment_sequence(base_sequence, batch.records().len() as i32);
-        batch.set_producer_state(ProducerState {
-            producer,
-            base_sequence,
-        });
+        batch.set_producer_state(ProducerState { producer, base_sequence });
         self.add_in_flight(batch);
     }
 
@@ -219,10 +216,7 @@ impl TransactionManager {
 
     /// `sequence` directly follows what was acknowledged last. Source: TransactionManager.isNextSequence.
     fn is_next(&self, partition: TopicPartition, sequence: i32) -> bool {
-        let last = self
-            .partitions
-            .get(&partition)
-            .and_then(|entry| entry.last_acked_sequence);
+        let last = self.partitions.get(&partition).and_then(|entry| entry.last_acked_sequence);
         sequence.wrapping_sub(last.unwrap_or(-1)) == 1
     }
 }
@@ -297,8 +291,7 @@ impl TransactionManager {
         let Some(numbered) = batch.producer_state() else { return };
         let after = increment_sequence(numbered.base_sequence, batch.records().len() as i32);
         let known = self.unresolved.get(&batch.partition).copied();
-        self.unresolved
-            .insert(batch.partition, known.map_or(after, |known| known.max(after)));
+        self.unresolved.insert(batch.partition, known.map_or(after, |known| known.max(after)));
     }
 
     /// Nothing of the partition is in flight any more: either a later batch was acknowledged, which shows that the one given up
@@ -333,11 +326,7 @@ impl TransactionManager {
         let producer = epoch.map(|epoch| ProducerIdAndEpoch { epoch, ..old });
         self.id = producer.map_or(IdState::Wanted, IdState::Known);
         let rewritten = producer.map_or(Vec::new(), |producer| self.rewrite(producer));
-        Some(Bump {
-            producer,
-            partitions,
-            rewritten,
-        })
+        Some(Bump { producer, partitions, rewritten })
     }
 
     /// Source: TxnPartitionMap.startSequencesAtBeginning.
@@ -369,19 +358,13 @@ impl PartitionEntry {
 
 impl InFlight {
     fn producer_state(&self) -> ProducerState {
-        ProducerState {
-            producer: self.producer,
-            base_sequence: self.base_sequence,
-        }
+        ProducerState { producer: self.producer, base_sequence: self.base_sequence }
     }
 }
 
 /// Source: TransactionManager.maybeTransitionToErrorState.
 fn is_fatal(error: ErrorCode) -> bool {
-    matches!(
-        error,
-        ErrorCode::UnsupportedVersion | ErrorCode::ProducerFenced | ErrorCode::InvalidProducerIdMapping
-    )
+    matches!(error, ErrorCode::UnsupportedVersion | ErrorCode::ProducerFenced | ErrorCode::InvalidProducerIdMapping)
 }
 
 /// What the outside may see of one partition.

@@ -29,12 +29,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
     let foretold = |at: SimTime, has_come: Box<dyn Fn(Look<'_>) -> bool>| Some(Foretold { at, said, has_come });
     match because.clone() {
         // It has left its lane: read, refused, or gone with its connection. One before it may hold it up.
-        OnItsWay {
-            api,
-            from,
-            to,
-            arrives_in,
-        } if look.down(&to) != Some(ProcessState::Paused) => {
+        OnItsWay { api, from, to, arrives_in } if look.down(&to) != Some(ProcessState::Paused) => {
             let at = after(arrives_in);
             foretold(
                 at,
@@ -44,12 +39,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
                 }),
             )
         }
-        FetchParked {
-            broker,
-            leader,
-            ends_in,
-            ..
-        } => {
+        FetchParked { broker, leader, ends_in, .. } => {
             let at = after(ends_in);
             foretold(
                 at,
@@ -62,12 +52,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
                 }),
             )
         }
-        ProduceWaits {
-            partition,
-            required_offset,
-            ends_in,
-            ..
-        } => {
+        ProduceWaits { partition, required_offset, ends_in, .. } => {
             let (at, id) = (after(ends_in), look.partition(&partition));
             foretold(
                 at,
@@ -83,14 +68,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
             )
         }
         // Out of the ISR, and the high watermark where it was to be, unless it caught up or somebody else leads.
-        WillLeaveIsr {
-            broker,
-            partition,
-            checked_in,
-            to,
-            under_min_isr,
-            ..
-        } => {
+        WillLeaveIsr { broker, partition, checked_in, to, under_min_isr, .. } => {
             // The controller has a second to agree.
             let (at, id) = (after(checked_in + 1_000_000), look.partition(&partition));
             let leader = look.leader(id)?;
@@ -199,10 +177,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
             )
         }
         // It is led by the preferred replica then, if that was able to at that moment.
-        PreferredCheck {
-            broker,
-            ends_in: Some(ends_in),
-        } => foretold(
+        PreferredCheck { broker, ends_in: Some(ends_in) } => foretold(
             after(ends_in),
             Box::new(move |later| {
                 let image = metadata(later.cluster).unwrap();

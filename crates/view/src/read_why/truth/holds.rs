@@ -24,48 +24,28 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
         counted.iter().map(|at| (at.broker, at.log_end_offset)).collect()
     };
     Some(match because {
-        RecordCommitted {
-            partition,
-            offset,
-            high_watermark,
-        } => {
+        RecordCommitted { partition, offset, high_watermark } => {
             let leader = look.leader(look.partition(partition)).unwrap();
             leader.high_watermark() == *high_watermark && offset < high_watermark
         }
-        RecordNotCommitted {
-            partition,
-            offset,
-            high_watermark,
-        } => {
+        RecordNotCommitted { partition, offset, high_watermark } => {
             let id = look.partition(partition);
             let leader = look.leader(id).unwrap();
             leader.high_watermark() == *high_watermark && offset >= high_watermark && *offset < leader.end(id)
         }
-        RecordNotThere {
-            partition,
-            offset,
-            log_end_offset,
-        } => {
+        RecordNotThere { partition, offset, log_end_offset } => {
             let id = look.partition(partition);
             look.leader(id).unwrap().end(id) == *log_end_offset && offset >= log_end_offset
         }
         RecordUndecided { partition, .. } => look.leader(look.partition(partition)).is_none(),
-        RecordNotReadable {
-            offset, high_watermark, ..
-        } => offset >= high_watermark && look.some_leader(|_, acts| acts.high_watermark() == *high_watermark),
-        RecordReadable {
-            offset, high_watermark, ..
-        } => offset < high_watermark && look.some_leader(|_, acts| acts.high_watermark() == *high_watermark),
-        HighWatermarkIsSmallest {
-            partition,
-            high_watermark,
-            counted: said,
+        RecordNotReadable { offset, high_watermark, .. } => {
+            offset >= high_watermark && look.some_leader(|_, acts| acts.high_watermark() == *high_watermark)
         }
-        | HighWatermarkDoesNotGoBack {
-            partition,
-            high_watermark,
-            counted: said,
-        } => {
+        RecordReadable { offset, high_watermark, .. } => {
+            offset < high_watermark && look.some_leader(|_, acts| acts.high_watermark() == *high_watermark)
+        }
+        HighWatermarkIsSmallest { partition, high_watermark, counted: said }
+        | HighWatermarkDoesNotGoBack { partition, high_watermark, counted: said } => {
             let id = look.partition(partition);
             let said = counted(said);
             let smallest = said.iter().map(|(_, at)| *at).min().unwrap();
@@ -73,27 +53,17 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             look.acting(id).iter().any(|acts| {
                 let mut all = acts.counted(look, id);
                 all.insert((acts.broker.0, acts.end(id)));
-                let place = if goes_back {
-                    smallest < *high_watermark
-                } else {
-                    smallest == *high_watermark
-                };
+                let place = if goes_back { smallest < *high_watermark } else { smallest == *high_watermark };
                 acts.high_watermark() == *high_watermark && all == said && place
             })
         }
-        HighWatermarkFrozen {
-            partition,
-            high_watermark,
-            isr,
-            min_insync_replicas,
-        } => look.acting(look.partition(partition)).iter().any(|acts| {
-            let is = acts.isr() == isr.iter().copied().collect() && acts.min_isr() == *min_insync_replicas;
-            is && acts.high_watermark() == *high_watermark && (isr.len() as i32) < *min_insync_replicas
-        }),
-        HighWatermarkAtLogEnd {
-            partition,
-            high_watermark,
-        } => {
+        HighWatermarkFrozen { partition, high_watermark, isr, min_insync_replicas } => {
+            look.acting(look.partition(partition)).iter().any(|acts| {
+                let is = acts.isr() == isr.iter().copied().collect() && acts.min_isr() == *min_insync_replicas;
+                is && acts.high_watermark() == *high_watermark && (isr.len() as i32) < *min_insync_replicas
+            })
+        }
+        HighWatermarkAtLogEnd { partition, high_watermark } => {
             let id = look.partition(partition);
             let mut acting = look.acting(id).into_iter();
             acting.any(|acts| acts.high_watermark() == *high_watermark && acts.end(id) == *high_watermark)
@@ -106,12 +76,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
                 to_be == *to && *to > acts.high_watermark() && acts.isr().len() as i32 >= acts.min_isr()
             })
         }
-        HeldBackBy {
-            broker,
-            partition,
-            log_end_offset,
-            last_fetch_ago,
-        } => {
+        HeldBackBy { broker, partition, log_end_offset, last_fetch_ago } => {
             let id = look.partition(partition);
             look.acting(id).iter().any(|acts| {
                 acts.known(*broker).is_some_and(|known| {
@@ -125,44 +90,24 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             CountedAs::Leaving => acts.leaving().contains(broker),
             CountedAs::CaughtUp => !acts.isr().contains(broker) && acts.caught_up_lately(look, id, *broker),
         }),
-        HasMoreThanLeaderKnows {
-            broker,
-            partition,
-            log_end_offset,
-            leader_knows,
-        } => {
+        HasMoreThanLeaderKnows { broker, partition, log_end_offset, leader_knows } => {
             let id = look.partition(partition);
             let heard = |acts: &Acts<'_>| acts.knows(*broker) == Some(*leader_knows);
             look.end(*broker, id) == *log_end_offset
                 && leader_knows < log_end_offset
                 && look.acting(id).iter().any(heard)
         }
-        FollowerHighWatermark {
-            broker,
-            partition,
-            high_watermark,
-            leader,
-            leaders,
-        } => {
+        FollowerHighWatermark { broker, partition, high_watermark, leader, leaders } => {
             let id = look.partition(partition);
             let of = |broker| look.held(broker, id).map(|held| held.high_watermark.0);
             of(*broker) == Some(*high_watermark) && of(*leader) == Some(*leaders) && high_watermark < leaders
         }
-        ToldWithDivergence {
-            broker,
-            partition,
-            high_watermark,
-            ..
-        } => {
+        ToldWithDivergence { broker, partition, high_watermark, .. } => {
             let acts = look.leader(look.partition(partition)).unwrap();
             let told = acts.known(*broker).and_then(|follower| follower.told);
             told.is_some_and(|(told, _)| told.0 == *high_watermark) && acts.high_watermark() == *high_watermark
         }
-        FollowerHasHighWatermark {
-            broker,
-            partition,
-            high_watermark,
-        } => {
+        FollowerHasHighWatermark { broker, partition, high_watermark } => {
             let id = look.partition(partition);
             let leaders = look.leader(id).unwrap().high_watermark();
             look.held(*broker, id).unwrap().high_watermark.0 == *high_watermark && *high_watermark >= leaders
@@ -177,21 +122,13 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let mut acting = look.acting(look.partition(partition)).into_iter();
             acting.any(|acts| acts.leaving().contains(broker))
         }
-        NeedsHighWatermark {
-            broker,
-            log_end_offset,
-            high_watermark,
-        } => {
+        NeedsHighWatermark { broker, log_end_offset, high_watermark } => {
             log_end_offset < high_watermark
                 && look.some_leader(|_, acts| {
                     acts.knows(*broker) == Some(*log_end_offset) && acts.high_watermark() == *high_watermark
                 })
         }
-        NeedsEpochStart {
-            broker,
-            log_end_offset,
-            epoch_start_offset,
-        } => {
+        NeedsEpochStart { broker, log_end_offset, epoch_start_offset } => {
             log_end_offset < epoch_start_offset
                 && look.some_leader(|_, acts| {
                     let starts = acts.leader.epoch_start_offset.0;
@@ -210,59 +147,33 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let [isr, on_record]: [BTreeSet<i32>; 2] = [isr, on_record].map(|set| set.iter().copied().collect());
             isr != on_record && look.some_leader(|_, acts| acts.isr() == isr)
         }
-        ActsInEpoch {
-            broker,
-            partition,
-            epoch,
-            on_record,
-        } => {
+        ActsInEpoch { broker, partition, epoch, on_record } => {
             let own = look.held(*broker, look.partition(partition));
             own.map_or(-1, |held| held.leader_epoch.0) == *epoch && epoch != on_record
         }
-        Leads {
-            broker,
-            partition,
-            epoch,
-            preferred,
-        } => {
+        Leads { broker, partition, epoch, preferred } => {
             let record = look.record(look.partition(partition));
             let first = record.replicas[0].0 == *broker;
             record.leader == Some(BrokerId(*broker)) && record.leader_epoch.0 == *epoch && first == *preferred
         }
-        DoesNotActYet {
-            broker,
-            partition,
-            epoch,
-        } => {
+        DoesNotActYet { broker, partition, epoch } => {
             let id = look.partition(partition);
             let record = look.record(id);
             let acts = look.acting(id);
-            let acts = acts
-                .iter()
-                .any(|acts| acts.broker.0 == *broker && acts.held.leader_epoch.0 == *epoch);
+            let acts = acts.iter().any(|acts| acts.broker.0 == *broker && acts.held.leader_epoch.0 == *epoch);
             record.leader == Some(BrokerId(*broker)) && record.leader_epoch.0 == *epoch && !acts
         }
-        StillActs {
-            broker,
-            partition,
-            epoch,
-        } => {
+        StillActs { broker, partition, epoch } => {
             let id = look.partition(partition);
             let mut acting = look.acting(id).into_iter();
             look.record(id).leader != Some(BrokerId(*broker))
                 && acting.any(|acts| acts.broker.0 == *broker && acts.held.leader_epoch.0 == *epoch)
         }
-        NoLeader {
-            partition, isr, elr, ..
-        } => {
+        NoLeader { partition, isr, elr, .. } => {
             let record = look.record(look.partition(partition));
             record.leader.is_none() && name::numbers(&record.isr) == *isr && name::numbers(&record.elr) == *elr
         }
-        NotElected {
-            broker,
-            partition,
-            because,
-        } => {
+        NotElected { broker, partition, because } => {
             let record = look.record(look.partition(partition));
             let image = metadata(look.cluster).unwrap();
             let registered = image.brokers.get(&BrokerId(*broker));
@@ -288,20 +199,12 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let registration = &image.brokers[&BrokerId(*broker)];
             !registration.fenced && !registration.in_controlled_shutdown
         }
-        MetadataUpToDate {
-            broker,
-            metadata_offset,
-        } => {
+        MetadataUpToDate { broker, metadata_offset } => {
             let newest = metadata(look.cluster).unwrap().end_offset;
             let has = look.process(*broker)?.metadata.image.end_offset;
             has == *metadata_offset && has >= newest
         }
-        MetadataBehind {
-            broker,
-            metadata_offset,
-            newest,
-            behind,
-        } => {
+        MetadataBehind { broker, metadata_offset, newest, behind } => {
             let has = look.process(*broker)?.metadata.image.end_offset;
             has == *metadata_offset
                 && metadata(look.cluster).unwrap().end_offset == *newest
@@ -310,23 +213,12 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
         ProcessIs { node, state } => look.down(node) == Some(*state),
         LinkIs { from, to, state } => look.is_blocked(from, to, *state),
         LinkSlow { from, to, .. } => look.is_blocked(from, to, LinkState::Slow),
-        OnItsWay {
-            api,
-            from,
-            to,
-            arrives_in,
-        } => {
+        OnItsWay { api, from, to, arrives_in } => {
             let mut parcels = look.on_the_way(from, to).into_iter();
             parcels.any(|(name, at)| name == api && look.in_time(at, *arrives_in))
         }
         WaitsInSocket { node, .. } => look.down(node) == Some(ProcessState::Paused),
-        FetchParked {
-            broker,
-            leader,
-            partition,
-            fetch_offset,
-            ends_in,
-        } => {
+        FetchParked { broker, leader, partition, fetch_offset, ends_in } => {
             let id = look.partition(partition);
             let at = |one: &FetchPartition| one.partition == id && one.fetch_offset.0 == *fetch_offset;
             let nothing = |one: &FetchPartition| look.end(*leader, one.partition) <= one.fetch_offset.0;
@@ -337,11 +229,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
                     && parked.request.partitions.iter().all(nothing)
             })
         }
-        FetchWaits {
-            partition,
-            fetch_offset,
-            ends_in,
-        } => {
+        FetchWaits { partition, fetch_offset, ends_in } => {
             let id = look.partition(partition);
             let mut brokers = look.cluster.brokers();
             brokers.any(|(broker, slot)| {
@@ -354,12 +242,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
                 })
             })
         }
-        ProduceWaits {
-            partition,
-            required_offset,
-            high_watermark,
-            ends_in,
-        } => {
+        ProduceWaits { partition, required_offset, high_watermark, ends_in } => {
             let id = look.partition(partition);
             high_watermark < required_offset
                 && look.acting(id).iter().any(|acts| {
@@ -374,11 +257,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
                         })
                 })
         }
-        FetchWithoutIt {
-            broker,
-            leader,
-            partition,
-        } => {
+        FetchWithoutIt { broker, leader, partition } => {
             let (id, from) = (look.partition(partition), NodeId::Broker(BrokerId(*broker)));
             let to = NodeId::Broker(BrokerId(*leader));
             let parked = look.process(*leader).into_iter().flat_map(|process| {
@@ -436,10 +315,9 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             look.record(id).isr.contains(&BrokerId(*broker))
                 && look.acting(id).iter().any(|acts| acts.broker.0 == *broker)
         }
-        NotAReplica { broker, partition, .. } => !look
-            .record(look.partition(partition))
-            .replicas
-            .contains(&BrokerId(*broker)),
+        NotAReplica { broker, partition, .. } => {
+            !look.record(look.partition(partition)).replicas.contains(&BrokerId(*broker))
+        }
         JoinsWithNextFetch { broker, partition } => look.acting(look.partition(partition)).iter().any(|acts| {
             let has = acts.knows(*broker).unwrap_or(-1);
             !acts.isr().contains(broker) && has >= acts.high_watermark() && has >= acts.leader.epoch_start_offset.0

@@ -35,9 +35,7 @@ pub struct Acts<'a> {
 
 impl<'a> Look<'a> {
     pub fn at(world: &'a World) -> Self {
-        Look {
-            cluster: &world.cluster,
-        }
+        Look { cluster: &world.cluster }
     }
 
     pub fn partition(self, name: &str) -> TopicPartition {
@@ -72,13 +70,7 @@ impl<'a> Look<'a> {
                 continue;
             };
             if let Role::Leader(leader) = &held.role {
-                all.push(Acts {
-                    broker,
-                    slot,
-                    process,
-                    held,
-                    leader,
-                });
+                all.push(Acts { broker, slot, process, held, leader });
             }
         }
         all
@@ -187,18 +179,16 @@ impl Acts<'_> {
 
     pub fn joining(&self) -> Option<i32> {
         match &self.leader.isr_state {
-            IsrState::PendingExpand {
-                new_in_sync_replica, ..
-            } => Some(new_in_sync_replica.0),
+            IsrState::PendingExpand { new_in_sync_replica, .. } => Some(new_in_sync_replica.0),
             _ => None,
         }
     }
 
     pub fn leaving(&self) -> BTreeSet<i32> {
         match &self.leader.isr_state {
-            IsrState::PendingShrink {
-                out_of_sync_replicas, ..
-            } => out_of_sync_replicas.iter().map(|broker| broker.0).collect(),
+            IsrState::PendingShrink { out_of_sync_replicas, .. } => {
+                out_of_sync_replicas.iter().map(|broker| broker.0).collect()
+            }
             _ => BTreeSet::new(),
         }
     }
@@ -207,14 +197,10 @@ impl Acts<'_> {
     pub fn caught_up_lately(&self, look: Look<'_>, id: TopicPartition, broker: i32) -> bool {
         let Some(known) = self.known(broker) else { return false };
         let limit = self.slot.config.broker().replica_lag_time_max.micros().0;
-        let lately = known
-            .last_caught_up
-            .is_some_and(|at| look.cluster.now.0.saturating_sub(at.0) <= limit);
+        let lately = known.last_caught_up.is_some_and(|at| look.cluster.now.0.saturating_sub(at.0) <= limit);
         let registered = self.process.metadata.image.brokers.get(&BrokerId(broker));
         let alive = registered.is_some_and(|registration| {
-            let same_life = known
-                .broker_epoch
-                .is_some_and(|epoch| epoch.0 < 0 || epoch == registration.broker_epoch);
+            let same_life = known.broker_epoch.is_some_and(|epoch| epoch.0 < 0 || epoch == registration.broker_epoch);
             !registration.fenced && !registration.in_controlled_shutdown && same_life
         });
         alive && (known.log_end_offset.0 == self.end(id) || lately)
@@ -228,9 +214,7 @@ impl Acts<'_> {
             isr.contains(&broker) || self.joining() == Some(broker) || self.caught_up_lately(look, id, broker)
         };
         let replicas = self.leader.remote_replicas.iter().filter(counts);
-        replicas
-            .map(|replica| (replica.broker.0, replica.log_end_offset.0))
-            .collect()
+        replicas.map(|replica| (replica.broker.0, replica.log_end_offset.0)).collect()
     }
 
     pub fn min_isr(&self) -> i32 {

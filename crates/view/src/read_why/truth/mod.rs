@@ -95,10 +95,7 @@ fn what_is_said_in_a_random_state_holds_in_it_and_what_is_foretold_comes() {
                 if let Some(is) = holds(look, because) {
                     *judged.entry(kind.clone()).or_insert(0) += 1;
                     if !is {
-                        wrong.push(format!(
-                            "{seed} {question:?}: untrue: {because:?}\n    {}",
-                            told(&chain)
-                        ));
+                        wrong.push(format!("{seed} {question:?}: untrue: {because:?}\n    {}", told(&chain)));
                     }
                 }
                 if let Some(mut one) = foretells(look, because) {
@@ -108,11 +105,7 @@ fn what_is_said_in_a_random_state_holds_in_it_and_what_is_foretold_comes() {
                 }
             }
             let about = [lacks(look, &question, &chain), copies(look, &question, &chain)].concat();
-            wrong.extend(
-                about
-                    .into_iter()
-                    .map(|what| format!("{seed} {question:?}: {what}\n    {}", told(&chain))),
-            );
+            wrong.extend(about.into_iter().map(|what| format!("{seed} {question:?}: {what}\n    {}", told(&chain))));
         }
         let not_come = wait_for(&run.history, foretold);
         wrong.extend(not_come.into_iter().map(|what| format!("{seed} {what}")));

@@ -30,10 +30,7 @@ pub fn lacks(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<String
     );
     if let (true, Some(leader)) = (waits, look.leader(id)) {
         let counted = leader.counted(look, id).into_iter();
-        let missing: BTreeSet<i32> = counted
-            .filter(|(_, at)| at <= offset)
-            .map(|(broker, _)| broker)
-            .collect();
+        let missing: BTreeSet<i32> = counted.filter(|(_, at)| at <= offset).map(|(broker, _)| broker).collect();
         if held_back != missing {
             wrong.push(format!("held back by {held_back:?}, and {missing:?} lack it"));
         }
@@ -78,15 +75,10 @@ pub fn copies(look: Look<'_>, question: &Question, chain: &[Cause]) -> Vec<Strin
     let Question::Loss { producer, n } = question else {
         return Vec::new();
     };
-    let sought = RecordId {
-        producer: look.cluster.client_named(producer).unwrap(),
-        n: *n,
-    };
+    let sought = RecordId { producer: look.cluster.client_named(producer).unwrap(), n: *n };
     let has = |log: &Log| {
         let batches = log.batches_from(log.log_start_offset());
-        batches
-            .into_iter()
-            .any(|batch| batch.records.iter().any(|record| record.id == sought))
+        batches.into_iter().any(|batch| batch.records.iter().any(|record| record.id == sought))
     };
     let mut have = BTreeSet::new();
     for id in look.ids() {
