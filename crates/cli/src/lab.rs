@@ -9,12 +9,12 @@
 use std::fs;
 use std::path::PathBuf;
 
-use cluster::error::{LabError, Outcome};
-use cluster::interrupted::unless_interrupted;
 use lab::compare::{Comparison, with_engine};
 use lab::expecting::{Expect, Tally};
 use lab::recording::{Line, Recording};
 use lab::time_dependent::TimeDependent;
+use real_kafka::error::{LabError, Outcome};
+use real_kafka::interrupted::unless_interrupted;
 
 use crate::command::text_of;
 use crate::naming::names_in;
@@ -82,22 +82,22 @@ pub fn story_text(story: &str) -> Outcome<String> {
 /// Runs a story on a real cluster, says whether what it expects is so there, and in what the engine agrees with it.
 async fn run(story: &str) -> Outcome<()> {
     let (text, name) = (story_text(story)?, name_of(story));
-    let told = cluster::record::told(&name, &text)?;
+    let told = real_kafka::record::told(&name, &text)?;
     println!("{name}: {}", told.summary);
     if let Err(error) = scenario::runner::run(&told) {
         println!("in the playground this story stops: {error}; Kafka is told it all the same");
     }
-    let kafka = cluster::record::kafka().await?;
-    println!("told to Apache Kafka {}, process by process:", cluster::kafka::VERSION);
-    for line in cluster::telling::refusing::left_out(&told) {
+    let kafka = real_kafka::record::kafka().await?;
+    println!("told to Apache Kafka {}, process by process:", real_kafka::kafka::VERSION);
+    for line in real_kafka::telling::refusing::left_out(&told) {
         println!("left out, because a real Kafka has all its rules: {line}");
     }
     let watch = |line: &Line| {
-        if let Some(told) = cluster::watching::in_words(line) {
+        if let Some(told) = real_kafka::watching::in_words(line) {
             println!("{told}");
         }
     };
-    let recording = cluster::record::record_watched(&kafka, &name, &text, Some(watch)).await?;
+    let recording = real_kafka::record::record_watched(&kafka, &name, &text, Some(watch)).await?;
     let kept = std::env::temp_dir().join(format!("{name}.jsonl"));
     fs::write(&kept, recording.print()).map_err(|error| LabError(format!("{}: {error}", kept.display())))?;
     println!();

@@ -13,11 +13,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Instant;
 
-use cluster::error::{LabError, Outcome};
-use cluster::kafka::Kafka;
-use cluster::load::Load;
 use lab::compare::{compare, with_engine};
 use lab::recording::Recording;
+use real_kafka::error::{LabError, Outcome};
+use real_kafka::kafka::Kafka;
+use real_kafka::load::Load;
 use tokio::task::JoinSet;
 
 use crate::lab::{RECORDINGS, name_of, story_text};
@@ -38,7 +38,7 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
     if stories.is_empty() {
         return Err(LabError(crate::lab::HELP.into()));
     }
-    let kafka = cluster::record::kafka().await?;
+    let kafka = real_kafka::record::kafka().await?;
     let begin = Instant::now();
     let mut failed = Vec::new();
     if once {
@@ -108,7 +108,7 @@ fn keep(path: &Path, recording: &Recording) -> Outcome<()> {
 
 async fn record_one(kafka: Kafka, story: String) -> Outcome<String> {
     let text = story_text(&story)?;
-    let recording = cluster::record::record(&kafka, &name_of(&story), &text).await?;
+    let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
     keep(&path_of(&story), &recording)?;
     Ok(match with_engine(&recording, None) {
         Ok(comparison) => {
@@ -127,12 +127,12 @@ async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
     let path = path_of(&story);
     let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     let mut recording = Recording::parse(&text).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
-    let again = cluster::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
+    let again = real_kafka::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
     let comparison = compare(&recording, &again);
     for difference in &comparison.differences {
         println!("  under load: {difference}");
     }
-    cluster::record::note_again(&mut recording, &comparison);
+    real_kafka::record::note_again(&mut recording, &comparison);
     keep(&path, &recording)?;
     Ok(format!("again under load, {} differ", comparison.differences.len()))
 }

@@ -11,11 +11,11 @@ mod cleaning_up;
 mod pretend;
 mod setting_up;
 
-use cluster::error::LabError;
-use cluster::interrupted::unless_interrupted;
-use cluster::lab::{Lab, properties};
-use cluster::processes::Plan;
 use pretend::wait;
+use real_kafka::error::LabError;
+use real_kafka::interrupted::unless_interrupted;
+use real_kafka::lab::{Lab, properties};
+use real_kafka::processes::Plan;
 
 const STORY: &str = "# A topic.\ncluster brokers=3\ntopic t assignment=1,2,3\n";
 
@@ -31,11 +31,11 @@ fn of_its_own() {
     };
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     let done = runtime.block_on(unless_interrupted(async {
-        let kafka = cluster::record::kafka().await?;
+        let kafka = real_kafka::record::kafka().await?;
         println!("found with {}", kafka.java.display());
         match doing.as_str() {
             "find" => Ok(()),
-            "record" => cluster::record::record(&kafka, "a_story", STORY).await.map(|_| ()),
+            "record" => real_kafka::record::record(&kafka, "a_story", STORY).await.map(|_| ()),
             "panic" => {
                 let mut lab = Lab::prepare(&kafka, plan()).await?;
                 for node in lab.processes.nodes() {

@@ -9,9 +9,9 @@ use std::process::{Child, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
-use cluster::kafka::VERSION;
 use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
+use real_kafka::kafka::VERSION;
 
 /// Says its version, formats as StorageTool does, and as a node writes down its process and sleeps, or dies.
 const JAVA: &str = r#"#!/bin/sh

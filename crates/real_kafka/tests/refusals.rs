@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use cluster::record::told;
-use cluster::telling::refusing::{left_out, refusals};
+use real_kafka::record::told;
+use real_kafka::telling::refusing::{left_out, refusals};
 use scenario::language::registry::find;
 use scenario::story::Story;
 

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use cluster::clients::Clients;
-use cluster::expecting::{Engine, Observed, judge};
 use lab::act::Act;
 use lab::expecting::{Expect, Tally};
 use lab::recording::{Line, Recording};
+use real_kafka::clients::Clients;
+use real_kafka::expecting::{Engine, Observed, judge};
 use scenario::language::command::Command;
 use scenario::story::Story;
 

@@ -1,8 +1,8 @@
 //! Whatever happens to a lab, nothing of it is left: no process, no folder. Without Java: its nodes only pretend.
 
-use cluster::kafka::Kafka;
-use cluster::processes::Processes;
 use nix::sys::signal::Signal;
+use real_kafka::kafka::Kafka;
+use real_kafka::processes::Processes;
 
 use crate::plan;
 use crate::pretend::{Machine, wait};
