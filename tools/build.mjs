@@ -9,7 +9,10 @@ import { must, root, script } from './command.mjs';
 import { setup, wasmTools } from './setup.mjs';
 
 const node = process.execPath;
-const compiled = 'target/wasm32-unknown-unknown/release/bindings.wasm';
+/** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
+const quick = process.env.HIGHWATER_QUICK === '1';
+const profile = quick ? 'quick' : 'release';
+const compiled = `target/wasm32-unknown-unknown/${profile}/bindings.wasm`;
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */
 const features = [
@@ -25,7 +28,7 @@ const features = [
 const inlining = '-Cllvm-args=-inline-threshold=40';
 
 export function buildEngine() {
-  must('cargo', ['build', '--release', '--lib', '-p', 'bindings', '--target', 'wasm32-unknown-unknown'], {
+  must('cargo', ['build', '--profile', profile, '--lib', '-p', 'bindings', '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
     CARGO_ENCODED_RUSTFLAGS: [...remapped(), inlining].join('\x1f'),
   });
@@ -51,7 +54,8 @@ export function buildEngine() {
     compiled,
   ]);
   const module = 'web/engine/engine_bg.wasm';
-  must(node, ['node_modules/binaryen/bin/wasm-opt', '-O3', '--low-memory-unused', ...features, module, '-o', module]);
+  const optimise = ['node_modules/binaryen/bin/wasm-opt', '-O3', '--low-memory-unused', ...features];
+  if (!quick) must(node, [...optimise, module, '-o', module]);
   writeFileSync(stamp, hash);
 }
 

@@ -1,5 +1,5 @@
 //! Each of Kafka's safety rules, switched off, turns an invariant red in a story that is kept; switched on, the same story
-//! finds nothing. `cargo test -p scenario --test rules -- --nocapture` prints the table.
+//! finds nothing. `cargo test -p scenario --test all rules -- --nocapture` prints the table.
 //!
 //! The numbers are those of the specification's list of mutations. Without a switch are: M-10 (answers to an old process),
 //! because a connection ends with its process and an answer cannot outlive it, which is the network's doing and no rule of a

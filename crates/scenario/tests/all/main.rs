@@ -1,0 +1,14 @@
+//! The integration tests of this crate as one program: one link instead of one for each file.
+
+mod acting;
+mod by_hand;
+mod cases;
+mod describe;
+mod language;
+mod least_min_isr;
+mod not_modelled;
+mod printed;
+mod rate;
+mod rules;
+mod session;
+mod stories;

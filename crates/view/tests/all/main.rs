@@ -1,0 +1,11 @@
+//! The integration tests of this crate as one program: one link instead of one for each file.
+
+mod asking;
+mod board;
+mod ledger;
+mod producers;
+mod time_line;
+mod travelled;
+mod what_happened;
+mod why;
+mod why_of_losses_and_waits;
