@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
-const papers = files('README.md', 'crates/README.md', 'web/README.md');
+const papers = files('README.md', 'docs').filter((file) => file.endsWith('.md'));
 const { scripts } = JSON.parse(read('package.json'));
 const sources = readdirSync(join(root, 'crates'))
   .filter((crate) => existsSync(join(root, 'crates', crate, 'src')))
@@ -32,7 +32,7 @@ function missing(paper, text) {
 }
 
 function exists(paper, name) {
-  const folders = ['', dirname(paper), ...sources];
+  const folders = ['', 'crates', 'web', dirname(paper), ...sources];
   const written = folders.flatMap((folder) => [join(folder, name), join(folder, `${name}.rs`)]);
   return written.some((path) => existsSync(join(root, path))) || isBuilt(name);
 }

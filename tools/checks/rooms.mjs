@@ -1,4 +1,4 @@
-// A room uses only rooms before it. The orders are those of crates/README.md and web/README.md; rooms written in one
+// A room uses only rooms before it. The orders are those of docs/architecture.md and docs/front-end.md; rooms written in one
 // pair of brackets stand beside each other and use none of each other.
 
 import { execFileSync } from 'node:child_process';

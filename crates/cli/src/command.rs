@@ -28,7 +28,7 @@ highwater lab run STORY     tell a story to a real Kafka cluster and compare the
 highwater budget            measure the engine natively and print figures beside targets (build with --release)";
 
 const STORIES_FOLDER: &str = "crates/scenario/stories";
-const GRAMMAR: &str = "crates/scenario/GRAMMAR.md";
+const GRAMMAR: &str = "docs/stories.md";
 const DIGESTS: &str = "crates/explorer/digests.txt";
 
 type Outcome = Result<(), String>;

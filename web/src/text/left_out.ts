@@ -1,7 +1,7 @@
 // What the model leaves out, as the list in the repository says it: the one source, of which a test of the engine sees that it is
 // complete. The files it names for that test mean nothing to who looks at the page.
 
-import list from '../../../crates/replication/NOT_MODELLED.md?raw';
+import list from '../../../docs/not-modelled.md?raw';
 
 export interface LeftOut {
   /** `Logs and disks` */

@@ -1,4 +1,4 @@
-//! Writes GRAMMAR.md, the one page about the language, from the registry; and the usage line of one command.
+//! Writes docs/stories.md, the one page about the language, from the registry; and the usage line of one command.
 
 use std::fmt::Write;
 

@@ -1,5 +1,5 @@
 //! Every command of the language, one entry each: its arguments, what it does, where a menu offers it, and whether a real
-//! cluster can do it too. Parsing, help, GRAMMAR.md and the page's menus follow from this table.
+//! cluster can do it too. Parsing, help, docs/stories.md and the page's menus follow from this table.
 
 use super::build;
 use super::command::Command;

@@ -1,4 +1,4 @@
-//! `crates/replication/NOT_MODELLED.md` says what the model leaves out, and is what the page shows. It is held against the code: a
+//! `docs/not-modelled.md` says what the model leaves out, and is what the page shows. It is held against the code: a
 //! file that says it simplifies something is named there, and what is named says so.
 
 use std::collections::BTreeSet;
@@ -49,7 +49,7 @@ fn remarking() -> BTreeSet<String> {
 }
 
 fn list() -> String {
-    fs::read_to_string(crates().join("replication/NOT_MODELLED.md")).expect("the list is there")
+    fs::read_to_string(crates().join("../docs/not-modelled.md")).expect("the list is there")
 }
 
 #[test]
@@ -58,9 +58,9 @@ fn every_file_that_simplifies_is_in_the_list_and_the_list_names_no_other() {
     let named: BTreeSet<String> = list.split('`').filter(|word| word.ends_with(".rs")).map(String::from).collect();
     let remarking = remarking();
     let missing: Vec<_> = remarking.difference(&named).collect();
-    assert!(missing.is_empty(), "NOT_MODELLED.md does not name {missing:?}");
+    assert!(missing.is_empty(), "docs/not-modelled.md does not name {missing:?}");
     let idle: Vec<_> = named.difference(&remarking).collect();
-    assert!(idle.is_empty(), "NOT_MODELLED.md names {idle:?}, which simplify nothing");
+    assert!(idle.is_empty(), "docs/not-modelled.md names {idle:?}, which simplify nothing");
 }
 
 #[test]
