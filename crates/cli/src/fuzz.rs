@@ -79,16 +79,11 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
         match ran.found.first() {
             Some((seed, found)) => {
                 let place = keep(*seed, found)?;
-                println!(
-                    "{} without {rules}: {} at seed {seed}, number {} of them; {place}",
-                    mutation.number,
-                    found.what,
-                    seed - from + 1
-                );
+                println!("without {rules}: {} at seed {seed}, number {} of them; {place}", found.what, seed - from + 1);
             }
             None => {
-                println!("{} without {rules}: nothing in {seeds} seeds", mutation.number);
-                unnoticed.push(mutation.number);
+                println!("without {rules}: nothing in {seeds} seeds");
+                unnoticed.push(rules);
             }
         }
     }

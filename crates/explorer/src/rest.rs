@@ -1,6 +1,6 @@
 //! After all harm has stopped: does everything come to rest?
 //!
-//! The specification's L-1 to L-7: every broker runs and is unfenced, no proposal hangs, everybody has the newest
+//! At rest every broker runs and is unfenced, no proposal hangs, everybody has the newest
 //! metadata, every produce is answered, every replica has everything and is back in the ISR, reassignments are done.
 //! `settle` asks most of that; a reassignment that hangs, and a partition that stays without a leader though somebody could lead
 //! it, are asked for here.
@@ -65,20 +65,20 @@ pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     let down = cluster.brokers().find(|(_, slot)| slot.process.is_none());
     if let Some((broker, _)) = down {
-        return Some(format!("L-1: {broker} is down though nobody ended it"));
+        return Some(format!("{broker} is down though nobody ended it"));
     }
     let image = cluster.metadata()?;
     for partition in cluster.partitions() {
         let record = cluster.registration(partition)?;
         if !record.adding_replicas.is_empty() || !record.removing_replicas.is_empty() {
-            return Some(format!("L-6: the reassignment of partition {} hangs", partition.partition));
+            return Some(format!("the reassignment of partition {} hangs", partition.partition));
         }
         let last_known = record.last_known_elr.iter().filter(|_| record.elr.is_empty());
         let mut able = candidates(record)
             .chain(last_known)
             .filter(|broker| image.is_active(**broker) && cluster.node(NodeId::Broker(**broker)).is_some());
         if let (None, Some(able)) = (record.leader, able.next()) {
-            return Some(format!("L-7: partition {} has no leader though {able} could lead it", partition.partition));
+            return Some(format!("partition {} has no leader though {able} could lead it", partition.partition));
         }
     }
     None

@@ -40,7 +40,8 @@ fn twenty_seeds_come_to_the_digests_on_record() {
 
 #[test]
 fn a_walk_notices_a_rule_that_is_missing_and_tells_it_as_a_story() {
-    let mutation = MUTATIONS.iter().find(|mutation| mutation.number == "M-05").expect("it is listed");
+    let mutation =
+        MUTATIONS.iter().find(|mutation| mutation.rules == ["joins-from-high-watermark"]).expect("it is listed");
     let plan = Plan { without: mutation.rules.to_vec(), ..Plan::default() };
     let (seed, found) =
         (1..100).find_map(|seed| Some((seed, fuzz(seed, &plan).found?))).expect("a lagging follower joins the ISR");

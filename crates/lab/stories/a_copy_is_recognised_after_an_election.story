@@ -1,5 +1,5 @@
 # What a producer has sent is remembered by every replica: the new leader recognises a copy.
-# Source: hard cases H-36; KIP-98.
+# Source: KIP-98.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

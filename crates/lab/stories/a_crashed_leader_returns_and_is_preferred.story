@@ -1,5 +1,5 @@
 # A leader is killed, another leads in the next epoch, the old one returns and takes over again when asked to.
-# Source: oracle 4.7.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

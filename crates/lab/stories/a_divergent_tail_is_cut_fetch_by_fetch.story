@@ -1,5 +1,5 @@
 # The old leader has a tail that nobody fetched; one Fetch tells it where histories part.
-# Source: oracle 4.9.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.fetch.wait.max.ms=50
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

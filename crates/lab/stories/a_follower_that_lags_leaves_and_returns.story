@@ -1,5 +1,5 @@
 # A live follower that does not fetch is put out of the ISR by its leader, and comes back when it has caught up.
-# Source: oracle 4.21.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.lag.time.max.ms=5000
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

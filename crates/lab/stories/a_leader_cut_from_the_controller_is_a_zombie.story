@@ -1,5 +1,5 @@
 # A leader loses its controllers and keeps its clients: it accepts acks=1 in the old epoch until it hears of the new one.
-# Source: oracle 4.18.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.lag.time.max.ms=3600000
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # Controlled shutdown of the leader, and preferred elections while the preferred replica is away and when it is back.
-# Source: oracle 4.23.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

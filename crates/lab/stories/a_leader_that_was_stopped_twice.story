@@ -1,5 +1,5 @@
 # Stop the leader, then the next: the third leads alone below min ISR, and the ELR says who else has everything.
-# Source: KIP-966; oracle 4.13.
+# Source: KIP-966.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

@@ -1,5 +1,5 @@
 # The new leader knows less than a follower: readers do not go back, and latest is not available for a moment.
-# Source: oracle 4.19; KIP-207.
+# Source: KIP-207.
 # Lab: replica.fetch.wait.max.ms=50
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

@@ -1,5 +1,5 @@
 # The leader is no longer among the target replicas: the new one catches up, then all changes in one record.
-# Source: oracle 4.22.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=4
 topic t assignment=1,2,3 min.insync.replicas=2
 

@@ -1,5 +1,5 @@
 # A leader has asked for a member and has no answer yet: the high watermark waits for the new member already.
-# Source: oracle 4.20; KIP-497.
+# Source: KIP-497.
 # Lab: replica.fetch.wait.max.ms=50
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

@@ -1,5 +1,5 @@
 # A leader has asked to leave a member out and has no answer yet: the high watermark waits for it still.
-# Source: oracle 4.21; KIP-497.
+# Source: KIP-497.
 # Lab: replica.lag.time.max.ms=5000
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

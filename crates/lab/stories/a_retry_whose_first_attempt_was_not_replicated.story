@@ -1,5 +1,5 @@
 # A numbered batch stays with the old leader; its copy is new to the next one.
-# Source: hard cases H-37.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1
 request produce b1 t-0 value=s0 acks=all producer-id=7 sequence=0 as=first

@@ -1,5 +1,5 @@
 # The same with min ISR 2: refused, and committed when the followers are back.
-# Source: hard cases H-12.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.lag.time.max.ms=5000
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # Followers lag out of the ISR, acks=all is acknowledged by the leader alone, and the leader dies.
-# Source: hard cases H-11.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.lag.time.max.ms=5000
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

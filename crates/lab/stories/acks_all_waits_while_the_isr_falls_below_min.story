@@ -1,5 +1,5 @@
 # Appended, then the ISR shrinks below its minimum: the producer is told that the request timed out.
-# Source: oracle 4.16.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.lag.time.max.ms=5000
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

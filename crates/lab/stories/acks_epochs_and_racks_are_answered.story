@@ -1,5 +1,5 @@
 # What each acks gets, who may be asked, how epochs fence a reader, and where a rack sends it.
-# Source: oracle 4.2, 4.3.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3 racks=r1,r2,r3
 topic t assignment=1,2,3 min.insync.replicas=2
 

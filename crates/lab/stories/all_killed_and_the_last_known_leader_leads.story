@@ -1,5 +1,5 @@
 # Kill all three: an unclean shutdown takes each out of the ELR, and the last known leader leads again, recovering.
-# Source: oracle 4.14.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

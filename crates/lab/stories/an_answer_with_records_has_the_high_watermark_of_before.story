@@ -1,5 +1,5 @@
 # A Fetch that moves the high watermark and also brings records is answered with the one from before.
-# Source: oracle 4.4.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.fetch.wait.max.ms=50
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # With min ISR 1 the last member dies; somebody asks for an unclean election, and committed records go.
-# Source: oracle 4.15.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1
 request produce b1 t-0 value=a0 acks=all as=p1

@@ -1,5 +1,5 @@
 # Elections with nothing written in their epochs: who keeps an entry, and when it goes.
-# Source: oracle 4.10.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1
 request produce b1 t-0 value=a{n} count=2 acks=all as=p1

@@ -1,5 +1,5 @@
 # A rolling restart with three partitions: leadership moves ahead of each stop and does not come back by itself.
-# Source: hard cases H-53, H-54; KafkaServer.controlledShutdown.
+# Source: KafkaServer.controlledShutdown.
 cluster brokers=3
 topic t assignment=1,2,3/2,3,1/3,1,2 min.insync.replicas=2
 request produce b1 t-0 value=a0 acks=all as=p1

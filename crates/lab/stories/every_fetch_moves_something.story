@@ -1,5 +1,5 @@
 # Each Fetch let through by hand: what it brings, what it tells, when the high watermark moves, and a lost answer.
-# Source: oracle 4.4, 4.5, 4.6.
+# Source: observed on Kafka 4.3.1.
 # Lab: replica.fetch.wait.max.ms=50
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

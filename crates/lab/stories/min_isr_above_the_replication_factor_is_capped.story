@@ -1,5 +1,5 @@
 # min.insync.replicas=5 with three replicas acts as 3; lowering it clears the ELR and does not by itself move the high watermark.
-# Source: oracle 4.17.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=5
 request produce b1 t-0 value=a0 acks=all as=p1

@@ -1,5 +1,5 @@
 # min.insync.replicas of a topic and of the cluster, changed while a member is away.
-# Source: oracle 4.17; ConfigurationControlManager.
+# Source: ConfigurationControlManager.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1
 request produce b1 t-0 value=a0 acks=all as=p1

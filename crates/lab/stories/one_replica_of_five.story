@@ -1,5 +1,5 @@
 # Five replicas with min ISR 3: two die and writing goes on; a third dies and it stops.
-# Source: hard cases H-12; oracle 4.13.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=5
 topic t assignment=1,2,3,4,5 min.insync.replicas=3
 request produce b1 t-0 value=a0 acks=all as=p1

@@ -1,5 +1,5 @@
 # One replica is replaced while another is down; and a move that cannot end is cancelled.
-# Source: hard cases H-55.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=5
 topic t assignment=1,2,3 min.insync.replicas=2
 

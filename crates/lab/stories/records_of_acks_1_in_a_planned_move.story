@@ -1,5 +1,5 @@
 # A controlled shutdown while followers lag: what only the leader had is gone, without a crash.
-# Source: hard cases H-10.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1
 request produce b1 t-0 value=a0 acks=all as=p1

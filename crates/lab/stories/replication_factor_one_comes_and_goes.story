@@ -1,5 +1,5 @@
 # One replica: killed, stopped and started again. Nobody else may lead.
-# Source: hard cases H-17.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=2 min.insync.replicas=1
 request produce b2 t-0 value=a{n} count=2 acks=all as=p1

@@ -1,5 +1,5 @@
 # Members stop cleanly down to none; the last known leader and the ELR are kept, and who may lead again comes from them.
-# Source: oracle 4.13.
+# Source: observed on Kafka 4.3.1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

@@ -1,6 +1,6 @@
 # Of three controllers the one that leads them is killed, and a partition's leader with it: the next controller ends its session.
 # Then the leader of that time is killed while a controller is still down, and both brokers return.
-# Source: oracle 4.7, 4.23; QuorumController.claim, BrokerHeartbeatManager.
+# Source: QuorumController.claim, BrokerHeartbeatManager.
 # Lab: controllers=3
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # Three controllers; the one that leads them is killed: no partition changes. Then a leader is killed, and another leads.
-# Source: oracle 4.23.
+# Source: observed on Kafka 4.3.1.
 # Lab: controllers=3
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # The leader has asked for a member, the request is held, and it dies: the proposal dies with it.
-# Source: hard cases H-31; Partition.submitAlterPartition.
+# Source: Partition.submitAlterPartition.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 

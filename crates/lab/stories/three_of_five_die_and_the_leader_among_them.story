@@ -1,6 +1,6 @@
 # Five replicas with min ISR 3. Two follow no more and are out, then the leader dies: the ISR falls below its minimum, and the ELR keeps
 # who was in sync. The new leader takes acks=1 and commits nothing. A member of the ELR comes back in good order, the others stale.
-# Source: hard cases H-12; oracle 4.13; KIP-966.
+# Source: KIP-966.
 cluster brokers=5
 topic t assignment=1,2,3,4,5 min.insync.replicas=3
 request produce b1 t-0 value=a{n} count=2 acks=all as=p1

@@ -1,5 +1,5 @@
 # Two dead leaders, each with a tail of its own epoch, come back to a third.
-# Source: oracle 4.10; KIP-101, KIP-279.
+# Source: KIP-101, KIP-279.
 # Lab: replica.fetch.wait.max.ms=50
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

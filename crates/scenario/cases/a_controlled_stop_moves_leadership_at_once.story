@@ -1,4 +1,4 @@
-# H-53 (a): leadership moves before the process ends; green. Recording j. The twin is a_kill_leaves_the_partition_without_a_leader_for_a_session.
+# Leadership moves before the process ends. Recording a_leader_stops_in_good_order. The twin is a_kill_leaves_the_partition_without_a_leader_for_a_session.
 # Source: BrokerLifecycleManager; ReplicationControlManager.handleBrokerInControlledShutdown.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-68 with ELR off: the controller cannot see that it is dead; one power loss is enough; red against "one lossy machine is safe".
+# With ELR off: the controller cannot see that it is dead; one power loss is enough; this refutes "one lossy machine is safe".
 # Source: PartitionChangeBuilder.electLeader; KIP-966 motivation. The twin is with_elr_two_unclean_ends_use_up_what_one_loss_left.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

@@ -1,4 +1,4 @@
-# H-04 (a): the answer about an epoch names no epoch (KIP-101 alone), so that the follower cuts nothing; red.
+# The answer about an epoch names no epoch (KIP-101 alone), so that the follower cuts nothing.
 # Source: LeaderEpochFileCache.endOffsetFor; KIP-279. The twin is a_fast_double_failover_is_repaired_by_the_epoch_in_the_answer.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1,2 unclean.leader.election.enable=true

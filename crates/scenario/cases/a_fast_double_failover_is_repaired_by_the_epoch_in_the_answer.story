@@ -1,4 +1,4 @@
-# H-04 (b): the answer names the largest epoch that the leader knows; green for the logs, m2 is an amber loss (acks=1, unclean).
+# The answer names the largest epoch that the leader knows; the logs agree, and m2 is lost (acks=1, unclean election).
 # Source: LeaderEpochFileCache.endOffsetFor; KIP-279. The twin is a_fast_double_failover_forks_the_log_without_the_epoch_in_the_answer.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1,2 unclean.leader.election.enable=true

@@ -1,4 +1,4 @@
-# H-69: a new incarnation may not register while the old one's session lives; green, nine seconds without a leader.
+# A new incarnation may not register while the old one's session lives; nine seconds without a leader.
 # Source: ClusterControlManager.registerBroker (DUPLICATE_BROKER_REGISTRATION); KIP-631.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

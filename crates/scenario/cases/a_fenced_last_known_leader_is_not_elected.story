@@ -1,4 +1,4 @@
-# H-25 as of 4.1: only when it is unfenced may the last known leader lead; green.
+# As of 4.1: only when it is unfenced may the last known leader lead.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KAFKA-19522. The twin is before_4_1_a_fenced_last_known_leader_was_elected.
 cluster brokers=2
 topic t assignment=1,2 min.insync.replicas=2

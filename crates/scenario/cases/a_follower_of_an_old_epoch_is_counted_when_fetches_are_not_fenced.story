@@ -1,4 +1,4 @@
-# H-05 (a): fetches are not fenced by leader epoch; red. The order of replicas is reassigned between the elections, so that nobody
+# Fetches are not fenced by leader epoch. The order of replicas is reassigned between the elections, so that nobody
 # leaves the ISR: partition epochs are two higher than printed there. "31 s" is the lag limit, here shorter.
 # Source: Partition.checkCurrentLeaderEpoch; KIP-320. The twin is a_follower_of_an_old_epoch_is_fenced.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=600 replica.fetch.backoff.ms=100

@@ -1,4 +1,4 @@
-# H-05 (b): its fetches are refused, it is never counted, and the partition goes offline instead of losing r0; green.
+# Its fetches are refused, it is never counted, and the partition goes offline instead of losing r0.
 # The order of replicas is reassigned between the elections: partition epochs are two higher than printed there.
 # Source: Partition.checkCurrentLeaderEpoch; KIP-320. The twin is a_follower_of_an_old_epoch_is_counted_when_fetches_are_not_fenced.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=600 replica.fetch.backoff.ms=100

@@ -1,5 +1,5 @@
-# A retry that comes after the broker has forgotten its producer is appended a second time: H-41 with a retry in place of a pause.
-# Source: ProducerStateManager.removeExpiredProducers, ProducerAppendInfo.checkSequence; broker.md 7.2. Found by random walk 5: the
+# A retry that comes after the broker has forgotten its producer is appended a second time.
+# Source: ProducerStateManager.removeExpiredProducers, ProducerAppendInfo.checkSequence. Found by random walk 5: the
 # checkers of numbers and order (I-23, I-24) leave out what a leader could not know.
 cluster brokers=3 producer.id.expiration.ms=8000 producer.id.expiration.check.interval.ms=2000
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-53 (b): until its session ends, nine seconds, metadata says that it leads; green. The twin is a_controlled_stop_moves_leadership_at_once.
+# Until its session ends, nine seconds, metadata says that it leads. The twin is a_controlled_stop_moves_leadership_at_once.
 # Source: BrokerHeartbeatManager (broker.session.timeout.ms).
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-28: fail-over after the session, and what the old leader appended turns out not to be written; green.
+# Fail-over after the session, and what the old leader appended turns out not to be written.
 # Source: BrokerHeartbeatManager; Partition.maybeIncrementLeaderHW; KIP-101, KIP-320.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

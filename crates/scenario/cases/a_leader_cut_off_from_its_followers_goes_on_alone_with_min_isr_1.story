@@ -1,5 +1,5 @@
-# H-27 with min ISR 1: the controller sees no reason to move leadership; each record exists once; green.
-# Source: Partition.maybeShrinkIsr. Recording m. The twin is a_leader_cut_off_from_its_followers_refuses_with_min_isr_2.
+# With min ISR 1: the controller sees no reason to move leadership; each record exists once.
+# Source: Partition.maybeShrinkIsr. Recording acks_all_waits_while_the_isr_falls_below_min. The twin is a_leader_cut_off_from_its_followers_refuses_with_min_isr_2.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000
 topic t assignment=1,2,3 min.insync.replicas=1
 request produce b1 t-0 key=m0 as=m0

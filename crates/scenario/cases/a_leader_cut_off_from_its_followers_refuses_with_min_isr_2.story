@@ -1,5 +1,5 @@
-# H-27 with min ISR 2 and ELR: writes are refused as long as the cut lasts, though brokers 2 and 3 are well; green.
-# Source: Partition.maybeShrinkIsr, appendRecordsToLeader; KIP-966. Recording m. The twin is a_leader_cut_off_from_its_followers_goes_on_alone_with_min_isr_1.
+# With min ISR 2 and ELR: writes are refused as long as the cut lasts, though brokers 2 and 3 are well.
+# Source: Partition.maybeShrinkIsr, appendRecordsToLeader; KIP-966. Recording acks_all_waits_while_the_isr_falls_below_min. The twin is a_leader_cut_off_from_its_followers_goes_on_alone_with_min_isr_1.
 cluster brokers=3 replica.lag.time.max.ms=8000
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

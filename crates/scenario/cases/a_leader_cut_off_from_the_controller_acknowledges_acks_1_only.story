@@ -1,5 +1,5 @@
-# H-26: it may append and answer acks=1, but neither move the high watermark nor answer acks=all; green, amber for z1.
-# Source: Partition.maybeIncrementLeaderHW, maybeShrinkIsr; KIP-631. Recording z.
+# It may append and answer acks=1, but neither move the high watermark nor answer acks=all; only z1 is lost.
+# Source: Partition.maybeIncrementLeaderHW, maybeShrinkIsr; KIP-631. Recording a_leader_cut_from_the_controller_is_a_zombie.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

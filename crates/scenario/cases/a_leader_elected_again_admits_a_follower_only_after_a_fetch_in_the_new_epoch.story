@@ -1,5 +1,5 @@
-# H-34: broker 3 is removed and added within one piece of news; what the leader remembers of it is of no use; green. That an
-# engine might judge it without a fetch (M-11) cannot be tried: as in Kafka only a fetch makes the leader look.
+# Broker 3 is removed and added within one piece of news; what the leader remembers of it is of no use. That an
+# engine might judge it without a fetch cannot be tried: as in Kafka only a fetch makes the leader look.
 # Source: Partition.updateAssignmentAndIsr, maybeExpandIsr; KIP-455.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

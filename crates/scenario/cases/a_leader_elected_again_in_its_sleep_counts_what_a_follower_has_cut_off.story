@@ -1,6 +1,6 @@
 # A leader that hears of its deposition and of its next election at once keeps what it knew of its followers: it takes for
 # committed what one of them has cut off meanwhile, and a record acknowledged with acks=all is lost though no disk lost anything.
-# Source: Partition.makeLeader, Replica.resetReplicaState (isNewLeader is false); broker.md 4.1. Found by random walk 665; the
+# Source: Partition.makeLeader, Replica.resetReplicaState (isNewLeader is false). Found by random walk 665; the
 # checkers take the partition out of the contract of acks=all from there on.
 cluster brokers=3
 topic t assignment=2,1,3 min.insync.replicas=2

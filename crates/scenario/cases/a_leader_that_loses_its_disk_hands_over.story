@@ -1,5 +1,5 @@
 # The leader's disk fails while a producer goes on: leadership moves, and producing continues.
-# Source: LogDirFailureTest.testProduceAfterLogDirFailureOnLeader; BR-106. Here a broker has one directory, so its process ends.
+# Source: LogDirFailureTest.testProduceAfterLogDirFailureOnLeader. Here a broker has one directory, so its process ends.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 producer app acks=1

@@ -1,5 +1,5 @@
-# H-08 (a): the empty epoch of a leader is dropped when it loads its log again; green.
-# Source: LeaderEpochFileCache (entries at the log end); oracle 4.10, recording o.
+# The empty epoch of a leader is dropped when it loads its log again.
+# Source: LeaderEpochFileCache (entries at the log end), recording epochs_without_records_are_forgotten.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

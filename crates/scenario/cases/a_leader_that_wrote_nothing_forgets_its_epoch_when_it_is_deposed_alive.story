@@ -1,5 +1,5 @@
-# H-08 (b): it truncates to where its log ends, and drops the entry that begins there; green.
-# Source: UnifiedLog.truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush; KAFKA-7747; oracle 4.10, recording o.
+# It truncates to where its log ends, and drops the entry that begins there.
+# Source: UnifiedLog.truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush; KAFKA-7747, recording epochs_without_records_are_forgotten.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

@@ -1,4 +1,4 @@
-# H-06 (b): a follower joins from the high watermark and from where the epoch began; green.
+# A follower joins from the high watermark and from where the epoch began.
 # Source: Partition.isFollowerInSync; KAFKA-7128. The twin is a_stale_high_watermark_readmits_a_replica_that_lacks_committed_records.
 cluster brokers=4 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000
 topic t assignment=1,2,4,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
-# H-07: after a crash the new leader does not know how far was committed until the ISR has fetched from it; green.
-# Source: Partition.fetchOffsetForTimestamp; KIP-207. Recording u.
+# After a crash the new leader does not know how far was committed until the ISR has fetched from it.
+# Source: Partition.fetchOffsetForTimestamp; KIP-207. Recording a_new_leader_with_an_older_high_watermark.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2
 consumer c

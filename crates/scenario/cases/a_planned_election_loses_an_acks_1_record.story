@@ -1,4 +1,4 @@
-# H-10: leadership moves without waiting for what is above the high watermark, though nothing failed; amber, as acks=1 allows.
+# Leadership moves without waiting for what is above the high watermark, though nothing failed; acks=1 allows that loss.
 # Source: PartitionChangeBuilder.electLeader (PREFERRED); KAFKA-20554.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

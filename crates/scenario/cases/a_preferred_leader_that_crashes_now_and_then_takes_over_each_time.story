@@ -1,4 +1,4 @@
-# H-52: each time costs two epochs and a window in which acks=1 loses records; green for acks=all.
+# Each time costs two epochs and a window in which acks=1 loses records; acks=all loses none.
 # Source: ReplicationControlManager.maybeBalancePartitionLeaders (leader.imbalance.check.interval.seconds).
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

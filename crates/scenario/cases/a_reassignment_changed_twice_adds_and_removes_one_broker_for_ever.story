@@ -1,7 +1,7 @@
 # A reassignment is changed while it is under way: what it adds stays on the list where the new target adds nobody, so that broker 1
 # is to be added and to be removed. It is in sync, and the reassignment never completes; it can be cancelled.
 # Source: ReplicationControlManager.changePartitionReassignment, PartitionReassignmentReplicas.maybeCompleteReassignment. Found by
-# random walks that reassign (L-6).
+# random walks that reassign.
 cluster brokers=5
 topic t assignment=3,2,5
 request produce b3 t-0 key=m0 as=m0

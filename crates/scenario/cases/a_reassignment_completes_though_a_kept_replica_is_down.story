@@ -1,4 +1,4 @@
-# H-55 by the rule of 4.3: only the added replicas have to be in sync; green, three copies become two. The rule of 3.7 to 4.2
+# By the rule of 4.3: only the added replicas have to be in sync; three copies become two. The rule of 3.7 to 4.2
 # is not one that can be switched off here.
 # Source: PartitionReassignmentReplicas.maybeCompleteReassignment; KAFKA-15665, KAFKA-19975.
 cluster brokers=4 eligible.leader.replicas.version=0

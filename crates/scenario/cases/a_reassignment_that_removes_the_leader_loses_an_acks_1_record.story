@@ -1,4 +1,4 @@
-# H-56: what is below the high watermark moves along, x was above; amber, as acks=1 allows. Recording r.
+# What is below the high watermark moves along, x was above; acks=1 allows that loss. Recording a_partition_is_reassigned_away_from_its_leader.
 # Source: PartitionReassignmentReplicas; Partition.handleAlterPartitionError (NEW_LEADER_ELECTED); KAFKA-20554.
 cluster brokers=4 eligible.leader.replicas.version=0
 topic t assignment=1,2 min.insync.replicas=2

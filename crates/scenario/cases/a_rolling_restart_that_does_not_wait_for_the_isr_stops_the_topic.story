@@ -1,4 +1,4 @@
-# H-54: the process is up and not in sync, the next is stopped, and one crash is enough; green for what is kept, red for writing.
+# The process is up and not in sync, the next is stopped, and one crash is enough; nothing is lost, but writes stop.
 # Source: PartitionChangeBuilder.electLeader; Partition.appendRecordsToLeader.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

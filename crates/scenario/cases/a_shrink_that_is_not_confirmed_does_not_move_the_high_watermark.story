@@ -1,5 +1,5 @@
-# H-30: the controller elects a member whose removal was only proposed, and nothing acknowledged is lost; green.
-# Source: PendingShrinkIsr.maximalIsr; KIP-497. Without the rule: without_the_leaving_member_a_shrink_commits_too_early (M-07).
+# The controller elects a member whose removal was only proposed, and nothing acknowledged is lost.
+# Source: PendingShrinkIsr.maximalIsr; KIP-497. Without the rule: without_the_leaving_member_a_shrink_commits_too_early.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000
 topic t assignment=1,3,2 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

@@ -1,5 +1,5 @@
-# H-50: acknowledgements wait for the follower, come at once when it leaves, and it joins by the offset it asks for; green.
-# Three batches: an answer holds two of them (replica.fetch.max.bytes). Recording l.
+# Acknowledgements wait for the follower, come at once when it leaves, and it joins by the offset it asks for.
+# Three batches: an answer holds two of them (replica.fetch.max.bytes). Recording a_follower_that_lags_leaves_and_returns.
 # Source: Partition.maybeShrinkIsr, maybeExpandIsr.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.fetch.max.bytes=200
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-06 (a): a follower joins as soon as it reaches the high watermark, though a new leader's is stale; red.
+# A follower joins as soon as it reaches the high watermark, though a new leader's is stale.
 # Source: Partition.isFollowerInSync; KAFKA-7128. The twin is a_new_leader_waits_for_the_start_of_its_epoch_to_expand_the_isr.
 cluster brokers=4 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000
 topic t assignment=1,2,4,3 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-29: two of three replicas hold z, and g survives: neither side can commit; green. Broker 3 is unfenced; its metadata waits.
+# Two of three replicas hold z, and g survives: neither side can commit. Broker 3 is unfenced; its metadata waits.
 # Source: Partition.maybeIncrementLeaderHW; KIP-101.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
-# H-18: to the leader it is written, to another broker it is nowhere, and neither is told; amber.
-# Source: KafkaApis.sendNoOpResponse and closeConnection for acks=0. Recording a.
+# To the leader it is written, to another broker it is nowhere, and neither is told.
+# Source: KafkaApis.sendNoOpResponse and closeConnection for acks=0. Recording acks_epochs_and_racks_are_answered.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

@@ -1,4 +1,4 @@
-# H-24, order 1, 2, 3: who is fenced last stays in the ISR, though all died together; green, epoch 3.
+# Order 1, 2, 3: who is fenced last stays in the ISR, though all died together; epoch 3.
 # Source: BrokerHeartbeatManager; ReplicationControlManager.handleBrokerFenced; KAFKA-19452.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

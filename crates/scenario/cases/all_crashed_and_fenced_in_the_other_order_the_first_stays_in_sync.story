@@ -1,4 +1,4 @@
-# H-24, order 3, 2, 1: the leader is the last to be fenced; green, epoch 1.
+# Order 3, 2, 1: the leader is the last to be fenced; epoch 1.
 # Source: BrokerHeartbeatManager; ReplicationControlManager.handleBrokerFenced; KAFKA-19452.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-22 with ELR on: the same loss, the last known leader leads; amber.
+# With ELR on: the same loss, the last known leader leads.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KIP-966.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

@@ -1,4 +1,4 @@
-# H-22 with ELR off: replication without a flush protects against independent failures only; amber.
+# With ELR off: replication without a flush protects against independent failures only.
 # Source: LogManager (flush left to the system); PartitionChangeBuilder. Twins: all_replicas_lose_power_with_elr and with_a_flush_for_every_message_a_power_loss_of_all_loses_nothing.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

@@ -1,4 +1,4 @@
-# H-09: acks=1 waits for nothing but the leader's append, and offset 1 becomes another record; amber, as acks=1 allows.
+# acks=1 waits for nothing but the leader's append, and offset 1 becomes another record; acks=1 allows that loss.
 # Source: ReplicaManager.appendRecords (acks=1); KIP-101.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

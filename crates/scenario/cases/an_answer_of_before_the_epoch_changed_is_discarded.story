@@ -1,6 +1,6 @@
-# H-33: the follower has cut its log since it asked, and takes nothing of the old answer; green.
+# The follower has cut its log since it asked, and takes nothing of the old answer.
 # Source: AbstractFetcherThread.processFetchRequest; KAFKA-18723. Without the rules: without_comparing_offsets_a_late_answer_leaves_a_hole
-# (M-13), without_comparing_epochs_a_late_answer_cuts_committed_records (M-14).
+# and without_comparing_epochs_a_late_answer_cuts_committed_records.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,3,2 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

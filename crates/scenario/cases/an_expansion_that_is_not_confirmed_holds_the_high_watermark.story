@@ -1,5 +1,5 @@
-# H-31: the leader waits for a follower whom it has proposed and of whose admission it has not heard; green.
-# Source: PendingExpandIsr.maximalIsr; KIP-497. Without the rule: without_the_joining_member_an_expansion_commits_too_early (M-08).
+# The leader waits for a follower whom it has proposed and of whose admission it has not heard.
+# Source: PendingExpandIsr.maximalIsr; KIP-497. Without the rule: without_the_joining_member_an_expansion_commits_too_early.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000
 topic t assignment=1,3,2 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

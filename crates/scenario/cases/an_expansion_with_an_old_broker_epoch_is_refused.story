@@ -1,5 +1,5 @@
-# H-32: the follower lost records and registered anew while its admission was on the way; INELIGIBLE_REPLICA; green.
-# Source: ReplicationControlManager.ineligibleReplicasForIsr; KIP-903. Without the rule: without_broker_epochs_a_restarted_broker_joins_on_old_merits (M-09).
+# The follower lost records and registered anew while its admission was on the way; INELIGIBLE_REPLICA.
+# Source: ReplicationControlManager.ineligibleReplicasForIsr; KIP-903. Without the rule: without_broker_epochs_a_restarted_broker_joins_on_old_merits.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1
 request produce b1 t-0 key=m0 as=m0

@@ -1,4 +1,4 @@
-# H-59: logs end at 10, 5 and 2; the third is elected, eight records go; amber. Recording e.
+# Logs end at 10, 5 and 2; the third is elected, eight records go. Recording an_unclean_election_by_command.
 # Source: PartitionChangeBuilder.electLeader (UNCLEAN); KAFKA-10751.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=4000
 topic t assignment=1,2,3 min.insync.replicas=1

@@ -1,4 +1,4 @@
-# H-13: the high watermark moves below min ISR: the answer says an error, and a consumer reads the record; amber.
+# The high watermark moves below min ISR: the answer says an error, and a consumer reads the record.
 # Source: DelayedProduce, Partition.checkEnoughReplicasReachOffset (NOT_ENOUGH_REPLICAS_AFTER_APPEND); KAFKA-1555, KAFKA-15583.
 # The lag limit is shorter than 30 s, so that the request is still open when the ISR shrinks.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000

@@ -1,4 +1,4 @@
-# H-25 with the bug: both restarted uncleanly and are fenced, and one of them leads all the same; red.
+# With the bug: both restarted uncleanly and are fenced, and one of them leads all the same.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KAFKA-19522. The twin is a_fenced_last_known_leader_is_not_elected.
 cluster brokers=2
 topic t assignment=1,2 min.insync.replicas=2

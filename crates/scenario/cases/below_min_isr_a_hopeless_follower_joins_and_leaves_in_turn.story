@@ -1,4 +1,4 @@
-# H-51: the high watermark is frozen, so that reaching it is easily done; green, the ISR is restless.
+# The high watermark is frozen, so that reaching it is easily done; the ISR is restless.
 # Source: Partition.isFollowerInSync, isUnderMinIsr; KAFKA-19996.
 cluster brokers=2 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000 replica.fetch.max.bytes=1
 topic t assignment=1,2 min.insync.replicas=2

@@ -1,5 +1,5 @@
-# H-14: the high watermark waits for min ISR whatever the producer's acks; green, reads stall.
-# Source: Partition.maybeIncrementLeaderHW; KAFKA-15583. Recording m.
+# The high watermark waits for min ISR whatever the producer's acks; reads stall.
+# Source: Partition.maybeIncrementLeaderHW; KAFKA-15583. Recording acks_all_waits_while_the_isr_falls_below_min.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2
 consumer c

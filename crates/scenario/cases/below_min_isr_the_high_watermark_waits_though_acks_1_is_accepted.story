@@ -1,5 +1,5 @@
 # Below min ISR an acks=1 record is accepted, and nobody reads it before the ISR is back.
-# Source: EligibleLeaderReplicasIntegrationTest.testHighWatermarkShouldNotAdvanceIfUnderMinIsr; CT-61.
+# Source: EligibleLeaderReplicasIntegrationTest.testHighWatermarkShouldNotAdvanceIfUnderMinIsr.
 cluster brokers=4
 topic t assignment=1,2,3,4 min.insync.replicas=3
 producer app acks=1

@@ -1,5 +1,5 @@
 # kafka-delete-records raises the log start of the leader at once, and of its followers with their next fetches.
-# Source: ReplicaManager.deleteRecords, Partition.lowWatermarkIfLeader; broker.md 4.8.
+# Source: ReplicaManager.deleteRecords, Partition.lowWatermarkIfLeader.
 cluster brokers=3
 topic t assignment=1,2,3
 producer app acks=1

@@ -1,4 +1,4 @@
-# H-03 (b): the fork is found and cut; m1 is gone, which min ISR 1 permits with a power loss; amber.
+# The fork is found and cut; m1 is gone, which min ISR 1 permits with a power loss.
 # Source: KIP-101 scenario 2. The twin is logs_diverge_for_ever_after_two_power_losses_without_epochs.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1,2 min.insync.replicas=1 flush.messages=1

@@ -1,4 +1,4 @@
-# H-03 (a): truncation to the high watermark leaves two histories below both high watermarks; red.
+# Truncation to the high watermark leaves two histories below both high watermarks.
 # Source: KIP-101 scenario 2. The twin is leader_epochs_repair_logs_after_two_power_losses.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1,2 min.insync.replicas=1 flush.messages=1

@@ -1,4 +1,4 @@
-# H-67: the return of broker 3 alone would have brought everything back; now only an unclean election is left; red for the operator.
+# The return of broker 3 alone would have brought everything back; now only an unclean election is left.
 # Source: ReplicationControlManager.replay(ClearElrRecord); ConfigurationControlManager; KIP-966.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2

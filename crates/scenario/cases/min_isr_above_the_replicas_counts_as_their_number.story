@@ -1,5 +1,5 @@
-# H-16: min.insync.replicas=3 on two replicas counts as 2; green.
-# Source: Partition.effectiveMinIsr; KAFKA-15583, KAFKA-21110. Recording w.
+# min.insync.replicas=3 on two replicas counts as 2.
+# Source: Partition.effectiveMinIsr; KAFKA-15583, KAFKA-21110. Recording min_isr_above_the_replication_factor_is_capped.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1,2 min.insync.replicas=3
 begin

@@ -1,5 +1,5 @@
-# H-15: no failure is tolerated for writes where min ISR is the replication factor; green for what is kept, red for writing.
-# Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS). Recording w.
+# No failure is tolerated for writes where min ISR is the replication factor; nothing is lost, but writes stop.
+# Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS). Recording min_isr_above_the_replication_factor_is_capped.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=3
 request produce b1 t-0 key=m0 as=m0

@@ -1,4 +1,4 @@
-# H-70: the new replica has everything and has not said so; cancelled, the partition waits for its old one; green.
+# The new replica has everything and has not said so; cancelled, the partition waits for its old one.
 # Source: ReplicationControlManager.cancelPartitionReassignment; KIP-455.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1

@@ -1,5 +1,5 @@
-# H-23 with ELR on: nothing could be committed without b2, so it may lead; amber for m3, which had acks=1.
-# Source: PartitionChangeBuilder.electLeader, maybePopulateTargetElr; KIP-966. Recording d.
+# With ELR on: nothing could be committed without b2, so it may lead; m3, which had acks=1, is lost.
+# Source: PartitionChangeBuilder.electLeader, maybePopulateTargetElr; KIP-966. Recording stopped_one_by_one_and_started_again.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

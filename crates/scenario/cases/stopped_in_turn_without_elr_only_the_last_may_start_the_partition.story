@@ -1,5 +1,5 @@
-# H-23 with ELR off: the partition waits for the last member of the ISR; green.
-# Source: PartitionChangeBuilder.electLeader. Recording d. The twin is stopped_in_turn_with_elr_the_second_to_last_may_start_the_partition.
+# With ELR off: the partition waits for the last member of the ISR.
+# Source: PartitionChangeBuilder.electLeader. Recording stopped_one_by_one_and_started_again. The twin is stopped_in_turn_with_elr_the_second_to_last_may_start_the_partition.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

@@ -1,5 +1,5 @@
-# H-58 with ELR off: it is elected, and the others cut everything; amber, min ISR 1 promises nothing here.
-# The variant with another directory id is excused in HARD_CASES.md.
+# With ELR off: it is elected, and the others cut everything; min ISR 1 promises nothing here.
+# The variant with another directory id is not played here.
 # Source: PartitionChangeBuilder.electLeader; KAFKA-14139. The twin is with_elr_and_min_isr_1_an_empty_disk_leads_all_the_same.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=1

@@ -1,4 +1,4 @@
-# H-19: without ELR the last member of the ISR leads whatever it lost; red against "min ISR - 1 power losses are safe".
+# Without ELR the last member of the ISR leads whatever it lost; this refutes "min ISR - 1 power losses are safe".
 # Source: PartitionChangeBuilder.electLeader; KIP-966 motivation. The twin is with_elr_the_last_replica_standing_does_not_lead.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

@@ -1,4 +1,4 @@
-# H-02 (b): a follower cuts only what differs from its leader, so that nothing is cut; green.
+# A follower cuts only what differs from its leader, so that nothing is cut.
 # Source: KIP-101; AbstractFetcherThread.truncateOnFetchResponse. The twin is truncation_to_the_high_watermark_loses_what_two_followers_had_acknowledged.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

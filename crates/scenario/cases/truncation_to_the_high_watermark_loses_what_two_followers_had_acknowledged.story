@@ -1,4 +1,4 @@
-# H-02 (a): each follower cuts its log to its own high watermark when the leader changes, as before KIP-101; red.
+# Each follower cuts its log to its own high watermark when the leader changes, as before KIP-101.
 # Source: KIP-101; AbstractFetcherThread.truncateOnFetchResponse. The twin is the_same_schedule_with_leader_epochs_loses_nothing.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # With unclean.leader.election.enable=true a broker that lacks a record leads as soon as it is back.
-# Source: UncleanLeaderElectionTest.verifyUncleanLeaderElectionEnabled; BR-98.
+# Source: UncleanLeaderElectionTest.verifyUncleanLeaderElectionEnabled.
 cluster brokers=2
 topic t assignment=1,2 unclean.leader.election.enable=true
 producer app acks=1

@@ -1,5 +1,5 @@
-# H-66: the same request again is INVALID_UPDATE_VERSION, which says nothing; metadata tells in the end; green.
-# Source: Partition.handleAlterPartitionError; KIP-497. Without the rule: without_a_pending_proposal_a_leader_believes_in_an_isr_that_never_was (M-23).
+# The same request again is INVALID_UPDATE_VERSION, which says nothing; metadata tells in the end.
+# Source: Partition.handleAlterPartitionError; KIP-497. Without the rule: without_a_pending_proposal_a_leader_believes_in_an_isr_that_never_was.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=3000
 topic t assignment=1,2,3 min.insync.replicas=2
 request produce b1 t-0 key=m0 as=m0

@@ -1,4 +1,4 @@
-# H-21: two records lost and three unclean restarts: nobody compares logs, the last known leader leads; amber, the budget is exceeded.
+# Two records lost and three unclean restarts: nobody compares logs, the last known leader leads; that is more failures than min ISR covers.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KIP-966 part 1.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

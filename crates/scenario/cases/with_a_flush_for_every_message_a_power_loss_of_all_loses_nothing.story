@@ -1,4 +1,4 @@
-# H-22, the advice: with flush.messages=1 every replica has m1 on its disk; green.
+# With flush.messages=1 every replica has m1 on its disk.
 # Source: UnifiedLog.append (flush.messages).
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

@@ -1,4 +1,4 @@
-# H-58 with ELR and min ISR 1: as last known leader; amber. The twin is the_last_member_of_the_isr_returns_with_an_empty_disk.
+# With ELR and min ISR 1: as last known leader. The twin is the_last_member_of_the_isr_returns_with_an_empty_disk.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KIP-966, KAFKA-14139.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=1

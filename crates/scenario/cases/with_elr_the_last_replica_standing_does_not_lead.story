@@ -1,5 +1,5 @@
-# H-20: the ELR remembers who is complete, and an unclean restart leaves it; green, unavailable for a while.
-# Source: PartitionChangeBuilder.maybePopulateTargetElr; ReplicationControlManager.handleUncleanBrokerShutdown; KIP-966. Recording k.
+# The ELR remembers who is complete, and an unclean restart leaves it; unavailable for a while.
+# Source: PartitionChangeBuilder.maybePopulateTargetElr; ReplicationControlManager.handleUncleanBrokerShutdown; KIP-966. Recording all_killed_and_the_last_known_leader_leads.
 cluster brokers=3
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1
 request produce b1 t-0 key=m0 as=m0

@@ -1,4 +1,4 @@
-# H-68 with ELR on: the crash that lost nothing counts as unclean too, the ELR is empty, the last known leader leads; amber.
+# With ELR on: the crash that lost nothing counts as unclean too, the ELR is empty, the last known leader leads.
 # Source: PartitionChangeBuilder.canElectLastKnownLeader; KIP-966. The twin is a_dead_broker_that_lost_records_is_elected_within_its_session.
 cluster brokers=3 replica.lag.time.max.ms=3000
 topic t assignment=1,2,3 min.insync.replicas=2 flush.messages=1

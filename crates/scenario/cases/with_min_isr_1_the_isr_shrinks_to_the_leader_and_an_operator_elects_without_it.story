@@ -1,4 +1,4 @@
-# H-11: "all" means all that are in sync now, and that can be one; amber, an operator's unclean election.
+# "all" means all that are in sync now, and that can be one; the loss comes with an operator's unclean election.
 # Source: Partition.maybeShrinkIsr; PartitionChangeBuilder.electLeader (UNCLEAN).
 # The lag limit is shorter than 30 s, so that the request is still open when the ISR shrinks.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000

@@ -1,5 +1,5 @@
-# H-12: below min ISR nothing is committed, a new produce is refused before the append, an old one waits; green.
-# Source: Partition.isUnderMinIsr, appendRecordsToLeader; KAFKA-15583. Recording m.
+# Below min ISR nothing is committed, a new produce is refused before the append, an old one waits.
+# Source: Partition.isUnderMinIsr, appendRecordsToLeader; KAFKA-15583. Recording acks_all_waits_while_the_isr_falls_below_min.
 # The lag limit is shorter than 30 s, so that the request is still open when the ISR shrinks.
 cluster brokers=3 eligible.leader.replicas.version=0 replica.lag.time.max.ms=8000
 topic t assignment=1,2,3 min.insync.replicas=2

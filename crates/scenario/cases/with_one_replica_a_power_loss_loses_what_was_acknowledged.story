@@ -1,4 +1,4 @@
-# H-17 with ELR off: nobody takes over, a crash keeps what the page cache had, a power loss does not; amber.
+# With ELR off: nobody takes over, a crash keeps what the page cache had, a power loss does not.
 # Source: PartitionChangeBuilder.electLeader; LogManager. The twin is with_one_replica_and_elr_the_isr_is_empty_while_it_is_down.
 cluster brokers=1 eligible.leader.replicas.version=0
 topic t assignment=1 flush.messages=1

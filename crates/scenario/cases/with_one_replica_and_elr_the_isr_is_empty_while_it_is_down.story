@@ -1,4 +1,4 @@
-# H-17 with ELR on: its only member moves to the ELR, and is the last known leader; amber.
+# With ELR on: its only member moves to the ELR, and is the last known leader.
 # Source: PartitionChangeBuilder.maybePopulateTargetElr; KIP-966. The twin is with_one_replica_a_power_loss_loses_what_was_acknowledged.
 cluster brokers=1
 topic t assignment=1 flush.messages=1

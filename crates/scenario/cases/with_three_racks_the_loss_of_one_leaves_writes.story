@@ -1,4 +1,4 @@
-# H-60, three racks: one replica of each partition goes; green.
+# Three racks: one replica of each partition goes.
 # Source: StripedReplicaPlacer; KIP-36.
 cluster brokers=6 racks=x,x,y,y,z,z eligible.leader.replicas.version=0
 topic t assignment=1,3,5 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-60, two racks, the one with two of three copies is lost; red for writing. The twin is with_two_racks_the_loss_of_the_other_leaves_writes.
+# Two racks, the one with two of three copies is lost; writes stop. The twin is with_two_racks_the_loss_of_the_other_leaves_writes.
 # Source: StripedReplicaPlacer; KIP-36; Partition.appendRecordsToLeader.
 cluster brokers=6 racks=x,x,y,y,x,y eligible.leader.replicas.version=0
 topic t assignment=1,3,2 min.insync.replicas=2

@@ -1,4 +1,4 @@
-# H-60, two racks, the one with one copy is lost; green. The twin is with_two_racks_the_loss_of_the_one_with_two_copies_stops_writes.
+# Two racks, the one with one copy is lost. The twin is with_two_racks_the_loss_of_the_one_with_two_copies_stops_writes.
 # Source: StripedReplicaPlacer; KIP-36.
 cluster brokers=6 racks=x,x,y,y,x,y eligible.leader.replicas.version=0
 topic t assignment=1,3,2 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # Without unclean elections the partition waits for its old leader, and nothing is lost.
-# Source: UncleanLeaderElectionTest.verifyUncleanLeaderElectionDisabled; BR-99, which is told with ELR off.
+# Source: UncleanLeaderElectionTest.verifyUncleanLeaderElectionDisabled, with ELR off.
 cluster brokers=2 eligible.leader.replicas.version=0
 topic t assignment=1,2 unclean.leader.election.enable=false
 producer app acks=1 delivery.timeout.ms=5000 request.timeout.ms=2000

@@ -1,5 +1,5 @@
 # A producer that gives up a batch which it has sent cannot know whether it is stored. An idempotent one begins a new epoch, and numbers from 0 again.
-# Source: Sender.sendProducerData; TransactionManager.markSequenceUnresolved, maybeResolveSequences, bumpIdempotentProducerEpoch; KIP-360. Clients I16, I17, U11, U12; related CL-60, CL-65.
+# Source: Sender.sendProducerData; TransactionManager.markSequenceUnresolved, maybeResolveSequences, bumpIdempotentProducerEpoch; KIP-360.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service linger.ms=0 request.timeout.ms=2000 delivery.timeout.ms=5000

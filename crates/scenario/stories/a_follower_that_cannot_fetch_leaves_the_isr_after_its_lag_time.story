@@ -1,5 +1,5 @@
 # A follower that cannot fetch holds the high watermark back until it is out of the ISR.
-# Source: Partition.maybeShrinkIsr, maybeIncrementLeaderHW. The rule of BR-01, the numbers of recording l-lag-shrink.
+# Source: Partition.maybeShrinkIsr, maybeIncrementLeaderHW. The numbers of recording a_follower_that_lags_leaves_and_returns.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 produce orders.placed warm-up acks=1

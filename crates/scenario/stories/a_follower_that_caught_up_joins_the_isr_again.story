@@ -1,5 +1,5 @@
 # A follower outside the ISR is let in again once it has asked for the high watermark.
-# Source: Partition.maybeExpandIsr, isFollowerInSync; AlterPartition. Related: BR-01, BR-25; oracle 4.20.
+# Source: Partition.maybeExpandIsr, isFollowerInSync; AlterPartition.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 produce orders.placed warm-up acks=1

@@ -1,5 +1,5 @@
 # A leader takes the batches of a producer only in the order of their numbers; a batch after a gap, or from a past epoch, is refused before anything is written.
-# Source: ProducerAppendInfo.checkProducerEpoch, checkSequence; ProducerStateEntry.findDuplicateBatch; KIP-98. BR-125, BR-126, BR-128, BR-136; CL-68, CL-69, CL-70.
+# Source: ProducerAppendInfo.checkProducerEpoch, checkSequence; ProducerStateEntry.findDuplicateBatch; KIP-98.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 run 1s

@@ -1,5 +1,5 @@
 # A follower that stops altogether is fenced after 9 s, long before the 30 s after which its leader would drop it from the ISR.
-# Source: ReplicationControlManager.handleBrokerFenced; BrokerHeartbeatTracker; Partition.maybeShrinkIsr. CT-09; controller 1.5, 1.6.
+# Source: ReplicationControlManager.handleBrokerFenced; BrokerHeartbeatTracker; Partition.maybeShrinkIsr.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 produce orders.placed warm-up acks=1

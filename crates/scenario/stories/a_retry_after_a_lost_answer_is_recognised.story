@@ -1,5 +1,5 @@
 # When the answer to a produce is lost, an idempotent producer sends the batch again, and the leader knows it: one copy, at the first offset.
-# Source: UnifiedLog.analyzeAndValidateProducerState; Sender.canRetry; KIP-98. H-36; clients U8, chain B. The twin of response_lost_record_kept.
+# Source: UnifiedLog.analyzeAndValidateProducerState; Sender.canRetry; KIP-98. The twin of response_lost_record_kept.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service

@@ -1,5 +1,5 @@
 # A follower whose appends are slow asks late, is behind, and makes acks=all slow; it stays in the ISR as long as it keeps catching up.
-# Source: Partition.maybeShrinkIsr, Replica.updateFetchStateOrThrow. Related: H-50; broker 2.4, 3.2.
+# Source: Partition.maybeShrinkIsr, Replica.updateFetchStateOrThrow.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 producer order-service linger.ms=0

@@ -1,5 +1,5 @@
 # acks=0 waits for nothing, acks=1 for the leader's append, acks=all for every in-sync replica. None waits for a disk.
-# Source: ReplicaManager.appendRecords; DelayedProduce.tryComplete; Sender.sendProduceRequest. Related: CL-06, CL-47; clients 3.7.
+# Source: ReplicaManager.appendRecords; DelayedProduce.tryComplete; Sender.sendProduceRequest.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 producer fire-and-forget acks=0

@@ -1,5 +1,5 @@
 # An acks=0 producer gets no answer, so it learns of nothing: not of success, not of a refused record.
-# Source: KafkaApis.sendNoOpResponse and closeConnection for acks=0; Sender.handleProduceResponse (acks=0). H-18; clients U6, S24; oracle 4.2.
+# Source: KafkaApis.sendNoOpResponse and closeConnection for acks=0; Sender.handleProduceResponse (acks=0).
 cluster brokers=3
 # Broker 1 is away while the topic is created, so broker 2 leads what broker 1 is the preferred leader of.
 crash b1

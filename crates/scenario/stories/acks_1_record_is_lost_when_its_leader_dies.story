@@ -1,5 +1,5 @@
 # With acks=1 a record is acknowledged when one broker has it. If that broker dies first, the record is gone.
-# Source: ReplicaManager.appendRecords (acks=1); PartitionChangeBuilder.electLeader; AbstractFetcherThread.truncateOnFetchResponse. H-09; oracle 4.7, 4.9.
+# Source: ReplicaManager.appendRecords (acks=1); PartitionChangeBuilder.electLeader; AbstractFetcherThread.truncateOnFetchResponse.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service acks=1

@@ -1,5 +1,5 @@
 # When every replica has crashed, no ELR is left: the last known leader leads again, though unclean election is not allowed.
-# Source: PartitionChangeBuilder.canElectLastKnownLeader; ReplicationControlManager.handleBrokerShutdown; KIP-966. The numbers of recording k-kill9-all, oracle 4.14.
+# Source: PartitionChangeBuilder.canElectLastKnownLeader; ReplicationControlManager.handleBrokerShutdown; KIP-966. The numbers of recording all_killed_and_the_last_known_leader_leads.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 produce orders.placed a{n} count=2 acks=1

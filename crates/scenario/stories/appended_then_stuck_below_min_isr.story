@@ -1,5 +1,5 @@
 # An acks=all record that is appended before the ISR falls below min ISR is not refused: it waits, times out, and stays in the log.
-# Source: Partition.maybeIncrementLeaderHW; DelayedProduce.onExpiration; KIP-966. Recording m-not-enough-after-append, oracle 4.16; CL-48.
+# Source: Partition.maybeIncrementLeaderHW; DelayedProduce.onExpiration; KIP-966. Recording acks_all_waits_while_the_isr_falls_below_min.
 # By default the time-out (30 s) comes before the shrink (30 to 45 s); here replica.lag.time.max.ms is 3 s and the time-out 10 s.
 cluster brokers=3 replica.lag.time.max.ms=3000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2

@@ -1,5 +1,5 @@
 # A consumer far behind the high watermark and a follower far behind the leader are two lags; each moves without the other.
-# Source: SubscriptionState.partitionLag; Partition.maybeIncrementLeaderHW; clients 6.6. Related: BR-19.
+# Source: SubscriptionState.partitionLag; Partition.maybeIncrementLeaderHW.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 producer order-service acks=1 linger.ms=0

@@ -1,5 +1,5 @@
 # A broker that is stopped in order hands its leaderships over before it ends: nobody waits for a session to expire.
-# Source: BrokerLifecycleManager; BrokerHeartbeatManager.calculateNextBrokerState; KIP-966. Recording j-controlled-shutdown, oracle 4.23; CT-118, H-53.
+# Source: BrokerLifecycleManager; BrokerHeartbeatManager.calculateNextBrokerState; KIP-966. Recording a_leader_stops_in_good_order.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service

@@ -1,5 +1,5 @@
 # With every replica stopped a partition is offline. Whoever was in the ISR or the ELR may lead it again, nobody else.
-# Source: PartitionChangeBuilder.electLeader, populateTargetElr; KIP-966. The table of oracle 4.13, recording d-min-isr-elr-all-down; H-23.
+# Source: PartitionChangeBuilder.electLeader, populateTargetElr; KIP-966. Recording stopped_one_by_one_and_started_again.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 produce orders.placed a{n} count=2 acks=1

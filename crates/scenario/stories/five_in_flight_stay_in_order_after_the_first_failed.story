@@ -1,5 +1,5 @@
 # Five batches are in flight and the first is refused. One is missing before the others, so they are refused too, and all come again in order.
-# Source: ProducerAppendInfo.checkSequence; RecordAccumulator.shouldStopDrainBatchesForPartition; KIP-98. H-39 with idempotence; clients I19, related CL-51.
+# Source: ProducerAppendInfo.checkSequence; RecordAccumulator.shouldStopDrainBatchesForPartition; KIP-98.
 cluster brokers=3 replica.lag.time.max.ms=3000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service linger.ms=0

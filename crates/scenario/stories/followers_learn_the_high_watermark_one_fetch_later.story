@@ -1,5 +1,5 @@
 # A follower's high watermark is the one in the last answer it got, and that is the one from before its own fetch did anything.
-# Source: Partition.fetchRecords, updateFollowerFetchState; DelayedFetch.onComplete; AbstractFetcherThread. The steps of oracle 4.4 (g, i); BR-09, BR-11, BR-12.
+# Source: Partition.fetchRecords, updateFollowerFetchState; DelayedFetch.onComplete; AbstractFetcherThread. Recording every_fetch_moves_something.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 producer order-service acks=1 linger.ms=0

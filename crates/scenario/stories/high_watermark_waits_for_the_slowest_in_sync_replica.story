@@ -1,5 +1,5 @@
 # The high watermark is the smallest position in the ISR, so the slowest member decides how long acks=all takes.
-# Source: Partition.maybeIncrementLeaderHW. Related: BR-01, BR-12.
+# Source: Partition.maybeIncrementLeaderHW.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service

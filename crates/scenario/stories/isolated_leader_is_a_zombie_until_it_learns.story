@@ -1,5 +1,5 @@
 # A leader cut off from the cluster still takes records, but it cannot commit one: it is a zombie until it learns the new epoch.
-# Source: Partition.maybeIncrementLeaderHW; BrokerHeartbeatManager; Partition.checkCurrentLeaderEpoch; KIP-101, KIP-320. H-28; the numbers of recording z-zombie-leader, oracle 4.18.
+# Source: Partition.maybeIncrementLeaderHW; BrokerHeartbeatManager; Partition.checkCurrentLeaderEpoch; KIP-101, KIP-320; the numbers of recording a_leader_cut_from_the_controller_is_a_zombie.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 produce orders.placed a{n} count=2 acks=1

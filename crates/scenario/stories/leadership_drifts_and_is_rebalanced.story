@@ -1,5 +1,5 @@
 # Each restart moves leaderships away from a broker. Every five minutes the controller gives them back to the preferred replicas.
-# Source: QuorumController.maybeBalancePartitionLeaders; ReplicationControlManager.maybeBalancePartitionLeaders. Controller 4.1, H-52; CT-01.
+# Source: QuorumController.maybeBalancePartitionLeaders; ReplicationControlManager.maybeBalancePartitionLeaders.
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1/3,1,2 min.insync.replicas=2
 produce orders.placed warm-up partition=0 acks=1

@@ -1,5 +1,5 @@
 # The controller elects the first live in-sync replica of the assignment. It knows no log lengths; longer logs are cut.
-# Source: PartitionChangeBuilder.electLeader; AbstractFetcherThread.truncateOnFetchResponse. H-04, H-59; controller 2.2, oracle 4.9.
+# Source: PartitionChangeBuilder.electLeader; AbstractFetcherThread.truncateOnFetchResponse.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 produce orders.placed a{n} count=2 acks=1

@@ -1,5 +1,5 @@
 # min.insync.replicas equal to the replication factor: with one broker away nothing can be written with acks=all.
-# Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); PartitionRegistration effective min ISR. H-15; CL-48; oracle 4.17.
+# Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); PartitionRegistration effective min ISR.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=3
 producer order-service

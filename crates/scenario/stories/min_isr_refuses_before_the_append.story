@@ -1,5 +1,5 @@
 # With fewer in-sync replicas than min.insync.replicas, acks=all is refused and nothing is written; acks=1 is written and stays invisible.
-# Source: Partition.appendRecordsToLeader, maybeIncrementLeaderHW; KIP-966. Related: BR-06, BR-17, CL-49; oracle 4.13.
+# Source: Partition.appendRecordsToLeader, maybeIncrementLeaderHW; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer careful retries=0

@@ -1,5 +1,5 @@
 # A leader that comes back finds by leader epochs where its log parts from the new leader's, and cuts it there before it fetches.
-# Source: ReplicaManager.readFromLog (diverging epoch); AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-595. The numbers of recording h-divergent-tail-gated, oracle 4.9.
+# Source: ReplicaManager.readFromLog (diverging epoch); AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-595. The numbers of recording a_divergent_tail_is_cut_fetch_by_fetch.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 produce orders.placed a{n} count=2 acks=1

@@ -1,5 +1,5 @@
 # Leadership is per partition: the same broker leads one and follows others, and offsets of different partitions have nothing to do with each other.
-# Source: ReplicaManager.applyDelta; Partition. Related: controller 5.2.
+# Source: ReplicaManager.applyDelta; Partition.
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1/3,1,2
 producer order-service

@@ -1,5 +1,5 @@
 # The last replica in the ISR loses power, and with it a record. Its place is not kept: the ELR names somebody who is complete.
-# Source: PartitionChangeBuilder.populateTargetElr; ReplicationControlManager.handleBrokerShutdown; KIP-966. The numbers of H-20.
+# Source: PartitionChangeBuilder.populateTargetElr; ReplicationControlManager.handleBrokerShutdown; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2 flush.messages=2
 producer order-service

@@ -1,5 +1,5 @@
 # The preferred leader is the first replica of the assignment. After a failure it leads again only by an election, and only from within the ISR.
-# Source: ReplicationControlManager.electLeaders; PartitionChangeBuilder.electPreferredLeader. CT-01, CT-07; the numbers of recordings b-leader-kill-return and j-controlled-shutdown, oracle 4.7.
+# Source: ReplicationControlManager.electLeaders; PartitionChangeBuilder.electPreferredLeader; the numbers of recording a_crashed_leader_returns_and_is_preferred and recording a_leader_stops_in_good_order.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service

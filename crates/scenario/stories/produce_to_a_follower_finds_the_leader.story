@@ -1,5 +1,5 @@
 # Only the leader takes records. A follower refuses and names the leader; the Java producer goes there.
-# Source: Partition.appendRecordsToLeader; KafkaApis.handleProduceRequest; Metadata.updatePartitionLeadership; KIP-951. Related: CL-46, BR-13; oracle 4.2.
+# Source: Partition.appendRecordsToLeader; KafkaApis.handleProduceRequest; Metadata.updatePartitionLeadership; KIP-951.
 cluster brokers=3
 # Broker 1 is away while the topic is created, so broker 2 leads what broker 1 is the preferred leader of.
 crash b1

@@ -1,5 +1,5 @@
 # A read-committed consumer reads up to the last stable offset: where the first transaction began that is open, or whose end is not committed yet.
-# Source: UnifiedLog.lastStableOffset; ProducerStateManager.firstUnstableOffset; CompletedFetch.nextFetchedRecord; KIP-98. H-47; related BR-109, BR-115. Batches and markers are written by hand: there is no transaction coordinator here.
+# Source: UnifiedLog.lastStableOffset; ProducerStateManager.firstUnstableOffset; CompletedFetch.nextFetchedRecord; KIP-98. Batches and markers are written by hand: there is no transaction coordinator here.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service

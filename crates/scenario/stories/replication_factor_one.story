@@ -1,5 +1,5 @@
 # With one replica every write is committed at once, and gone from reach with its broker.
-# Source: Partition.maybeIncrementLeaderHW; PartitionChangeBuilder; KIP-966. Related: H-17, BR-21; oracle 4.15.
+# Source: Partition.maybeIncrementLeaderHW; PartitionChangeBuilder; KIP-966.
 cluster brokers=3
 topic notes assignment=1
 topic orders.placed assignment=1,2,3

@@ -1,5 +1,5 @@
 # When the answer to a produce is lost, the record is kept, and the producer cannot know that. What it sends again is stored again.
-# Source: Sender.handleProduceResponse (disconnect); NetworkException; clients U5, U7. Related: H-38, CL-44. Without idempotence, which would recognise the repetition.
+# Source: Sender.handleProduceResponse (disconnect); NetworkException. Without idempotence, which would recognise the repetition.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer once enable.idempotence=false retries=0

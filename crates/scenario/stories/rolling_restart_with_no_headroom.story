@@ -1,5 +1,5 @@
 # A rolling restart that looks at processes, not at replicas, takes one in-sync replica too many, and writes stop.
-# Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); BrokerHeartbeatManager (unfenced is not in sync). H-54, H-53; controller 1.7, 1.9.
+# Source: Partition.appendRecordsToLeader (NOT_ENOUGH_REPLICAS); BrokerHeartbeatManager (unfenced is not in sync).
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 producer order-service

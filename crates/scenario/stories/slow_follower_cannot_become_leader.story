@@ -1,5 +1,5 @@
 # A follower that fell out of the ISR is passed over in elections, however early it stands in the assignment.
-# Source: Partition.maybeShrinkIsr; PartitionChangeBuilder.electLeader, isValidNewLeader. CT-08, H-50; controller 2.2.
+# Source: Partition.maybeShrinkIsr; PartitionChangeBuilder.electLeader, isValidNewLeader.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 # 60 s, so that nobody needs to send anything twice here. Two producers: a broker answers one request of a connection before it reads the next.

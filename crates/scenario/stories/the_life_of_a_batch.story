@@ -1,6 +1,6 @@
 # Three records in one batch: appended, pulled by two followers, committed, acknowledged, read.
 # Source: Partition.appendRecordsToLeader, maybeIncrementLeaderHW; DelayedProduce.tryComplete; DelayedFetch.tryComplete; KIP-951.
-# Related: BR-12, BR-18, BR-19; oracle 4.4. The order service chooses partition 0 itself: the keys alone would spread them.
+# The order service chooses partition 0 itself: the keys alone would spread them.
 cluster brokers=3 racks=a,b,c seed=10      # a seed in which broker 2 is nearer to broker 1 than broker 3 is
 topic orders.placed assignment=1,2,3/2,3,1
 producer order-service

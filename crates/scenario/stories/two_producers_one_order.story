@@ -1,5 +1,5 @@
 # Two producers write to one partition: the leader's log decides the order, not the clocks of the senders.
-# Source: UnifiedLog.append; clients 3.8. Related: BR-18.
+# Source: UnifiedLog.append.
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1
 producer web linger.ms=0

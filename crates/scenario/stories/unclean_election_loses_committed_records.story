@@ -1,5 +1,5 @@
 # An unclean election makes a replica leader that lacks committed records. They are lost when the old leader returns.
-# Source: PartitionChangeBuilder.electLeader (UNCLEAN); ReplicationControlManager.electLeaders. The numbers of recording e-unclean-election, oracle 4.15; H-11, H-40.
+# Source: PartitionChangeBuilder.electLeader (UNCLEAN); ReplicationControlManager.electLeaders. The numbers of recording an_unclean_election_by_command.
 cluster brokers=3
 topic orders.placed assignment=1,2,3    # min.insync.replicas=1, Kafka's default
 producer order-service

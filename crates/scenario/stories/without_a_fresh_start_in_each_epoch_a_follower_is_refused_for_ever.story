@@ -1,5 +1,5 @@
 # What if a follower went on fetching in the old epoch when the same leader begins a new one?
-# Source: ReplicaManager.makeFollowers, AbstractFetcherManager.addFetcherForPartitions; KIP-320. M-12, a variant of H-34; L-7.
+# Source: ReplicaManager.makeFollowers, AbstractFetcherManager.addFetcherForPartitions; KIP-320.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule new-epoch-restarts-fetching off

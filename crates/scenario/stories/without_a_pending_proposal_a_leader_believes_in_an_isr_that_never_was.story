@@ -1,5 +1,5 @@
 # What if a leader took INVALID_UPDATE_VERSION for a yes?
-# Source: Partition.handleAlterPartitionError; KIP-497. M-23, H-66.
+# Source: Partition.handleAlterPartitionError; KIP-497.
 cluster brokers=4
 topic orders.placed assignment=1,3,2,4 min.insync.replicas=2
 rule refused-proposal-stays-pending off

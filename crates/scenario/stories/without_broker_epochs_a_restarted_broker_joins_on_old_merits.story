@@ -1,5 +1,5 @@
 # What if leader and controller did not ask which life of a broker had fetched, as before 3.5?
-# Source: ReplicationControlManager.ineligibleReplicasForIsr, Partition.isReplicaIsrEligible, Replica.updateFetchStateOrThrow; KIP-903. M-09, H-32.
+# Source: ReplicationControlManager.ineligibleReplicasForIsr, Partition.isReplicaIsrEligible, Replica.updateFetchStateOrThrow; KIP-903.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
 rule isr-members-are-current off

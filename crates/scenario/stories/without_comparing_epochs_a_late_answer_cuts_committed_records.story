@@ -1,5 +1,5 @@
 # What if a follower took an answer that was asked for in an earlier leader epoch, as before 4.0?
-# Source: AbstractFetcherThread.processFetchRequest; KAFKA-18723. M-14, H-33.
+# Source: AbstractFetcherThread.processFetchRequest; KAFKA-18723.
 cluster brokers=3
 topic orders.placed assignment=3,1,2/1,2,3 min.insync.replicas=2
 rule answer-is-for-present-epoch off

@@ -1,5 +1,5 @@
 # What if a follower took an answer without a look at the offset that it had asked for?
-# Source: AbstractFetcherThread.processFetchRequest. M-13, H-33. Since 4.0 the leader epoch is compared as well, and would save it; that rule is off too.
+# Source: AbstractFetcherThread.processFetchRequest. Since 4.0 the leader epoch is compared as well, and would save it; that rule is off too.
 cluster brokers=3
 topic orders.placed assignment=3,1,2/1,2,3
 rule answer-is-for-present-epoch off

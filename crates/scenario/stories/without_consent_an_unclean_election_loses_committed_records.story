@@ -1,5 +1,5 @@
 # What if the controller elected whoever is alive, and asked nobody?
-# Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic; KIP-106. M-20, H-11.
+# Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic; KIP-106.
 cluster brokers=3
 topic orders.placed assignment=1,2,3
 rule unclean-election-needs-consent off

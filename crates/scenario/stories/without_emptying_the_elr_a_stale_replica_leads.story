@@ -1,5 +1,5 @@
 # What if the ELR kept its members when the ISR has min.insync.replicas members again?
-# Source: PartitionChangeBuilder.maybePopulateTargetElr; KIP-966. M-17, H-20 and later writes.
+# Source: PartitionChangeBuilder.maybePopulateTargetElr; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule full-isr-empties-elr off

@@ -1,5 +1,5 @@
 # What if a leader took a fetch of any leader epoch, as before 2.1?
-# Source: Partition.checkCurrentLeaderEpoch; KIP-320. M-03, H-05. Since 4.0 broker 3 would not append records of an epoch it does not know either; that rule is off too.
+# Source: Partition.checkCurrentLeaderEpoch; KIP-320. Since 4.0 broker 3 would not append records of an epoch it does not know either; that rule is off too.
 cluster brokers=3 replica.lag.time.max.ms=600 replica.fetch.backoff.ms=100
 topic orders.placed assignment=1,2,3
 rule fetch-fenced-by-leader-epoch off

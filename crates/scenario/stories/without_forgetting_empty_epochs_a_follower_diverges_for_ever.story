@@ -1,5 +1,5 @@
 # What if a truncation that removes no record left the leader epochs as they are, as before 2.2?
-# Source: UnifiedLog.truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush; KAFKA-7747. M-18, H-08; L-7.
+# Source: UnifiedLog.truncateTo, LeaderEpochFileCache.truncateFromEndAsyncFlush; KAFKA-7747.
 cluster brokers=3 replica.lag.time.max.ms=4000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule truncation-forgets-empty-epochs off

@@ -1,5 +1,5 @@
 # What if a leader did not compare the numbers of a batch with the last ones? A batch whose answer was lost would be stored again.
-# Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98. H-36 without the comparison (M-21). The counterpart is a_retry_after_a_lost_answer_is_recognised.
+# Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98. The counterpart is a_retry_after_a_lost_answer_is_recognised.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule duplicates-are-recognised off

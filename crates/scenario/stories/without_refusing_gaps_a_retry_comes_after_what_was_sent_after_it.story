@@ -1,5 +1,5 @@
 # What if a leader took batches in any order of their numbers? One that is tried again would stand behind those that were sent after it.
-# Source: ProducerAppendInfo.checkSequence; KIP-98. H-39 with the test taken away. The counterpart is five_in_flight_stay_in_order_after_the_first_failed.
+# Source: ProducerAppendInfo.checkSequence; KIP-98. The counterpart is five_in_flight_stay_in_order_after_the_first_failed.
 cluster brokers=3 replica.lag.time.max.ms=3000
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule sequences-have-no-gaps off

@@ -1,5 +1,5 @@
 # What if a restarted leader were taken for the process it was, and went on in its epoch?
-# Source: ClusterControlManager.registerBroker, ReplicationControlManager.handleBrokerShutdown; KIP-631, KIP-966. M-22, H-69 with a power loss.
+# Source: ClusterControlManager.registerBroker, ReplicationControlManager.handleBrokerShutdown; KIP-631, KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule old-session-ends-first off

@@ -1,5 +1,5 @@
 # What if a leader that does not know the follower's last epoch named only an offset, as before 2.0?
-# Source: LeaderEpochFileCache.endOffsetFor; KIP-279. M-02, H-04.
+# Source: LeaderEpochFileCache.endOffsetFor; KIP-279.
 cluster brokers=2
 topic orders.placed assignment=1,2 unclean.leader.election.enable=true
 rule divergence-names-epoch off

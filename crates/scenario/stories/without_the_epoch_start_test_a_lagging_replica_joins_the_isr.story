@@ -1,5 +1,5 @@
 # What if a follower could join the ISR below the offset at which its leader's epoch began, as before 2.0?
-# Source: Partition.isFollowerInSync; KAFKA-7128. M-04, H-06.
+# Source: Partition.isFollowerInSync; KAFKA-7128.
 cluster brokers=4
 topic orders.placed assignment=1,2,4,3 min.insync.replicas=2
 rule joins-from-epoch-start off

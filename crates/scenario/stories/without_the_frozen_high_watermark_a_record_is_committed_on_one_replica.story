@@ -1,5 +1,5 @@
 # What if the high watermark moved while the ISR is below min.insync.replicas, as before 3.7?
-# Source: Partition.isUnderMinIsr, maybeIncrementLeaderHW; KIP-966. M-15, H-13.
+# Source: Partition.isUnderMinIsr, maybeIncrementLeaderHW; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule min-isr-holds-high-watermark off

@@ -1,5 +1,5 @@
 # What if consumers could read up to the log end, and not up to the high watermark?
-# Source: Partition.fetchRecords, ReplicaManager.fetchMessages. M-24, H-09.
+# Source: Partition.fetchRecords, ReplicaManager.fetchMessages.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule consumers-read-committed off

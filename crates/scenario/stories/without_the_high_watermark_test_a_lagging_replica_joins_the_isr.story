@@ -1,5 +1,5 @@
 # What if a follower could join the ISR below the high watermark?
-# Source: Partition.isFollowerInSync; KIP-16. M-05, a variant of H-50.
+# Source: Partition.isFollowerInSync; KIP-16.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
 rule joins-from-high-watermark off

@@ -1,5 +1,5 @@
 # What if a leader waited for a follower that joins the ISR only after it has heard that it joined?
-# Source: PendingExpandIsr.maximalIsr; KIP-497. M-08, H-31.
+# Source: PendingExpandIsr.maximalIsr; KIP-497.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
 rule joining-member-holds-high-watermark off

@@ -1,5 +1,5 @@
 # What if a leader stopped waiting for a follower as soon as it proposes to drop it from the ISR?
-# Source: PendingShrinkIsr.maximalIsr; KIP-497. M-07, H-30.
+# Source: PendingShrinkIsr.maximalIsr; KIP-497.
 cluster brokers=3
 topic orders.placed assignment=1,3,2 min.insync.replicas=2
 rule leaving-member-holds-high-watermark off

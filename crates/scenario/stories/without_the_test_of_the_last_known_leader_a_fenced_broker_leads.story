@@ -1,5 +1,5 @@
 # What if the last known leader were elected while it is still fenced, as before 4.1?
-# Source: PartitionChangeBuilder.canElectLastKnownLeader; KAFKA-19522. M-19, H-25.
+# Source: PartitionChangeBuilder.canElectLastKnownLeader; KAFKA-19522.
 cluster brokers=2
 topic orders.placed assignment=1,2 min.insync.replicas=2
 rule last-known-leader-is-active off

@@ -1,5 +1,5 @@
 # What if a follower cut its log to its own high watermark whenever a leader is elected, as before 0.11?
-# Source: AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-595. M-01, H-02.
+# Source: AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-595.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule truncation-by-epoch off

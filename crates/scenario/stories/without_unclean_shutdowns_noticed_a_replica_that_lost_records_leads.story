@@ -1,5 +1,5 @@
 # What if a broker stayed in the ELR although it comes back from an unclean shutdown?
-# Source: ReplicationControlManager.handleBrokerUncleanShutdown; KIP-966. M-16, H-20.
+# Source: ReplicationControlManager.handleBrokerUncleanShutdown; KIP-966.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule unclean-shutdown-leaves-elr off

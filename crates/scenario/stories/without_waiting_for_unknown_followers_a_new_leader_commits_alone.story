@@ -1,5 +1,5 @@
 # What if a new leader did not wait for followers that it has not heard of yet?
-# Source: Partition.maybeIncrementLeaderHW. M-06.
+# Source: Partition.maybeIncrementLeaderHW.
 cluster brokers=3
 topic orders.placed assignment=1,2,3 min.insync.replicas=2
 rule unknown-follower-holds-high-watermark off

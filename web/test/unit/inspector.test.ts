@@ -119,7 +119,7 @@ describe('the console', () => {
     expect(printed(error).every(({ field }) => field === null)).toBe(true);
   });
 
-  // The layouts of the specification, a line of each (controller.md 9.2 and 9.3, clients.md 9.2 and 9.3).
+  // A line of each layout that Kafka's tools print.
   it.each([
     'orders.placed:0:42',
     'Skip getting offsets for topic-partition t-0 due to error: org.apache.kafka.common.errors.TimeoutException: x',

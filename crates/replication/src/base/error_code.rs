@@ -195,7 +195,7 @@ mod tests {
 
     #[test]
     fn exceptions_have_the_names_of_java() {
-        // Of clients.md, appendix A.
+        // Source: org.apache.kafka.common.protocol.Errors.
         let class = |code: ErrorCode| code.exception().rsplit('.').next().map(String::from);
         for (code, expected) in [
             (ErrorCode::PreferredLeaderNotAvailable, "PreferredLeaderNotAvailableException"),

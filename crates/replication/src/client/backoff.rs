@@ -55,9 +55,9 @@ impl From<BackoffRange> for Delay {
 mod tests {
     use super::*;
 
-    /// CL-30: base 100, max 1000.
+    /// Base 100, max 1000.
     #[test]
-    fn cl_30_it_doubles_from_the_base_to_the_cap() {
+    fn it_doubles_from_the_base_to_the_cap() {
         let table = [
             (0, 80_000, 120_000),
             (1, 160_000, 240_000),

@@ -519,17 +519,17 @@ mod tests {
         Some(Delay::Between(Micros(ms * 800), Micros(ms * 1_200)))
     }
 
-    /// CL-10.
+    /// As Kafka's MetadataTest.testUpdateMetadataAllowedImmediatelyAfterBootstrap.
     #[test]
-    fn cl_10_the_first_request_may_leave_at_once() {
+    fn the_first_request_may_leave_at_once() {
         let mut metadata = Metadata::new(vec![BrokerId(1)], true);
         assert_eq!(wait(&mut metadata, SimTime::ZERO), None);
         assert!(metadata.update_due());
     }
 
-    /// CL-11: two requests are a back-off apart; without anybody wanting one, none is due.
+    /// Two requests are a back-off apart; without anybody wanting one, none is due.
     #[test]
-    fn cl_11_requests_keep_a_back_off_between_them() {
+    fn requests_keep_a_back_off_between_them() {
         let mut metadata = interested();
         let at = SimTime(10_000_000);
         update(&mut metadata, at, &cluster(&[(1, 0)]));
@@ -542,9 +542,9 @@ mod tests {
         assert!(metadata.update_due());
     }
 
-    /// CL-12, M4: failures and answers that teach nothing make the wait grow; a user's need starts it anew.
+    /// Failures and answers that teach nothing make the wait grow; a user's need starts it anew.
     #[test]
-    fn cl_12_the_wait_grows_with_failures_and_with_answers_that_teach_nothing() {
+    fn the_wait_grows_with_failures_and_with_answers_that_teach_nothing() {
         let mut metadata = interested();
         for expected in [100, 200, 400] {
             metadata.failed(SimTime::ZERO);
@@ -560,9 +560,9 @@ mod tests {
         assert_eq!(wait(&mut metadata, SimTime::ZERO), about(100));
     }
 
-    /// CL-13; (d) as clients with topic ids have it: once the topic was gone, any epoch is news.
+    /// With topic ids, once the topic was gone, any epoch is news.
     #[test]
-    fn cl_13_an_older_epoch_is_ignored_and_outlives_the_entry() {
+    fn an_older_epoch_is_ignored_and_outlives_the_entry() {
         let mut metadata = interested();
         let at = SimTime::ZERO;
         update(&mut metadata, at, &cluster(&[(1, 100)]));
@@ -581,9 +581,9 @@ mod tests {
         assert_eq!((stored(&metadata), seen(&metadata)), (Some((99, 0)), Some(99)));
     }
 
-    /// CL-14.
+    /// As Kafka's MetadataTest.testStaleMetadata.
     #[test]
-    fn cl_14_a_stale_answer_says_so() {
+    fn a_stale_answer_says_so() {
         let mut metadata = interested();
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 10)]));
         let mut out = Outbox::default();
@@ -598,9 +598,9 @@ mod tests {
         assert!(out.into_effects().contains(&ignored));
     }
 
-    /// CL-15, CL-16.
+    /// As Kafka's MetadataTest.testUpdateLastEpoch, MetadataTest.testOutOfBandEpochUpdate.
     #[test]
-    fn cl_15_16_an_epoch_heard_elsewhere_hides_the_leader_until_metadata_is_as_new() {
+    fn an_epoch_heard_elsewhere_hides_the_leader_until_metadata_is_as_new() {
         let mut metadata = interested();
         let hears =
             |metadata: &mut Metadata, epoch| metadata.update_last_seen_epoch_if_newer(partition(0), LeaderEpoch(epoch));
@@ -620,9 +620,9 @@ mod tests {
         assert_eq!(metadata.current_leader(partition(0)).leader, Some(BrokerId(2)));
     }
 
-    /// CL-17: a topic that was created anew may begin at a lower epoch.
+    /// A topic that was created anew may begin at a lower epoch.
     #[test]
-    fn cl_17_another_topic_id_starts_epochs_anew() {
+    fn another_topic_id_starts_epochs_anew() {
         let mut metadata = interested();
         for (id, epoch) in [(1, 10), (1, 12), (2, 3), (3, 20)] {
             let mut response = cluster(&[(1, epoch)]);
@@ -634,9 +634,9 @@ mod tests {
         }
     }
 
-    /// CL-18, M16.
+    /// As Kafka's MetadataTest.testTopicMetadataOnUpdatePartitionLeadership.
     #[test]
-    fn cl_18_a_hint_moves_one_partition_if_its_epoch_is_newer() {
+    fn a_hint_moves_one_partition_if_its_epoch_is_newer() {
         let mut metadata = interested();
         update(&mut metadata, SimTime::ZERO, &cluster(&[(1, 1), (1, 1)]));
         let hint = |leader: i32, epoch: i32| CurrentLeader {
@@ -655,7 +655,7 @@ mod tests {
         assert_eq!(snapshot.partition_count(TOPIC), 2);
     }
 
-    /// M9: an answer without brokers is a failure.
+    /// An answer without brokers is a failure.
     #[test]
     fn an_answer_without_brokers_counts_as_a_failure() {
         let mut metadata = interested();
@@ -667,7 +667,7 @@ mod tests {
         assert_eq!(metadata.attempts, 1);
     }
 
-    /// M8: a producer asks for new topics alone, and forgets those it has not used for `metadata.max.idle.ms`.
+    /// A producer asks for new topics alone, and forgets those it has not used for `metadata.max.idle.ms`.
     #[test]
     fn a_producer_merges_new_topics_and_forgets_idle_ones() {
         let mut metadata = Metadata::new(vec![BrokerId(1)], true);

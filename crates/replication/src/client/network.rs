@@ -492,9 +492,9 @@ mod tests {
         assert_eq!(client.readiness(B1, &settings()), Err(NodeNotReady::MetadataFirst));
     }
 
-    /// CL-19.
+    /// As Kafka's NetworkClientTest.testDisconnectWithMultipleInFlights.
     #[test]
-    fn cl_19_a_lost_connection_takes_its_requests_with_it_oldest_first() {
+    fn a_lost_connection_takes_its_requests_with_it_oldest_first() {
         let mut client = connected();
         send(&mut client, "first");
         send(&mut client, "second");
@@ -508,9 +508,9 @@ mod tests {
         assert!(client.disconnected(to(1), SimTime(2), &settings(), &mut Outbox::default()).is_none());
     }
 
-    /// CL-20.
+    /// As Kafka's NetworkClientTest.testRequestTimeout.
     #[test]
-    fn cl_20_a_request_that_times_out_closes_its_connection() {
+    fn a_request_that_times_out_closes_its_connection() {
         let mut client = connected();
         send(&mut client, "first");
         assert!(!client.metadata.update_requested());
@@ -522,10 +522,10 @@ mod tests {
         assert!(client.metadata.update_requested());
     }
 
-    /// CL-23, CL-22, M20, M21: the wait doubles with every loss, the time to connect with every failed attempt; both
+    /// The wait doubles with every loss, the time to connect with every failed attempt; both
     /// begin anew once the connection was ready.
     #[test]
-    fn cl_22_23_reconnecting_waits_longer_each_time() {
+    fn reconnecting_waits_longer_each_time() {
         let mut client = connected();
         let waits = [(40, 60), (80, 120), (160, 240), (320, 480), (640, 960), (800, 1_000)];
         let setups = [(8_000, 12_000), (16_000, 24_000), (24_000, 30_000), (24_000, 30_000), (24_000, 30_000)];
@@ -555,9 +555,9 @@ mod tests {
         assert_eq!(timer(out, Timer::Reconnect(B1)), between(40, 60));
     }
 
-    /// CL-24, M25.
+    /// As Kafka's NetworkClientTest.testLeastLoadedNode.
     #[test]
-    fn cl_24_the_least_loaded_broker_is_asked() {
+    fn the_least_loaded_broker_is_asked() {
         let chosen = |client: &NetworkClient<_>| match client.least_loaded(&settings()) {
             LeastLoaded::Ready(broker) | LeastLoaded::Connectable(broker) => Some(broker.0),
             LeastLoaded::Connecting => Some(0),
@@ -577,9 +577,9 @@ mod tests {
         assert_eq!(chosen(&three), Some(2));
     }
 
-    /// CL-21, M29: without any broker to turn to, or without an answer for too long, the client starts anew.
+    /// Without any broker to turn to, or without an answer for too long, the client starts anew.
     #[test]
-    fn cl_21_a_client_that_knows_no_way_starts_again_from_its_bootstrap_brokers() {
+    fn a_client_that_knows_no_way_starts_again_from_its_bootstrap_brokers() {
         let mut client = connected();
         assert!(!client.metadata.snapshot().is_bootstrap);
         for broker in 1..=3 {

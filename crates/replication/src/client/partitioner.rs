@@ -113,9 +113,9 @@ fn load_statistics(candidates: &Candidates) -> Option<Vec<u32>> {
 mod tests {
     use super::*;
 
-    /// CL-01, and the table of clients.md 2.1.
+    /// Source: UtilsTest.testMurmur2.
     #[test]
-    fn cl_01_murmur2_of_keys() {
+    fn murmur2_of_keys() {
         let table: &[(&[u8], i32)] = &[
             (b"", 275646681),
             (b"a", -1563381124),
@@ -152,9 +152,9 @@ mod tests {
         }
     }
 
-    /// CL-02: 100 arrays of each length 0..=1000 from Java's SplittableRandom(0).
+    /// 100 arrays of each length 0..=1000 from Java's SplittableRandom(0).
     #[test]
-    fn cl_02_the_sum_of_murmur2_over_random_arrays() {
+    fn the_sum_of_murmur2_over_random_arrays() {
         let mut random = SplittableRandom(0);
         let mut sum = 0u64;
         for length in 0..=1_000 {
@@ -212,9 +212,9 @@ mod tests {
         Candidates { count, available: available.iter().map(|p| (*p, 0)).collect(), all_known: false }
     }
 
-    /// CL-03: sticky size 3, three partitions.
+    /// Sticky size 3, three partitions.
     #[test]
-    fn cl_03_records_without_a_key_stay_until_enough_bytes_went_there() {
+    fn records_without_a_key_stay_until_enough_bytes_went_there() {
         let candidates = evenly(3, &[0, 1, 2]);
         let mut sticky = StickyPartition::first(&candidates);
         let mut went_to = Vec::new();
@@ -237,9 +237,8 @@ mod tests {
         }
     }
 
-    /// CL-04.
     #[test]
-    fn cl_04_leaderless_partitions_are_passed_over_while_any_has_a_leader() {
+    fn leaderless_partitions_are_passed_over_while_any_has_a_leader() {
         let picks = |candidates: &Candidates| (0..100).map(|n| next_partition(n, candidates)).collect::<Vec<_>>();
         let a = picks(&evenly(3, &[0, 2]));
         assert!(!a.contains(&1) && a.contains(&0) && a.contains(&2));
@@ -247,9 +246,9 @@ mod tests {
         assert!(picks(&evenly(1, &[])).iter().all(|p| *p == 0));
     }
 
-    /// CL-05: queue lengths 5, 0, 3, 0, 1; the whole weight range twice.
+    /// Queue lengths 5, 0, 3, 0, 1; the whole weight range twice.
     #[test]
-    fn cl_05_short_queues_are_preferred() {
+    fn short_queues_are_preferred() {
         let candidates =
             Candidates { count: 5, available: vec![(0, 5), (1, 0), (2, 3), (3, 0), (4, 1)], all_known: true };
         let mut chosen = [0; 5];

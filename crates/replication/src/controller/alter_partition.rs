@@ -227,20 +227,25 @@ mod tests {
         let unknown_partition = TopicPartition::new(bench.partition_id("foo-0").topic, 9);
         let at = |partition, bench: &Bench| ProposedIsr { partition, ..good(bench, &[0, 1]) };
         let cases = [
-            ("CT-66", 1, good(&bench, &[0, 1]), ErrorCode::InvalidRequest),
-            ("CT-68", 0, ProposedIsr { leader_epoch: ahead, ..good(&bench, &[0, 1]) }, ErrorCode::NotController),
+            ("not from the leader", 1, good(&bench, &[0, 1]), ErrorCode::InvalidRequest),
             (
-                "CT-68",
+                "an epoch ahead of the controller",
+                0,
+                ProposedIsr { leader_epoch: ahead, ..good(&bench, &[0, 1]) },
+                ErrorCode::NotController,
+            ),
+            (
+                "an epoch ahead of the controller",
                 0,
                 ProposedIsr { partition_epoch: PartitionEpoch(500), ..good(&bench, &[0, 1]) },
                 ErrorCode::NotController,
             ),
-            ("CT-69", 0, good(&bench, &[0, 1, 3]), ErrorCode::InvalidRequest),
-            ("CT-69", 0, good(&bench, &[1, 2]), ErrorCode::InvalidRequest),
+            ("an impossible ISR", 0, good(&bench, &[0, 1, 3]), ErrorCode::InvalidRequest),
+            ("an impossible ISR", 0, good(&bench, &[1, 2]), ErrorCode::InvalidRequest),
             ("twice the same", 0, good(&bench, &[0, 1, 1]), ErrorCode::InvalidRequest),
-            ("CT-70", 0, recovering(good(&bench, &[0, 1])), ErrorCode::InvalidRequest),
-            ("CT-70", 0, recovering(good(&bench, &[0])), ErrorCode::InvalidRequest),
-            ("CT-74", 0, at(unknown_topic, &bench), ErrorCode::UnknownTopicId),
+            ("an impossible recovery state", 0, recovering(good(&bench, &[0, 1])), ErrorCode::InvalidRequest),
+            ("an impossible recovery state", 0, recovering(good(&bench, &[0])), ErrorCode::InvalidRequest),
+            ("unknown topic", 0, at(unknown_topic, &bench), ErrorCode::UnknownTopicId),
             ("3.1", 0, at(unknown_partition, &bench), ErrorCode::UnknownTopicOrPartition),
         ];
         for (id, sender, proposal, expected) in cases {
@@ -264,7 +269,6 @@ mod tests {
 
     #[test]
     fn a_sender_that_registered_anew_is_refused_as_a_whole() {
-        // CT-67
         let mut bench = led_by_0();
         let request = AlterPartitionRequest {
             broker: BrokerId(0),
@@ -284,30 +288,30 @@ mod tests {
         bench.fence(3);
         assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe1");
         let all = bench.proposal("foo-0", &[1, 2, 3, 4]);
-        assert_eq!(bench.propose(1, all.clone()).error, ErrorCode::IneligibleReplica, "CT-71");
+        assert_eq!(bench.propose(1, all.clone()).error, ErrorCode::IneligibleReplica);
         bench.unfence(3);
         let answer = bench.propose(1, all);
         let epochs = (answer.error, answer.leader_epoch, answer.partition_epoch);
-        assert_eq!(epochs, (ErrorCode::None, LeaderEpoch(0), PartitionEpoch(2)), "CT-71");
-        assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,3,4] L1 le0 pe2", "CT-71");
+        assert_eq!(epochs, (ErrorCode::None, LeaderEpoch(0), PartitionEpoch(2)));
+        assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,3,4] L1 le0 pe2");
         // Broker 4 restarts between the leader's fetches and the proposal.
         bench.fence(4);
         let stale = bench.proposal("foo-0", &[1, 2, 3, 4]);
         bench.register(4, None);
         bench.unfence(4);
-        assert_eq!(bench.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica, "CT-72");
+        assert_eq!(bench.propose(1, stale.clone()).error, ErrorCode::IneligibleReplica);
         let unknown =
             ProposedIsr { new_isr: stale.new_isr.iter().map(|(id, _)| (*id, BrokerEpoch::UNKNOWN)).collect(), ..stale };
-        assert_eq!(bench.propose(1, unknown).error, ErrorCode::None, "CT-72");
+        assert_eq!(bench.propose(1, unknown).error, ErrorCode::None);
         bench.create("bar", &[&[4, 1]], &[]);
         bench.heartbeat(4, false, true);
         let with_4 = bench.proposal("foo-0", &[1, 2, 3, 4]);
-        assert_eq!(bench.propose(1, with_4).error, ErrorCode::IneligibleReplica, "CT-73");
+        assert_eq!(bench.propose(1, with_4).error, ErrorCode::IneligibleReplica);
     }
 
     #[test]
     fn without_their_rules_they_are_let_in() {
-        // M-09, I-17
+        // With the check of broker epochs switched off (KIP-903).
         let mut bench = Bench::new(&[]);
         bench.join(&[1, 2]);
         bench.create("foo", &[&[1, 2]], &[]);
@@ -322,7 +326,7 @@ mod tests {
 
     #[test]
     fn the_isr_shrinks_and_expands_under_the_same_leader() {
-        // CT-75
+        // As Kafka's testShrinkAndExpandIsr.
         let mut bench = led_by_0();
         bench.alter("foo-0", &[0, 1]);
         bench.alter("foo-0", &[0, 1, 2]);
@@ -340,7 +344,7 @@ mod tests {
 
     #[test]
     fn a_proposal_that_completes_a_reassignment_can_cost_the_sender_its_leadership() {
-        // Golden trace D, CT-82; record by record as in recording r.
+        // Record by record as in recording a_partition_is_reassigned_away_from_its_leader.
         let mut bench = Bench::new(&[]);
         bench.join(&[1, 2, 3, 4]);
         bench.create("t", &[&[1, 2, 3]], &[]);

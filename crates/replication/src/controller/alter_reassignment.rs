@@ -167,22 +167,21 @@ mod tests {
             bench.reassign("foo-2", Some(&[0, 2, 1])),
         ];
         let unknown = "UNKNOWN_TOPIC_OR_PARTITION Unable to find partition foo:2.";
-        assert_eq!(answers, ["NONE", "NONE", unknown], "CT-80");
-        assert_eq!(bench.partition("foo-0"), "R[3,2,1] I[1,2,3] L1 le0 pe1", "CT-80");
-        assert_eq!(bench.partition("foo-1"), "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1", "CT-80");
-        assert_eq!(bench.reassignments(), ["foo-1 [0,2,1,3] adding [0] removing [3]"], "CT-80");
+        assert_eq!(answers, ["NONE", "NONE", unknown]);
+        assert_eq!(bench.partition("foo-0"), "R[3,2,1] I[1,2,3] L1 le0 pe1");
+        assert_eq!(bench.partition("foo-1"), "R[0,2,1,3] I[3,2,1] L3 rm[3] ad[0] le0 pe1");
+        assert_eq!(bench.reassignments(), ["foo-1 [0,2,1,3] adding [0] removing [3]"]);
         let end = bench.end();
         let answers = ["foo-0", "foo-1"].map(|name| bench.reassign(name, None));
-        assert_eq!(answers, ["NO_REASSIGNMENT_IN_PROGRESS", "NONE"], "CT-81");
+        assert_eq!(answers, ["NO_REASSIGNMENT_IN_PROGRESS", "NONE"]);
         let record = "foo-1 {leader [3] replicas [2,1,3] removing [] adding []}";
-        assert_eq!(bench.records_from(end), [record], "CT-81");
+        assert_eq!(bench.records_from(end), [record]);
         let missing = "UNKNOWN_TOPIC_OR_PARTITION Unable to find a topic named bar.";
         assert_eq!(bench.reassign("bar-0", None), missing);
     }
 
     #[test]
     fn the_leader_that_goes_is_told_so_when_it_brings_the_last_added_one_in() {
-        // CT-82
         let mut bench = cluster(&[0, 1, 2, 3], &[&[1, 2, 3], &[3, 2, 1]]);
         bench.reassign("foo-1", Some(&[0, 2, 1]));
         let answer = bench.propose(3, bench.proposal("foo-1", &[3, 0, 2, 1]));
@@ -201,18 +200,18 @@ mod tests {
         // In Kafka's test broker 3 is fenced after the creation; here before it, so partition epochs are one lower.
         assert_eq!(bench.partition("foo-0"), "R[1,2,3,4] I[1,2,4] L1 le0 pe0");
         bench.reassign("foo-0", Some(&[1, 2, 4]));
-        assert_eq!(bench.partition("foo-0"), "R[1,2,4] I[1,2,4] L1 le1 pe1", "CT-83");
+        assert_eq!(bench.partition("foo-0"), "R[1,2,4] I[1,2,4] L1 le1 pe1");
         bench.reassign("foo-1", Some(&[1, 2, 3, 0]));
-        assert_eq!(bench.partition("foo-1"), "R[1,2,3,0] I[0,1,2] L0 le0 pe1", "CT-84");
+        assert_eq!(bench.partition("foo-1"), "R[1,2,3,0] I[0,1,2] L0 le0 pe1");
         bench.reassign("bar-0", Some(&[1, 2, 3, 4, 0]));
-        assert_eq!(bench.partition("bar-0"), "R[1,2,3,4,0] I[4,2] L4 ad[0,1] le0 pe1", "CT-85");
+        assert_eq!(bench.partition("bar-0"), "R[1,2,3,4,0] I[4,2] L4 ad[0,1] le0 pe1");
         bench.reassign("bar-0", None);
-        assert_eq!(bench.partition("bar-0"), "R[2,3,4] I[4,2] L4 le1 pe2", "CT-86");
+        assert_eq!(bench.partition("bar-0"), "R[2,3,4] I[4,2] L4 le1 pe2");
     }
 
     #[test]
     fn a_second_reassignment_removes_what_the_first_was_adding() {
-        // CT-87
+        // As Kafka's testReassignPartitionsHandlesNewReassignmentThatRemovesPreviouslyAddingReplicas.
         let mut bench = cluster(&[0, 1, 2, 3, 4, 5], &[&[0, 1]]);
         bench.reassign("foo-0", Some(&[2, 3]));
         assert_eq!(bench.partition("foo-0"), "R[2,3,0,1] I[0,1] L0 rm[0,1] ad[2,3] le0 pe1");
@@ -226,7 +225,7 @@ mod tests {
 
     #[test]
     fn a_changed_replication_factor_can_be_forbidden() {
-        // CT-88
+        // As Kafka's testAlterPartitionDisallowReplicationFactorChange.
         let targets: [(&[i32], &str); 3] = [
             (&[1, 2, 3], "NONE"),
             (&[0, 1], "INVALID_REPLICATION_FACTOR The replication factor is changed from 3 to 2"),
@@ -274,7 +273,7 @@ mod tests {
 
     #[test]
     fn a_reassignment_goes_record_by_record_as_in_a_real_cluster() {
-        // Recording r, golden trace D.
+        // Recording a_partition_is_reassigned_away_from_its_leader.
         let mut bench = Bench::new(&[]);
         bench.join(&[1, 2, 3, 4]);
         bench.create("t", &[&[1, 2, 3]], &[]);

@@ -1,6 +1,6 @@
 //! A controller alone on the bench: tests talk to it as brokers, administrators and the clock would.
 //!
-//! Partitions are written and printed in the notation of the conformance vectors: `R` assigned replicas, `I` ISR, `L` leader
+//! Partitions are written and printed in a short notation: `R` assigned replicas, `I` ISR, `L` leader
 //! (`L-` none), `E` ELR, `K` last known leader, `rm` and `ad` replicas being removed and added, `rec` while RECOVERING, `le`
 //! and `pe` leader and partition epoch. Empty lists other than the ISR are left out.
 

@@ -85,7 +85,7 @@ mod tests {
 
     #[test]
     fn a_fresh_cluster_has_elr_and_a_cluster_wide_min_isr() {
-        // CT-48
+        // As Kafka's QuorumControllerTest.testElrEnabledByDefault.
         let bench = Bench::new(&[]);
         let records = [
             "feature metadata.version=30",
@@ -115,7 +115,7 @@ mod tests {
 
     #[test]
     fn a_restarted_controller_reads_its_log_and_gives_unfenced_brokers_a_fresh_session() {
-        // CT-121
+        // As Kafka's testBrokerContactTimesAreUpdatedOnClusterControlActivation.
         let mut bench = Bench::new(&[]);
         bench.register(0, None);
         bench.join(&[1]);

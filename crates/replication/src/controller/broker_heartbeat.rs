@@ -254,15 +254,15 @@ mod tests {
         let stopping = |leads, lowest| situation(false, Some(99), leads, lowest);
         let alone = Situation { lowest_active_offset: None, ..stopping(false, 0) };
         let cases = [
-            ("CT-106", fenced, request(100, false, true), ShutdownNow),
-            ("CT-107", fenced, request(100, false, false), Unfenced),
-            ("CT-108", fenced, request(50, false, false), Fenced),
-            ("CT-109", fenced, request(100, true, false), Fenced),
-            ("CT-110", leading, request(98, false, true), ControlledShutdown),
-            ("CT-110", unfenced, request(98, false, true), ShutdownNow),
-            ("CT-111", stopping(false, 98), request(99, false, true), ControlledShutdown),
-            ("CT-112", stopping(false, 100), request(99, false, true), ShutdownNow),
-            ("CT-113", stopping(true, 100), request(99, false, true), ControlledShutdown),
+            ("fenced, wants to stop", fenced, request(100, false, true), ShutdownNow),
+            ("fenced, caught up", fenced, request(100, false, false), Unfenced),
+            ("fenced, behind", fenced, request(50, false, false), Fenced),
+            ("wants to stay fenced", fenced, request(100, true, false), Fenced),
+            ("unfenced, wants to stop", leading, request(98, false, true), ControlledShutdown),
+            ("unfenced, wants to stop", unfenced, request(98, false, true), ShutdownNow),
+            ("others are behind", stopping(false, 98), request(99, false, true), ControlledShutdown),
+            ("others have caught up", stopping(false, 100), request(99, false, true), ShutdownNow),
+            ("still leads", stopping(true, 100), request(99, false, true), ControlledShutdown),
             ("1.4", unfenced, request(98, true, true), ShutdownNow),
             ("1.4", unfenced, request(98, true, false), Fenced),
             ("1.4", leading, request(98, false, false), Unfenced),
@@ -282,7 +282,7 @@ mod tests {
         let answer = bench.heartbeat(0, false, true);
         assert_eq!((answer.is_fenced, answer.should_shut_down), (false, false));
         let records = ["b0 in_controlled_shutdown:true", "foo-0 {isr [1,2] leader [1]}"];
-        assert_eq!(bench.records_from(end), records, "CT-118");
+        assert_eq!(bench.records_from(end), records);
         let moved = last + 2;
         let offset =
             |bench: &Bench| bench.controller.heartbeat_state(BrokerId(0)).and_then(|s| s.controlled_shutdown_offset);
@@ -298,7 +298,7 @@ mod tests {
             behind: vec![(BrokerId(2), moved - 1)],
         };
         assert_eq!(bench.reasons(), [waits]);
-        assert_eq!(offset(&bench), Some(moved), "CT-114: it is set only once");
+        assert_eq!(offset(&bench), Some(moved), "it is set only once");
         bench.heartbeat_at(2, moved, false, false);
         let end = bench.end();
         let answer = bench.heartbeat(0, false, true);

@@ -137,7 +137,7 @@ mod tests {
 
     #[test]
     fn a_changed_min_isr_empties_the_elr_it_concerns() {
-        // CT-43, recording w
+        // Recording min_isr_above_the_replication_factor_is_capped
         let mut bench = with_1_in_every_elr();
         let end = bench.end();
         assert_eq!(bench.set("foo", MIN_INSYNC_REPLICAS, Some("1")), (ErrorCode::None, None));
@@ -153,7 +153,7 @@ mod tests {
 
     #[test]
     fn a_partition_without_elr_is_not_touched() {
-        // CT-44
+        // As Kafka's testElrsRemovedShouldNotBumpPartitionEpochIfNoChange.
         let mut bench = Bench::new(&[]);
         bench.join(&[1]);
         bench.create("t", &[&[1]], &[]);
@@ -175,7 +175,7 @@ mod tests {
 
     #[test]
     fn the_effective_min_isr_is_no_larger_than_the_assignment_of_partition_0() {
-        // CT-42
+        // As Kafka's testEligibleLeaderReplicas_EffectiveMinIsr.
         let mut bench = Bench::new(&[]);
         bench.join(&[1, 2, 3]);
         bench.create("t", &[&[1, 2, 3], &[1, 2, 3]], &[("min.insync.replicas", "5")]);

@@ -205,19 +205,19 @@ mod tests {
         let all = ["foo-0", "foo-1", "foo-2"];
         let expected =
             ["foo-0 ELIGIBLE_LEADERS_NOT_AVAILABLE", "foo-1 ELECTION_NOT_NEEDED", "foo-2 ELECTION_NOT_NEEDED"];
-        assert_eq!(bench.elect(Unclean, Some(&all)), expected, "CT-51");
-        assert_eq!(bench.records_from(end), [""; 0], "CT-51");
+        assert_eq!(bench.elect(Unclean, Some(&all)), expected);
+        assert_eq!(bench.records_from(end), [""; 0]);
         bench.unfence(2);
         bench.alter("foo-1", &[2, 4]);
         let expected = ["foo-0 NONE", "foo-1 ELECTION_NOT_NEEDED", "foo-2 ELECTION_NOT_NEEDED"];
-        assert_eq!(bench.elect(Unclean, Some(&all)), expected, "CT-52");
-        assert_eq!(bench.state("foo-0"), "I[2] L2", "CT-52");
-        assert_eq!(bench.state("foo-1"), "I[2,4] L4", "CT-52");
+        assert_eq!(bench.elect(Unclean, Some(&all)), expected);
+        assert_eq!(bench.state("foo-0"), "I[2] L2");
+        assert_eq!(bench.state("foo-1"), "I[2,4] L4");
     }
 
     #[test]
     fn a_preferred_election_is_never_unclean() {
-        // CT-53
+        // As Kafka's testPreferredElectionDoesNotTriggerUncleanElection.
         let mut bench = Bench::without_elr();
         bench.join(&[1, 2, 3]);
         bench.create("t", &[&[1, 2, 3]], &[]);
@@ -248,7 +248,7 @@ mod tests {
             "bar-0 UNKNOWN_TOPIC_OR_PARTITION",
             "foo-3 UNKNOWN_TOPIC_OR_PARTITION",
         ];
-        assert_eq!(bench.elect(Preferred, Some(&asked)), expected, "CT-54");
+        assert_eq!(bench.elect(Preferred, Some(&asked)), expected);
         bench.unfence(0);
         bench.stop(1);
         bench.start(1, true);
@@ -257,8 +257,8 @@ mod tests {
         let end = bench.end();
         let expected = ["foo-0 NONE", "foo-2 NONE"];
         // Asked for all, the answer leaves out what needed nothing: other-0 is led by 1 again.
-        assert_eq!(bench.elect(Preferred, None), expected, "CT-55");
-        assert_eq!(bench.records_from(end), ["foo-0 {leader [1]}", "foo-2 {leader [0]}"], "CT-55");
+        assert_eq!(bench.elect(Preferred, None), expected);
+        assert_eq!(bench.records_from(end), ["foo-0 {leader [1]}", "foo-2 {leader [0]}"]);
     }
 
     #[test]
@@ -277,7 +277,7 @@ mod tests {
 
     #[test]
     fn the_periodic_pass_moves_what_can_be_moved() {
-        // CT-56
+        // As Kafka's testBalancePartitionLeaders.
         let mut bench = Bench::without_elr();
         bench.join(&[2, 3, 4]);
         bench.register(0, None);
@@ -317,25 +317,25 @@ mod tests {
         bench.unfence(2);
         let end = bench.end();
         bench.fire(Timer::UncleanElectionCheck);
-        assert_eq!(bench.records_from(end), [""; 0], "CT-57");
-        assert_eq!(three(&bench), ["I[4] L-"; 3], "CT-57");
+        assert_eq!(bench.records_from(end), [""; 0]);
+        assert_eq!(three(&bench), ["I[4] L-"; 3]);
         let mut bench = all_led_by_4_last(true);
         bench.unfence(2);
-        assert_eq!(three(&bench), ["I[2] L2", "I[4] L-", "I[2] L2"], "CT-58");
+        assert_eq!(three(&bench), ["I[2] L2", "I[4] L-", "I[2] L2"]);
         for level in ["", "foo"] {
             let mut bench = all_led_by_4_last(false);
             bench.unfence(2);
             bench.set(level, "unclean.leader.election.enable", Some("true"));
-            assert_eq!(three(&bench), ["I[4] L-"; 3], "CT-59");
+            assert_eq!(three(&bench), ["I[4] L-"; 3]);
             bench.fire(Timer::UncleanElectionCheck);
-            assert_eq!(three(&bench), ["I[2] L2", "I[4] L-", "I[2] L2"], "CT-59");
+            assert_eq!(three(&bench), ["I[2] L2", "I[4] L-", "I[2] L2"]);
             assert_eq!(bench.timer_set(Timer::UncleanElectionCheck), Some(300_000));
         }
     }
 
     #[test]
     fn an_unclean_election_by_command_is_one_record() {
-        // Recording e.
+        // Recording an_unclean_election_by_command.
         let mut bench = Bench::new(&[]);
         bench.join(&[1, 2, 3]);
         bench.create("t", &[&[1, 2, 3]], &[]);

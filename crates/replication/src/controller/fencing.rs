@@ -191,9 +191,9 @@ mod tests {
     fn the_leader_itself_can_fill_and_empty_the_elr() {
         let mut bench = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
         bench.alter("t-0", &[0]);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,2]", "CT-35");
+        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,2]");
         bench.alter("t-0", &[0, 1]);
-        assert_eq!(bench.state("t-0"), "I[0,1] L0", "CT-36");
+        assert_eq!(bench.state("t-0"), "I[0,1] L0");
     }
 
     #[test]
@@ -201,13 +201,13 @@ mod tests {
         let mut bench = cluster(&[0, 1, 2, 3], &[0, 1, 2, 3], MIN_3);
         bench.fence(2);
         bench.fence(3);
-        assert_eq!(bench.state("t-0"), "I[0,1] L0 E[3]", "CT-37");
+        assert_eq!(bench.state("t-0"), "I[0,1] L0 E[3]");
         bench.fence(1);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,3]", "CT-38");
+        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,3]");
         for broker in [1, 2, 3] {
             bench.unfence(broker);
         }
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,3]", "CT-38");
+        assert_eq!(bench.state("t-0"), "I[0] L0 E[1,3]");
     }
 
     #[test]
@@ -219,7 +219,7 @@ mod tests {
         assert_eq!(bench.state("t-0"), "I[0] L0 E[2,3]");
         bench.unfence(2);
         bench.fence(0);
-        assert_eq!(bench.partition("t-0"), "R[0,1,2,3] I[2] L2 E[0,3] le1 pe4", "CT-39");
+        assert_eq!(bench.partition("t-0"), "R[0,1,2,3] I[2] L2 E[0,3] le1 pe4");
     }
 
     #[test]
@@ -229,9 +229,9 @@ mod tests {
             bench.fence(broker);
         }
         bench.shut_down(3, false);
-        assert_eq!(bench.state("t-0"), "I[0] L0 E[2]", "CT-40");
+        assert_eq!(bench.state("t-0"), "I[0] L0 E[2]");
         bench.shut_down(0, false);
-        assert_eq!(bench.state("t-0"), "I[] L- E[2] K[0]", "CT-40");
+        assert_eq!(bench.state("t-0"), "I[] L- E[2] K[0]");
     }
 
     #[test]
@@ -241,21 +241,21 @@ mod tests {
         bench.fence(2);
         assert_eq!(bench.state("t-0"), "I[0] L0 E[1,2]");
         bench.shut_down(0, true);
-        assert_eq!(bench.state("t-0"), "I[] L- E[0,1,2] K[0]", "CT-41");
+        assert_eq!(bench.state("t-0"), "I[] L- E[0,1,2] K[0]");
     }
 
     #[test]
     fn when_all_sessions_end_the_clean_one_brings_the_partition_back() {
         let mut bench = cluster(&[0, 1, 2], &[0, 1, 2], MIN_2);
         bench.fence_all(&[0, 1, 2]);
-        assert_eq!(bench.state("t-0"), "I[] L- E[1,2] K[2]", "CT-45");
+        assert_eq!(bench.state("t-0"), "I[] L- E[1,2] K[2]");
         assert_eq!(bench.register(2, None), ErrorCode::None);
         bench.unfence(2);
-        assert_eq!(bench.state("t-0"), "I[] L- E[1] K[2]", "CT-46");
+        assert_eq!(bench.state("t-0"), "I[] L- E[1] K[2]");
         bench.register(1, Some(bench.epoch(1)));
-        assert_eq!(bench.state("t-0"), "I[] L- E[1] K[2]", "CT-47");
+        assert_eq!(bench.state("t-0"), "I[] L- E[1] K[2]");
         bench.unfence(1);
-        assert_eq!(bench.state("t-0"), "I[1] L1", "CT-47");
+        assert_eq!(bench.state("t-0"), "I[1] L1");
     }
 
     #[test]
@@ -280,16 +280,16 @@ mod tests {
         bench.create("foo", &[&[1, 2, 3], &[2, 3, 4], &[0, 2, 1]], &[]);
         bench.fence_all(&[2, 3]);
         let states = |bench: &Bench| ["foo-0", "foo-1", "foo-2"].map(|name| bench.state(name));
-        assert_eq!(states(&bench), ["I[1] L1", "I[4] L4", "I[0,1] L0"], "CT-49");
+        assert_eq!(states(&bench), ["I[1] L1", "I[4] L4", "I[0,1] L0"]);
         bench.fence(1);
-        assert_eq!(states(&bench), ["I[1] L-", "I[4] L4", "I[0] L0"], "CT-50");
+        assert_eq!(states(&bench), ["I[1] L-", "I[4] L4", "I[0] L0"]);
     }
 
     #[test]
     fn four_of_five_may_go() {
         let mut bench = cluster(&[1, 2, 3, 4, 5], &[1, 2, 3, 4, 5], &[]);
         bench.fence_all(&[2, 3, 4, 5]);
-        assert_eq!(bench.state("t-0"), "I[1] L1", "CT-124");
+        assert_eq!(bench.state("t-0"), "I[1] L1");
     }
 
     #[test]
@@ -298,16 +298,16 @@ mod tests {
         for broker in [0, 1, 2] {
             bench.stop(broker);
         }
-        assert_eq!(bench.state("t-0"), "I[3] L3 E[1,2]", "CT-62");
+        assert_eq!(bench.state("t-0"), "I[3] L3 E[1,2]");
         bench.stop(3);
-        assert_eq!(bench.state("t-0"), "I[] L- E[1,2,3] K[3]", "CT-62");
+        assert_eq!(bench.state("t-0"), "I[] L- E[1,2,3] K[3]");
         bench.start(1, true);
-        assert_eq!(bench.state("t-0"), "I[1] L1 E[2,3]", "CT-63, BR-50");
+        assert_eq!(bench.state("t-0"), "I[1] L1 E[2,3]");
         bench.start(2, true);
         bench.alter("t-0", &[1, 2]);
         bench.start(0, true);
         bench.alter("t-0", &[0, 1, 2]);
-        assert_eq!(bench.state("t-0"), "I[0,1,2] L1", "CT-63, BR-50");
+        assert_eq!(bench.state("t-0"), "I[0,1,2] L1");
     }
 
     #[test]
@@ -317,17 +317,17 @@ mod tests {
             bench.stop(broker);
         }
         bench.start(1, false);
-        assert_eq!(bench.state("t-0"), "I[] L- E[2,3] K[3]", "CT-64, BR-51");
+        assert_eq!(bench.state("t-0"), "I[] L- E[2,3] K[3]");
         bench.start(0, false);
         bench.start(2, false);
-        assert_eq!(bench.state("t-0"), "I[] L- E[3] K[3]", "CT-65");
+        assert_eq!(bench.state("t-0"), "I[] L- E[3] K[3]");
         bench.start(3, false);
-        assert_eq!(bench.state("t-0"), "I[3] L3", "CT-65");
+        assert_eq!(bench.state("t-0"), "I[3] L3");
     }
 
     #[test]
     fn a_leader_crashes_and_returns() {
-        // Golden trace A; record by record as in recording b.
+        // Record by record as in recording a_crashed_leader_returns_and_is_preferred.
         let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         let mut end = bench.end();
         let mut news = |bench: &Bench| {
@@ -349,7 +349,7 @@ mod tests {
 
     #[test]
     fn what_elr_buys() {
-        // Golden trace B: lost in the order 2, 3, 1, back in the order 2, 3, 1.
+        // Lost in the order 2, 3, 1, back in the order 2, 3, 1.
         let with = [
             "I[1,3] L1 le0 pe1",
             "I[1] L1 E[3] le0 pe2",
@@ -389,7 +389,6 @@ mod tests {
 
     #[test]
     fn the_last_of_two_returns_cleanly_or_not() {
-        // Golden trace C.
         for (clean, expected) in [(true, "R[1,2] I[1] L1 le2 pe3"), (false, "R[1,2] I[1] L1 rec le2 pe4")] {
             let mut bench = cluster(&[1, 2], &[1, 2], &[]);
             bench.fence(2);
@@ -404,7 +403,7 @@ mod tests {
 
     #[test]
     fn all_stop_cleanly_record_by_record() {
-        // Recording d: RF 3, min ISR 2.
+        // Recording stopped_one_by_one_and_started_again: RF 3, min ISR 2.
         let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         let end = bench.end();
         for broker in [3, 2, 1] {
@@ -440,7 +439,7 @@ mod tests {
 
     #[test]
     fn all_crash_record_by_record() {
-        // Recording k: as before, but nobody leaves a marker.
+        // Recording all_killed_and_the_last_known_leader_leads: as before, but nobody leaves a marker.
         let mut bench = cluster(&[1, 2, 3], &[1, 2, 3], MIN_2);
         for broker in [3, 2, 1] {
             bench.fence(broker);
@@ -468,7 +467,7 @@ mod tests {
 
     #[test]
     fn a_broker_that_stopped_is_fenced_a_second_time_when_its_session_ends() {
-        // Recordings d, e, f, j, o, w.
+        // Observed on 4.3.1.
         let mut bench = cluster(&[1, 2], &[1, 2], &[]);
         bench.stop(2);
         let end = bench.end();
@@ -493,7 +492,6 @@ mod tests {
 
     #[test]
     fn without_its_rule_an_uncleanly_stopped_broker_keeps_its_place() {
-        // M-16
         let mut bench = cluster(&[1, 2], &[1, 2], MIN_2);
         bench.config.rules.switch_off(Rule::UncleanShutdownLeavesElr);
         bench.fence(2);
@@ -503,7 +501,6 @@ mod tests {
 
     #[test]
     fn without_its_rule_any_live_replica_is_elected() {
-        // M-20
         let mut bench = cluster(&[1, 2], &[1, 2], &[]);
         bench.config.rules.switch_off(Rule::UncleanElectionNeedsConsent);
         bench.alter("t-0", &[1]);

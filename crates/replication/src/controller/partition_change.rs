@@ -413,136 +413,191 @@ mod tests {
 
     /// The record's fields, or "none", and the partition after it.
     #[track_caller]
-    fn check(id: &str, given: Given, record: &str, after: &str) {
+    fn check(kafka_test: &str, given: Given, record: &str, after: &str) {
         let (before, built) = build(&given);
         let found = built.change.as_ref().map_or("none".into(), print_change);
-        assert_eq!(found, record, "{id}");
+        assert_eq!(found, record, "{kafka_test}");
         let merged = built.change.map_or(before.clone(), |change| before.merge(&change));
-        assert_eq!(print(&merged), after, "{id}");
+        assert_eq!(print(&merged), after, "{kafka_test}");
     }
 
     #[test]
     fn the_leader_is_the_first_eligible_of_the_assignment() {
         let foo = FOO.partition;
         let moved = "R[2,1,3] I[2,1,3] L2 le101 pe201";
-        check("CT-01", Given { election: Preferred, ..FOO }, "leader [2]", moved);
+        check("testElectLeader", Given { election: Preferred, ..FOO }, "leader [2]", moved);
         for election in [Online, Unclean] {
-            check("CT-02", Given { election, ..FOO }, "none", foo);
+            check("testElectLeader", Given { election, ..FOO }, "none", foo);
             let given = Given { election, isr: Some(&[1, 3]), ..FOO };
-            check("CT-03", given, "isr [1,3]", "R[2,1,3] I[1,3] L1 le100 pe201");
+            check("testElectLeader", given, "isr [1,3]", "R[2,1,3] I[1,3] L1 le100 pe201");
         }
         let given = Given { isr: Some(&[3]), ..FOO };
-        check("CT-04", given, "isr [3] leader [-1]", "R[2,1,3] I[3] L- le101 pe201");
+        check("testElectLeader", given, "isr [3] leader [-1]", "R[2,1,3] I[3] L- le101 pe201");
         let given = Given { election: Unclean, ..given };
         let after = "R[2,1,3] I[2] L2 rec le101 pe201";
-        check("CT-05", given, "isr [2] leader [2] Recovering", after);
+        check("testElectLeader", given, "isr [2] leader [2] Recovering", after);
         let given = Given { election: Unclean, isr: Some(&[4]), replicas: Some(&[2, 1, 3, 4]), ..FOO };
         let after = "R[2,1,3,4] I[4] L4 le101 pe201";
-        check("CT-06", given, "isr [4] leader [4] replicas [2,1,3,4]", after);
+        check("testElectLeader", given, "isr [4] leader [4] replicas [2,1,3,4]", after);
         for election in [Preferred, Online, Unclean] {
-            check("CT-07", Given { election, ..BAZ }, "none", BAZ.partition);
+            check("testElectLeader", Given { election, ..BAZ }, "none", BAZ.partition);
         }
     }
 
     #[test]
     fn the_leader_epoch_rises_with_the_leader_and_with_a_dropped_replica_but_not_with_the_isr() {
         let given = Given { isr: Some(&[2, 3]), ..FOO };
-        check("CT-08", given, "isr [2,3] leader [2]", "R[2,1,3] I[2,3] L2 le101 pe201");
+        check("testIsrChangeAndLeaderChange", given, "isr [2,3] leader [2]", "R[2,1,3] I[2,3] L2 le101 pe201");
         let shrunk = Given { isr: Some(&[2, 1]), ..FOO };
-        check("CT-09", shrunk, "isr [2,1]", "R[2,1,3] I[2,1] L1 le100 pe201");
+        check("testIsrChangeDoesntBumpLeaderEpoch", shrunk, "isr [2,1]", "R[2,1,3] I[2,1] L1 le100 pe201");
         for metadata_version in [8, 11] {
             let given = Given { metadata_version, ..shrunk };
-            check("CT-10", given, "isr [2,1] leader [1]", "R[2,1,3] I[2,1] L1 le101 pe201");
+            check("testLeaderEpochBumpOnIsrShrink", given, "isr [2,1] leader [1]", "R[2,1,3] I[2,1] L1 le101 pe201");
         }
         for metadata_version in [8, 11, 12, 23] {
             let given = Given { metadata_version, isr: Some(&[2, 1, 3, 4]), ..FOO };
-            check("CT-11", given, "isr [2,1,3,4]", "R[2,1,3] I[2,1,3,4] L1 le100 pe201");
+            check("testNoLeaderEpochBumpOnIsrExpansion", given, "isr [2,1,3,4]", "R[2,1,3] I[2,1,3,4] L1 le100 pe201");
         }
         let given = Given { replicas: Some(&[2, 1, 4]), ..FOO };
-        check("CT-12", given, "leader [1] replicas [2,1,4]", "R[2,1,4] I[2,1,3] L1 le101 pe201");
+        check(
+            "testLeaderEpochBumpOnNewReplicaSetDisjoint",
+            given,
+            "leader [1] replicas [2,1,4]",
+            "R[2,1,4] I[2,1,3] L1 le101 pe201",
+        );
         let given = Given { replicas: Some(&[3, 2, 1]), ..FOO };
-        check("CT-13", given, "replicas [3,2,1]", "R[3,2,1] I[2,1,3] L1 le100 pe201");
+        check("testReassignmentRearrangesReplicas", given, "replicas [3,2,1]", "R[3,2,1] I[2,1,3] L1 le100 pe201");
     }
 
     #[test]
     fn any_change_completes_a_reassignment_whose_replicas_are_in_sync() {
         let given = Given { isr: Some(&[1, 2, 3, 4]), ..BAR };
         let record = "isr [2,3,4] leader [2] replicas [2,3,4] removing [] adding []";
-        check("CT-14", given, record, "R[2,3,4] I[2,3,4] L2 le101 pe201");
+        check("testIsrEnlargementCompletesReassignment", given, record, "R[2,3,4] I[2,3,4] L2 le101 pe201");
         let reverted = Given { replicas: Some(&[1, 2, 3]), removing: Some(&[]), adding: Some(&[]), ..BAR };
         let record = "leader [1] replicas [1,2,3] removing [] adding []";
-        check("CT-15", reverted, record, "R[1,2,3] I[1,2,3] L1 le101 pe201");
+        check("testRevertReassignment", reverted, record, "R[1,2,3] I[1,2,3] L1 le101 pe201");
         let given = Given { replicas: Some(&[1, 2, 3]), removing: Some(&[3]), ..FOO };
         let record = "isr [2,1] leader [1] replicas [1,2]";
-        check("CT-16", given, record, "R[1,2] I[2,1] L1 le101 pe201");
+        check("testRemovingReplicaReassignment", given, record, "R[1,2] I[2,1] L1 le101 pe201");
         let given = Given { replicas: Some(&[1, 2, 3, 4]), adding: Some(&[4]), ..FOO };
         let after = "R[1,2,3,4] I[2,1,3] L1 ad[4] le100 pe201";
-        check("CT-17", given, "replicas [1,2,3,4] adding [4]", after);
+        check("testAddingReplicaReassignment", given, "replicas [1,2,3,4] adding [4]", after);
         let given =
             Given { partition: "R[2,3,0,1] I[0,1] L0 rm[0,1] ad[2,3]", ok: &[], isr: Some(&[0, 1, 2, 3]), ..FOO };
         let record = "isr [2,3] leader [-1] replicas [2,3] removing [] adding []";
-        check("CT-23", given, record, "R[2,3] I[2,3] L- le1 pe1");
+        check(
+            "testStoppedLeaderIsDemotedAfterReassignmentCompletesEvenIfNoNewEligibleLeaders",
+            given,
+            record,
+            "R[2,3] I[2,3] L- le1 pe1",
+        );
     }
 
     #[test]
     fn an_unclean_leader_is_the_whole_isr_and_recovering() {
         let given = Given { partition: "R[2,1,3] I[] L- E[3] K[2]", ok: &[1], elr: true, election: Unclean, ..FOO };
         let record = "isr [1] leader [1] elr [] lastKnownElr [] Recovering";
-        check("CT-18", given, record, "R[2,1,3] I[1] L1 rec le1 pe1");
+        check("testUncleanLeaderElection", given, record, "R[2,1,3] I[1] L1 rec le1 pe1");
         let given = Given { partition: "R[2,1,3] I[3] L-", elr: false, ..given };
-        check("CT-19", given, "isr [1] leader [1] Recovering", "R[2,1,3] I[1] L1 rec le1 pe1");
+        check("testUncleanLeaderElection", given, "isr [1] leader [1] Recovering", "R[2,1,3] I[1] L1 rec le1 pe1");
         let given = Given { partition: "R[1,2,3] I[2,3] L-", ..given };
-        check("CT-22", given, "isr [1] leader [1] Recovering", "R[1,2,3] I[1] L1 rec le1 pe1");
+        check(
+            "testUncleanSetsLeaderRecoveringState",
+            given,
+            "isr [1] leader [1] Recovering",
+            "R[1,2,3] I[1] L1 rec le1 pe1",
+        );
     }
 
     #[test]
     fn a_clean_change_of_leader_leaves_the_recovery_state_alone() {
         let given = Given { partition: "R[1,2,3] I[1] L1 rec", ok: &[], isr: Some(&[]), ..FOO };
-        check("CT-20", given, "leader [-1]", "R[1,2,3] I[1] L- rec le1 pe1");
+        check("testChangeInLeadershipDoesNotChangeRecoveryState", given, "leader [-1]", "R[1,2,3] I[1] L- rec le1 pe1");
         let given = Given { partition: "R[1,2,3] I[1] L- rec le1 pe1", ok: &[1], isr: None, ..given };
-        check("CT-21", given, "leader [1]", "R[1,2,3] I[1] L1 rec le2 pe2");
+        check("testChangeInLeadershipDoesNotChangeRecoveryState", given, "leader [1]", "R[1,2,3] I[1] L1 rec le2 pe2");
     }
 
     #[test]
     fn the_elr_takes_who_leaves_the_isr_for_below_min_isr() {
         let given = Given { partition: "R[1,2,3,4] I[1,2,3,4] L1", isr: Some(&[1, 2]), ..ELR };
-        check("CT-24", given, "isr [1,2] elr [3,4]", "R[1,2,3,4] I[1,2] L1 E[3,4] le0 pe1");
+        check(
+            "testEligibleLeaderReplicas_IsrShrinkBelowMinISR",
+            given,
+            "isr [1,2] elr [3,4]",
+            "R[1,2,3,4] I[1,2] L1 E[3,4] le0 pe1",
+        );
         let given = Given { partition: "R[1,2,3,4] I[1,2] L1 E[3]", isr: Some(&[1, 2, 3]), ..ELR };
-        check("CT-25", given, "isr [1,2,3] elr []", "R[1,2,3,4] I[1,2,3] L1 le0 pe1");
+        check(
+            "testEligibleLeaderReplicas_IsrExpandAboveMinISR",
+            given,
+            "isr [1,2,3] elr []",
+            "R[1,2,3,4] I[1,2,3] L1 le0 pe1",
+        );
         let given = Given { partition: "R[1,2,3,4] I[1] L1 E[3]", isr: Some(&[1, 4]), ..ELR };
-        check("CT-26", given, "isr [1,4]", "R[1,2,3,4] I[1,4] L1 E[3] le0 pe1");
+        check(
+            "testEligibleLeaderReplicas_IsrAddNewMemberNotInELR",
+            given,
+            "isr [1,4]",
+            "R[1,2,3,4] I[1,4] L1 E[3] le0 pe1",
+        );
         let given = Given { partition: "R[1,2,3,4] I[1] L1 E[2,3]", unclean_shutdown: &[3], ..ELR };
-        check("CT-27", given, "elr [2]", "R[1,2,3,4] I[1] L1 E[2] le0 pe1");
+        check(
+            "testEligibleLeaderReplicas_RemoveUncleanShutdownReplicasFromElr",
+            given,
+            "elr [2]",
+            "R[1,2,3,4] I[1] L1 E[2] le0 pe1",
+        );
     }
 
     #[test]
     fn with_an_empty_isr_the_elr_elects_and_then_the_last_known_leader() {
         let given = Given { partition: "R[1,2,3,4] I[1] L1 E[3]", ok: &[2, 3, 4], isr: Some(&[]), ..ELR };
         let after = "R[1,2,3,4] I[3] L3 E[1] le1 pe1";
-        check("CT-28", given, "isr [3] leader [3] elr [1]", after);
+        check("testEligibleLeaderReplicas_ElrCanBeElected", given, "isr [3] leader [3] elr [1]", after);
         let all_die = Given { partition: "R[1,2,3,4] I[1,2,3,4] L1", ok: &[], isr: Some(&[]), ..ELR };
         let record = "isr [] leader [-1] elr [1,2,3,4] lastKnownElr [1]";
         let after = "R[1,2,3,4] I[] L- E[1,2,3,4] K[1] le1 pe1";
-        check("CT-29", all_die, record, after);
+        check("testEligibleLeaderReplicas_IsrCanShrinkToZero", all_die, record, after);
         let given = Given { partition: after, unclean_shutdown: &[2], isr: None, ..all_die };
-        check("CT-30", given, "elr [1,3,4]", "R[1,2,3,4] I[] L- E[1,3,4] K[1] le1 pe2");
+        check(
+            "testEligibleLeaderReplicas_IsrCanShrinkToZero",
+            given,
+            "elr [1,3,4]",
+            "R[1,2,3,4] I[] L- E[1,3,4] K[1] le1 pe2",
+        );
         let given = Given { partition: "R[1,2,3,4] I[] L- K[1]", election: Preferred, ..ELR };
         let record = "isr [1] leader [1] lastKnownElr [] Recovering";
-        check("CT-31", given, record, "R[1,2,3,4] I[1] L1 rec le1 pe1");
+        check("testEligibleLeaderReplicas_ElectLastKnownLeader", given, record, "R[1,2,3,4] I[1] L1 rec le1 pe1");
         let blocked = "R[1,2,3,4] I[] L- E[3] K[1] le0 pe0";
-        check("CT-32", Given { partition: blocked, ok: &[1, 2, 4], ..ELR }, "none", blocked);
+        check(
+            "testEligibleLeaderReplicas_ElectLastKnownLeaderShouldFail",
+            Given { partition: blocked, ok: &[1, 2, 4], ..ELR },
+            "none",
+            blocked,
+        );
         for election in [Preferred, Online, Unclean] {
             let dead = "R[1,2,3,4] I[] L- K[1] le0 pe0";
-            check("CT-33", Given { partition: dead, ok: &[], election, ..ELR }, "none", dead);
+            check(
+                "testEligibleLeaderReplicas_NotEligibleLastKnownLeader",
+                Given { partition: dead, ok: &[], election, ..ELR },
+                "none",
+                dead,
+            );
         }
         let given = Given { partition: "R[1,2,3] I[1] L1 E[2]", ok: &[], ..ELR };
         let after = "R[1,2,3] I[1] L- E[2] K[1] le1 pe1";
-        check("CT-34", given, "leader [-1] lastKnownElr [1]", after);
+        check(
+            "testEligibleLeaderReplicas_lastKnownElrShouldBePopulatedWhenNoLeader",
+            given,
+            "leader [-1] lastKnownElr [1]",
+            after,
+        );
     }
 
     #[test]
     fn a_smaller_replication_factor_can_leave_a_ghost_in_the_elr() {
-        // controller.md 2.7: min ISR is counted over the assignment before the change.
+        // Min ISR is counted over the assignment before the change.
         let given =
             Given { partition: "R[1,2] I[1,2] L1", min_isr: 2, replicas: Some(&[1, 2]), removing: Some(&[2]), ..ELR };
         let record = "isr [1] leader [1] replicas [1] elr [2]";

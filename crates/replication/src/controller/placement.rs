@@ -214,30 +214,30 @@ mod tests {
 
     /// Places with these draws, each written as bound and value; all of them have to be used.
     #[track_caller]
-    fn check(id: &str, usable: &[UsableBroker], draws: &[(u32, u32)], expected: &[&[i32]]) {
+    fn check(kafka_test: &str, usable: &[UsableBroker], draws: &[(u32, u32)], expected: &[&[i32]]) {
         let mut left = draws.iter();
         let mut draw = |bound| {
-            let (expected, value) = left.next().expect("a draw that the vector lists");
-            assert_eq!(bound, *expected, "{id}");
+            let (expected, value) = left.next().expect("a draw that the case lists");
+            assert_eq!(bound, *expected, "{kafka_test}");
             *value
         };
         let (partitions, replicas) = (expected.len() as i32, expected[0].len() as i32);
         let placed = place(partitions, replicas, usable, &mut draw).expect("placed");
         let numbers = |ids: &Vec<BrokerId>| ids.iter().map(|id| id.0).collect::<Vec<_>>();
-        assert_eq!(placed.iter().map(numbers).collect::<Vec<_>>(), expected, "{id}");
-        assert_eq!(left.next(), None, "{id}");
+        assert_eq!(placed.iter().map(numbers).collect::<Vec<_>>(), expected, "{kafka_test}");
+        assert_eq!(left.next(), None, "{kafka_test}");
     }
 
     #[test]
     fn replicas_stripe_over_brokers_and_racks_with_fenced_ones_last() {
         check(
-            "CT-98",
+            "testAvoidFencedReplicaIfPossibleOnSingleRack",
             &brokers(None, &[0, 2, 3, 4], &[1]),
             &[(1, 0), (4, 2), (1, 0), (4, 3), (3, 0), (2, 1)],
             &[&[3, 4, 0, 2], &[4, 0, 2, 3], &[0, 2, 3, 4], &[2, 3, 4, 0], &[0, 4, 3, 2]],
         );
         check(
-            "CT-99",
+            "testPlacementOnFencedReplicaOnSingleRack",
             &brokers(None, &[2, 3], &[1]),
             &[(1, 0), (2, 1), (1, 0), (2, 1)],
             &[&[3, 2, 1], &[2, 3, 1], &[3, 2, 1], &[2, 3, 1]],
@@ -245,7 +245,7 @@ mod tests {
         let racks =
             [brokers(Some("1"), &[10, 11], &[]), brokers(Some("2"), &[21], &[20]), brokers(Some("3"), &[30, 31], &[])];
         check(
-            "CT-100",
+            "testRackListWithMultipleRacks",
             &racks.concat(),
             &[(2, 1), (1, 0), (1, 0), (2, 1), (3, 0)],
             &[&[11, 21, 31, 10], &[21, 30, 10, 20], &[31, 11, 21, 30]],
@@ -257,23 +257,28 @@ mod tests {
             brokers(Some("4"), &[41], &[40]),
         ];
         check(
-            "CT-101",
+            "testRackListWithInvalidRacks",
             &racks.concat(),
             &[(2, 1), (2, 1), (2, 0), (1, 0), (1, 0), (4, 3)],
             &[&[41, 11, 21, 30], &[10, 20, 31, 41], &[41, 21, 30, 11]],
         );
         check(
-            "CT-102",
+            "testSuccessfulPlacement",
             &brokers(None, &[0, 1, 2, 3], &[]),
             &[(4, 2), (1, 0), (4, 0), (3, 1), (2, 0)],
             &[&[2, 3, 0], &[3, 0, 1], &[0, 1, 2], &[1, 2, 3], &[1, 0, 2]],
         );
-        check("CT-105", &brokers(None, &[0], &[1]), &[(1, 0), (1, 0), (1, 0)], &[&[0], &[0], &[0]]);
+        check(
+            "testMultiPartitionTopicPlacementOnSingleUnfencedBroker",
+            &brokers(None, &[0], &[1]),
+            &[(1, 0), (1, 0), (1, 0)],
+            &[&[0], &[0], &[0]],
+        );
     }
 
     #[test]
     fn leaders_and_followers_spread_evenly() {
-        // CT-103, with the draws of Kafka's own test.
+        // With the draws of Kafka's own test.
         let mut random = Random::default();
         let mut draw = |bound| random.next_int(bound);
         let placed = place(200, 2, &brokers(None, &[0, 1, 2, 3], &[]), &mut draw).expect("placed");
@@ -300,7 +305,7 @@ mod tests {
 
     #[test]
     fn what_cannot_be_placed_is_refused_in_kafkas_words() {
-        // CT-104
+        // As Kafka's testAllBrokersFenced.
         let text = |replication_factor, usable: &[UsableBroker]| {
             place(1, replication_factor, usable, &mut |_| 0).expect_err("an error")
         };

@@ -88,17 +88,23 @@ mod tests {
 
     #[test]
     fn a_reassignment_completes_once_every_added_replica_is_in_sync() {
-        // CT-89 … CT-95: current, target, the ISR then, and the assignment and ISR after completion.
+        // Current, target, the ISR then, and the assignment and ISR after completion.
         type Case =
             (&'static str, &'static [i32], &'static [i32], &'static [i32], Option<(&'static [i32], &'static [i32])>);
         let cases: &[Case] = &[
-            ("CT-89", &[0, 1, 2], &[3, 4, 5], &[0, 1, 2, 3, 4, 5], Some((&[3, 4, 5], &[3, 4, 5]))),
-            ("CT-90", &[0, 1, 2], &[0, 1, 3], &[0, 1, 2, 3], Some((&[0, 1, 3], &[0, 1, 3]))),
-            ("CT-91", &[0, 1, 2], &[0, 1, 3], &[0, 2, 3], Some((&[0, 1, 3], &[0, 3]))),
-            ("CT-92", &[0, 1, 2], &[0, 1, 3], &[2, 3], Some((&[0, 1, 3], &[3]))),
-            ("CT-93", &[0, 1, 2], &[0, 1, 3], &[0, 1, 2], None),
-            ("CT-94", &[0, 1, 2, 3], &[1, 2, 3, 4, 5], &[0, 1, 2, 4, 5], Some((&[1, 2, 3, 4, 5], &[1, 2, 4, 5]))),
-            ("CT-95", &[0, 1, 2, 3, 4], &[2, 3, 4, 5], &[0, 1, 2, 3, 5], None),
+            ("all replicas new", &[0, 1, 2], &[3, 4, 5], &[0, 1, 2, 3, 4, 5], Some((&[3, 4, 5], &[3, 4, 5]))),
+            ("one replica new", &[0, 1, 2], &[0, 1, 3], &[0, 1, 2, 3], Some((&[0, 1, 3], &[0, 1, 3]))),
+            ("one kept replica lags", &[0, 1, 2], &[0, 1, 3], &[0, 2, 3], Some((&[0, 1, 3], &[0, 3]))),
+            ("all kept replicas lag", &[0, 1, 2], &[0, 1, 3], &[2, 3], Some((&[0, 1, 3], &[3]))),
+            ("the new replica lags", &[0, 1, 2], &[0, 1, 3], &[0, 1, 2], None),
+            (
+                "more replicas",
+                &[0, 1, 2, 3],
+                &[1, 2, 3, 4, 5],
+                &[0, 1, 2, 4, 5],
+                Some((&[1, 2, 3, 4, 5], &[1, 2, 4, 5])),
+            ),
+            ("fewer replicas", &[0, 1, 2, 3, 4], &[2, 3, 4, 5], &[0, 1, 2, 3, 5], None),
         ];
         for (id, current, target, isr, completed) in cases {
             let mut replicas = at_rest(current, current).started(&ids(target));
@@ -123,10 +129,10 @@ mod tests {
         };
         for removing in [&[2][..], &[]] {
             let reverted = running(&[4, 5, 2], removing).reverted();
-            assert_eq!(reverted, (at_rest(&[3, 2, 1], &[2]), false), "CT-96");
+            assert_eq!(reverted, (at_rest(&[3, 2, 1], &[2]), false));
         }
         let reverted = running(&[4, 5], &[2]).reverted();
-        assert_eq!(reverted, (at_rest(&[3, 2, 1], &[3]), true), "CT-97");
+        assert_eq!(reverted, (at_rest(&[3, 2, 1], &[3]), true));
     }
 
     #[test]
@@ -134,7 +140,7 @@ mod tests {
         let started = at_rest(&[3, 2, 1], &[3, 2, 1]).started(&ids(&[0, 2, 1]));
         assert_eq!(started.assigned, ids(&[0, 2, 1, 3]));
         assert_eq!((started.removing, started.adding), (ids(&[3]), ids(&[0])));
-        // What is under way counts as current: CT-87.
+        // What is under way counts as current.
         let second = Replicas {
             assigned: ids(&[2, 3, 0, 1]),
             removing: ids(&[0, 1]),

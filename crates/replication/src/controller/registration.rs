@@ -71,7 +71,7 @@ mod tests {
 
     #[test]
     fn a_registration_sent_again_changes_nothing_and_a_new_incarnation_gets_a_new_epoch() {
-        // CT-119
+        // As Kafka's ClusterControlManagerTest.testReRegistrationAndBrokerEpoch.
         let mut bench = Bench::new(&[]);
         bench.register_as(1, 7, None);
         let first = bench.epoch(1);
@@ -88,7 +88,7 @@ mod tests {
 
     #[test]
     fn a_marker_of_the_registered_epoch_tells_a_clean_shutdown() {
-        // CT-120: the ELR keeps a broker that stopped cleanly; the flag of controlled shutdown is gone with either.
+        // The ELR keeps a broker that stopped cleanly; the flag of controlled shutdown is gone with either.
         for (clean, elr) in [(true, "I[1] L1 E[2]"), (false, "I[1] L1")] {
             let mut bench = Bench::new(&[]);
             bench.join(&[1, 2]);
@@ -104,7 +104,7 @@ mod tests {
 
     #[test]
     fn a_restarted_broker_waits_until_its_old_session_is_over() {
-        // CT-122
+        // As Kafka's testDuplicateBrokerRegistrationWithActiveOldBroker.
         let mut bench = Bench::new(&[("broker.session.timeout.ms", "1000")]);
         bench.join(&[1]);
         bench.wait(500);
@@ -117,7 +117,7 @@ mod tests {
 
     #[test]
     fn only_the_age_of_the_last_contact_counts() {
-        // CT-123: a fenced broker this controller never heard of, and one in controlled shutdown.
+        // A fenced broker this controller never heard of, and one in controlled shutdown.
         let mut bench = Bench::new(&[]);
         bench.register(1, None);
         bench.restart_controller();
@@ -143,7 +143,6 @@ mod tests {
 
     #[test]
     fn without_its_rules_a_restarted_leader_goes_on_in_its_epoch() {
-        // M-22
         let mut bench = Bench::new(&[]);
         bench.config.rules.switch_off(Rule::OldSessionEndsFirst);
         bench.config.rules.switch_off(Rule::NewIncarnationLeavesIsr);

@@ -293,9 +293,9 @@ mod tests {
         let mut bench = Bench::new(&[("default.replication.factor", "3")]);
         let text = "Unable to replicate the partition 3 time(s): All brokers are currently fenced, or have all their log \
                     directories cordoned.";
-        // CT-76
+        // As Kafka's testCreateTopics.
         refused(&mut bench, "foo", automatic(-1, -1), ErrorCode::InvalidReplicationFactor, text);
-        // A shutting-down broker is hidden from the placer: see the note of CT-77.
+        // A shutting-down broker is hidden from the placer.
         bench.join(&[0]);
         bench.register(1, None);
         bench.create("other", &[&[0]], &[]);
@@ -305,7 +305,7 @@ mod tests {
 
     #[test]
     fn a_placement_without_an_active_broker_is_refused() {
-        // CT-77: the registration says "controlled shutdown", the heartbeats do not, as after a restart of the controller.
+        // The registration says "controlled shutdown", the heartbeats do not, as after a restart of the controller.
         let mut bench = Bench::new(&[]);
         bench.join(&[0]);
         bench.register(1, None);
@@ -320,7 +320,7 @@ mod tests {
 
     #[test]
     fn the_first_active_replica_leads_and_the_others_start_outside_the_isr() {
-        // CT-78
+        // As Kafka's testCreateTopicsISRInvariants.
         let mut bench = Bench::new(&[]);
         bench.join(&[0, 1]);
         bench.register(2, None);
@@ -332,7 +332,7 @@ mod tests {
 
     #[test]
     fn an_assignment_is_checked_from_the_lowest_broker_up() {
-        // CT-79
+        // As Kafka's testValidateBadManualPartitionAssignments.
         let mut bench = Bench::new(&[]);
         bench.join(&[0, 1, 2]);
         bench.register(5, None);

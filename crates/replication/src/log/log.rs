@@ -329,7 +329,7 @@ mod tests {
         assert_eq!(log.log_end_offset(), Offset(2));
     }
 
-    /// BR-70: epochs 19@27, LEO 29; leader epoch 20 begins at 29 without a record.
+    /// Epochs 19@27, LEO 29; leader epoch 20 begins at 29 without a record.
     #[test]
     fn truncating_to_or_past_the_end_forgets_an_epoch_without_records() {
         for target in [29, 30] {
@@ -342,7 +342,7 @@ mod tests {
         }
     }
 
-    /// BR-103: batches of epochs 1, 2, 2, 3; the cache has lost what is above 2@1.
+    /// Batches of epochs 1, 2, 2, 3; the cache has lost what is above 2@1.
     #[test]
     fn loading_after_an_unclean_stop_learns_epochs_from_the_batches() {
         let mut log = Log::default();
@@ -356,15 +356,15 @@ mod tests {
     }
 
     #[test]
-    fn br_71_an_empty_log_learns_the_epoch_of_what_it_copies() {
+    fn an_empty_log_learns_the_epoch_of_what_it_copies() {
         let mut log = Log::default();
         log.append(batch(0, 2, 42));
         assert_eq!(log.latest_epoch(), Some(LeaderEpoch(42)));
     }
 
-    /// BR-101: the recovery point moves with the flush, not with the loading.
+    /// The recovery point moves with the flush, not with the loading.
     #[test]
-    fn br_101_an_unclean_start_loads_every_record_and_flushes_none() {
+    fn an_unclean_start_loads_every_record_and_flushes_none() {
         for recovery_point in [10, 100] {
             let mut log = Log::default();
             for offset in 0..100 {

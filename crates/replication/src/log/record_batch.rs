@@ -152,7 +152,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cl_63_after_the_largest_sequence_number_comes_0() {
+    fn after_the_largest_sequence_number_comes_0() {
         for (from, by, to) in [(0, i32::MAX, i32::MAX), (i32::MAX, 100, 99), (i32::MAX, i32::MAX, i32::MAX - 1)] {
             assert_eq!(increment_sequence(from, by), to, "{from} + {by}");
         }

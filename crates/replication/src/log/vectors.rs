@@ -1,5 +1,5 @@
-//! BR-102, BR-104: what recovery makes of a log with garbage in it. BR-107, BR-110 to BR-113, BR-125, BR-127, BR-130 to BR-135, CL-68 to CL-72: what a log knows of its producers and their
-//! transactions. Offsets, sequences and epochs are those of the vectors.
+//! What recovery makes of a log with garbage in it. What a log knows of its producers and their
+//! transactions. Offsets, sequences and epochs follow Kafka's own tests of these.
 
 use std::sync::Arc;
 
@@ -93,7 +93,7 @@ const OUT_OF_ORDER: Result<i64, ErrorCode> = Err(ErrorCode::OutOfOrderSequenceNu
 const OLD_EPOCH: Result<i64, ErrorCode> = Err(ErrorCode::InvalidProducerEpoch);
 
 #[test]
-fn br_107_a_truncation_builds_what_is_known_anew() {
+fn a_truncation_builds_what_is_known_anew() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, 0, 1), data(1, 0, 1, 1)]);
     log.truncate_to(Offset(1), NOTHING_EXPIRES);
@@ -102,7 +102,7 @@ fn br_107_a_truncation_builds_what_is_known_anew() {
 }
 
 #[test]
-fn br_110_a_transaction_is_unstable_until_its_marker_is_committed() {
+fn a_transaction_is_unstable_until_its_marker_is_committed() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 4)]);
     append_by(&mut log, marker(1, 0, Commit, 0), MARKER).unwrap();
@@ -111,7 +111,7 @@ fn br_110_a_transaction_is_unstable_until_its_marker_is_committed() {
 }
 
 #[test]
-fn br_111_the_earliest_of_open_and_uncommitted_transactions_counts() {
+fn the_earliest_of_open_and_uncommitted_transactions_counts() {
     let mut log = Log::starting_at(Offset(99));
     append_all(&mut log, [transactional(1, 0, 0, 6), transactional(2, 0, 0, 4)]);
     assert_eq!(first_unstable(&mut log, 100), Some(99));
@@ -124,7 +124,7 @@ fn br_111_the_earliest_of_open_and_uncommitted_transactions_counts() {
 }
 
 #[test]
-fn br_112_the_index_names_what_was_aborted() {
+fn the_index_names_what_was_aborted() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 5), plain(3), transactional(2, 0, 0, 2)]);
     append_all(&mut log, [transactional(1, 0, 5, 4), transactional(3, 0, 0, 3), plain(2)]);
@@ -167,9 +167,9 @@ fn the_index_is_cut_with_the_log_and_a_recovery_writes_it_again() {
     assert_eq!(log.aborted.aborted().len(), 1);
 }
 
-/// BR-125, CL-72: no copy is looked for at this level, so the batch of sequence 1 is another one.
+/// No copy is looked for at this level, so the batch of sequence 1 is another one.
 #[test]
-fn br_125_sequences_follow_each_other_and_epochs_only_rise() {
+fn sequences_follow_each_other_and_epochs_only_rise() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, 0, 1), data(1, 0, 1, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 1, 2)), OUT_OF_ORDER);
@@ -178,9 +178,9 @@ fn br_125_sequences_follow_each_other_and_epochs_only_rise() {
     assert_eq!(append(&mut log, data(1, 0, 0, 1)), OLD_EPOCH);
 }
 
-/// BR-126, CL-68.
+/// As Kafka's UnifiedLogTest.testDuplicateAppends.
 #[test]
-fn br_126_one_of_the_last_five_batches_is_recognised() {
+fn one_of_the_last_five_batches_is_recognised() {
     let mut log = Log::default();
     append_all(&mut log, (0..=5).map(|sequence| data(1, 0, sequence, 1)));
     append_all(&mut log, [data(1, 0, 6, 3)]);
@@ -191,34 +191,33 @@ fn br_126_one_of_the_last_five_batches_is_recognised() {
     assert_eq!(log.log_end_offset(), Offset(9));
 }
 
-/// BR-127.
 #[test]
-fn br_127_a_follower_copies_what_its_leader_has() {
+fn a_follower_copies_what_its_leader_has() {
     let mut log = Log::default();
     copy(&mut log, data(1, 0, 0, 2));
     copy(&mut log, data(1, 0, 0, 2));
     assert_eq!(log.log_end_offset(), Offset(4));
 }
 
-/// CL-69.
+/// As Kafka's UnifiedLogTest.testNonSequentialAppend.
 #[test]
-fn cl_69_a_gap_is_refused() {
+fn a_gap_is_refused() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, 0, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 2, 1)), OUT_OF_ORDER);
 }
 
-/// BR-128, CL-70.
+/// As Kafka's UnifiedLogTest.testOldProducerEpoch.
 #[test]
-fn br_128_an_old_epoch_is_refused() {
+fn an_old_epoch_is_refused() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 1, 0, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 1, 1)), OLD_EPOCH);
 }
 
-/// BR-129, CL-71.
+/// As Kafka's ProducerStateManagerTest.testProducerSequenceWrapAround.
 #[test]
-fn br_129_after_the_largest_sequence_number_comes_0() {
+fn after_the_largest_sequence_number_comes_0() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, i32::MAX, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 1, 1)), OUT_OF_ORDER);
@@ -236,7 +235,7 @@ fn a_batch_may_itself_reach_over_the_largest_sequence_number() {
 }
 
 #[test]
-fn br_130_a_marker_alone_makes_a_producer_known_by_its_epoch() {
+fn a_marker_alone_makes_a_producer_known_by_its_epoch() {
     let mut log = Log::default();
     append_by(&mut log, marker(1, 2, Commit, 0), MARKER).unwrap();
     assert_eq!(known(&log, 1), Some((2, NO_SEQUENCE)));
@@ -246,7 +245,7 @@ fn br_130_a_marker_alone_makes_a_producer_known_by_its_epoch() {
 }
 
 #[test]
-fn br_131_a_marker_of_a_new_epoch_makes_sequences_begin_again() {
+fn a_marker_of_a_new_epoch_makes_sequences_begin_again() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 1), transactional(1, 0, 1, 1)]);
     append_by(&mut log, marker(1, 1, Abort, 0), MARKER).unwrap();
@@ -256,14 +255,14 @@ fn br_131_a_marker_of_a_new_epoch_makes_sequences_begin_again() {
 }
 
 #[test]
-fn br_132_a_batch_outside_the_open_transaction_is_refused() {
+fn a_batch_outside_the_open_transaction_is_refused() {
     let mut log = Log::default();
     append_all(&mut log, [transactional(1, 0, 0, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 1, 1)), Err(ErrorCode::InvalidTxnState));
 }
 
 #[test]
-fn br_133_a_follower_takes_gaps() {
+fn a_follower_takes_gaps() {
     let mut log = Log::default();
     append_all(&mut log, [data(1, 0, 0, 1)]);
     assert_eq!(append(&mut log, data(1, 0, 3, 1)), OUT_OF_ORDER);
@@ -272,7 +271,7 @@ fn br_133_a_follower_takes_gaps() {
 }
 
 #[test]
-fn br_134_of_a_forgotten_producer_any_sequence_is_taken() {
+fn of_a_forgotten_producer_any_sequence_is_taken() {
     let mut log = Log::default();
     append_all(&mut log, [aged(1, 0, 0, 1, 500)]);
     assert_eq!(append(&mut log, aged(1, 0, 2, 1, 500)), OUT_OF_ORDER);
@@ -292,7 +291,7 @@ fn a_producer_with_an_open_transaction_is_not_forgotten() {
 }
 
 #[test]
-fn br_135_a_coordinator_of_the_past_is_refused() {
+fn a_coordinator_of_the_past_is_refused() {
     let mut log = Log::default();
     for coordinator_epoch in [1, 1, 2] {
         append_by(&mut log, marker(1, 0, Commit, coordinator_epoch), MARKER).unwrap();
@@ -314,7 +313,7 @@ fn a_marker_needs_an_epoch_that_is_not_older_or_under_version_2_a_newer_one() {
     }
 }
 
-/// 7.6: a snapshot holds the last batch of each producer. After a clean stop and after a crash, which leaves none that counts.
+/// A snapshot holds the last batch of each producer. After a clean stop and after a crash, which leaves none that counts.
 #[test]
 fn after_a_restart_only_the_last_batch_is_recognised() {
     for clean in [true, false] {
@@ -346,7 +345,7 @@ fn an_expired_producer_is_not_loaded_nor_replayed_right_after_the_start() {
     assert_eq!(append(&mut log, aged(1, 0, 7, 1, 20)), Ok(1));
 }
 
-/// 7.6: entries of truncated batches disappear, others come from the snapshot below the cut and the log above it.
+/// Entries of truncated batches disappear, others come from the snapshot below the cut and the log above it.
 #[test]
 fn a_truncation_after_a_restart_goes_back_to_the_snapshot() {
     let mut log = Log::default();
@@ -387,7 +386,7 @@ fn with_garbage(records: i64, corrupt: &[i64]) -> Log {
 
 /// Random bytes behind the last record are no batch that can be read: they stand here as a corrupt one.
 #[test]
-fn br_102_garbage_behind_the_last_record_is_cut_off_and_every_record_is_there() {
+fn garbage_behind_the_last_record_is_cut_off_and_every_record_is_there() {
     let mut log = with_garbage(101, &[100]);
     log.load(false, Offset::ZERO, NOTHING_EXPIRES);
     assert_eq!(log.log_end_offset(), Offset(100));
@@ -405,7 +404,7 @@ fn br_102_garbage_behind_the_last_record_is_cut_off_and_every_record_is_there() 
 }
 
 #[test]
-fn br_104_a_log_cut_below_its_start_begins_anew_there() {
+fn a_log_cut_below_its_start_begins_anew_there() {
     let mut log = with_garbage(5, &[2]);
     log.load(false, Offset(4), NOTHING_EXPIRES);
     assert_eq!((log.log_start_offset(), log.log_end_offset()), (Offset(4), Offset(4)));

@@ -123,7 +123,6 @@ mod tests {
         assert_eq!(replica.update_fetch_state(fetch, Some(BrokerEpoch(2)), &Rules::default()), Ok(()));
     }
 
-    /// BR-31
     #[test]
     fn reaching_the_end_of_the_previous_fetch_counts_as_caught_up_then() {
         let mut replica = Replica::new(BrokerId(2));
@@ -138,7 +137,6 @@ mod tests {
         assert_eq!(replica.last_fetch_leader_log_end_offset, Offset(15));
     }
 
-    /// BR-30
     #[test]
     fn a_fetch_of_an_earlier_life_of_the_broker_is_refused() {
         let mut replica = Replica::new(BrokerId(2));
@@ -160,7 +158,7 @@ mod tests {
         assert_eq!(replica.log_end_offset, Offset(7));
     }
 
-    /// BR-58: leo 10, log start 1, the leader's end at the election 11.
+    /// Leo 10, log start 1, the leader's end at the election 11.
     #[test]
     fn a_leader_elected_again_remembers_its_followers() {
         for in_isr in [true, false] {
@@ -174,7 +172,6 @@ mod tests {
         }
     }
 
-    /// BR-59
     #[test]
     fn a_new_leader_knows_nothing_of_its_followers() {
         for in_isr in [true, false] {
@@ -187,7 +184,7 @@ mod tests {
         }
     }
 
-    /// BR-35, BR-36, BR-37, BR-38: lag limit 100 ms, the leader's end is 20.
+    /// Lag limit 100 ms, the leader's end is 20.
     #[test]
     fn a_follower_is_out_of_sync_by_time_not_by_number_of_records() {
         let in_sync = |fetches: &[(u64, i64)], at| {

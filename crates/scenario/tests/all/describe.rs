@@ -1,4 +1,4 @@
-//! `describe` prints what Kafka 4.3 printed in the same states (oracle 4.13; controller 9.1).
+//! `describe` prints what Kafka 4.3 printed in the same states (observed on 4.3.1; TopicCommand).
 
 use scenario::printed::topics::{Described, describe};
 use scenario::runner::run;

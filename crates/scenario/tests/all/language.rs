@@ -244,7 +244,7 @@ fn another_acks_is_another_producer() {
     );
 }
 
-/// CL-06, CL-07: the defaults of a Java producer, and what switches idempotence off.
+/// The defaults of a Java producer, and what switches idempotence off.
 #[test]
 fn a_producer_is_idempotent_unless_it_cannot_be() {
     for (line, expected) in [

@@ -1,4 +1,4 @@
-//! What Kafka's tools print, by the layouts of the specification (controller.md 9.1 to 9.3, clients.md 9.2 to 9.4) and, where
+//! What Kafka's tools print, by the format strings in their sources and, where
 //! Kafka 4.3.1 was seen to print something else, by the recordings of the lab. Stories say it themselves, letter by letter: `expect printed` fails with what was printed.
 
 use scenario::language::error::Code;
@@ -170,7 +170,7 @@ expect printed "Error occurred: Could not match any topic-partitions with the sp
     );
 }
 
-/// Oracle 4.7: the texts of both errors.
+/// Observed on 4.3.1: the texts of both errors.
 #[test]
 fn an_election_says_who_was_elected_who_was_already_and_who_could_not() {
     check(
@@ -414,7 +414,7 @@ expect printed "Error while executing topic command : Attempted to add 2 additio
 
 #[test]
 fn a_record_that_is_sent_prints_nothing_and_one_that_fails_its_reason() {
-    // F13: retries=3, linger.ms=1000; F15: the layout of a warning, and of an error. Nothing listens to a Java console here.
+    // Retries=3, linger.ms=1000: the layout of a warning, and of an error. Nothing listens to a Java console here.
     let warned = |left: u32, at: &str, correlation: u32| {
         format!(
             "\"[1970-01-01 00:00:{at}] WARN [Producer clientId=shell] Got error produce response with correlation id \
@@ -491,12 +491,12 @@ print shell";
         ),
         "{printed}"
     );
-    // S2: it never learnt of the topic.
+    // It never learnt of the topic.
     let unknown = "org.apache.kafka.common.errors.TimeoutException: Topic t not present in metadata after 60000 ms.";
     assert_eq!(lines[1], unknown);
 }
 
-/// S12 and S18: the connection is closed after request.timeout.ms, the batch given up after delivery.timeout.ms.
+/// The connection is closed after request.timeout.ms, the batch given up after delivery.timeout.ms.
 #[test]
 fn a_batch_that_is_given_up_says_so_for_each_of_its_records() {
     let story = "cluster brokers=1
@@ -546,7 +546,7 @@ expect printed "v1" "Processed a total of 1 messages""#,
     );
 }
 
-/// clients.md 3.5: nothing of it is in the log, and it may be sent again.
+/// Nothing of it is in the log, and it may be sent again.
 #[test]
 fn a_corrupt_batch_is_refused() {
     check(

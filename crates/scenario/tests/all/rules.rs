@@ -1,11 +1,8 @@
 //! Each of Kafka's safety rules, switched off, turns an invariant red in a story that is kept; switched on, the same story
 //! finds nothing. `cargo test -p scenario --test all rules -- --nocapture` prints the table.
 //!
-//! The numbers are those of the specification's list of mutations. Without a switch are: M-10 (answers to an old process),
-//! because a connection ends with its process and an answer cannot outlive it, which is the network's doing and no rule of a
-//! handler; M-11 (fetched in this epoch), because here as in Kafka a follower is judged only while its fetch is handled, in
-//! the epoch it names, so that there is no line to take away. M-25 waits for the metadata quorum. The last, sequences without gaps, is in no
-//! list: its number is that of the hard case it belongs to.
+//! Two safeguards have no switch. An answer never reaches a later process of the same broker, because its connection ends with
+//! the process. And a follower is judged only while its Fetch is handled, in the epoch that Fetch names.
 
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -18,7 +15,6 @@ use scenario::story::Story;
 use simulation::invariant::Seen;
 
 struct Mutation {
-    number: &'static str,
     /// What is switched on again for the comparison. A story may switch off more: an older rule that a newer one covers.
     rules: &'static [&'static str],
     story: &'static str,
@@ -28,7 +24,7 @@ struct Mutation {
 enum Shows {
     /// Invariants that turn red.
     Findings(&'static [&'static str]),
-    /// L-7: after all harm has stopped a live replica does not rejoin the ISR. With the rule it does.
+    /// After all harm has stopped a live replica does not rejoin the ISR. With the rule it does.
     NeverRejoins,
 }
 
@@ -36,68 +32,57 @@ use Shows::{Findings, NeverRejoins};
 
 const MUTATIONS: &[Mutation] = &[
     Mutation {
-        number: "M-01",
         rules: &["truncation-by-epoch"],
         story: "without_truncation_by_epoch_a_follower_throws_away_committed_records",
         shows: Findings(&["I-10", "I-12"]),
     },
     // I-08 says nothing about what an unclean election leaves behind, and the fork needs one; I-07 does.
     Mutation {
-        number: "M-02",
         rules: &["divergence-names-epoch"],
         story: "without_the_epoch_in_the_answer_a_fork_stays_in_the_logs",
         shows: Findings(&["I-07"]),
     },
     Mutation {
-        number: "M-03",
         rules: &["fetch-fenced-by-leader-epoch"],
         story: "without_fencing_by_leader_epoch_a_follower_is_counted_and_then_truncates",
         shows: Findings(&["I-10", "I-12"]),
     },
     Mutation {
-        number: "M-04",
         rules: &["joins-from-epoch-start"],
         story: "without_the_epoch_start_test_a_lagging_replica_joins_the_isr",
         shows: Findings(&["I-13", "I-12"]),
     },
     Mutation {
-        number: "M-05",
         rules: &["joins-from-high-watermark"],
         story: "without_the_high_watermark_test_a_lagging_replica_joins_the_isr",
         shows: Findings(&["I-13", "I-12"]),
     },
     Mutation {
-        number: "M-06",
         rules: &["unknown-follower-holds-high-watermark"],
         story: "without_waiting_for_unknown_followers_a_new_leader_commits_alone",
         shows: Findings(&["I-11", "I-12"]),
     },
     Mutation {
-        number: "M-07",
         rules: &["leaving-member-holds-high-watermark"],
         story: "without_the_leaving_member_a_shrink_commits_too_early",
         shows: Findings(&["I-11", "I-12"]),
     },
     Mutation {
-        number: "M-08",
         rules: &["joining-member-holds-high-watermark"],
         story: "without_the_joining_member_an_expansion_commits_too_early",
         shows: Findings(&["I-11", "I-12"]),
     },
     Mutation {
-        number: "M-09",
         rules: &["isr-members-are-current", "proposes-current-incarnation", "fetch-from-current-incarnation"],
         story: "without_broker_epochs_a_restarted_broker_joins_on_old_merits",
         shows: Findings(&["I-17", "I-12"]),
     },
     Mutation {
-        number: "M-12",
         rules: &["new-epoch-restarts-fetching"],
         story: "without_a_fresh_start_in_each_epoch_a_follower_is_refused_for_ever",
         shows: NeverRejoins,
     },
     Mutation {
-        number: "M-13",
         rules: &["answer-is-for-present-offset"],
         story: "without_comparing_offsets_a_late_answer_leaves_a_hole",
         shows: Findings(&["I-01"]),
@@ -105,73 +90,61 @@ const MUTATIONS: &[Mutation] = &[
     // Records of the old epoch are cut again by the next fetch, so that I-07 and I-08 see nothing; an old answer that says
     // where to cut takes committed records.
     Mutation {
-        number: "M-14",
         rules: &["answer-is-for-present-epoch"],
         story: "without_comparing_epochs_a_late_answer_cuts_committed_records",
         shows: Findings(&["I-10", "I-13", "I-12"]),
     },
     Mutation {
-        number: "M-15",
         rules: &["min-isr-holds-high-watermark"],
         story: "without_the_frozen_high_watermark_a_record_is_committed_on_one_replica",
         shows: Findings(&["I-13", "I-12"]),
     },
     Mutation {
-        number: "M-16",
         rules: &["unclean-shutdown-leaves-elr"],
         story: "without_unclean_shutdowns_noticed_a_replica_that_lost_records_leads",
         shows: Findings(&["I-13", "I-12"]),
     },
     Mutation {
-        number: "M-17",
         rules: &["full-isr-empties-elr"],
         story: "without_emptying_the_elr_a_stale_replica_leads",
         shows: Findings(&["I-03", "I-13"]),
     },
     Mutation {
-        number: "M-18",
         rules: &["truncation-forgets-empty-epochs"],
         story: "without_forgetting_empty_epochs_a_follower_diverges_for_ever",
         shows: NeverRejoins,
     },
     Mutation {
-        number: "M-19",
         rules: &["last-known-leader-is-active"],
         story: "without_the_test_of_the_last_known_leader_a_fenced_broker_leads",
         shows: Findings(&["I-05"]),
     },
     Mutation {
-        number: "M-20",
         rules: &["unclean-election-needs-consent"],
         story: "without_consent_an_unclean_election_loses_committed_records",
         shows: Findings(&["I-12"]),
     },
     Mutation {
-        number: "M-22",
         rules: &["old-session-ends-first", "new-incarnation-leaves-isr"],
         story: "without_the_end_of_the_old_session_one_epoch_has_two_histories",
         shows: Findings(&["I-07"]),
     },
     Mutation {
-        number: "M-23",
         rules: &["refused-proposal-stays-pending"],
         story: "without_a_pending_proposal_a_leader_believes_in_an_isr_that_never_was",
         shows: Findings(&["I-11"]),
     },
     Mutation {
-        number: "M-24",
         rules: &["consumers-read-committed"],
         story: "without_the_high_watermark_for_readers_a_consumer_reads_what_goes_again",
         shows: Findings(&["I-25"]),
     },
     Mutation {
-        number: "M-21",
         rules: &["duplicates-are-recognised"],
         story: "without_recognising_copies_a_lost_answer_makes_two_records",
         shows: Findings(&["I-23"]),
     },
     Mutation {
-        number: "H-39",
         rules: &["sequences-have-no-gaps"],
         story: "without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it",
         shows: Findings(&["I-23", "I-24"]),
@@ -230,11 +203,11 @@ fn without_its_rule_each_story_turns_red() {
             }
             NeverRejoins => {
                 assert!(codes.is_empty(), "{}: {codes:?}", mutation.story);
-                "L-7: still out of the ISR two minutes after the last harm".to_string()
+                "still out of the ISR two minutes after the last harm".to_string()
             }
         };
         let rules = mutation.rules.join(", ");
-        let _ = writeln!(table, "{} {rules}\n     {}\n     {what}", mutation.number, mutation.story);
+        let _ = writeln!(table, "{rules}\n     {}\n     {what}", mutation.story);
     }
     println!("{table}");
 }

@@ -96,7 +96,7 @@ fn every_story_is_listed_and_says_what_it_shows() {
     }
 }
 
-/// voice.md: a headline of at most 12 words, at most two sentences of why; no exclamation marks.
+/// A headline of at most 12 words, at most two sentences of why; no exclamation marks.
 #[test]
 fn captions_keep_to_the_voice() {
     for story in STORIES {

@@ -2,7 +2,7 @@
 //!
 //! One file per invariant, one line in the registry. An invariant looks and never acts; what it finds is data. What the
 //! modelled system may legitimately break (an unclean election, lost disks beyond the contract) is computed from the ghosts.
-//! The numbers are those of the specification's list; each *always* has a *sometimes* twin.
+//! Stories name them by number (docs/invariants.md); each *always* has a *sometimes* twin.
 
 mod acknowledged_is_kept;
 mod acknowledged_is_somewhere;
@@ -49,7 +49,7 @@ pub use glance::{Glance, Glances};
 /// One line of the registry.
 #[derive(Clone, Copy, Debug)]
 pub struct Invariant {
-    /// As the specification numbers it, e.g. `I-07`.
+    /// The number by which stories name it, e.g. `I-07`.
     pub code: &'static str,
     pub statement: &'static str,
     /// Where the rule that it watches comes from.

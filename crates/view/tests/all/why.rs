@@ -1,4 +1,4 @@
-//! Chains of causes in situations whose numbers the specification gives, and predictions that the run itself then keeps.
+//! Chains of causes in situations whose numbers follow from Kafka's rules, and predictions that the run itself then keeps.
 
 use view::board::{Board, LinkState, ProcessState};
 use view::event::Event;
@@ -60,7 +60,7 @@ fn record(offset: i64) -> Question {
     Question::Record { partition: PARTITION.into(), offset }
 }
 
-/// BR-01 in the numbers of recording l-lag-shrink: broker 3 is cut off after the high watermark was 1.
+/// The numbers of recording a_follower_that_lags_leaves_and_returns: broker 3 is cut off after the high watermark was 1.
 #[test]
 fn a_record_that_a_cut_off_member_lacks_waits_for_it_to_leave_and_it_leaves_when_that_was_said() {
     let mut showing = open("a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time");
@@ -89,7 +89,7 @@ fn a_record_that_a_cut_off_member_lacks_waits_for_it_to_leave_and_it_leaves_when
     assert!((proposed..proposed + 5_000).contains(&moved));
 }
 
-/// H-13, 4.3: below min ISR the high watermark stands, whoever has the record.
+/// Below min ISR the high watermark stands, whoever has the record.
 #[test]
 fn a_frozen_high_watermark_is_told_with_what_each_missing_replica_lacks() {
     let mut showing = open("min_isr_refuses_before_the_append");
@@ -107,7 +107,7 @@ fn a_frozen_high_watermark_is_told_with_what_each_missing_replica_lacks() {
     }
 }
 
-/// BR-06, BR-17: refused before the append; the reason is that of the moment of the refusal.
+/// Refused before the append; the reason is that of the moment of the refusal.
 #[test]
 fn a_produce_refused_for_want_of_replicas_names_the_isr_it_was_refused_for() {
     let mut showing = open("min_isr_refuses_before_the_append");
@@ -137,7 +137,7 @@ fn a_produce_refused_for_want_of_replicas_names_the_isr_it_was_refused_for() {
     assert_eq!(chain[1].branches.len(), 2);
 }
 
-/// CL-46: a follower takes no writes.
+/// A follower takes no writes.
 #[test]
 fn a_produce_to_a_follower_is_refused_because_another_leads() {
     let mut showing = open("produce_to_a_follower_finds_the_leader");
@@ -178,7 +178,7 @@ fn an_offline_partition_names_who_may_lead_and_what_keeps_each() {
     );
 }
 
-/// CT-01, CT-07: who leads after a failure, and when leadership goes back by itself.
+/// Who leads after a failure, and when leadership goes back by itself.
 #[test]
 fn a_leader_that_is_not_preferred_is_told_with_its_election_and_with_what_keeps_the_preferred_one() {
     let mut showing = open("preferred_leader_takes_over_again");
@@ -209,7 +209,7 @@ fn a_leader_that_is_not_preferred_is_told_with_its_election_and_with_what_keeps_
     );
 }
 
-/// BR-09, BR-11: a follower hears of the high watermark with the answer to its next fetch.
+/// A follower hears of the high watermark with the answer to its next fetch.
 #[test]
 fn a_follower_that_has_not_heard_of_the_high_watermark_has_its_fetch_parked() {
     let mut showing = open("followers_learn_the_high_watermark_one_fetch_later");
@@ -227,7 +227,7 @@ fn a_follower_that_has_not_heard_of_the_high_watermark_has_its_fetch_parked() {
     assert!((0..1_000).contains(&way), "the answer leaves then and takes a way of {way} µs");
 }
 
-/// CT-09: 9 s at the controller come before 30 s at the leader.
+/// 9 s at the controller come before 30 s at the leader.
 #[test]
 fn a_paused_member_is_told_with_the_end_of_its_session_and_is_fenced_then() {
     let mut showing = open("a_paused_follower_is_fenced_first");
@@ -246,7 +246,7 @@ fn a_paused_member_is_told_with_the_end_of_its_session_and_is_fenced_then() {
     assert!((ends..=ends + every).contains(&fenced), "{fenced} {ends}");
 }
 
-/// H-28: a deposed leader that has not heard so.
+/// A deposed leader that has not heard so.
 #[test]
 fn a_leader_that_was_deposed_still_acts_because_its_metadata_is_behind() {
     let mut showing = open("isolated_leader_is_a_zombie_until_it_learns");

@@ -187,7 +187,7 @@ fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
     );
 }
 
-/// H-47: t1 and t2 belong to an open transaction that began at offset 1.
+/// T1 and t2 belong to an open transaction that began at offset 1.
 #[test]
 fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
     let text = story_text("read_committed_stops_at_the_last_stable_offset").unwrap();

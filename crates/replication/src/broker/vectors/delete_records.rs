@@ -1,4 +1,4 @@
-//! BR-114 and broker.md 4.8: how a log start offset rises.
+//! How a log start offset rises.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;
@@ -33,7 +33,7 @@ fn leader(high_watermark: i64) -> Bench {
 }
 
 #[test]
-fn br_114_nothing_above_the_high_watermark_is_deleted() {
+fn nothing_above_the_high_watermark_is_deleted() {
     let mut bench = leader(25);
     let (_, answer) = bench.request(request(26));
     assert_eq!(told(answer), Some((ErrorCode::OffsetOutOfRange, -1)));

@@ -1,4 +1,4 @@
-//! What a leader does not say again within a follower's fetch session. Source: broker.md 3.4; observed on 4.3.1.
+//! What a leader does not say again within a follower's fetch session. Source: CachedPartition.maybeUpdateResponseData; observed on 4.3.1.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::offset::Offset;

@@ -1,4 +1,4 @@
-//! BR-72 to BR-97: follower fetch, divergence, truncation.
+//! Follower fetch, divergence, truncation.
 
 use std::sync::Arc;
 
@@ -38,7 +38,7 @@ fn told(bench: &mut Bench, last_epoch: i32, offset: i64) -> Result<Option<(i32, 
 }
 
 #[test]
-fn br_72_br_73_a_leader_says_where_the_logs_part() {
+fn a_leader_says_where_the_logs_part() {
     let mut bench = with_history();
     for (last_epoch, offset, expected) in [
         (2, 5, Some((0, 2))),
@@ -57,7 +57,7 @@ fn br_72_br_73_a_leader_says_where_the_logs_part() {
 }
 
 #[test]
-fn br_74_br_75_below_the_log_start_is_out_of_range_even_when_diverging() {
+fn below_the_log_start_is_out_of_range_even_when_diverging() {
     let mut bench = with_history();
     bench.disk.log_mut(id(0)).unwrap().maybe_increment_log_start_offset(Offset(5));
     assert_eq!(told(&mut bench, 2, 8), Ok(Some((2, 5))));
@@ -70,7 +70,7 @@ fn br_74_br_75_below_the_log_start_is_out_of_range_even_when_diverging() {
 }
 
 #[test]
-fn br_76_br_77_the_epoch_is_checked_before_leadership() {
+fn the_epoch_is_checked_before_leadership() {
     use ErrorCode::*;
     for (leader, expected) in [
         (1, [None, None, FencedLeaderEpoch, UnknownLeaderEpoch]),
@@ -90,7 +90,7 @@ fn br_76_br_77_the_epoch_is_checked_before_leadership() {
 }
 
 #[test]
-fn br_78_a_replica_the_leader_does_not_know_yet_tries_again() {
+fn a_replica_the_leader_does_not_know_yet_tries_again() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     assert_eq!(bench.fetch(follower(3, 0).epoch(0)).error, ErrorCode::UnknownLeaderEpoch);
@@ -100,7 +100,7 @@ fn br_78_a_replica_the_leader_does_not_know_yet_tries_again() {
 }
 
 #[test]
-fn br_79_a_refused_fetch_leaves_no_trace_at_the_leader() {
+fn a_refused_fetch_leaves_no_trace_at_the_leader() {
     let mut bench = Bench::leader(5, &[1, 2], &[]);
     bench.fetch(follower(2, 0).epoch(5));
     assert_eq!(bench.fetch(follower(2, 4).epoch(4)).error, ErrorCode::FencedLeaderEpoch);
@@ -110,7 +110,7 @@ fn br_79_a_refused_fetch_leaves_no_trace_at_the_leader() {
 }
 
 #[test]
-fn br_80_br_81_a_parked_fetch_is_answered_when_it_can_no_longer_be_served() {
+fn a_parked_fetch_is_answered_when_it_can_no_longer_be_served() {
     let mut bench = Bench::leader(5, &[1, 2], &[]);
     let parked = bench.park(follower(2, 10).epoch(5).last_epoch(4).waits(1 << 30));
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
@@ -163,7 +163,7 @@ fn same_records(a: &Log, b: &Log) -> bool {
 }
 
 #[test]
-fn br_82_a_follower_copies_what_it_fetched_and_takes_the_high_watermark() {
+fn a_follower_copies_what_it_fetched_and_takes_the_high_watermark() {
     let mut bench = following(0, Log::default());
     assert_eq!(bench.asked_of(2), Some((0, 0, None)));
     bench.answer_fetch(2, answer(2, vec![batch(0, 2, 0)]));
@@ -181,7 +181,7 @@ fn the_high_watermark_of_a_follower_is_bounded_by_its_end_and_may_go_back() {
 }
 
 #[test]
-fn br_07_a_high_watermark_is_brought_within_the_log() {
+fn a_high_watermark_is_brought_within_the_log() {
     let mut bench = following(0, Log::default());
     bench.answer_fetch(2, answer(0, vec![batch(0, 3, 0)]));
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (3, 0));
@@ -192,7 +192,7 @@ fn br_07_a_high_watermark_is_brought_within_the_log() {
 }
 
 #[test]
-fn br_08_a_truncation_lowers_the_high_watermark_to_the_end_and_no_further() {
+fn a_truncation_lowers_the_high_watermark_to_the_end_and_no_further() {
     let mut log = log(&[(0, 0)], 6);
     let mut partition = Partition::new(id(0), BrokerId(1), Offset(6), &log, TopicConfig::default());
     partition.truncate_to(&mut log, Offset(3), NOTHING_EXPIRES, &Rules::default());
@@ -207,7 +207,7 @@ fn br_08_a_truncation_lowers_the_high_watermark_to_the_end_and_no_further() {
 }
 
 #[test]
-fn br_83_a_fenced_fetch_stops_replication_until_a_new_epoch() {
+fn a_fenced_fetch_stops_replication_until_a_new_epoch() {
     let mut bench = following(0, Log::default());
     bench.answer_fetch(2, refused(ErrorCode::FencedLeaderEpoch));
     assert!(bench.broker.failed_partitions.contains(&id(0)));
@@ -223,7 +223,7 @@ fn number_of_last_fetch(bench: &Bench) -> u64 {
 }
 
 #[test]
-fn br_84_other_errors_are_tried_again_after_the_back_off() {
+fn other_errors_are_tried_again_after_the_back_off() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::NotLeaderOrFollower, ErrorCode::UnknownTopicId] {
         let mut bench = following(1, Log::default());
         let first = number_of_last_fetch(&bench);
@@ -239,7 +239,7 @@ fn br_84_other_errors_are_tried_again_after_the_back_off() {
 }
 
 #[test]
-fn br_85_a_divergent_tail_is_cut_before_anything_is_appended() {
+fn a_divergent_tail_is_cut_before_anything_is_appended() {
     let leader = log(&[(0, 0), (2, 1), (5, 2)], 3);
     let mut bench = following(5, log(&[(0, 0), (2, 1), (4, 2)], 3));
     bench.answer_fetch(2, diverging(2, 2, 2));
@@ -250,7 +250,7 @@ fn br_85_a_divergent_tail_is_cut_before_anything_is_appended() {
 }
 
 #[test]
-fn br_86_truncation_goes_back_epoch_by_epoch() {
+fn truncation_goes_back_epoch_by_epoch() {
     let leader = log(&[(1, 0), (3, 1), (5, 2)], 3);
     let mut bench = following(5, log(&[(0, 0), (2, 1), (4, 2)], 3));
     let mut ends = Vec::new();
@@ -265,7 +265,7 @@ fn br_86_truncation_goes_back_epoch_by_epoch() {
 }
 
 #[test]
-fn br_87_nothing_else_is_taken_from_a_diverging_answer() {
+fn nothing_else_is_taken_from_a_diverging_answer() {
     let leader = log(&[(0, 0), (2, 2), (5, 3)], 5);
     let mut bench = following(5, log(&[(0, 0), (2, 2), (4, 3)], 6));
     bench.answer_fetch(2, answer(1, Vec::new()));
@@ -277,7 +277,7 @@ fn br_87_nothing_else_is_taken_from_a_diverging_answer() {
 }
 
 #[test]
-fn br_88_truncation_touches_the_high_watermark_only_if_it_would_lie_behind_the_end() {
+fn truncation_touches_the_high_watermark_only_if_it_would_lie_behind_the_end() {
     let mut bench = following(6, log(&[(4, 0), (5, 149)], 150));
     bench.answer_fetch(2, answer(130, Vec::new()));
     bench.answer_fetch(2, diverging(4, 140, 160));
@@ -287,7 +287,7 @@ fn br_88_truncation_touches_the_high_watermark_only_if_it_would_lie_behind_the_e
 }
 
 #[test]
-fn br_89_an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one_before() {
+fn an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one_before() {
     let mut bench = following(6, log(&[(1, 0), (2, 119), (4, 129), (5, 149)], 200));
     let mut targets = Vec::new();
     // As the test has it, the local log knows epoch 4 at first, and no epoch 3.
@@ -300,7 +300,7 @@ fn br_89_an_epoch_the_follower_does_not_know_takes_it_back_to_the_end_of_the_one
 
 /// The log as message formats without leader epochs would have left it.
 #[test]
-fn br_90_a_log_without_any_epoch_is_cut_to_its_high_watermark_and_nobody_is_asked() {
+fn a_log_without_any_epoch_is_cut_to_its_high_watermark_and_nobody_is_asked() {
     let mut old = log(&[(0, 0)], 3);
     old.epochs = LeaderEpochCache::default();
     let mut disk = Disk::default();
@@ -313,7 +313,7 @@ fn br_90_a_log_without_any_epoch_is_cut_to_its_high_watermark_and_nobody_is_aske
 }
 
 #[test]
-fn br_91_a_leader_whose_log_ends_earlier_makes_its_follower_cut() {
+fn a_leader_whose_log_ends_earlier_makes_its_follower_cut() {
     let mut bench = following(1, log(&[(0, 0)], 3));
     bench.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
     bench.answer_offset(2, ErrorCode::None, 0);
@@ -322,7 +322,7 @@ fn br_91_a_leader_whose_log_ends_earlier_makes_its_follower_cut() {
 }
 
 #[test]
-fn br_92_a_leader_whose_log_starts_later_makes_its_follower_begin_anew() {
+fn a_leader_whose_log_starts_later_makes_its_follower_begin_anew() {
     let mut bench = following(1, log(&[(0, 0)], 1));
     bench.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
     bench.answer_offset(2, ErrorCode::None, 3);
@@ -336,7 +336,7 @@ fn br_92_a_leader_whose_log_starts_later_makes_its_follower_begin_anew() {
 }
 
 #[test]
-fn br_93_fenced_while_asking_for_the_leaders_offsets_stops_replication() {
+fn fenced_while_asking_for_the_leaders_offsets_stops_replication() {
     let mut bench = following(1, log(&[(0, 0)], 1));
     bench.answer_fetch(2, refused(ErrorCode::OffsetOutOfRange));
     bench.answer_offset(2, ErrorCode::None, 3);
@@ -346,7 +346,7 @@ fn br_93_fenced_while_asking_for_the_leaders_offsets_stops_replication() {
 }
 
 #[test]
-fn br_94_batches_of_a_later_epoch_than_the_followers_are_left() {
+fn batches_of_a_later_epoch_than_the_followers_are_left() {
     let mut bench = following(4, Log::default());
     bench.answer_fetch(2, answer(3, vec![batch(0, 1, 3), batch(1, 1, 4), batch(2, 1, 5)]));
     assert_eq!((bench.log_end_offset(), bench.epochs()), (2, vec![(3, 0), (4, 1)]));
@@ -354,7 +354,7 @@ fn br_94_batches_of_a_later_epoch_than_the_followers_are_left() {
 }
 
 #[test]
-fn br_95_an_answer_from_before_a_new_epoch_is_ignored() {
+fn an_answer_from_before_a_new_epoch_is_ignored() {
     let mut bench = following(0, Log::default());
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 1, 2);
     bench.answer_fetch(2, answer(1, vec![batch(0, 1, 0)]));
@@ -362,7 +362,7 @@ fn br_95_an_answer_from_before_a_new_epoch_is_ignored() {
 }
 
 #[test]
-fn br_96_a_corrupt_batch_is_not_written_and_fetched_again_later() {
+fn a_corrupt_batch_is_not_written_and_fetched_again_later() {
     let mut bench = following(1, log(&[(0, 0)], 3));
     let corrupt = Arc::new(RecordBatch { is_corrupt: true, ..(*batch(4, 1, 1)).clone() });
     bench.answer_fetch(2, answer(5, vec![batch(3, 1, 1), corrupt]));
@@ -380,7 +380,7 @@ fn br_96_a_corrupt_batch_is_not_written_and_fetched_again_later() {
 }
 
 #[test]
-fn br_97_a_batch_below_the_log_start_is_taken_only_by_an_empty_log_that_it_straddles() {
+fn a_batch_below_the_log_start_is_taken_only_by_an_empty_log_that_it_straddles() {
     let append = |log: Log, base, records| {
         let mut bench = following(0, log);
         let outcome = {
@@ -398,7 +398,7 @@ fn br_97_a_batch_below_the_log_start_is_taken_only_by_an_empty_log_that_it_strad
     assert_eq!(append(filled, 3, 2), None);
 }
 
-/// oracle.md 4.9: recording h. The old leader returns with 5/2; the new one has epochs 0@0, 1@2 and LEO 6.
+/// Recording a_divergent_tail_is_cut_fetch_by_fetch. The old leader returns with 5/2; the new one has epochs 0@0, 1@2 and LEO 6.
 #[test]
 fn an_old_leader_cuts_its_divergent_tail_and_takes_the_new_one() {
     let mut disk = crate::log::disk::Disk::default();
@@ -415,7 +415,7 @@ fn an_old_leader_cuts_its_divergent_tail_and_takes_the_new_one() {
     assert_eq!(bench.epochs(), [(0, 0), (1, 2)]);
 }
 
-/// oracle.md 4.10: recording o, and the shape "own empty epoch" of 4.5.
+/// Observed on 4.3.1: a follower whose own last epoch has no records.
 #[test]
 fn an_own_epoch_without_records_goes_with_the_first_diverging_answer() {
     let mut bench = Bench::with_log(log(&[(6, 3)], 10));

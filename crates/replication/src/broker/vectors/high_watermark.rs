@@ -1,4 +1,4 @@
-//! BR-01 to BR-24: high watermark, min ISR, acks.
+//! High watermark, min ISR, acks.
 
 use crate::base::config::Acks;
 use crate::base::config::ConfigResource;
@@ -15,7 +15,7 @@ fn three() -> Bench {
 }
 
 #[test]
-fn br_01_an_unconfirmed_shrink_does_not_move_the_high_watermark() {
+fn an_unconfirmed_shrink_does_not_move_the_high_watermark() {
     let mut bench = three();
     bench.fetch(follower(2, 10));
     bench.wait(30_001);
@@ -29,7 +29,7 @@ fn br_01_an_unconfirmed_shrink_does_not_move_the_high_watermark() {
 }
 
 #[test]
-fn br_02_an_isr_member_counts_as_caught_up_at_the_election() {
+fn an_isr_member_counts_as_caught_up_at_the_election() {
     let mut bench = three();
     bench.shrink_check();
     assert_eq!(bench.proposed(), None);
@@ -39,7 +39,7 @@ fn br_02_an_isr_member_counts_as_caught_up_at_the_election() {
 }
 
 #[test]
-fn br_03_a_pending_expansion_does_not_satisfy_min_isr() {
+fn a_pending_expansion_does_not_satisfy_min_isr() {
     let mut bench = Bench::leader(5, &[1, 2], &[]);
     bench.topic_config("min.insync.replicas", "3");
     bench.fetch(follower(2, 10));
@@ -52,7 +52,7 @@ fn br_03_a_pending_expansion_does_not_satisfy_min_isr() {
     assert!(!bench.replica().is_under_min_isr(bench.led()));
 }
 
-/// L and F1 of BR-04 and BR-05: HW 10, LEO 20, then the ISR is {L}.
+/// A leader L and one follower: HW 10, LEO 20, then the ISR is {L}.
 fn shrunk_by_metadata(fenced: bool, in_controlled_shutdown: bool) -> Bench {
     let mut bench = Bench::with_log(log(&[(4, 0)], 10));
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
@@ -65,12 +65,12 @@ fn shrunk_by_metadata(fenced: bool, in_controlled_shutdown: bool) -> Bench {
 }
 
 #[test]
-fn br_04_a_caught_up_follower_outside_the_isr_holds_the_high_watermark() {
+fn a_caught_up_follower_outside_the_isr_holds_the_high_watermark() {
     assert_eq!(shrunk_by_metadata(false, false).high_watermark(), 10);
 }
 
 #[test]
-fn br_05_a_fenced_or_stopping_follower_outside_the_isr_does_not() {
+fn a_fenced_or_stopping_follower_outside_the_isr_does_not() {
     assert_eq!(shrunk_by_metadata(true, false).high_watermark(), 20);
     assert_eq!(shrunk_by_metadata(false, true).high_watermark(), 20);
 }
@@ -85,7 +85,7 @@ fn time_alone_never_raises_the_high_watermark() {
 }
 
 #[test]
-fn br_06_a_record_written_below_min_isr_is_stored_and_stays_invisible() {
+fn a_record_written_below_min_isr_is_stored_and_stays_invisible() {
     let mut bench = Bench::new(&[]);
     bench.topic_config("min.insync.replicas", "3");
     bench.partition(0, &[1, 2, 3, 4], &[1, 2, 3, 4], Some(1), 0, 0);
@@ -107,7 +107,7 @@ fn br_06_a_record_written_below_min_isr_is_stored_and_stays_invisible() {
 }
 
 #[test]
-fn br_10_a_new_leader_starts_with_its_checkpointed_high_watermark() {
+fn a_new_leader_starts_with_its_checkpointed_high_watermark() {
     let mut disk = crate::log::disk::Disk::default();
     disk.logs.insert(id(0), log(&[(0, 0)], 6).into());
     disk.high_watermark_checkpoint.insert(id(0), Offset(4));
@@ -117,7 +117,7 @@ fn br_10_a_new_leader_starts_with_its_checkpointed_high_watermark() {
 }
 
 #[test]
-fn br_11_one_fetch_may_be_good_for_one_partition_and_not_for_another() {
+fn one_fetch_may_be_good_for_one_partition_and_not_for_another() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     bench.partition(1, &[1, 3], &[1, 3], Some(1), 0, 0);
@@ -135,7 +135,7 @@ fn br_11_one_fetch_may_be_good_for_one_partition_and_not_for_another() {
 }
 
 #[test]
-fn br_12_an_immediate_answer_carries_the_old_high_watermark_and_a_parked_one_the_new() {
+fn an_immediate_answer_carries_the_old_high_watermark_and_a_parked_one_the_new() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     let (produce, none) = bench.produce(0, 2, Acks::All);
@@ -151,7 +151,7 @@ fn br_12_an_immediate_answer_carries_the_old_high_watermark_and_a_parked_one_the
     assert_eq!(bench.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(2)));
 }
 
-/// oracle.md 4.4: the empty fetch that moves the high watermark is parked, and its answer carries the new one.
+/// Observed on 4.3.1: the empty fetch that moves the high watermark is parked, and its answer carries the new one.
 #[test]
 fn a_followers_own_fetch_learns_the_high_watermark_it_moved_by_its_parked_answer() {
     let mut bench = Bench::new(&[]);
@@ -163,7 +163,7 @@ fn a_followers_own_fetch_learns_the_high_watermark_it_moved_by_its_parked_answer
     assert_eq!(bench.fetched(parked).map(|answer| answer.high_watermark), Some(Offset(2)));
 }
 
-/// oracle.md 4.4, recording i: leader 3/1, follower fetches at 2 and gets one record.
+/// Recording an_answer_with_records_has_the_high_watermark_of_before: leader 3/1, follower fetches at 2 and gets one record.
 #[test]
 fn a_fetch_that_moves_the_high_watermark_and_returns_records_carries_the_old_one() {
     let mut bench = Bench::new(&[]);
@@ -176,7 +176,7 @@ fn a_fetch_that_moves_the_high_watermark_and_returns_records_carries_the_old_one
 }
 
 #[test]
-fn br_13_other_acks_are_refused_and_nothing_is_appended() {
+fn other_acks_are_refused_and_nothing_is_appended() {
     let mut bench = three();
     let (_, answer) = bench.produce(0, 1, Acks::Invalid(3));
     let answer = answer.expect("an answer");
@@ -186,7 +186,7 @@ fn br_13_other_acks_are_refused_and_nothing_is_appended() {
 }
 
 #[test]
-fn br_14_br_15_losing_leadership_answers_parked_produces() {
+fn losing_leadership_answers_parked_produces() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     let (produce, _) = bench.produce(0, 3, Acks::All);
@@ -201,7 +201,7 @@ fn br_14_br_15_losing_leadership_answers_parked_produces() {
 }
 
 #[test]
-fn br_16_losing_leadership_answers_parked_fetches() {
+fn losing_leadership_answers_parked_fetches() {
     for (epoch, error) in [(None, ErrorCode::NotLeaderOrFollower), (Some(0), ErrorCode::FencedLeaderEpoch)] {
         let mut bench = Bench::new(&[]);
         bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
@@ -215,7 +215,7 @@ fn br_16_losing_leadership_answers_parked_fetches() {
     }
 }
 
-/// BR-17, oracle.md 4.13 and 4.16.
+/// Observed on 4.3.1.
 #[test]
 fn below_min_isr_acks_all_is_refused_before_the_append_and_acks_1_is_not() {
     let mut bench = Bench::new(&[]);
@@ -228,7 +228,7 @@ fn below_min_isr_acks_all_is_refused_before_the_append_and_acks_1_is_not() {
     assert_eq!((bench.log_end_offset(), bench.high_watermark()), (1, 0));
 }
 
-/// oracle.md 4.16: recording m. min ISR 2; the ISR falls to {L} while acks=all waits.
+/// Recording acks_all_waits_while_the_isr_falls_below_min. min ISR 2; the ISR falls to {L} while acks=all waits.
 #[test]
 fn appended_then_stuck_below_min_isr_times_out_with_its_offset_and_commits_later() {
     let mut bench = Bench::new(&[]);
@@ -264,7 +264,7 @@ fn a_parked_produce_completes_when_the_isr_is_back_at_min_isr() {
 }
 
 #[test]
-fn br_18_br_19_consumers_read_below_the_high_watermark_and_followers_everything() {
+fn consumers_read_below_the_high_watermark_and_followers_everything() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     bench.append(3);
@@ -289,7 +289,7 @@ fn br_18_br_19_consumers_read_below_the_high_watermark_and_followers_everything(
 }
 
 #[test]
-fn br_20_br_21_min_isr_is_judged_by_the_committed_isr() {
+fn min_isr_is_judged_by_the_committed_isr() {
     let mut bench = Bench::new(&[]);
     bench.topic_config("min.insync.replicas", "2");
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
@@ -298,7 +298,7 @@ fn br_20_br_21_min_isr_is_judged_by_the_committed_isr() {
     assert!(bench.replica().is_under_min_isr(bench.led()));
 }
 
-/// oracle.md 4.17: min.insync.replicas 5 acts as 3; lowered to 2 it does not move the high watermark by itself.
+/// Observed on 4.3.1: min.insync.replicas 5 acts as 3; lowered to 2 it does not move the high watermark by itself.
 #[test]
 fn a_lowered_min_isr_moves_nothing_until_the_next_append() {
     let mut bench = Bench::new(&[]);
@@ -329,7 +329,7 @@ fn a_lowered_min_isr_moves_nothing_until_the_next_append() {
 }
 
 #[test]
-fn br_24_the_checkpoint_holds_the_high_watermark_of_each_run() {
+fn the_checkpoint_holds_the_high_watermark_of_each_run() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1], &[1], Some(1), 0, 0);
     bench.fire(Timer::HighWatermarkCheckpoint);
@@ -340,7 +340,7 @@ fn br_24_the_checkpoint_holds_the_high_watermark_of_each_run() {
     assert_eq!(bench.disk.high_watermark_checkpoint[&id(0)], Offset(3));
 }
 
-/// oracle.md 4.2
+/// Observed on 4.3.1.
 #[test]
 fn acks_0_is_met_with_silence_or_with_a_closed_connection() {
     let mut bench = Bench::new(&[]);
@@ -354,7 +354,7 @@ fn acks_0_is_met_with_silence_or_with_a_closed_connection() {
     assert_eq!(bench.log_end_offset(), 1);
 }
 
-/// oracle.md 4.2
+/// Observed on 4.3.1.
 #[test]
 fn a_follower_refuses_a_produce_and_names_the_leader() {
     let mut bench = Bench::new(&[]);

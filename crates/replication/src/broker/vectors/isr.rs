@@ -1,4 +1,4 @@
-//! BR-25 to BR-49: ISR expansion, shrink, AlterPartition.
+//! ISR expansion, shrink, AlterPartition.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::timer::Timer;
@@ -37,7 +37,7 @@ fn is_pending(bench: &Bench) -> bool {
 }
 
 #[test]
-fn br_25_a_follower_joins_once_it_has_reached_the_high_watermark() {
+fn a_follower_joins_once_it_has_reached_the_high_watermark() {
     let mut bench = alone();
     assert_eq!(bench.high_watermark(), 10);
     bench.fetch(follower(2, 3));
@@ -53,7 +53,7 @@ fn br_25_a_follower_joins_once_it_has_reached_the_high_watermark() {
 }
 
 #[test]
-fn br_26_a_follower_joins_only_from_where_the_leaders_epoch_began() {
+fn a_follower_joins_only_from_where_the_leaders_epoch_began() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2, 3], &[1, 3], Some(1), 8, 1);
     bench.append(2);
@@ -74,7 +74,7 @@ fn br_26_a_follower_joins_only_from_where_the_leaders_epoch_began() {
 }
 
 #[test]
-fn br_27_a_fenced_or_stopping_follower_is_not_proposed() {
+fn a_fenced_or_stopping_follower_is_not_proposed() {
     for (fenced, in_controlled_shutdown) in [(true, false), (false, true)] {
         let mut bench = alone();
         bench.metadata(vec![registered(2, 102, fenced, in_controlled_shutdown)]);
@@ -96,7 +96,7 @@ fn br_27_a_fenced_or_stopping_follower_is_not_proposed() {
 }
 
 #[test]
-fn br_28_a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
+fn a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
     let mut bench = Bench::leader(5, &[1, 3], &[]);
     // The leader's metadata has not caught up with the restart of 2.
     bench.fetch(follower(2, 10).broker_epoch(150));
@@ -107,7 +107,7 @@ fn br_28_a_follower_that_fetches_with_another_broker_epoch_is_not_proposed() {
 }
 
 #[test]
-fn br_29_a_fetch_with_an_old_broker_epoch_is_refused_and_leaves_no_trace() {
+fn a_fetch_with_an_old_broker_epoch_is_refused_and_leaves_no_trace() {
     let mut bench = alone();
     bench.fetch(follower(2, 3));
     let answer = bench.fetch(follower(2, 10).broker_epoch(101));
@@ -116,7 +116,7 @@ fn br_29_a_fetch_with_an_old_broker_epoch_is_refused_and_leaves_no_trace() {
 }
 
 #[test]
-fn br_32_br_33_a_follower_under_load_is_credited_with_its_previous_fetch() {
+fn a_follower_under_load_is_credited_with_its_previous_fetch() {
     let mut bench = Bench::with_log(log(&[(4, 0)], 10));
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
     bench.wait(5_000);
@@ -131,7 +131,7 @@ fn br_32_br_33_a_follower_under_load_is_credited_with_its_previous_fetch() {
 }
 
 #[test]
-fn br_34_a_silent_follower_that_has_everything_stays() {
+fn a_silent_follower_that_has_everything_stays() {
     let mut bench = Bench::with_log(log(&[(4, 0)], 10));
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 5, 1);
     bench.fetch(follower(2, 10));
@@ -144,7 +144,7 @@ fn br_34_a_silent_follower_that_has_everything_stays() {
 }
 
 #[test]
-fn br_39_br_40_br_43_refusals_that_leave_it_open_keep_the_proposal_pending() {
+fn refusals_that_leave_it_open_keep_the_proposal_pending() {
     for error in [
         ErrorCode::InvalidRequest,
         ErrorCode::InvalidUpdateVersion,
@@ -162,7 +162,7 @@ fn br_39_br_40_br_43_refusals_that_leave_it_open_keep_the_proposal_pending() {
 }
 
 #[test]
-fn br_41_a_refused_shrink_stays_pending() {
+fn a_refused_shrink_stays_pending() {
     let mut bench = shrinking();
     bench.alter_partition(ErrorCode::InvalidUpdateVersion, 1);
     assert!(matches!(bench.led().isr_state, IsrState::PendingShrink { .. }));
@@ -170,7 +170,7 @@ fn br_41_a_refused_shrink_stays_pending() {
 }
 
 #[test]
-fn br_42_br_43_any_other_error_sends_the_same_proposal_again() {
+fn any_other_error_sends_the_same_proposal_again() {
     for error in [ErrorCode::UnknownServerError, ErrorCode::RequestTimedOut] {
         let mut bench = shrinking();
         bench.alter_partition(error, 1);
@@ -181,7 +181,7 @@ fn br_42_br_43_any_other_error_sends_the_same_proposal_again() {
 }
 
 #[test]
-fn br_44_a_retried_expansion_is_sent_exactly_twice() {
+fn a_retried_expansion_is_sent_exactly_twice() {
     let mut bench = Bench::with_log(log(&[(4, 0)], 10));
     bench.partition(0, &[1, 2, 3, 4], &[1, 2, 3], Some(1), 5, 1);
     bench.fetch(follower(4, 10));
@@ -192,7 +192,7 @@ fn br_44_a_retried_expansion_is_sent_exactly_twice() {
 }
 
 #[test]
-fn br_45_one_proposal_at_a_time() {
+fn one_proposal_at_a_time() {
     let mut bench = Bench::with_log(log(&[(4, 0)], 10));
     bench.partition(0, &[1, 2, 3, 4], &[1, 2, 3], Some(1), 5, 1);
     bench.fetch(follower(4, 10));
@@ -203,7 +203,7 @@ fn br_45_one_proposal_at_a_time() {
 }
 
 #[test]
-fn br_46_metadata_overtakes_a_proposal() {
+fn metadata_overtakes_a_proposal() {
     let mut bench = shrinking();
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 5, 2);
     assert!(!is_pending(&bench));
@@ -249,7 +249,7 @@ fn answer_only(bench: &mut Bench, partition: i32) {
 }
 
 #[test]
-fn br_47_br_48_one_request_carries_all_that_waited_for_the_one_before() {
+fn one_request_carries_all_that_waited_for_the_one_before() {
     let mut bench = Bench::new(&[]);
     for partition in 0..3 {
         bench.partition(partition, &[1, 2], &[1], Some(1), 0, 0);
@@ -263,7 +263,7 @@ fn br_47_br_48_one_request_carries_all_that_waited_for_the_one_before() {
 }
 
 #[test]
-fn br_49_a_refused_request_is_sent_again_after_50_ms() {
+fn a_refused_request_is_sent_again_after_50_ms() {
     for error in [ErrorCode::StaleBrokerEpoch, ErrorCode::UnknownServerError, ErrorCode::UnsupportedVersion] {
         let mut bench = expanding();
         bench.alter_partition_failed(error);
@@ -287,7 +287,7 @@ fn without_a_controller_the_isr_stays_and_the_proposal_is_sent_without_end() {
     assert!(bench.timers.contains_key(&Timer::IsrExpiration));
 }
 
-/// oracle.md 4.20: recording p.
+/// Recording a_pending_expansion_holds_the_high_watermark.
 #[test]
 fn a_pending_expansion_holds_the_high_watermark() {
     let mut bench = Bench::new(&[]);

@@ -1,4 +1,4 @@
-//! Start, registration, heartbeats, controlled shutdown; BR-100, BR-23, controller.md 1.3 and 1.9.
+//! Start, registration, heartbeats, controlled shutdown. Source: BrokerLifecycleManager.
 
 use crate::base::config::Acks;
 use crate::base::epoch::BrokerEpoch;
@@ -164,7 +164,7 @@ fn without_a_controller_metadata_is_asked_for_ever_more_slowly() {
 }
 
 #[test]
-fn br_100_the_marker_of_a_clean_stop_serves_once() {
+fn the_marker_of_a_clean_stop_serves_once() {
     let disk = Disk { clean_shutdown: Some(BrokerEpoch(9)), ..Disk::default() };
     let mut bench = Bench::starting(disk, &[]);
     assert!(matches!(last(&bench).1, Request::BrokerRegistration(r) if r.previous_broker_epoch == BrokerEpoch(9)));
@@ -174,7 +174,7 @@ fn br_100_the_marker_of_a_clean_stop_serves_once() {
     assert_eq!(bench.disk.clean_shutdown, None);
 }
 
-/// oracle.md 4.10: an epoch without records is gone after any restart. And 4.12: the high watermark is the checkpoint.
+/// Observed on 4.3.1: an epoch without records is gone after any restart, and the high watermark is the checkpoint.
 #[test]
 fn a_restarted_broker_has_its_log_without_an_empty_epoch_and_its_checkpointed_high_watermark() {
     let mut bench = Bench::new(&[]);

@@ -1,4 +1,4 @@
-//! BR-22 and broker.md 9: what a broker reports of itself.
+//! What a broker reports of itself.
 
 use crate::base::error_code::ErrorCode;
 use crate::broker::bench::*;
@@ -9,7 +9,7 @@ fn of(bench: &Bench, name: &str) -> i64 {
 }
 
 #[test]
-fn br_22_a_partition_is_under_replicated_while_an_assigned_replica_is_not_in_the_isr() {
+fn a_partition_is_under_replicated_while_an_assigned_replica_is_not_in_the_isr() {
     let mut bench = Bench::leader(5, &[1, 2], &[]);
     assert_eq!(of(&bench, "UnderReplicatedPartitions"), 1);
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 5, 2);

@@ -1,4 +1,4 @@
-//! BR-119, BR-120, BR-124: the replica a consumer is sent to.
+//! The replica a consumer is sent to.
 
 use std::sync::Arc;
 
@@ -45,7 +45,7 @@ const AWARE: &[(&str, &str)] =
     &[("broker.rack", "a"), ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector")];
 
 #[test]
-fn br_119_a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {
+fn a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead() {
     let mut bench = racks(&[1, 2, 3, 4], AWARE);
     assert_eq!(sent_to(&mut bench, "b", 1), (Some(4), 0));
     assert_eq!(sent_to(&mut bench, "c", 1), (None, 1));
@@ -53,13 +53,13 @@ fn br_119_a_consumer_is_sent_to_the_replica_in_its_rack_that_is_furthest_ahead()
 }
 
 #[test]
-fn br_120_only_members_of_the_isr_are_candidates() {
+fn only_members_of_the_isr_are_candidates() {
     assert_eq!(sent_to(&mut racks(&[1, 2, 3], AWARE), "b", 1), (Some(3), 0));
     assert_eq!(sent_to(&mut racks(&[1, 2], AWARE), "b", 1), (None, 1));
 }
 
 #[test]
-fn br_124_a_consumer_is_sent_elsewhere_without_waiting() {
+fn a_consumer_is_sent_elsewhere_without_waiting() {
     assert_eq!(sent_to(&mut racks(&[1, 2, 3, 4], AWARE), "b", 1 << 30), (Some(4), 0));
 }
 

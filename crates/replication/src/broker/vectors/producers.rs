@@ -1,4 +1,4 @@
-//! BR-126, BR-136 and what surrounds them: copies, gaps, forgetting, producer ids.
+//! Idempotent producers at the broker: duplicates, sequence gaps, expiry, producer ids.
 
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
@@ -47,7 +47,7 @@ fn a_copy_is_answered_as_the_first_was_and_says_so() {
     assert_eq!(bench.log_end_offset(), 6);
 }
 
-/// S25, I8: with acks=all a copy waits for the high watermark as the first did.
+/// With acks=all a copy waits for the high watermark as the first did.
 #[test]
 fn a_copy_with_acks_all_waits_until_the_first_is_committed() {
     let mut bench = leader(&[]);
@@ -62,7 +62,7 @@ fn a_copy_with_acks_all_waits_until_the_first_is_committed() {
     }
 }
 
-/// S25: min ISR is asked for before anything is compared.
+/// Min ISR is asked for before anything is compared.
 #[test]
 fn a_copy_is_refused_while_the_isr_is_too_small() {
     let mut bench = leader(&[]);
@@ -74,7 +74,7 @@ fn a_copy_is_refused_while_the_isr_is_too_small() {
 }
 
 #[test]
-fn br_136_a_refusal_for_sequence_tells_the_log_start() {
+fn a_refusal_for_sequence_tells_the_log_start() {
     let mut bench = leader(&[]);
     for sequence in 0..3 {
         bench.append_batch(numbered(7, 0, sequence, 1));
@@ -93,7 +93,7 @@ fn br_136_a_refusal_for_sequence_tells_the_log_start() {
     assert_eq!(bench.log_end_offset(), 3);
 }
 
-/// 7.1, I20: what a follower copied it knows, and goes on with as leader.
+/// What a follower copied it knows, and goes on with as leader.
 #[test]
 fn a_new_leader_recognises_what_it_copied() {
     let mut bench = Bench::new(&[]);
@@ -113,7 +113,7 @@ fn a_new_leader_recognises_what_it_copied() {
     assert_eq!(bench.append_batch(numbered(7, 0, 2, 1)), (ErrorCode::None, 2));
 }
 
-/// 7.6, BR-134 with the clock: by the timestamp of its newest record, at the first check after that.
+/// A producer expires by the timestamp of its newest record, at the first check after that.
 #[test]
 fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
     let mut bench =
@@ -167,7 +167,6 @@ fn blocks_asked(bench: &mut Bench) -> usize {
     bench.asked.remove(&Bench::controller(Purpose::Forwarding)).is_some().into()
 }
 
-/// I3.
 #[test]
 fn ids_come_from_blocks_of_the_controller() {
     let mut bench = Bench::new(&[]);

@@ -1,4 +1,4 @@
-//! BR-108, BR-117 to BR-123: consumers, ListOffsets, OffsetForLeaderEpoch.
+//! Consumers, ListOffsets, OffsetForLeaderEpoch.
 
 use crate::base::config::Acks;
 use crate::base::epoch::LeaderEpoch;
@@ -15,7 +15,7 @@ use crate::message::offset_for_leader_epoch::{EpochQuestion, OffsetForLeaderEpoc
 use crate::message::{Purpose, Request, Response};
 
 #[test]
-fn br_108_outside_the_log_is_out_of_range_and_at_its_end_is_not() {
+fn outside_the_log_is_out_of_range_and_at_its_end_is_not() {
     let mut kept = Log::starting_at(Offset(1024));
     kept.append(batch(1024, 1, 0));
     let mut bench = Bench::with_log(kept);
@@ -26,7 +26,7 @@ fn br_108_outside_the_log_is_out_of_range_and_at_its_end_is_not() {
 }
 
 #[test]
-fn br_117_a_new_leader_does_not_say_where_the_end_is_before_it_is_sure() {
+fn a_new_leader_does_not_say_where_the_end_is_before_it_is_sure() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(1), 0, 0);
     let started = bench.at;
@@ -52,7 +52,7 @@ fn br_117_a_new_leader_does_not_say_where_the_end_is_before_it_is_sure() {
 }
 
 #[test]
-fn br_118_only_a_debugging_reader_may_ask_a_follower() {
+fn only_a_debugging_reader_may_ask_a_follower() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 0, 0);
     for (reader, expected) in [
@@ -66,7 +66,7 @@ fn br_118_only_a_debugging_reader_may_ask_a_follower() {
     assert_eq!(bench.list_offset(Reader::Debugging, OffsetSpec::Latest, None).0, ErrorCode::NotLeaderOrFollower);
 }
 
-/// BR-121, BR-122: a follower serves consumers up to its own high watermark.
+/// A follower serves consumers up to its own high watermark.
 #[test]
 fn a_consumers_fetch_parked_at_a_follower_is_answered_when_replication_moves_its_high_watermark() {
     let mut bench = Bench::new(&[]);
@@ -138,7 +138,7 @@ fn the_answer_to_a_lost_connection_goes_nowhere() {
     assert_eq!(bench.high_watermark(), 1);
 }
 
-/// oracle.md 4.3
+/// Observed on 4.3.1.
 #[test]
 fn the_end_of_an_epoch_is_told_by_the_leader_only() {
     let ask = |leader, epoch| {

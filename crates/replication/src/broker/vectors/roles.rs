@@ -1,4 +1,4 @@
-//! BR-52 to BR-63: becoming leader and follower, epochs.
+//! Becoming leader and follower, epochs.
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, NodeId};
@@ -7,14 +7,14 @@ use crate::broker::bench::*;
 use crate::message::Purpose;
 
 #[test]
-fn br_52_a_leader_notes_its_epoch_before_any_record() {
+fn a_leader_notes_its_epoch_before_any_record() {
     let mut bench = Bench::with_log(log(&[(0, 0), (5, 2)], 4));
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 8, 1);
     assert_eq!(bench.epochs(), [(0, 0), (5, 2), (8, 4)]);
 }
 
 #[test]
-fn br_53_br_54_without_a_new_leader_epoch_nothing_begins_anew() {
+fn without_a_new_leader_epoch_nothing_begins_anew() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1], Some(1), 8, 1);
     bench.append(2);
@@ -26,7 +26,7 @@ fn br_53_br_54_without_a_new_leader_epoch_nothing_begins_anew() {
 }
 
 #[test]
-fn br_55_older_metadata_is_ignored() {
+fn older_metadata_is_ignored() {
     for leader in [1, 2] {
         let mut bench = Bench::new(&[]);
         bench.partition(0, &[1, 2, 3], &[1, 2], Some(leader), 3, 5);
@@ -37,7 +37,7 @@ fn br_55_older_metadata_is_ignored() {
 }
 
 #[test]
-fn br_56_br_60_br_61_fetching_begins_anew_only_with_a_new_leader_epoch() {
+fn fetching_begins_anew_only_with_a_new_leader_epoch() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2, 3], &[1, 2, 3], Some(2), 0, 0);
     bench.answer_fetch(2, answer(0, vec![batch(0, 2, 0)]));
@@ -56,7 +56,7 @@ fn br_56_br_60_br_61_fetching_begins_anew_only_with_a_new_leader_epoch() {
 }
 
 #[test]
-fn br_57_a_follower_remembers_no_replicas_and_a_new_leader_none_of_its_former_ones() {
+fn a_follower_remembers_no_replicas_and_a_new_leader_none_of_its_former_ones() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2], &[1, 2], Some(1), 0, 0);
     bench.fetch(follower(2, 0));
@@ -81,7 +81,7 @@ fn a_leader_elected_again_keeps_what_it_knows() {
 }
 
 #[test]
-fn br_62_a_stopping_broker_does_not_follow_where_it_lost_its_place() {
+fn a_stopping_broker_does_not_follow_where_it_lost_its_place() {
     let mut bench = Bench::new(&[]);
     bench.partition(0, &[1, 2, 3], &[1, 2], Some(2), 0, 0);
     bench.partition(1, &[1, 3], &[1], Some(1), 0, 0);
@@ -104,7 +104,7 @@ fn without_a_leader_nothing_is_fetched_and_the_epoch_is_known() {
     assert_eq!(bench.fetch(consumer(0).epoch(0)).error, ErrorCode::FencedLeaderEpoch);
 }
 
-/// oracle.md 4.19: recording u. The new leader has three records and HW 1; follower 3 has HW 3.
+/// Recording a_new_leader_with_an_older_high_watermark. The new leader has three records and HW 1; follower 3 has HW 3.
 #[test]
 fn a_new_leader_with_an_older_high_watermark_hides_its_end_until_its_followers_have_fetched() {
     let mut bench = Bench::new(&[]);

@@ -1,4 +1,4 @@
-//! BR-109, BR-113, BR-115, BR-116: the last stable offset, and what read-committed readers get. Batches and markers are
+//! The last stable offset, and what read-committed readers get. Batches and markers are
 //! written directly, as a coordinator would have them written.
 
 use crate::base::config::Acks;
@@ -21,7 +21,7 @@ fn last_stable_offset(bench: &Bench) -> i64 {
 }
 
 #[test]
-fn br_109_read_committed_reads_up_to_the_first_open_or_uncommitted_transaction() {
+fn read_committed_reads_up_to_the_first_open_or_uncommitted_transaction() {
     let mut bench = leader();
     let (a, b) = (1, 2);
     bench.append_batch(transactional(a, 0, 0, 5));
@@ -57,7 +57,7 @@ fn br_109_read_committed_reads_up_to_the_first_open_or_uncommitted_transaction()
 }
 
 #[test]
-fn br_113_the_last_stable_offset_is_not_below_the_log_start() {
+fn the_last_stable_offset_is_not_below_the_log_start() {
     let mut bench = leader();
     bench.append_batch(transactional(1, 0, 0, 13));
     bench.fetch(follower(2, 13));
@@ -68,7 +68,7 @@ fn br_113_the_last_stable_offset_is_not_below_the_log_start() {
 }
 
 #[test]
-fn br_115_a_commit_is_seen_once_its_marker_is_replicated() {
+fn a_commit_is_seen_once_its_marker_is_replicated() {
     let mut bench = leader();
     for sequence in 0..3 {
         bench.append_batch(transactional(1, 0, sequence, 1));
@@ -103,7 +103,7 @@ fn what_was_aborted_is_sent_and_named_to_read_committed_readers_only() {
     assert_eq!((read.records.len(), read.aborted_transactions), (0, vec![]));
 }
 
-/// BR-115 with a reader that waits: it is the marker below the high watermark that wakes it.
+/// For a parked read_committed fetch, it is the marker below the high watermark that wakes it.
 #[test]
 fn a_parked_read_committed_fetch_is_answered_when_the_transaction_is_over() {
     let mut bench = leader();
@@ -117,7 +117,7 @@ fn a_parked_read_committed_fetch_is_answered_when_the_transaction_is_over() {
 }
 
 #[test]
-fn br_116_the_latest_offset_depends_on_who_asks() {
+fn the_latest_offset_depends_on_who_asks() {
     let mut bench = leader();
     bench.append_batch(transactional(1, 0, 0, 1));
     bench.append(2);

@@ -204,9 +204,9 @@ pub struct AskedPartition<Q> {
 mod tests {
     use super::*;
 
-    /// CL-107: valid up to its time, and another replica begins a time of its own.
+    /// Valid up to its time, and another replica begins a time of its own.
     #[test]
-    fn cl_107_a_preferred_replica_is_used_until_its_time_is_over() {
+    fn a_preferred_replica_is_used_until_its_time_is_over() {
         let mut partition = AssignedPartition::new(FetchState::AwaitReset(OffsetSpec::Latest));
         partition.update_preferred_read_replica(BrokerId(42), SimTime(10));
         partition.update_preferred_read_replica(BrokerId(42), SimTime(99));

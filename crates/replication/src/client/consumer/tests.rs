@@ -1,4 +1,4 @@
-//! A consumer on the test stand: vectors CL-98 … CL-122 of the client's specification as far as they apply, and what
+//! A consumer against scripted brokers: the cases of Kafka's FetcherTest and OffsetFetcherTest that apply, and what
 //! they leave out.
 
 use super::*;
@@ -128,9 +128,9 @@ fn is_fetching(stand: &ConsumerStand) -> bool {
     matches!(stand.client.assigned()[&name(0)].state, FetchState::Fetching(_))
 }
 
-/// CL-103, CL-104: the known leader epoch goes along; the position takes the epoch of the batch.
+/// The known leader epoch goes along; the position takes the epoch of the batch.
 #[test]
-fn cl_103_104_reading_moves_the_position_and_its_epoch() {
+fn reading_moves_the_position_and_its_epoch() {
     let mut stand = reading(&[], at(0), &[(1, 99)]);
     assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(99))])]);
     answer_fetch(
@@ -151,7 +151,7 @@ fn cl_103_104_reading_moves_the_position_and_its_epoch() {
     assert_eq!(fetches(&stand), [(1, vec![(0, 3, Some(99))])]);
 }
 
-/// C10: a batch that begins below the position is handed over from the position on.
+/// A batch that begins below the position is handed over from the position on.
 #[test]
 fn a_position_inside_a_batch_reads_from_there() {
     let mut stand = reading(&[], at(1), &[(1, 0)]);
@@ -177,9 +177,9 @@ fn one_fetch_per_broker_carries_all_its_partitions() {
     assert_eq!(fetches(&stand), [(2, vec![(1, 0, Some(0))]), (1, vec![(0, 0, Some(0)), (2, 7, Some(0))])]);
 }
 
-/// CL-117, CL-118, and records-lead.
+/// The metrics records-lag and records-lead.
 #[test]
-fn cl_117_118_lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
+fn lag_is_the_high_watermark_or_last_stable_offset_less_the_position() {
     let mut stand = reading(&[], at(0), &[(1, 0)]);
     let lag = |stand: &ConsumerStand, isolation| stand.client.records_lag(&name(0), isolation);
     assert_eq!(lag(&stand, Isolation::ReadUncommitted), None);
@@ -204,9 +204,9 @@ fn cl_117_118_lag_is_the_high_watermark_or_last_stable_offset_less_the_position(
     assert_eq!(stand.client.records_lead(&name(0)), Some(2));
 }
 
-/// CL-122: errors leave the reset standing and are tried again after a constant `retry.backoff.ms`.
+/// Errors leave the reset standing and are tried again after a constant `retry.backoff.ms`.
 #[test]
-fn cl_122_a_reset_asks_until_the_leader_answers() {
+fn a_reset_asks_until_the_leader_answers() {
     let mut stand = reading(&[], StartPosition::Latest, &[(1, 0)]);
     let mut asked_at = Vec::new();
     for error in [ErrorCode::OffsetNotAvailable, ErrorCode::LeaderNotAvailable] {
@@ -240,9 +240,9 @@ fn earliest_and_latest_ask_the_leader_with_its_epoch() {
     }
 }
 
-/// CL-16 as a consumer meets it: an epoch newer than the metadata leaves no leader until an answer is as new.
+/// An epoch newer than the metadata leaves no leader until an answer is as new.
 #[test]
-fn cl_16_a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
+fn a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
     let mut stand = reading(&[], StartPosition::Earliest, &[(1, 3)]);
     answer_list_offsets(&mut stand, ErrorCode::None, 0, 4);
     stand.advance(1_000);
@@ -254,9 +254,9 @@ fn cl_16_a_newer_epoch_in_an_answer_makes_the_consumer_wait_for_metadata() {
     assert_eq!(fetches(&stand), [(2, vec![(0, 0, Some(4))])]);
 }
 
-/// CL-98: refresh, and at the next turn again.
+/// Refresh, and at the next turn again.
 #[test]
-fn cl_98_errors_of_a_wrong_leader_refresh_metadata() {
+fn errors_of_a_wrong_leader_refresh_metadata() {
     for error in [
         ErrorCode::NotLeaderOrFollower,
         ErrorCode::ReplicaNotAvailable,
@@ -278,9 +278,9 @@ fn cl_98_errors_of_a_wrong_leader_refresh_metadata() {
     }
 }
 
-/// CL-99: the replica does not have the position; no reset.
+/// The replica does not have the position; no reset.
 #[test]
-fn cl_99_out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
+fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
     let mut stand = reading(&[], at(9), &[(1, 0)]);
     answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
@@ -288,9 +288,9 @@ fn cl_99_out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
     assert_eq!(fetches(&stand), [(1, vec![(0, 9, Some(0))])]);
 }
 
-/// CL-100.
+/// As Kafka's FetchRequestManagerTest.testFetchOffsetOutOfRange.
 #[test]
-fn cl_100_out_of_range_at_the_leader_resets_as_configured() {
+fn out_of_range_at_the_leader_resets_as_configured() {
     for (policy, spec) in [("latest", OffsetSpec::Latest), ("earliest", OffsetSpec::Earliest)] {
         let mut stand = reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
         answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
@@ -299,9 +299,9 @@ fn cl_100_out_of_range_at_the_leader_resets_as_configured() {
     }
 }
 
-/// CL-101, told once.
+/// The application is told once.
 #[test]
-fn cl_101_without_a_reset_policy_the_application_is_told() {
+fn without_a_reset_policy_the_application_is_told() {
     let mut stand = reading(&[("auto.offset.reset", "none")], at(9), &[(1, 0)]);
     answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
     let error = ReadError::OffsetOutOfRange { position: Offset(9) };
@@ -312,9 +312,9 @@ fn cl_101_without_a_reset_policy_the_application_is_told() {
     assert_eq!(fetches(&stand), [(1, vec![(0, 0, Some(0))])]);
 }
 
-/// CL-102.
+/// As Kafka's FetchCollectorTest.testFetchWithUnknownLeaderEpoch.
 #[test]
-fn cl_102_a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
+fn a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
     for error in [ErrorCode::UnknownLeaderEpoch, ErrorCode::UnknownServerError] {
         let mut stand = reading(&[], at(0), &[(1, 3)]);
         answer_fetch(&mut stand, vec![refused(0, error)]);
@@ -329,9 +329,9 @@ fn cl_102_a_broker_that_is_behind_is_asked_again_and_others_end_the_reading() {
     }
 }
 
-/// CL-105: a replica that metadata does not have is not used.
+/// A replica that metadata does not have is not used.
 #[test]
-fn cl_105_a_preferred_replica_must_be_known() {
+fn a_preferred_replica_must_be_known() {
     let mut stand = reading(&[], at(0), &[(1, 0)]);
     answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     assert_eq!(fetches(&stand)[0].0, 2);
@@ -340,9 +340,9 @@ fn cl_105_a_preferred_replica_must_be_known() {
     assert!(stand.client.client().metadata.update_requested());
 }
 
-/// CL-106.
+/// As Kafka's FetchRequestManagerTest.testFetchDisconnectedShouldClearPreferredReadReplica.
 #[test]
-fn cl_106_a_lost_fetch_ends_the_preference() {
+fn a_lost_fetch_ends_the_preference() {
     let mut stand = reading(&[], at(0), &[(1, 0)]);
     answer_fetch(&mut stand, vec![FetchedPartition { preferred_read_replica: Some(BrokerId(2)), ..empty(0) }]);
     stand.disconnect(2);
@@ -363,9 +363,9 @@ fn after_leader_change(settings: &[(&str, &str)]) -> ConsumerStand {
     stand
 }
 
-/// CL-109, CL-110.
+/// As Kafka's SubscriptionStateTest.testSeekUnvalidatedWithOffsetEpoch, SubscriptionStateTest.testMaybeCompleteValidation.
 #[test]
-fn cl_109_110_a_new_leader_is_asked_whether_it_has_the_position() {
+fn a_new_leader_is_asked_whether_it_has_the_position() {
     let mut stand = after_leader_change(&[]);
     let Body::Request(Request::OffsetForLeaderEpoch(request)) = &stand.requests[0].body else {
         panic!("{:?}", stand.requests);
@@ -378,9 +378,9 @@ fn cl_109_110_a_new_leader_is_asked_whether_it_has_the_position() {
     assert_eq!(fetches(&stand), [(2, vec![(0, 10, Some(6))])]);
 }
 
-/// CL-111, C22.
+/// As Kafka's SubscriptionStateTest.testTruncationDetectionWithResetPolicy.
 #[test]
-fn cl_111_a_truncated_position_goes_back_silently() {
+fn a_truncated_position_goes_back_silently() {
     let mut stand = after_leader_change(&[]);
     answer_validation(&mut stand, 7, 5);
     assert_eq!(position(&stand, 0), Some((5, Some(7))));
@@ -397,9 +397,9 @@ fn cl_111_a_truncated_position_goes_back_silently() {
     );
 }
 
-/// CL-112, CL-113: what the application is told without a policy; with one, an unknown epoch resets.
+/// What the application is told without a policy; with one, an unknown epoch resets.
 #[test]
-fn cl_112_113_truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() {
+fn truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() {
     for (epoch, end, divergent_offset) in [(7, 5, Some(Offset(5))), (-1, -1, None)] {
         let mut stand = after_leader_change(&[("auto.offset.reset", "none")]);
         answer_validation(&mut stand, epoch, end);
@@ -412,9 +412,9 @@ fn cl_112_113_truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() 
     assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(OffsetSpec::Earliest));
 }
 
-/// CL-114: the position moved while it was asked about.
+/// The position moved while it was asked about.
 #[test]
-fn cl_114_an_answer_about_another_position_is_ignored() {
+fn an_answer_about_another_position_is_ignored() {
     let mut stand = after_leader_change(&[]);
     stand.input(Input::Command(&Command::Save { topic: "t".into(), partition: 0, offset: None }));
     assign(&mut stand, 0, at(20));
@@ -426,9 +426,9 @@ fn cl_114_an_answer_about_another_position_is_ignored() {
     assert_eq!(position(&stand, 0), Some((10, Some(5))));
 }
 
-/// CL-115: the leader changed again meanwhile.
+/// The leader changed again meanwhile.
 #[test]
-fn cl_115_an_answer_in_an_older_leader_epoch_is_ignored() {
+fn an_answer_in_an_older_leader_epoch_is_ignored() {
     let mut stand = after_leader_change(&[]);
     let request = stand.next_request().unwrap();
     stand.cluster = Some(cluster(&[(3, 7)]));
@@ -443,9 +443,9 @@ fn cl_115_an_answer_in_an_older_leader_epoch_is_ignored() {
     assert!(is_fetching(&stand));
 }
 
-/// CL-108: a position without an epoch is never checked.
+/// A position without an epoch is never checked.
 #[test]
-fn cl_108_a_position_set_by_hand_follows_the_leader_unchecked() {
+fn a_position_set_by_hand_follows_the_leader_unchecked() {
     let mut stand = reading(&[], at(9), &[(1, 5)]);
     stand.cluster = Some(cluster(&[(2, 6)]));
     answer_fetch(&mut stand, vec![refused(0, ErrorCode::NotLeaderOrFollower)]);
@@ -454,9 +454,9 @@ fn cl_108_a_position_set_by_hand_follows_the_leader_unchecked() {
     assert_eq!(fetches(&stand), [(2, vec![(0, 9, Some(6))])]);
 }
 
-/// CL-116: the hint is used at once, metadata is asked for all the same, and the other partition is left alone.
+/// The hint is used at once, metadata is asked for all the same, and the other partition is left alone.
 #[test]
-fn cl_116_a_leader_hint_redirects_the_partition_it_names() {
+fn a_leader_hint_redirects_the_partition_it_names() {
     let mut stand = reading(&[], at(0), &[(1, 5), (1, 5)]);
     answer_fetch(&mut stand, vec![empty(0)]);
     assign(&mut stand, 1, at(0));
@@ -491,7 +491,7 @@ fn a_consumer_without_an_assignment_contacts_nobody() {
     assert!(stand.timers.is_empty());
 }
 
-/// T26, T27: a transaction that was aborted, one that was committed, and a batch outside; the next read begins within the
+/// A transaction that was aborted, one that was committed, and a batch outside; the next read begins within the
 /// aborted one.
 #[test]
 fn markers_and_aborted_records_are_gone_past_unseen() {

@@ -244,9 +244,9 @@ mod tests {
         batch
     }
 
-    /// CL-32, CL-33.
+    /// As Kafka's RecordAccumulatorTest.testReadyAndDrainWhenABatchIsBeingRetried, ProducerBatchTest.testWithLeaderChangesAcrossRetries.
     #[test]
-    fn cl_32_33_only_an_epoch_that_rose_during_this_retry_counts_as_a_new_leader() {
+    fn only_an_epoch_that_rose_during_this_retry_counts_as_a_new_leader() {
         let mut batch = batch_of(&["a"]);
         let sees = |batch: &mut ProducerBatch, retry: bool, epoch: Option<i32>| {
             if retry {
@@ -267,7 +267,7 @@ mod tests {
         assert!(!sees(&mut batch, false, None));
     }
 
-    /// S14: 61 bytes of header, 22 of each record.
+    /// 61 bytes of header, 22 of each record.
     #[test]
     fn a_split_ends_even_if_the_parts_are_still_too_large() {
         let values = |parts: &[ProducerBatch]| parts.iter().map(|part| part.records().len()).collect::<Vec<_>>();

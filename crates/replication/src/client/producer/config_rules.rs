@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn cl_06_to_08_what_switches_idempotence_off_and_what_contradicts_it() {
+    fn what_switches_idempotence_off_and_what_contradicts_it() {
         let few = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 };
         let on = ("enable.idempotence", "true");
         let off = ("enable.idempotence", "false");
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn cl_08_the_text_names_the_value() {
+    fn the_text_names_the_value() {
         let text = ConfigException::IdempotenceNeedsFewInFlight { max_in_flight: 6 }.to_string();
         assert_eq!(
             text,

@@ -1,4 +1,4 @@
-//! An idempotent producer on the test stand: vectors CL-50 to CL-67 of the client's specification, and what they leave out.
+//! An idempotent producer against scripted brokers: ids, sequences, epochs and retries. Source: SenderTest, TransactionManagerTest.
 
 use super::transaction_manager::{IdState, Numbering};
 use super::*;
@@ -159,7 +159,7 @@ fn a_lost_request_for_an_id_is_sent_again() {
     assert_eq!(epoch(&stand), 0);
 }
 
-/// S11: while an id is asked for no pass gets as far as looking for what has expired.
+/// While an id is asked for no pass gets as far as looking for what has expired.
 #[test]
 fn nothing_expires_while_an_id_is_asked_for() {
     let settings = [("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
@@ -175,7 +175,7 @@ fn nothing_expires_while_an_id_is_asked_for() {
 }
 
 #[test]
-fn cl_50_several_batches_may_be_in_flight() {
+fn several_batches_may_be_in_flight() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     send(&mut stand, 0, "a");
     send(&mut stand, 0, "b");
@@ -191,7 +191,7 @@ fn cl_50_several_batches_may_be_in_flight() {
 /// The vector has 3 leave only after 2 has come to its end: its test makes no pass in between. The loop does, and 3, which has
 /// no number yet, follows 2, the last of those that have one (S8 d).
 #[test]
-fn cl_51_what_fails_is_sent_again_one_at_a_time_in_order() {
+fn what_fails_is_sent_again_one_at_a_time_in_order() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         send(&mut stand, 0, value);
@@ -213,7 +213,7 @@ fn cl_51_what_fails_is_sent_again_one_at_a_time_in_order() {
 }
 
 #[test]
-fn cl_52_answers_out_of_order_put_the_batches_back_in_order() {
+fn answers_out_of_order_put_the_batches_back_in_order() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     send(&mut stand, 0, "a");
     send(&mut stand, 0, "b");
@@ -231,7 +231,7 @@ fn cl_52_answers_out_of_order_put_the_batches_back_in_order() {
 }
 
 #[test]
-fn cl_53_a_duplicate_sequence_is_a_success_without_an_offset() {
+fn a_duplicate_sequence_is_a_success_without_an_offset() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     send(&mut stand, 0, "a");
     send(&mut stand, 0, "b");
@@ -244,7 +244,7 @@ fn cl_53_a_duplicate_sequence_is_a_success_without_an_offset() {
 }
 
 #[test]
-fn cl_54_a_gap_before_the_next_batch_begins_a_new_epoch() {
+fn a_gap_before_the_next_batch_begins_a_new_epoch() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     stand.send(0, &["a", "b"]);
     accept(&mut stand, 500);
@@ -263,7 +263,7 @@ fn cl_54_a_gap_before_the_next_batch_begins_a_new_epoch() {
 }
 
 #[test]
-fn cl_55_an_idle_partition_keeps_its_epoch_until_its_next_batch() {
+fn an_idle_partition_keeps_its_epoch_until_its_next_batch() {
     let mut stand = ready(0, &[], &[(1, 0), (2, 0)]);
     send(&mut stand, 1, "x");
     accept(&mut stand, 0);
@@ -279,7 +279,7 @@ fn cl_55_an_idle_partition_keeps_its_epoch_until_its_next_batch() {
 }
 
 #[test]
-fn cl_56_after_a_batch_that_fails_for_good_the_rest_is_numbered_anew() {
+fn after_a_batch_that_fails_for_good_the_rest_is_numbered_anew() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     send(&mut stand, 0, "a");
     send(&mut stand, 0, "b");
@@ -296,7 +296,7 @@ fn cl_56_after_a_batch_that_fails_for_good_the_rest_is_numbered_anew() {
 }
 
 #[test]
-fn cl_57_a_batch_that_never_left_leaves_nothing_unresolved() {
+fn a_batch_that_never_left_leaves_nothing_unresolved() {
     let settings = [("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
     let mut stand = ready(0, &settings, &[(0, 3)]);
     send(&mut stand, 0, "a");
@@ -315,7 +315,7 @@ const EXPIRES_IN_THE_QUEUE: [(&str, &str); 4] = [
     ("retry.backoff.max.ms", "2000"),
 ];
 
-/// CL-58, CL-59: the first of two batches was tried again in vain, the second is in flight, a third waits.
+/// The first of two batches was tried again in vain, the second is in flight, a third waits.
 fn with_an_unresolved_sequence() -> ProducerStand {
     let mut stand = ready(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     send(&mut stand, 0, "a");
@@ -333,7 +333,7 @@ fn with_an_unresolved_sequence() -> ProducerStand {
 }
 
 #[test]
-fn cl_58_a_later_success_shows_that_the_one_given_up_was_stored() {
+fn a_later_success_shows_that_the_one_given_up_was_stored() {
     let mut stand = with_an_unresolved_sequence();
     accept(&mut stand, 1);
     assert_eq!(numbering(&stand, 0).unresolved, None);
@@ -342,7 +342,7 @@ fn cl_58_a_later_success_shows_that_the_one_given_up_was_stored() {
 }
 
 #[test]
-fn cl_59_a_gap_after_the_one_given_up_begins_a_new_epoch() {
+fn a_gap_after_the_one_given_up_begins_a_new_epoch() {
     let mut stand = with_an_unresolved_sequence();
     refuse(&mut stand, ErrorCode::OutOfOrderSequenceNumber);
     assert_eq!(epoch(&stand), 1);
@@ -353,7 +353,7 @@ fn cl_59_a_gap_after_the_one_given_up_begins_a_new_epoch() {
 }
 
 #[test]
-fn cl_60_with_nothing_left_in_flight_nobody_knows_and_a_new_epoch_begins() {
+fn with_nothing_left_in_flight_nobody_knows_and_a_new_epoch_begins() {
     let mut stand = ready(0, &EXPIRES_IN_THE_QUEUE, &[(1, 0)]);
     send(&mut stand, 0, "a");
     refuse(&mut stand, ErrorCode::RequestTimedOut);
@@ -364,7 +364,7 @@ fn cl_60_with_nothing_left_in_flight_nobody_knows_and_a_new_epoch_begins() {
 }
 
 #[test]
-fn cl_61_a_producer_the_broker_does_not_know_begins_a_new_epoch() {
+fn a_producer_the_broker_does_not_know_begins_a_new_epoch() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     send(&mut stand, 0, "a");
     accept(&mut stand, 1000);
@@ -387,7 +387,7 @@ fn an_unknown_producer_without_a_log_start_is_tried_again_as_it_is() {
 }
 
 #[test]
-fn cl_62_when_epochs_are_used_up_a_new_id_is_asked_for() {
+fn when_epochs_are_used_up_a_new_id_is_asked_for() {
     let mut stand = ready(i16::MAX, &[], &[(1, 0), (1, 0)]);
     send(&mut stand, 0, "a");
     send(&mut stand, 1, "x");
@@ -409,7 +409,7 @@ fn cl_62_when_epochs_are_used_up_a_new_id_is_asked_for() {
 }
 
 #[test]
-fn cl_64_a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
+fn a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
     let mut stand = ready(1, &[], &[(1, 0), (2, 0)]);
     for value in ["a", "b", "c"] {
         send(&mut stand, 0, value);
@@ -437,7 +437,7 @@ fn cl_64_a_healthy_partition_goes_on_under_the_old_epoch_until_it_is_empty() {
 }
 
 #[test]
-fn cl_65_a_batch_that_expires_while_its_retry_is_on_the_wire_begins_a_new_epoch() {
+fn a_batch_that_expires_while_its_retry_is_on_the_wire_begins_a_new_epoch() {
     let settings = [("request.timeout.ms", "10000"), ("delivery.timeout.ms", "15000")];
     let mut stand = ready(0, &settings, &[(1, 0)]);
     send(&mut stand, 0, "a");
@@ -476,7 +476,7 @@ fn three_of_which_expire(expiring: [bool; 3]) -> ProducerStand {
 }
 
 #[test]
-fn cl_66_the_last_one_in_flight_succeeds_and_the_epoch_stays() {
+fn the_last_one_in_flight_succeeds_and_the_epoch_stays() {
     let mut stand = three_of_which_expire([true, true, false]);
     stand.advance(1_400);
     assert_eq!(outcomes(&mut stand).len(), 2);
@@ -488,7 +488,7 @@ fn cl_66_the_last_one_in_flight_succeeds_and_the_epoch_stays() {
 }
 
 #[test]
-fn cl_67_the_last_one_in_flight_fails_and_a_new_epoch_begins() {
+fn the_last_one_in_flight_fails_and_a_new_epoch_begins() {
     let mut stand = three_of_which_expire([true, false, true]);
     stand.advance(1_350);
     accept(&mut stand, 1);
@@ -498,9 +498,9 @@ fn cl_67_the_last_one_in_flight_fails_and_a_new_epoch_begins() {
     assert_eq!(sequences(&stand, 0), (0, None));
 }
 
-/// CL-42 with sequences.
+/// As Kafka's SenderTest.testIdempotentSplitBatchAndSend.
 #[test]
-fn cl_42_the_parts_of_a_batch_keep_its_sequences() {
+fn the_parts_of_a_batch_keep_its_sequences() {
     let mut stand = ready(0, &[], &[(1, 0)]);
     stand.send(0, &["a", "b"]);
     let ProcessConfig::Producer(config) = &mut stand.config.process else {
@@ -516,7 +516,7 @@ fn cl_42_the_parts_of_a_batch_keep_its_sequences() {
     assert_eq!(outcomes(&mut stand), [acknowledged(0), acknowledged(1)]);
 }
 
-/// S8: a batch that may not go yet ends the round for its broker, and holds other partitions of it back.
+/// A batch that may not go yet ends the round for its broker, and holds other partitions of it back.
 #[test]
 fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
     let mut stand = ready(0, &[], &[(1, 0), (1, 0)]);
@@ -534,7 +534,7 @@ fn a_batch_that_waits_for_its_turn_holds_up_its_broker() {
     assert_eq!(in_flight(&stand), [numbered(0, "b", 0, 1), numbered(1, "x", 0, 0)]);
 }
 
-/// I12: an old epoch is refused for good; the rest goes on under a new one.
+/// An old epoch is refused for good; the rest goes on under a new one.
 #[test]
 fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
     let mut stand = ready(0, &[], &[(1, 0)]);
@@ -546,7 +546,7 @@ fn an_old_epoch_fails_its_batch_and_begins_a_new_one() {
     assert_eq!(in_flight(&stand), [numbered(0, "b", 1, 0)]);
 }
 
-/// I12: with its retries used up a batch may have been stored, so its number is not given again.
+/// With its retries used up a batch may have been stored, so its number is not given again.
 #[test]
 fn a_batch_that_ran_out_of_retries_changes_no_epoch() {
     let mut stand = ready(0, &[("retries", "1")], &[(1, 0)]);

@@ -1,4 +1,4 @@
-//! A producer on the test stand: vectors CL-09, CL-19 … CL-48 of the client's specification, and what they leave out.
+//! A producer against scripted brokers: batching, retries and time-outs. Source: SenderTest, RecordAccumulatorTest.
 
 use super::*;
 use crate::base::epoch::LeaderEpoch;
@@ -100,9 +100,9 @@ fn records_of_one_call_travel_in_one_batch_after_linger_and_are_acknowledged_tog
     assert_eq!(stand.timers.keys().collect::<Vec<_>>(), [&Timer::MetadataMaxAge]);
 }
 
-/// CL-09: an unknown topic, and a partition beyond the known ones.
+/// An unknown topic, and a partition beyond the known ones.
 #[test]
-fn cl_09_send_gives_up_after_max_block() {
+fn send_gives_up_after_max_block() {
     for (partitions, wanted) in [(&[][..], 0), (&[(1, 0)][..], 2)] {
         let mut stand = ready(&[], partitions);
         stand.send(wanted, &["a"]);
@@ -129,9 +129,9 @@ fn a_topic_that_appears_ends_the_wait() {
     assert_eq!(waiting(&stand), [(2, vec![batch(0, "a", 0)])]);
 }
 
-/// CL-25.
+/// As Kafka's RecordAccumulatorTest.testLinger.
 #[test]
-fn cl_25_a_batch_lingers() {
+fn a_batch_lingers() {
     let mut stand = ready(&[("linger.ms", "10")], &[(1, 0)]);
     stand.send(0, &["a"]);
     stand.advance(9);
@@ -144,9 +144,9 @@ fn cl_25_a_batch_lingers() {
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)])]);
 }
 
-/// CL-26: one batch of 61 + 2 × (21 + 1) bytes is full with two records.
+/// One batch of 61 + 2 × (21 + 1) bytes is full with two records.
 #[test]
-fn cl_26_a_full_batch_does_not_linger() {
+fn a_full_batch_does_not_linger() {
     let mut stand = ready(&[("linger.ms", "10"), ("batch.size", "106")], &[(1, 0)]);
     stand.send(0, &["a", "b"]);
     assert_eq!(waiting(&stand), []);
@@ -163,9 +163,9 @@ fn a_batch_size_of_zero_sends_every_record_alone() {
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)]), (1, vec![batch(0, "b", 0)])]);
 }
 
-/// CL-27.
+/// As Kafka's RecordAccumulatorTest.testNextReadyCheckDelay.
 #[test]
-fn cl_27_each_partition_lingers_by_itself() {
+fn each_partition_lingers_by_itself() {
     let mut stand = ready(&[("linger.ms", "10")], &[(1, 0), (2, 0)]);
     stand.send(0, &["a"]);
     stand.advance(5);
@@ -186,7 +186,7 @@ fn a_ready_partition_takes_the_others_of_its_node_along() {
     assert!(!stand.timers.contains_key(&Timer::Linger(partition(1))));
 }
 
-/// S8: a request ends at `max.request.size`; the next begins where it ended. 83 bytes a batch.
+/// A request ends at `max.request.size`; the next begins where it ended. 83 bytes a batch.
 #[test]
 fn a_request_stops_at_its_size_and_the_next_begins_there() {
     let mut stand = ready(&[("linger.ms", "10"), ("max.request.size", "170")], &[(1, 0), (1, 0), (1, 0)]);
@@ -197,9 +197,9 @@ fn a_request_stops_at_its_size_and_the_next_begins_there() {
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0), batch(1, "a", 0)]), (1, vec![batch(2, "a", 0)])]);
 }
 
-/// CL-28, CL-35: the leader moves while the first batch is in flight, and the second waits for it all the same.
+/// The leader moves while the first batch is in flight, and the second waits for it all the same.
 #[test]
-fn cl_28_35_with_one_in_flight_a_partition_is_muted_until_its_batch_came_to_its_end() {
+fn with_one_in_flight_a_partition_is_muted_until_its_batch_came_to_its_end() {
     let mut stand = ready(&[("max.in.flight.requests.per.connection", "1")], &[(1, 0), (3, 0)]);
     stand.send(0, &["a"]);
     stand.advance(5);
@@ -217,9 +217,9 @@ fn cl_28_35_with_one_in_flight_a_partition_is_muted_until_its_batch_came_to_its_
     assert_eq!(waiting(&stand), [(2, vec![batch(0, "b", 0)])]);
 }
 
-/// CL-30: base 100, max 1000; the stand draws the longest wait.
+/// Base 100, max 1000; the stand draws the longest wait.
 #[test]
-fn cl_30_retries_wait_longer_each_time() {
+fn retries_wait_longer_each_time() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0)]);
     stand.send(0, &["a"]);
     for (attempts, wait) in [(1, 120), (2, 240), (3, 480), (4, 960), (5, 1_000), (6, 1_000)] {
@@ -232,9 +232,9 @@ fn cl_30_retries_wait_longer_each_time() {
     assert_eq!(outcomes(&mut stand), []);
 }
 
-/// CL-34.
+/// As Kafka's RecordAccumulatorTest.testRetryBackoff.
 #[test]
-fn cl_34_a_partition_that_backs_off_does_not_hold_others_back() {
+fn a_partition_that_backs_off_does_not_hold_others_back() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0), (1, 0)]);
     stand.send(0, &["a"]);
     answer(&mut stand, ErrorCode::NotEnoughReplicas, -1, None);
@@ -244,9 +244,9 @@ fn cl_34_a_partition_that_backs_off_does_not_hold_others_back() {
     assert_eq!(waiting(&stand).last(), Some(&(1, vec![batch(0, "a", 1)])));
 }
 
-/// CL-37: retries=1 sends a batch at most twice.
+/// Retries=1 sends a batch at most twice.
 #[test]
-fn cl_37_a_lost_request_is_sent_again_as_often_as_retries_says() {
+fn a_lost_request_is_sent_again_as_often_as_retries_says() {
     let mut stand = ready(&[("linger.ms", "0"), ("retries", "1")], &[(1, 0)]);
     stand.send(0, &["a"]);
     stand.disconnect(1);
@@ -264,9 +264,9 @@ fn cl_37_a_lost_request_is_sent_again_as_often_as_retries_says() {
     assert_eq!(waiting(&stand), []);
 }
 
-/// CL-38, with an error the model has.
+/// As Kafka's SenderTest.testCanRetryWithoutIdempotence.
 #[test]
-fn cl_38_an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent() {
+fn an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0)]);
     stand.send(0, &["a"]);
     let Body::Request(Request::Produce(produce)) = &stand.requests[0].body else {
@@ -280,9 +280,9 @@ fn cl_38_an_error_that_is_not_retriable_fails_at_once_and_no_sequence_was_sent()
 const SHORT_DELIVERY: &[(&str, &str)] =
     &[("linger.ms", "0"), ("delivery.timeout.ms", "1500"), ("request.timeout.ms", "1500")];
 
-/// CL-39, CL-40: whatever answer waits at exactly 1500 ms, the record has timed out, and nothing more is sent.
+/// Whatever answer waits at exactly 1500 ms, the record has timed out, and nothing more is sent.
 #[test]
-fn cl_39_40_expiry_comes_before_an_answer_of_the_same_moment() {
+fn expiry_comes_before_an_answer_of_the_same_moment() {
     for error in [ErrorCode::None, ErrorCode::NotLeaderOrFollower] {
         let mut stand = ready(SHORT_DELIVERY, &[(1, 0)]);
         stand.send(0, &["a"]);
@@ -295,9 +295,9 @@ fn cl_39_40_expiry_comes_before_an_answer_of_the_same_moment() {
     }
 }
 
-/// CL-41.
+/// As Kafka's SenderTest.testExpiredBatchDoesNotSplitOnMessageTooLargeError.
 #[test]
-fn cl_41_an_expired_batch_is_not_split() {
+fn an_expired_batch_is_not_split() {
     let mut stand = ready(SHORT_DELIVERY, &[(1, 0)]);
     stand.send(0, &["a", "b"]);
     stand.at = SimTime(1_500_000);
@@ -306,9 +306,9 @@ fn cl_41_an_expired_batch_is_not_split() {
     assert_eq!(waiting(&stand), []);
 }
 
-/// CL-29, and the time-out of a batch that never left the queue.
+/// Also the time-out of a batch that never left the queue.
 #[test]
-fn cl_29_a_queued_batch_expires_too() {
+fn a_queued_batch_expires_too() {
     let mut stand = ready(&[("delivery.timeout.ms", "3200"), ("request.timeout.ms", "3000")], &[(0, 3)]);
     stand.send(0, &["a"]);
     stand.advance(3_199);
@@ -321,9 +321,9 @@ fn cl_29_a_queued_batch_expires_too() {
     assert_eq!(outcomes(&mut stand), [failed(SendError::Timeout { ever_sent: false }, 3_200)]);
 }
 
-/// CL-36: batch 2 goes out only after the pass in which batch 1's request came to its end.
+/// Batch 2 goes out only after the pass in which batch 1's request came to its end.
 #[test]
-fn cl_36_an_expired_batch_mutes_its_partition_until_its_answer_comes() {
+fn an_expired_batch_mutes_its_partition_until_its_answer_comes() {
     let mut stand = ready(&[], &[(1, 0)]);
     for (name, value) in SHORT_DELIVERY.iter().chain(&[("max.in.flight.requests.per.connection", "1")]) {
         let ProcessConfig::Producer(config) = &mut stand.config.process else { panic!() };
@@ -342,9 +342,9 @@ fn cl_36_an_expired_batch_mutes_its_partition_until_its_answer_comes() {
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "b", 0)])]);
 }
 
-/// CL-42 without sequences: two records too many make two batches, as old as the first and counted as new.
+/// Without idempotence, two records too many make two batches, as old as the first and counted as new.
 #[test]
-fn cl_42_a_batch_too_large_for_the_broker_is_sent_in_parts() {
+fn a_batch_too_large_for_the_broker_is_sent_in_parts() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0)]);
     stand.send(0, &["a", "b"]);
     let ProcessConfig::Producer(config) = &mut stand.config.process else { panic!() };
@@ -374,10 +374,10 @@ fn a_record_larger_than_a_request_fails_before_it_is_sent() {
     assert_eq!(outcome, failed(SendError::Broker(ErrorCode::MessageTooLarge), 0));
 }
 
-/// CL-44, CL-46: with a hint to a newer epoch the batch follows it at once, and metadata is asked for all the same; the
+/// With a hint to a newer epoch the batch follows it at once, and metadata is asked for all the same; the
 /// second refusal names no newer leader, so the batch backs off.
 #[test]
-fn cl_44_46_a_new_leader_spares_the_back_off() {
+fn a_new_leader_spares_the_back_off() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 100)]);
     stand.send(0, &["a"]);
     stand.cluster = Some(cluster(&[(2, 101)]));
@@ -396,9 +396,9 @@ fn cl_44_46_a_new_leader_spares_the_back_off() {
     assert_eq!(outcomes(&mut stand), [acknowledged(999)]);
 }
 
-/// CL-44 by metadata alone: the epoch that rose ends the back-off when the answer comes.
+/// Without a leader hint, the epoch that rose ends the back-off when the answer comes.
 #[test]
-fn cl_44_metadata_with_a_new_epoch_ends_the_back_off() {
+fn metadata_with_a_new_epoch_ends_the_back_off() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 100)]);
     stand.send(0, &["a"]);
     answer(&mut stand, ErrorCode::NotLeaderOrFollower, -1, None);
@@ -413,9 +413,9 @@ fn cl_44_metadata_with_a_new_epoch_ends_the_back_off() {
     assert!(!stand.timers.contains_key(&Timer::RetryBackoff(partition(0))));
 }
 
-/// CL-31, CL-45: no epoch that rose, no shortcut; the update is wanted.
+/// No epoch that rose, no shortcut; the update is wanted.
 #[test]
-fn cl_31_45_a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
+fn a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 100)]);
     stand.send(0, &["a"]);
     stand.cluster = None;
@@ -432,10 +432,10 @@ fn cl_31_45_a_refusal_without_a_new_leader_backs_off_and_asks_for_metadata() {
     );
 }
 
-/// CL-19, CL-20, S15: an answer that does not come closes the connection and loses the others with it, oldest first;
+/// An answer that does not come closes the connection and loses the others with it, oldest first;
 /// without idempotence they come back in reverse order.
 #[test]
-fn cl_19_20_a_timeout_closes_the_connection_and_reverses_the_queue() {
+fn a_timeout_closes_the_connection_and_reverses_the_queue() {
     let mut stand = ready(&[("linger.ms", "0")], &[(1, 0)]);
     for value in ["a", "b", "c"] {
         stand.send(0, &[value]);
@@ -463,9 +463,9 @@ fn cl_19_20_a_timeout_closes_the_connection_and_reverses_the_queue() {
     assert_eq!(stand.client.in_flight().count(), 0);
 }
 
-/// CL-47, S24: nobody answers acks=0; what has left is done, at an offset that is not known.
+/// Nobody answers acks=0; what has left is done, at an offset that is not known.
 #[test]
-fn cl_47_acks_0_is_done_when_it_has_left() {
+fn acks_0_is_done_when_it_has_left() {
     let mut stand = ready(&[("acks", "0"), ("linger.ms", "0")], &[(1, 0)]);
     stand.send(0, &["a"]);
     assert_eq!(waiting(&stand), [(1, vec![batch(0, "a", 0)])]);
@@ -503,7 +503,7 @@ fn no_more_requests_are_in_flight_than_allowed() {
     assert_eq!(stand.requests.len(), 2);
 }
 
-/// M12: while there is no leader, metadata is asked for at growing distances.
+/// While there is no leader, metadata is asked for at growing distances.
 #[test]
 fn a_leaderless_partition_makes_the_producer_ask_ever_more_slowly() {
     let mut stand = ready(&[("linger.ms", "0")], &[(0, 3)]);

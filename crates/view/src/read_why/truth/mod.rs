@@ -2,7 +2,7 @@
 //! state, and everything that is foretold is waited for.
 //!
 //! The look asks nobody who decides. It goes through logs, roles, positions, registrations, links and timers one by one, and
-//! judges by the definitions of the specification.
+//! judges by Kafka's definitions.
 
 mod foretold;
 mod holds;
