@@ -36,6 +36,8 @@ highwater lab record [--twice] STORY…|--all
                             record stories anew for the comparison in the tests; twice: also with every core kept busy
 highwater lab record --again STORY…
                             the second time only, beside the recordings there are
+highwater lab record --no-load …
+                            on a machine that is busy already: add no load for the second time
 
 STORY is a name in crates/scenario/stories or crates/lab/stories, or a file.
 The lab needs Java 17 or newer (JAVA_HOME, or java on the path) and, the first time, Maven, which gets Kafka into

@@ -29,7 +29,9 @@ const SHOWN: usize = 6;
 const MOST_AT_ONCE: usize = 4;
 
 pub async fn record(words: &[&str]) -> Outcome<()> {
-    let (once, again, stories) = match words {
+    let adds_load = !words.contains(&"--no-load");
+    let words: Vec<&str> = words.iter().copied().filter(|word| *word != "--no-load").collect();
+    let (once, again, stories) = match words.as_slice() {
         ["--all"] => (true, true, recorded()?),
         ["--twice", stories @ ..] => (true, true, owned(stories)),
         ["--again", stories @ ..] => (false, true, owned(stories)),
@@ -46,7 +48,7 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
     }
     if again {
         let stories: Vec<String> = stories.iter().filter(|story| !failed.contains(story)).cloned().collect();
-        let _load = Load::on_every_core();
+        let _load = adds_load.then(Load::on_every_core);
         failed.extend(each(&kafka, &stories, record_again).await?);
     }
     println!("{} stories, {} s", stories.len(), begin.elapsed().as_secs());
