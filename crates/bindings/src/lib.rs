@@ -68,6 +68,12 @@ pub fn mistakes(text: &str) -> JsValue {
     out(&showing::mistakes(text))
 }
 
+/// Runs a story with its expectations and all invariants, and returns its recorded output. Throws a `StoryError`.
+#[wasm_bindgen(js_name = checkStory)]
+pub fn check_story(text: &str) -> Result<String, JsValue> {
+    view::check::check_story(text).map_err(|mistake| out(&mistake))
+}
+
 /// A story with another setting of the process `whose`, of all when that is empty. Throws a `StoryError`.
 #[wasm_bindgen(js_name = withSetting)]
 pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<String, JsValue> {

@@ -5,6 +5,7 @@
 //! `c1` (controller), or by its client's name.
 
 pub mod board;
+pub mod check;
 pub mod command;
 pub mod config;
 pub mod event;

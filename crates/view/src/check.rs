@@ -1,0 +1,28 @@
+//! Checks a story for a documentation build: its expectations, and every invariant after every step.
+
+use scenario::checking::{finding_text, unexpected};
+use scenario::language::error::{Code, StoryError as Mistake};
+use scenario::recording::recording;
+use scenario::runner::run;
+use scenario::story::Story;
+use simulation::invariant::Seen;
+
+use crate::showing::told;
+use crate::story::StoryError;
+
+/// Runs a story and returns the output to record below its `---` line, or the first thing that fails.
+pub fn check_story(text: &str) -> Result<String, StoryError> {
+    output_of(text).map_err(|mistake| told(&mistake))
+}
+
+fn output_of(text: &str) -> Result<String, Mistake> {
+    let story = Story::parse(text)?;
+    let mut runner = run(&story)?;
+    if let Some((position, finding)) = unexpected(&story, &mut runner.history, &mut Seen::default()).first() {
+        // A broken invariant belongs to the run, not to one line.
+        let found = format!("at {}", finding_text(runner.history.world(), *position, finding));
+        let expected = format!("if the story means to show that, add: expect finding {}", finding.invariant);
+        return Err(Mistake::new(Code::ExpectationFailed, (1, 1), found, expected));
+    }
+    Ok(recording(&mut runner, story.traces_all()))
+}
