@@ -90,6 +90,8 @@ export type Intent =
   | { want: 'story'; listing: StoryListing }
   | { want: 'tab'; tab: Tab }
   | { want: 'help'; open: boolean }
+  | { want: 'find-story'; open: boolean }
+  | { want: 'your-cluster'; open: boolean }
   /** Opens the rule of this name beside where it was asked for; none closes it. */
   | { want: 'rule'; rule: { name: string; at: Place } | null }
   | { want: 'share'; open: boolean }

@@ -133,6 +133,10 @@ export interface State {
   draftError: StoryError | null;
   tab: Tab;
   helpOpen: boolean;
+  /** The story finder is open. */
+  finding: boolean;
+  /** "Your cluster" is shown in the place of the stage. */
+  clusterOpen: boolean;
   /** The dialog with links and exports is open. */
   sharing: boolean;
   /** The dialog that changes the run as a whole is open. */
@@ -181,6 +185,8 @@ export const initialState: State = {
   draftError: null,
   tab: 'happened',
   helpOpen: false,
+  finding: false,
+  clusterOpen: false,
   sharing: false,
   editing: null,
   idleMessages: false,

@@ -309,6 +309,13 @@ export class Store {
       case 'help':
         showing.set({ helpOpen: intent.open });
         return;
+      case 'find-story':
+        showing.set({ finding: intent.open });
+        return;
+      case 'your-cluster':
+        if (intent.open) this.#playing.pause();
+        showing.set({ clusterOpen: intent.open });
+        return;
       case 'edit':
         if (intent.editing !== null) this.#playing.pause();
         showing.set({ editing: intent.editing, menu: null });

@@ -1,105 +1,81 @@
-// Name, story picker, and what can be done with the run as a whole; where there is no room for that, it is behind one button.
+// The header: the three ways in, the Tools menu and Share.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { StoryListing } from '../engine/view';
 import { closedBefore } from '../model/console';
-import type { Send } from '../model/intent';
+import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
-import { page, storyTitle } from '../text/page';
-import { icon } from './icon';
+import { frameWords } from '../text/frame';
+import { page } from '../text/page';
 
 export function header(state: State, send: Send): TemplateResult {
-  const { stories, story, shown } = state;
-  const choose = (event: Event) => {
-    const listing = stories[(event.target as HTMLSelectElement).selectedIndex - (isOwn ? 1 : 0)];
-    if (listing !== undefined) send({ want: 'story', listing });
-  };
-  const isOwn = story !== null && !stories.some(({ name }) => name === story.name);
-  const groups = [...new Set(stories.flatMap(({ group }) => group ?? []))];
-  const option = ({ name, title }: StoryListing) =>
-    html`<option ?selected=${name === story?.name} .selected=${name === story?.name}>${storyTitle(title)}</option>`;
+  const current = state.clusterOpen ? 'yourCluster' : 'stories';
+  const way = (name: 'freePlay' | 'stories' | 'yourCluster', intent: Intent) =>
+    html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
+      @click=${() => send(intent)}>${frameWords[name]}</button>`;
   return html`<div class="header" part="header">
     <h1>${page.name}</h1>
-    <label class="story">
-      <span class="unseen">${page.story}</span>
-      <select @change=${choose} title=${story?.summary ?? ''}>
-        ${isOwn ? html`<option selected>${story.title === '' ? page.ownStory : storyTitle(story.title)}</option>` : nothing}
-        ${stories.filter(({ group }) => group === null).map(option)}
-        ${groups.map((heading) => html`<optgroup label=${heading}>${stories.filter(({ group }) => group === heading).map(option)}</optgroup>`)}
-      </select>
-    </label>
-    <button type="button" class="plain icon-button more-button" popovertarget="overall" aria-label=${page.more} title=${page.more}>${icon('more')}</button>
-    <div id="overall" class="overall" popover @beforetoggle=${placeOverall} @click=${closing}>
-      ${layers(state, send)}
-      ${shown === null ? nothing : [clusterButtons(state, send), storyButton(send), shareButton(send)]}
-      <button type="button" class="plain help-button" aria-label=${page.help} title="${page.help} (?)" @click=${() => send({ want: 'help', open: true })}>?<span class="help-name"> ${page.help}</span></button>
+    <div class="ways" role="group" aria-label=${frameWords.ways}>
+      ${way('freePlay', { want: 'your-cluster', open: false })}
+      ${way('stories', { want: 'find-story', open: true })}
+      ${way('yourCluster', { want: 'your-cluster', open: true })}
     </div>
+    <button type="button" class="way tools-button" popovertarget="tools">${frameWords.tools}</button>
+    <div id="tools" class="tools" popover @beforetoggle=${placeTools} @click=${closeTools}>
+      ${state.shown === null ? nothing : tools(state, send)}
+      <button type="button" class="help-button" @click=${() => send({ want: 'help', open: true })}>${page.help}</button>
+      ${layers(state, send)}
+    </div>
+    <button type="button" class="way share-button" aria-haspopup="dialog" ?disabled=${state.shown === null}
+      @click=${() => send({ want: 'share', open: true })}>${page.share}</button>
   </div>`;
 }
 
-/** Below its button, at the end of the line. */
-function placeOverall(event: Event): void {
-  const overall = event.currentTarget as HTMLElement;
-  const { right, bottom } = besideItsButton(overall);
-  overall.style.setProperty('--right', `${Math.max(0, document.documentElement.clientWidth - right)}px`);
-  overall.style.setProperty('--top', `${bottom}px`);
+function tools(state: State, send: Send): TemplateResult {
+  const tool = (name: string, intent: Intent, look = '', pressed?: boolean) =>
+    html`<button type="button" class=${look} aria-pressed=${pressed ?? nothing} @click=${() => send(intent)}>${name}</button>`;
+  const openClusterMenu = (event: Event) => {
+    const { left, top, right, bottom } = toolsButton(event).getBoundingClientRect();
+    send({ want: 'menu', target: { kind: 'cluster' }, at: { left, top, right, bottom } });
+  };
+  const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
+  return html`${tool(page.share, { want: 'share', open: true }, 'narrow-only')}
+    ${tool(page.produce, { want: 'tab', tab: 'produce' })}
+    <button type="button" class="cluster-button" aria-haspopup="dialog" title=${page.openCluster} @click=${openClusterMenu}>${page.cluster}</button>
+    ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } })}
+    ${tool(page.console, hasConsole ? { want: 'close-console' } : { want: 'console', of: closedBefore }, 'console-button', hasConsole)}
+    ${tool(page.ledger, { want: 'ledger', open: !hasLedger }, 'ledger-button', hasLedger)}
+    ${tool(page.storyText, { want: 'edit', editing: { tab: 'story', of: null } })}`;
 }
 
-/** Before a button does what it does, so that what it opens gives the focus back to a button that is seen. */
-const closing = {
+/** What the picture shows only on request. */
+function layers({ idleMessages, diskLayer }: State, send: Send): TemplateResult {
+  const layer = (name: string, want: 'idle-messages' | 'disk-layer', isShown: boolean) =>
+    html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${() => send({ want, shown: !isShown })} /> ${name}</label>`;
+  return html`<div class="layers" role="group" aria-label=${page.layers}>
+    ${layer(page.idleMessages, 'idle-messages', idleMessages)}
+    ${layer(page.diskLayer, 'disk-layer', diskLayer)}
+  </div>`;
+}
+
+function toolsButton({ currentTarget }: Event): HTMLElement {
+  return (currentTarget as Element).closest('.header')?.querySelector('.tools-button') as HTMLElement;
+}
+
+/** Puts the menu below its button. */
+function placeTools(event: Event): void {
+  const { style } = event.currentTarget as HTMLElement;
+  const { right, bottom } = toolsButton(event).getBoundingClientRect();
+  style.setProperty('--right', `${Math.max(0, document.documentElement.clientWidth - right)}px`);
+  style.setProperty('--top', `${bottom}px`);
+}
+
+/** Runs before the entry's own handler, so that a dialog it opens returns the focus to a visible button. */
+const closeTools = {
   capture: true,
   handleEvent(event: Event): void {
-    const overall = event.currentTarget as HTMLElement;
-    if ((event.target as Element).closest('button') === null || !overall.matches(':popover-open')) return;
-    overall.hidePopover();
-    buttonOf(overall)?.focus();
+    if ((event.target as Element).closest('button') === null) return;
+    (event.currentTarget as HTMLElement).hidePopover();
+    toolsButton(event).focus();
   },
 };
-
-function buttonOf(within: Element): HTMLElement | null {
-  return within.closest('.header')?.querySelector('.more-button') ?? null;
-}
-
-function besideItsButton(within: Element): DOMRect {
-  return (buttonOf(within) ?? within).getBoundingClientRect();
-}
-
-function shareButton(send: Send): TemplateResult {
-  return html`<button type="button" class="quiet-button share-button" aria-haspopup="dialog" @click=${() => send({ want: 'share', open: true })}>${page.share}</button>`;
-}
-
-/** What the board shows when asked to. Where the header has no room they stand beside the tabs. */
-export function layers({ idleMessages, diskLayer }: State, send: Send): TemplateResult {
-  return html`<div class="layers" role="group" aria-label=${page.layers}>
-    ${layer(page.idleMessages, idleMessages, () => send({ want: 'idle-messages', shown: !idleMessages }))}
-    ${layer(page.diskLayer, diskLayer, () => send({ want: 'disk-layer', shown: !diskLayer }))}
-  </div>`;
-}
-
-function storyButton(send: Send): TemplateResult {
-  return html`<button type="button" class="quiet-button console-button" aria-haspopup="dialog"
-    @click=${() => send({ want: 'edit', editing: { tab: 'story', of: null } })}>${page.storyText}</button>`;
-}
-
-/** Something that the board shows when asked to. */
-function layer(name: string, isShown: boolean, toggle: () => void): TemplateResult {
-  return html`<label class="layer"><input type="checkbox" .checked=${live(isShown)} @change=${toggle} /> ${name}</label>`;
-}
-
-/** The button that opens the menu of the whole cluster, those of its console and of its ledger. */
-function clusterButtons({ console: open, ledger }: State, send: Send): TemplateResult {
-  const at = (event: Event) => {
-    const button = event.currentTarget as Element;
-    const { left, top, right, bottom } = button.checkVisibility()
-      ? button.getBoundingClientRect()
-      : besideItsButton(button);
-    return { left, top, right, bottom };
-  };
-  return html`<button type="button" class="quiet-button cluster-button" aria-haspopup="dialog" title=${page.openCluster}
-      @click=${(event: Event) => send({ want: 'menu', target: { kind: 'cluster' }, at: at(event) })}>${page.cluster}</button>
-    <button type="button" class="quiet-button console-button" aria-pressed=${open !== null}
-      @click=${() => send(open === null ? { want: 'console', of: closedBefore } : { want: 'close-console' })}>${page.console}</button>
-    <button type="button" class="quiet-button ledger-button" aria-pressed=${ledger !== null}
-      @click=${() => send({ want: 'ledger', open: ledger === null })}>${page.ledger}</button>`;
-}

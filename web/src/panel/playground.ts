@@ -8,7 +8,7 @@ import type { Send, Tab } from '../model/intent';
 import type { State } from '../model/state';
 import { page, storyTitle } from '../text/page';
 import { caption } from './caption';
-import { header, layers } from './header';
+import { header } from './header';
 import { anywhereKey } from './keys';
 import { notKafkaNote } from './not_kafka';
 import { onDemand, panelsStyle } from './on_demand';
