@@ -89,8 +89,6 @@ function side(state: State, send: Send): TemplateResult {
           @click=${() => send({ want: 'tab', tab: one.tab })}>${one.name}</button>`,
       )}
     </div>
-    ${layers(state, send)}
-    <button type="button" class="quiet-button ledger-button" @click=${() => send({ want: 'ledger', open: true })}>${page.ledger}</button>
     </div>
     <div class="side-scroll" ${ref(toTop(state))}>
       ${repeat(inOrder(tab), String, (one) => {
