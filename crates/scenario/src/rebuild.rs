@@ -8,16 +8,16 @@ use replication::base::config::{Acks, ProducerConfig};
 use crate::language::command::{Command, ConfigOf, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
-use crate::language::line;
-use crate::language::token::tokens;
+use crate::language::token::{in_quotes, tokens};
 use crate::language::value::is_server_name;
-use crate::story::{Story, split_recorded};
+use crate::language::{line, split};
+use crate::story::{Story, split_recorded, text_lines};
 
 /// The story with another setting of a process: of every broker and the controller for "", of `b1`, or of a client by its
 /// name. An empty value leaves it to its default.
 pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<String, StoryError> {
     let (script, _) = split_recorded(text);
-    let mut written: Vec<String> = script.lines().map(String::from).collect();
+    let mut written: Vec<String> = text_lines(script).map(String::from).collect();
     let lines = read(&written)?;
     match place(&lines, whose, name)? {
         Place::Change(at) => {
@@ -38,9 +38,8 @@ pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<
 /// The story without what it expects of the run, which another setting may well change. The lines stay as comments.
 pub fn without_expectations(text: &str) -> String {
     let (script, _) = split_recorded(text);
-    let checks = |line: &&str| line.split_whitespace().next() == Some("expect");
-    let mut text: Vec<String> = script
-        .lines()
+    let checks = |line: &&str| line.split_whitespace().next().is_some_and(|word| word.eq_ignore_ascii_case("expect"));
+    let mut text: Vec<String> = text_lines(script)
         .map(|line| match checks(&line) {
             true => format!("# {line}"),
             false => line.to_string(),
@@ -144,7 +143,8 @@ fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
         "" => String::new(),
         _ => format!(" {key}={}", quoted(value)),
     };
-    let known = words.iter().find(|word| word.key.as_deref() == Some(key));
+    let arguments = split(&words, &Declared::default()).map(|(_, arguments)| arguments).unwrap_or_default();
+    let known = arguments.iter().find(|word| word.key.as_deref() == Some(key));
     let (end, from) = match known {
         Some(word) => {
             let blanks = letters[..upto(word.column)].iter().rev();
@@ -161,11 +161,8 @@ fn with_key(text: &str, key: &str, value: &str) -> Result<String, StoryError> {
 
 /// A value as a line writes it.
 fn quoted(value: &str) -> String {
-    let plain = !value.contains(|c: char| c.is_whitespace() || matches!(c, '"' | '#' | '\\'));
-    match plain {
-        true => value.to_string(),
-        false => format!("\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\"")),
-    }
+    let plain = value.chars().all(|c| c.is_ascii_graphic() && !matches!(c, '"' | '\'' | '#' | '\\'));
+    if plain { value.to_string() } else { in_quotes(value) }
 }
 
 #[cfg(test)]

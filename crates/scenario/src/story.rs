@@ -3,6 +3,8 @@
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
+use crate::language::spelling::is_dash;
+use crate::language::token::is_blank;
 use crate::language::{limits, line};
 
 /// A story whose names and words are right. Whether it does what it expects, only running it tells.
@@ -27,7 +29,7 @@ impl Story {
         let (script, recorded) = split_recorded(text);
         let mut declared = Declared::default();
         let mut lines = Vec::new();
-        for (number, text) in (1..).zip(script.lines()) {
+        for (number, text) in (1..).zip(text_lines(script)) {
             if number as usize > limits::LINES {
                 let expected = format!("a story has at most {} lines", limits::LINES);
                 return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
@@ -49,7 +51,7 @@ impl Story {
         let (script, _) = split_recorded(text);
         let mut declared = Declared::default();
         let mut mistakes = Vec::new();
-        for (number, text) in (1..).zip(script.lines().take(limits::LINES)) {
+        for (number, text) in (1..).zip(text_lines(script).take(limits::LINES)) {
             if let Err(mistake) = line(number, text, &mut declared) {
                 declared.suppose(text);
                 mistakes.push(mistake);
@@ -68,20 +70,32 @@ impl Story {
     }
 }
 
-/// Splits a text at its line `---`.
+/// The lines of a text, whether they end in LF, CRLF or CR.
+pub fn text_lines(text: &str) -> impl Iterator<Item = &str> {
+    text.lines().flat_map(|line| line.trim_end_matches('\r').split('\r'))
+}
+
+/// Splits a text at its line `---`, which a word processor may have turned into a long dash. A byte order mark is dropped.
 pub fn split_recorded(text: &str) -> (&str, Option<&str>) {
-    if let Some(recorded) = text.strip_prefix("---\n") {
-        return ("", Some(recorded));
+    let text = text.trim_start_matches('\u{feff}');
+    let mut start = 0;
+    for line in text.split_inclusive(['\n', '\r']) {
+        let dashes = line.trim_matches(is_blank);
+        // Three hyphens, or one long dash, are three bytes.
+        if dashes.len() >= 3 && dashes.chars().all(is_dash) {
+            let (script, rest) = (&text[..start], &text[start + line.len()..]);
+            let recorded = rest.strip_prefix('\n').filter(|_| line.ends_with('\r')).unwrap_or(rest);
+            let script = script.strip_suffix('\n').unwrap_or(script).trim_end_matches('\r');
+            return (script, line.ends_with(['\n', '\r']).then_some(recorded));
+        }
+        start += line.len();
     }
-    match text.split_once("\n---\n") {
-        Some((script, recorded)) => (script, Some(recorded)),
-        None => (text.strip_suffix("\n---").unwrap_or(text), None),
-    }
+    (text, None)
 }
 
 /// What the first comment begins with: its first line, and the lines that go on in the middle of a sentence.
 pub fn summary(script: &str) -> String {
-    let lines = script.lines().map(str::trim_start).skip_while(|line| !line.starts_with('#'));
+    let lines = text_lines(script).map(str::trim_start).skip_while(|line| !line.starts_with('#'));
     let mut comments = lines.map_while(|line| line.strip_prefix('#')).map(str::trim);
     let mut summary = comments.next().unwrap_or_default().to_string();
     for more in comments.take_while(|line| line.starts_with(char::is_lowercase)) {

@@ -4,11 +4,14 @@
 //! own offsets. The two may disagree, and that is often the point of a story. Which facts a subject has is one table, from
 //! which reading, errors and the grammar follow.
 
+use replication::base::error_code::ErrorCode;
 use replication::base::set::Set;
 use std::fmt;
 
 use super::declared::{Client, Declared};
 use super::error::{Code, StoryError, choices};
+use super::spelling::keyword;
+use super::suggest::did_you_mean;
 use super::value::{At, NodeName, PartitionName, duration, node, partition, print_duration, quoted};
 
 /// What a condition is about.
@@ -60,14 +63,24 @@ pub struct FactSpec {
     pub name: &'static str,
     pub kind: FactKind,
     pub help: &'static str,
+    /// The only values of a text, if any are listed. An `error` takes Kafka's error names as well.
+    pub words: &'static [&'static str],
 }
 
 const fn fact(name: &'static str, kind: FactKind, help: &'static str) -> FactSpec {
-    FactSpec { name, kind, help }
+    FactSpec { name, kind, help, words: &[] }
+}
+
+const fn word_fact(name: &'static str, words: &'static [&'static str], help: &'static str) -> FactSpec {
+    FactSpec { name, kind: FactKind::Text, help, words }
 }
 
 static REPLICA: &[FactSpec] = &[
-    fact("role", FactKind::Text, "leader, follower or offline, as this replica sees itself"),
+    word_fact(
+        "role",
+        &["leader", "follower", "offline", "none"],
+        "leader, follower or offline, as this replica sees itself",
+    ),
     fact("epoch", FactKind::Number, "leader epoch it acts in"),
     fact("leo", FactKind::Number, "log end offset"),
     fact("hw", FactKind::Number, "high watermark as this replica knows it"),
@@ -97,7 +110,11 @@ static PARTITION: &[FactSpec] = &[
     fact("last-stable-offset", FactKind::Number, "last stable offset of the leader"),
 ];
 static SERVER: &[FactSpec] = &[
-    fact("state", FactKind::Text, "starting, running, fenced, stopping, paused or down"),
+    word_fact(
+        "state",
+        &["starting", "running", "fenced", "stopping", "paused", "down"],
+        "starting, running, fenced, stopping, paused or down",
+    ),
     // Metrics of brokers.
     fact("UnderReplicatedPartitions", FactKind::Number, "led here with assigned replicas outside the ISR"),
     fact("UnderMinIsrPartitionCount", FactKind::Number, "led here with fewer ISR members than min.insync.replicas"),
@@ -133,7 +150,7 @@ static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
     fact("acknowledged", FactKind::Number, "records acknowledged so far"),
     fact("failed", FactKind::Number, "records failed for good so far"),
-    fact("error", FactKind::Text, "name of the last failure, or none"),
+    word_fact("error", &["none", "TimeoutException"], "name of the last failure, or none"),
     fact(
         "producer-id",
         FactKind::Number,
@@ -155,12 +172,12 @@ static RECORD: &[FactSpec] = &[
     fact("producer-id", FactKind::Number, "of its batch, if that is numbered"),
     fact("producer-epoch", FactKind::Number, "of its batch, if that is numbered"),
     fact("sequence", FactKind::Number, "its own, if its batch is numbered"),
-    fact("control", FactKind::Text, "commit or abort, if a transaction coordinator wrote it"),
+    word_fact("control", &["commit", "abort", "none"], "commit or abort, if a transaction coordinator wrote it"),
 ];
 static ANSWER: &[FactSpec] = &[
-    fact(
+    word_fact(
         "error",
-        FactKind::Text,
+        &["none", "disconnected", "waiting", "not-expected", "not-asked"],
         "NONE, Kafka's name of the error, disconnected, waiting, not-expected (acks=0), or not-asked (refused by the tool)",
     ),
     fact("message", FactKind::Text, "Kafka's text beside the first error of an administrator's request"),
@@ -285,36 +302,62 @@ pub enum Found {
 }
 
 impl Wanted {
-    fn read(kind: FactKind, text: &str, at: At, declared: &Declared) -> Result<Wanted, StoryError> {
+    fn read(fact: &FactSpec, text: &str, at: At, declared: &Declared) -> Result<Wanted, StoryError> {
         let bad = |expected: &str| StoryError::new(Code::BadValue, at, quoted(text), expected);
         let number = |text: &str| text.parse::<i64>().ok();
-        match kind {
+        // A consumer's position can lie beyond the high watermark it last heard of.
+        let may_be_negative = fact.name == "lag";
+        let lower = keyword(text);
+        let is_empty = matches!(lower.as_str(), "" | "none" | "empty" | "[]");
+        let broker = |id: &str, expected: &str| match id.strip_prefix('b').unwrap_or(id).parse::<i32>() {
+            Ok(id) if declared.brokers().contains(&id) => Ok(id),
+            Ok(id @ 0..) => {
+                Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), declared.brokers_sentence()))
+            }
+            _ => Err(bad(expected)),
+        };
+        let one_of = |words: &[&str]| {
+            let exact = words.iter().find(|word| **word == text);
+            let word = exact.or_else(|| words.iter().find(|word| word.eq_ignore_ascii_case(&lower)));
+            word.map(|word| Wanted::Text(word.to_string())).ok_or_else(|| {
+                bad(&did_you_mean(text, words.iter().copied())
+                    .unwrap_or_else(|| format!("expected one of {}", choices(words))))
+            })
+        };
+        match fact.kind {
             FactKind::Number => {
                 let (from, to) = text.split_once("..").unwrap_or((text, text));
                 let range = number(from).zip(number(to)).filter(|(from, to)| from <= to);
-                range
-                    .map(|(a, b)| Wanted::Numbers(a, b))
-                    .ok_or_else(|| bad("a number or a range such as 3..5 is right here"))
+                match range {
+                    Some((_, ..-1)) if !may_be_negative => Err(bad("no count, offset or epoch is below -1")),
+                    Some((from, to)) => Ok(Wanted::Numbers(from, to)),
+                    None => Err(bad("expected a number or a range such as 3..5")),
+                }
             }
             FactKind::Time => {
                 let (from, to) = text.split_once("..").unwrap_or((text, text));
                 let range = duration(from).zip(duration(to)).filter(|(from, to)| from <= to);
                 range
                     .map(|(a, b)| Wanted::Times(a, b))
-                    .ok_or_else(|| bad("a time or a range such as 30s..45s is right here"))
+                    .ok_or_else(|| bad("expected a time or a range such as 30s..45s"))
             }
-            FactKind::Text => Ok(Wanted::Text(text.into())),
-            FactKind::Brokers if text.is_empty() => Ok(Wanted::Brokers(Set::new())),
+            FactKind::Text if fact.words.is_empty() => Ok(Wanted::Text(text.into())),
+            FactKind::Text => {
+                let errors = ErrorCode::ALL.iter().map(|code| code.name()).filter(|_| fact.name == "error");
+                one_of(&Vec::from_iter(fact.words.iter().copied().chain(errors)))
+            }
+            FactKind::Brokers if is_empty => Ok(Wanted::Brokers(Set::new())),
             FactKind::Brokers => {
-                let ids: Option<Set<i32>> = text.split(',').map(|id| id.parse().ok()).collect();
-                ids.map(Wanted::Brokers).ok_or_else(|| bad("broker ids such as 1,2,3 are right here"))
+                let ids = lower.trim_matches(['[', ']']).split(',');
+                ids.map(|id| broker(id, "expected broker ids such as 1,2,3, or none"))
+                    .collect::<Result<_, _>>()
+                    .map(Wanted::Brokers)
             }
-            FactKind::Broker if text == "none" => Ok(Wanted::Broker(None)),
+            FactKind::Broker if lower == "none" => Ok(Wanted::Broker(None)),
             FactKind::Broker => {
-                let id = text.parse().ok();
-                id.map(|id| Wanted::Broker(Some(id))).ok_or_else(|| bad("a broker id or none is right here"))
+                broker(&lower, "expected a broker id; write none for no leader").map(|id| Wanted::Broker(Some(id)))
             }
-            FactKind::Epochs if text.is_empty() => Ok(Wanted::Epochs(Vec::new())),
+            FactKind::Epochs if is_empty => Ok(Wanted::Epochs(Vec::new())),
             FactKind::Epochs => {
                 let entry = |entry: &str| {
                     let (epoch, start) = entry.split_once('@')?;
@@ -323,7 +366,7 @@ impl Wanted {
                 let entries: Option<Vec<(i32, i64)>> = text.split(',').map(entry).collect();
                 entries
                     .map(Wanted::Epochs)
-                    .ok_or_else(|| bad("epochs with their start offsets such as 0@0,1@4 are right here"))
+                    .ok_or_else(|| bad("expected epochs with their start offsets such as 0@0,1@4"))
             }
             FactKind::Label => match declared.labels.contains(text) {
                 true => Ok(Wanted::Label(text.into())),
@@ -410,10 +453,12 @@ impl Condition {
         let mut read = Vec::new();
         for (key, text, key_at, text_at) in facts {
             let Some(spec) = known.iter().find(|spec| spec.name == key) else {
-                let expected = format!("one can ask {} about {}", choices(known.iter().map(|f| f.name)), subject.0);
+                let names = || known.iter().map(|fact| fact.name);
+                let expected = did_you_mean(key, names())
+                    .unwrap_or_else(|| format!("one can ask {} about {}", choices(names()), subject.0));
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
-            read.push((spec, Wanted::read(spec.kind, text, *text_at, declared)?));
+            read.push((spec, Wanted::read(spec, text, *text_at, declared)?));
         }
         Ok(Condition { subject: about, subject_text: subject.0.into(), facts: read })
     }

@@ -8,6 +8,8 @@ use replication::base::set::Set;
 
 use super::error::{Code, StoryError, choices};
 use super::limits;
+use super::spelling::keyword;
+use super::suggest::did_you_mean;
 use super::value::{At, is_server_name, quoted};
 
 /// A client of the story.
@@ -61,7 +63,7 @@ impl Declared {
             return;
         };
         let name = name.to_string();
-        match command {
+        match keyword(command).as_str() {
             "cluster" => {
                 self.cluster.get_or_insert(DeclaredCluster { brokers: limits::BROKERS as i32, num_partitions: 1 });
             }
@@ -85,7 +87,8 @@ impl Declared {
     /// Number of partitions of a topic.
     pub fn topic(&self, name: &str, at: At) -> Result<i32, StoryError> {
         self.topics.get(name).copied().ok_or_else(|| {
-            let expected = format!("topics are {}", choices(self.topics.keys()));
+            let expected = did_you_mean(name, self.topics.keys().map(String::as_str))
+                .unwrap_or_else(|| format!("topics are {}", choices(self.topics.keys())));
             StoryError::new(Code::UnknownTopic, at, quoted(name), expected)
         })
     }

@@ -12,7 +12,10 @@ pub mod grammar;
 pub mod limits;
 mod parse;
 pub mod registry;
+pub(crate) mod spelling;
+pub mod suggest;
 pub(crate) mod token;
 pub mod value;
 
 pub use parse::line;
+pub(crate) use parse::split;

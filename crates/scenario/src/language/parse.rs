@@ -6,6 +6,8 @@ use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
 use super::limits;
 use super::registry::{COMMANDS, Extra, Need, Spec, find};
+use super::spelling::{corrected, keyword};
+use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::{At, Value, quoted};
 
@@ -48,36 +50,62 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
     let words = tokens(number, text)?;
     let Some(first) = words.first() else { return Ok(None) };
     let at = (number, first.column);
-    let second = words.get(1).filter(|word| word.key.is_none()).map(|word| word.text.as_str());
-    let Some(spec) = find(&first.text, second).filter(|_| first.key.is_none()) else {
-        return Err(unknown_command(first, at));
-    };
-    let arguments = &words[if spec.name.contains(' ') { 2 } else { 1 }..];
+    let (spec, arguments) = split(&words, declared).ok_or_else(|| unknown_command(&words, at))?;
     if declared.cluster.is_none() && spec.name != "cluster" && spec.name != "trace all" {
         let expected = "a story begins with a line such as cluster brokers=3";
         return Err(StoryError::new(Code::NoCluster, at, spec.name, expected));
     }
     let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared };
-    read(&mut args, number, arguments)?;
+    read(&mut args, number, &arguments).map_err(|error| match second_word_meant(&words) {
+        // `run untill …` was taken for `run` with a wrong time.
+        Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
+            StoryError { expected: meant, ..error }
+        }
+        _ => error,
+    })?;
     let command = (spec.build)(&mut args)?;
-    Ok(Some(Line {
-        at,
-        text: text
-            .chars()
-            .take(words.last().map_or(0, |word| word.end) as usize - 1)
-            .skip(first.column as usize - 1)
-            .collect(),
-        group: spec.group,
-        command,
-    }))
+    let end = words.last().map_or(1, |word| word.end);
+    let typed: String = text.chars().take(end as usize - 1).skip(first.column as usize - 1).collect();
+    // Traces and the page show the line. It keeps its layout unless something in it was corrected.
+    let is_clean = typed.starts_with(spec.name)
+        && words.ends_with(&arguments)
+        && typed.bytes().all(|byte| matches!(byte, b' '..=b'~'));
+    let text = if is_clean {
+        typed
+    } else {
+        arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
+    };
+    Ok(Some(Line { at, text, group: spec.group, command }))
 }
 
-fn unknown_command(first: &Token, at: At) -> StoryError {
-    let near = |name: &&str| name.split(' ').next() == Some(first.text.as_str());
-    let all = || COMMANDS.iter().map(|spec| spec.name);
-    let expected = match all().any(|name| near(&name)) {
-        true => format!("commands are {}", choices(all().filter(near))),
-        false => format!("commands are {}", all().collect::<Vec<_>>().join(", ")),
+/// The command that the words begin with, and its arguments in clean spelling.
+pub fn split(words: &[Token], declared: &Declared) -> Option<(&'static Spec, Vec<Token>)> {
+    let name = |index: usize| words.get(index).filter(|word| word.key.is_none()).map(|word| keyword(&word.text));
+    let spec = find(&name(0)?, name(1).as_deref())?;
+    Some((spec, corrected(spec, words.get(spec.name.split(' ').count()..)?, declared)))
+}
+
+/// Commands of two words that begin with this one.
+fn family(first: &Token) -> impl Iterator<Item = &'static str> {
+    let start = keyword(&first.text) + " ";
+    COMMANDS.iter().map(|spec| spec.name).filter(move |name| name.starts_with(&start))
+}
+
+fn second_word_meant(words: &[Token]) -> Option<String> {
+    let [first, second, ..] = words else { return None };
+    let is_word = second.text.starts_with(char::is_alphabetic);
+    did_you_mean(&format!("{} {}", first.text, second.text), family(first)).filter(|_| is_word)
+}
+
+fn unknown_command(words: &[Token], at: At) -> StoryError {
+    let first = &words[0];
+    let first_words = COMMANDS.iter().flat_map(|spec| [spec.name, spec.name.split(' ').next().unwrap_or_default()]);
+    let expected = if first.key.is_some() {
+        "a key=value stands on the same line as its command".into()
+    } else if family(first).next().is_some() {
+        second_word_meant(words).unwrap_or_else(|| format!("commands are {}", choices(family(first))))
+    } else {
+        did_you_mean(&first.text, first_words).unwrap_or_else(|| "a line begins with # or a command such as topic, produce, crash, run or expect; the story reference lists all".into())
     };
     StoryError::new(Code::UnknownCommand, at, quoted(&first.whole()), expected)
 }
@@ -105,7 +133,7 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
         };
         let is_given = args.values.iter().any(|(given, ..)| *given == arg.name);
         if is_given && arg.need != Need::Many {
-            return Err(StoryError::new(Code::KeyTwice, (number, word.column), arg.name, "once is right"));
+            return Err(StoryError::new(Code::KeyTwice, (number, word.column), arg.name, "give it once"));
         }
         let value = arg.kind.read(&word.text, at, args.declared)?;
         args.values.push((arg.name, value, at));
@@ -137,7 +165,7 @@ fn unexpected(spec: &Spec, word: &Token, at: At) -> StoryError {
 fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> Result<(), StoryError> {
     let spec = args.command;
     if args.extra.iter().any(|(given, ..)| given == key) {
-        return Err(StoryError::new(Code::KeyTwice, at, key, "once is right"));
+        return Err(StoryError::new(Code::KeyTwice, at, key, "give it once"));
     }
     let known = match spec.extra {
         Extra::Facts | Extra::Plan => true,
@@ -155,7 +183,8 @@ fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> R
         let all: Vec<&str> = own.chain(settings).collect();
         let expected = match all.is_empty() {
             true => format!("{} takes no key=value", spec.name),
-            false => format!("{} takes {}", spec.name, all.join(", ")),
+            false => did_you_mean(key, all.iter().copied())
+                .unwrap_or_else(|| format!("{} takes {}", spec.name, choices(all))),
         };
         return Err(StoryError::new(Code::UnknownKey, at, key, expected));
     }

@@ -2,6 +2,8 @@
 //!
 //! Words are separated by blanks. `key=value` is one word. Double quotes hold blanks together, anywhere in a word; within
 //! them `\"` is a quote, `\\` a backslash and `\t` a tab. A `#` at the beginning of a word starts a comment.
+//!
+//! Curly and single quotes count as quotes only around a whole word or value, so that `it's` stays as it is.
 
 use super::error::{Code, StoryError};
 
@@ -18,6 +20,7 @@ pub struct Token {
     pub text_column: u32,
     /// The column after its last character.
     pub end: u32,
+    pub quoted: bool,
 }
 
 impl Token {
@@ -28,61 +31,115 @@ impl Token {
             None => self.text.clone(),
         }
     }
+
+    /// The word as a clean story writes it.
+    pub fn written(&self) -> String {
+        let key = self.key.as_ref().map_or(String::new(), |key| format!("{key}="));
+        key + &if self.quoted { in_quotes(&self.text) } else { self.text.clone() }
+    }
 }
 
-/// Cuts line number `line` into words. Comments are left out.
+/// A text as a quoted word of a story.
+pub fn in_quotes(text: &str) -> String {
+    format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"").replace('\t', "\\t"))
+}
+
+/// Characters that editors and web pages leave in a text unseen: byte order mark, zero-width blanks, soft hyphen, Ctrl-Z.
+pub fn is_invisible(c: char) -> bool {
+    matches!(c, '\u{feff}' | '\u{200b}' | '\u{2060}' | '\u{ad}' | '\u{1a}')
+}
+
+pub fn is_blank(c: char) -> bool {
+    c.is_whitespace() || is_invisible(c)
+}
+
+const DOUBLE_QUOTES: &[char] = &['"', '“', '”', '„', '«', '»'];
+const SINGLE_QUOTES: &[char] = &['\'', '‘', '’', '‚'];
+
+/// Cuts line number `line` into words. Comments and the lines of a Markdown fence are left out.
 pub fn tokens(line: u32, text: &str) -> Result<Vec<Token>, StoryError> {
-    let mut found = Vec::new();
-    let mut rest = text.chars().zip(1..).peekable();
+    let characters: Vec<char> = text.chars().collect();
+    let mut found: Vec<Token> = Vec::new();
     loop {
-        while rest.next_if(|(c, _)| c.is_whitespace()).is_some() {}
-        match rest.peek() {
-            None | Some(('#', _)) => return Ok(found),
-            Some(_) => found.push(word(line, &mut rest)?),
+        let end = found.last().map_or(0, |token| token.end as usize - 1);
+        let start = end + characters[end..].iter().take_while(|c| is_blank(**c)).count();
+        match characters[start..] {
+            [] | ['#', ..] => return Ok(found),
+            ['`', '`', '`', ..] | ['~', '~', '~', ..] if found.is_empty() => return Ok(found),
+            _ => found.push(word(line, &characters, start)?),
         }
     }
 }
 
-fn word(line: u32, rest: &mut std::iter::Peekable<impl Iterator<Item = (char, u32)>>) -> Result<Token, StoryError> {
-    let column = rest.peek().map_or(1, |(_, column)| *column);
-    let mut token = Token { key: None, text: String::new(), column, text_column: column, end: column };
-    let mut quoted_from = None;
-    let mut was_quoted = false;
-    while let Some((c, at)) = rest.next_if(|(c, _)| quoted_from.is_some() || !c.is_whitespace()) {
-        token.end = at + 1;
-        match (c, quoted_from) {
+fn word(line: u32, characters: &[char], start: usize) -> Result<Token, StoryError> {
+    let column = start as u32 + 1;
+    let mut token = Token { key: None, text: String::new(), column, text_column: column, end: column, quoted: false };
+    // Inside quotes: the index of the closing one.
+    let mut closing = None;
+    let mut rest = characters.iter().copied().enumerate().skip(start).peekable();
+    while let Some((index, c)) = rest.next_if(|(_, c)| closing.is_some() || !c.is_whitespace()) {
+        let at = (line, index as u32 + 1);
+        token.end = at.1 + 1;
+        let may_open = closing.is_none() && (c == '"' || at.1 == token.text_column);
+        if may_open && let Some(found) = closing_quote(characters, index) {
+            (closing, token.quoted) = (Some(found), true);
+            continue;
+        }
+        match (c, closing) {
+            _ if closing == Some(index) => closing = None,
             ('"', None) => {
-                quoted_from = Some(at);
-                was_quoted = true;
+                let found: String = characters[index..].iter().take(21).collect();
+                return Err(StoryError::new(Code::UnclosedQuote, at, found, "a closing \" belongs on the same line"));
             }
-            ('"', Some(_)) => quoted_from = None,
-            ('\\', Some(_)) => match rest.next() {
-                Some((escaped @ ('"' | '\\'), _)) => token.text.push(escaped),
-                Some(('t', _)) => token.text.push('\t'),
+            ('\\', Some(_)) => token.text.push(match rest.next() {
+                Some((_, '\\')) => '\\',
+                Some((_, 't')) => '\t',
+                Some((_, quote)) if DOUBLE_QUOTES.contains(&quote) => '"',
                 _ => {
                     let expected = "within quotes a backslash comes before a quote, another backslash or a t for a tab";
-                    return Err(StoryError::new(Code::BadValue, (line, at), "\\", expected));
+                    return Err(StoryError::new(Code::BadValue, at, "\\", expected));
                 }
-            },
-            ('=', None) if token.key.is_none() && !was_quoted && !token.text.is_empty() => {
+            }),
+            ('=', None) if token.key.is_none() && !token.quoted && !token.text.is_empty() => {
                 token.key = Some(std::mem::take(&mut token.text));
-                token.text_column = at + 1;
+                token.text_column = at.1 + 1;
             }
-            (c, _) if c.is_control() => {
+            _ if c.is_control() && c != '\t' => {
                 let found = format!("U+{:04X}", u32::from(c));
-                return Err(StoryError::new(Code::ControlCharacter, (line, at), found, "plain text is right"));
+                return Err(StoryError::new(Code::ControlCharacter, at, found, "expected plain text in UTF-8"));
             }
-            (c, _) => token.text.push(c),
+            _ => token.text.push(c),
         }
     }
-    match quoted_from {
-        Some(at) => {
-            let found: String = token.text.chars().take(20).collect();
-            let expected = "a closing \" belongs on the same line";
-            Err(StoryError::new(Code::UnclosedQuote, (line, at), format!("\"{found}"), expected))
-        }
-        None => Ok(token),
+    Ok(token)
+}
+
+/// The index of the quote that closes the one at `opening`; `None` if that is no quote or is never closed.
+fn closing_quote(characters: &[char], opening: usize) -> Option<usize> {
+    let family = [DOUBLE_QUOTES, SINGLE_QUOTES].into_iter().find(|family| family.contains(&characters[opening]))?;
+    let is_escaped =
+        |index: usize| characters[opening..index].iter().rev().take_while(|c| **c == '\\').count() % 2 == 1;
+    let mut quotes =
+        (opening + 1..characters.len()).filter(|index| family.contains(&characters[*index]) && !is_escaped(*index));
+    if characters[opening] == '"'
+        && let Some(straight) = quotes.clone().find(|index| characters[*index] == '"')
+    {
+        return Some(straight);
     }
+    // Which way a quote curls differs between languages, so its place decides: it opens before a word and closes after
+    // one. An apostrophe does neither. Quotes may nest: “The “last” one.”
+    let mut nested = 0;
+    quotes.find(|index| {
+        let next = characters.get(index + 1).copied().unwrap_or(' ');
+        if characters[index - 1].is_whitespace() && !next.is_whitespace() {
+            nested += 1;
+        } else if nested == 0 {
+            return next.is_whitespace();
+        } else if !next.is_alphanumeric() {
+            nested -= 1;
+        }
+        false
+    })
 }
 
 #[cfg(test)]

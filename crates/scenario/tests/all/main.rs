@@ -1,6 +1,7 @@
 //! The integration tests of this crate as one program: one link instead of one for each file.
 
 mod acting;
+mod as_typed;
 mod by_hand;
 mod cases;
 mod describe;

@@ -1,0 +1,143 @@
+//! Reads a line as people type and save it: `Crash B1`, `ACKS = all`, `5 s`, `isr=1, 2`, dashes from a word processor.
+//!
+//! Only words of the language are corrected, and a value only if it cannot be read as it stands. Free text (keys, values,
+//! captions) is never changed.
+
+use replication::base::config;
+
+use super::condition::{FactKind, SUBJECTS, Subject};
+use super::declared::Declared;
+use super::registry::{Extra, Need, Spec};
+use super::token::{Token, is_invisible};
+use super::value::{Kind, duration};
+
+/// The hyphen, and the dashes that word processors make of it.
+pub fn is_dash(c: char) -> bool {
+    matches!(c, '-' | '\u{2010}'..='\u{2015}' | '\u{2212}')
+}
+
+fn with_hyphens(word: &str) -> String {
+    word.chars().filter(|c| !is_invisible(*c)).map(|c| if is_dash(c) { '-' } else { c }).collect()
+}
+
+/// A word of the language in its own spelling: lower case, with hyphens.
+pub fn keyword(word: &str) -> String {
+    with_hyphens(word).to_ascii_lowercase()
+}
+
+/// What may stand at a place in a line.
+#[derive(Clone, Copy, PartialEq)]
+enum Expected {
+    Argument(Kind),
+    /// The value of a setting.
+    Setting,
+    Fact,
+    FreeText,
+}
+
+/// Every key that the command takes.
+fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
+    let mut keys: Vec<_> = spec.keys.iter().map(|arg| (arg.name, argument(arg.name, arg.kind))).collect();
+    match spec.extra {
+        Extra::Settings(registries) => keys.extend(registries.iter().copied().flatten().map(|setting| {
+            (setting.name, if setting.kind == config::Kind::Text { Expected::FreeText } else { Expected::Setting })
+        })),
+        Extra::Facts => keys.extend(
+            SUBJECTS
+                .iter()
+                .flat_map(|(_, _, facts)| *facts)
+                .map(|fact| (fact.name, if fact.kind == FactKind::Text { Expected::FreeText } else { Expected::Fact })),
+        ),
+        Extra::Plan | Extra::Nothing => {}
+    }
+    keys
+}
+
+fn argument(name: &str, kind: Kind) -> Expected {
+    match (kind, name) {
+        // Text to the parser, but the command looks it up in a list.
+        (Kind::Text, "rule" | "invariant") => Expected::Fact,
+        (Kind::Text | Kind::Headers, _) => Expected::FreeText,
+        _ => Expected::Argument(kind),
+    }
+}
+
+/// The arguments of a command, spelled as the language spells them.
+pub fn corrected(spec: &Spec, typed: &[Token], declared: &Declared) -> Vec<Token> {
+    let keys = keys(spec);
+    let known_key = |typed: &str| {
+        let typed = with_hyphens(typed);
+        keys.iter().find(|(name, _)| name.eq_ignore_ascii_case(&typed)).copied()
+    };
+    let mut positional = spec.words.iter().peekable();
+    let mut rest = typed.iter().peekable();
+    let mut words = Vec::new();
+    while let Some(mut word) = rest.next().cloned() {
+        // `acks = all` and `acks =all`.
+        let is_bare_key = word.key.is_none() && !word.quoted && known_key(&word.text).is_some();
+        let equals =
+            rest.next_if(|next| is_bare_key && next.key.is_none() && !next.quoted && next.text.starts_with('='));
+        if let Some(equals) = equals {
+            word.key = Some(std::mem::replace(&mut word.text, equals.text[1..].into()));
+            (word.text_column, word.end) = (equals.column + 1, equals.end);
+        }
+        let expected = match &mut word.key {
+            Some(key) => {
+                let known = known_key(key);
+                *key = known.map_or_else(|| with_hyphens(key), |(name, _)| name.into());
+                known.map_or(Expected::Setting, |(_, expected)| expected)
+            }
+            None => {
+                let arg = positional.next_if(|arg| arg.need != Need::Many).or_else(|| positional.peek().copied());
+                arg.map_or(Expected::FreeText, |arg| argument(arg.name, arg.kind))
+            }
+        };
+        // `key= word` is an empty value and a word of its own, as long as the command still takes one.
+        let value_follows = equals.is_some() || (word.key.is_some() && positional.peek().is_none());
+        while let Some(next) = rest.peek().copied().filter(|next| next.key.is_none() && !word.quoted) {
+            let next_is_key = rest.clone().nth(1).is_some_and(|after| after.key.is_none() && after.text == "=");
+            let belongs =
+                if word.text.is_empty() { value_follows } else { continues(&word.text, &next.text, expected) };
+            if next_is_key || !belongs {
+                break;
+            }
+            word.text.push_str(&next.text);
+            (word.end, word.quoted) = (next.end, next.quoted);
+            rest.next();
+        }
+        word.text = value(word.text, expected, declared);
+        words.push(word);
+    }
+    words
+}
+
+/// Whether a blank stands inside a value: `5 s`, `30 s..45 s`, `1, 2, 3`.
+fn continues(value: &str, next: &str, expected: Expected) -> bool {
+    let is_unit = || {
+        let unit = next.split("..").next().unwrap_or(next);
+        unit.starts_with(char::is_alphabetic) && duration(&format!("1{}", keyword(unit))).is_some()
+    };
+    let may_be_time = matches!(expected, Expected::Argument(Kind::Duration) | Expected::Fact);
+    (expected != Expected::FreeText && value.ends_with(','))
+        || (may_be_time && value.ends_with(|c: char| c.is_ascii_digit()) && is_unit())
+}
+
+fn value(typed: String, expected: Expected, declared: &Declared) -> String {
+    if typed.chars().all(|c| c.is_ascii() && !c.is_ascii_uppercase()) {
+        return typed;
+    }
+    match expected {
+        Expected::FreeText => typed,
+        Expected::Setting if typed.chars().all(|c| c.is_ascii_alphabetic() || c == '_') => keyword(&typed),
+        Expected::Setting | Expected::Fact => with_hyphens(&typed),
+        Expected::Argument(kind) => {
+            let can_be_read = |text: &String| match kind {
+                Kind::Subject => Subject::read(text, (0, 0), declared).is_ok(),
+                _ => kind.read(text, (0, 0), declared).is_ok(),
+            };
+            // Kafka's topic names are case-sensitive: a second `topic Orders` is a mistake, and not the topic `orders`.
+            let lower = (kind != Kind::NewTopic).then(|| keyword(&typed));
+            [typed.clone(), with_hyphens(&typed)].into_iter().chain(lower).find(can_be_read).unwrap_or(typed)
+        }
+    }
+}

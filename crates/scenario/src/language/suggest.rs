@@ -1,0 +1,55 @@
+//! "Did you mean …?" for a mistyped word, or one from another tool's vocabulary.
+
+use super::spelling::keyword;
+
+/// Words that people bring, each with ours. One counts only where ours is allowed.
+const SYNONYMS: &[(&str, &str)] = &[
+    ("crash", "kill fail die down destroy"),
+    ("stop", "shutdown halt terminate"),
+    ("start", "boot up recover revive launch"),
+    ("roll", "restart reboot bounce"),
+    ("pause", "freeze suspend hang"),
+    ("resume", "unpause unfreeze continue"),
+    ("produce", "send write publish put append"),
+    ("consume", "read poll fetch subscribe assign"),
+    ("run", "wait sleep tick advance play"),
+    ("run until", "until await"),
+    ("expect", "assert check verify should"),
+    ("cut", "partition disconnect block split"),
+    ("heal", "reconnect connect restore repair"),
+    ("slow", "delay throttle latency"),
+    ("lose", "drop"),
+    ("lose-disk", "wipe format"),
+    ("say", "echo caption note"),
+    ("topic", "create create-topic"),
+    ("delete-topic", "delete remove"),
+    ("cluster", "broker brokers"),
+    ("reassign", "move migrate"),
+    ("config topic", "set alter configure"),
+    ("describe", "show status list"),
+    ("replication-factor", "rf replicas replication copies"),
+    ("min.insync.replicas", "min-isr min.isr min_isr minisr"),
+    ("hw", "hwm high-watermark highwatermark watermark"),
+    ("leo", "log-end-offset end-offset"),
+    ("epoch", "leader-epoch term"),
+    ("acknowledged", "acked"),
+    ("max", "timeout within"),
+    ("running", "up alive online"),
+    ("down", "dead crashed stopped offline"),
+];
+
+/// "did you mean `crash`?", if one of the known words is near enough.
+pub fn did_you_mean<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> Option<String> {
+    let typed = keyword(typed);
+    let distance = |word: &str| {
+        let word = keyword(word);
+        if SYNONYMS.iter().any(|(ours, theirs)| *ours == word && theirs.split(' ').any(|their| their == typed)) {
+            return Some(0);
+        }
+        let edits = strsim::osa_distance(&typed, &word);
+        let is_its_start = typed.len() > 3 && word.starts_with(&typed);
+        (edits <= (typed.len() / 3).min(4) || is_its_start).then_some(edits)
+    };
+    let near = known.into_iter().filter_map(|word| Some((distance(word)?, word)));
+    near.min_by_key(|(edits, _)| *edits).map(|(_, word)| format!("did you mean `{word}`?"))
+}
