@@ -27,7 +27,8 @@ export default defineConfig({
     },
   },
   plugins: [filesBesideTheScript(), noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
-  test: { include: ['web/test/unit/**/*.test.ts'] },
+  // The time limits only catch a test that hangs: a busy machine must not reach them.
+  test: { include: ['web/test/unit/**/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
 });
 
 function filesBesideTheScript() {

@@ -49,7 +49,7 @@ export class Linking {
     const story = (await share?.storyAsItIs(link)) ?? null;
     const room = story === null ? null : await reelOf(story);
     if (share === null || room === null) return null;
-    const opened = await share.openLink(link, room.engine, room.recorded?.hash);
+    const opened = await share.openLink(link, room.engine);
     return 'trouble' in opened || opened.head.name !== story ? null : { room, opened };
   }
 

@@ -9,15 +9,11 @@ import type { Board, Cause, Happened, Lanes, Mark, MetricView, StoryListing, Tim
 export function roomOf(
   reel: Reel,
   stories: readonly StoryListing[],
-  receiver: Omit<NonNullable<EngineRoom['recorded']>, 'hash'>,
+  receiver: NonNullable<EngineRoom['recorded']>,
 ): EngineRoom {
   return {
     engine: engineOf(reel, stories),
-    recorded: {
-      hash: reel.hash,
-      engineWanted: () => receiver.engineWanted(),
-      storyWanted: (name) => receiver.storyWanted(name),
-    },
+    recorded: receiver,
     restart() {},
     onRestart: () => () => {},
     isDead: () => false,

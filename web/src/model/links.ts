@@ -66,6 +66,8 @@ export class Links {
     if (!isAsMade || linked.byHand !== '') return false;
     const run = new Run(engine, text);
     const { time } = placeOf(linked, run.timeline, engine.engineVersion());
+    // A reel ends with its story. Only the engine knows what happens after that.
+    if (time >= run.timeline.end.time) return false;
     const last = run.positionOf(time);
     if (run.within(last, time) < time || !run.holds(last - linked.at.back)) return false;
     found();

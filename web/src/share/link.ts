@@ -3,7 +3,7 @@
 
 import type { Linked } from '../model/linked';
 import * as v1 from './link_v1';
-import { pack, unpack } from './packed';
+import { pack, type Unpacked, unpack } from './packed';
 
 /** What is wrong with a link; `field` is the part of it that cannot be read. */
 export type LinkWrong =
@@ -21,12 +21,24 @@ export async function writeLink(linked: Linked): Promise<string> {
 }
 
 export async function readLink(fragment: string): Promise<LinkRead> {
-  const [, version, packed] = fragment.match(/^#?v(\d{1,6})\.(.*)$/) ?? [];
+  const [, version, packed] = fragment.match(/^\s*#?v(\d{1,6})\.(.*)$/is) ?? [];
   if (version === undefined || packed === undefined) return { wrong: { kind: 'damaged' } };
   if (Number(version) > newest) return { wrong: { kind: 'newer', version: Number(version) } };
   if (Number(version) < 1) return { wrong: { kind: 'damaged' } };
-  const unpacked = await unpack(packed);
+  const unpacked = await unpackPasted(packed);
   if ('wrong' in unpacked) return { wrong: { kind: unpacked.wrong } };
   const read = v1.read(unpacked.text);
   return 'linked' in read ? read : { wrong: { kind: 'unreadable', field: read.wrong } };
+}
+
+/**
+ * Mail and chat programs break links into lines and append punctuation or tracking parameters. So a foreign character either
+ * ends the link or was put into it. The checksum tells which reading is right.
+ */
+async function unpackPasted(pasted: string): Promise<Unpacked> {
+  const pieces = pasted.replace(/[&?#].*/s, '').split(/%[0-9a-f]{2}|[^\w-]/i);
+  const [first = ''] = pieces;
+  const joined = pieces.join('');
+  const unpacked = await unpack(joined);
+  return 'wrong' in unpacked && first !== joined ? unpack(first) : unpacked;
 }

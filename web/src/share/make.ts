@@ -5,10 +5,10 @@ import type { Linked, LinkedStory } from '../model/linked';
 import type { Run } from '../model/run';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
-import { hash } from './hash';
 import { writeLink } from './link';
 import { TIME } from './link_v1';
 import { PACKED } from './packed';
+import { storyHash } from './story_hash';
 
 /** The link to what is on screen; nothing while there is none, or when it would be too long to be read. */
 export async function makeLink(store: Store): Promise<string | null> {
@@ -64,5 +64,5 @@ export function linkedOf(run: Run, state: State, engine: Engine): Linked | null 
 function linkedStory({ story }: Run, state: State, engine: Engine): LinkedStory {
   const listing = state.stories.find(({ name }) => name === state.story?.name);
   const isListed = listing !== undefined && engine.storyText(listing.name) === story;
-  return isListed ? { name: listing.name, hash: hash(story) } : { text: story };
+  return isListed ? { name: listing.name, hash: storyHash(story) } : { text: story };
 }

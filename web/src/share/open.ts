@@ -4,18 +4,13 @@ import type { Engine } from '../engine/engine';
 import type { Linked, OpenedLink } from '../model/linked';
 import { linkNews, linkTrouble } from '../text/share';
 import type { TroubleText } from '../text/trouble';
-import { hash } from './hash';
 import { type LinkWrong, readLink } from './link';
+import { storyHash } from './story_hash';
 
-/** `storyHash` is that of the one story of a reel, which has not its text as it is shipped. */
-export async function openLink(
-  fragment: string,
-  engine: Engine,
-  storyHash?: string,
-): Promise<OpenedLink | { trouble: TroubleText }> {
+export async function openLink(fragment: string, engine: Engine): Promise<OpenedLink | { trouble: TroubleText }> {
   if (typeof DecompressionStream === 'undefined') return { trouble: linkTrouble.noUnpacking };
   const read = await readLink(fragment);
-  return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : found(read.linked, engine, storyHash);
+  return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : found(read.linked, engine);
 }
 
 /** The shipped story that a link shows as it is, with nothing done in it: a reel may have that moment. */
@@ -27,7 +22,7 @@ export async function storyAsItIs(fragment: string): Promise<string | null> {
   return 'name' in story && byHand === '' ? story.name : null;
 }
 
-function found(linked: Linked, engine: Engine, storyHash?: string): OpenedLink | { trouble: TroubleText } {
+function found(linked: Linked, engine: Engine): OpenedLink | { trouble: TroubleText } {
   const { story } = linked;
   if ('text' in story) {
     return opened(linked, { text: story.text, head: { name: null, title: '', summary: '' } }, true, engine);
@@ -35,7 +30,7 @@ function found(linked: Linked, engine: Engine, storyHash?: string): OpenedLink |
   const listing = engine.stories().find(({ name }) => name === story.name);
   if (listing === undefined) return { trouble: linkTrouble.storyUnknown(story.name) };
   const text = engine.storyText(listing.name);
-  return opened(linked, { text, head: listing }, (storyHash ?? hash(text)) === story.hash, engine);
+  return opened(linked, { text, head: listing }, storyHash(text) === story.hash, engine);
 }
 
 function opened(

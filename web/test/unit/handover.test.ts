@@ -56,7 +56,6 @@ function reelWithout(missing: number | null): Reel {
     listing,
     next: next ?? null,
     text,
-    hash: '0'.repeat(16),
     kinds,
     timeline,
     lanes,

@@ -106,6 +106,22 @@ describe('a link', () => {
     expect(await readLink(link.slice(1))).toEqual({ linked: plain });
   });
 
+  it.each(['.', ',', ')', '>', '"', '%20', '%22', '&utm_source=chat', '?ref=mail', '%20and%20more', '\r\n'])(
+    'is read with %j after it',
+    async (extra) => {
+      expect(await readLink((await writeLink(plain)) + extra)).toEqual({ linked: plain });
+    },
+  );
+
+  it.each([' ', '%20', '\n> ', '%0D%0A', '%E2%80%8B'])('is read with %j in its middle', async (extra) => {
+    const link = await writeLink(plain);
+    expect(await readLink(`${link.slice(0, 70)}${extra}${link.slice(70)}.`)).toEqual({ linked: plain });
+  });
+
+  it('is read with a capital V', async () => {
+    expect(await readLink((await writeLink(plain)).replace('#v', '#V'))).toEqual({ linked: plain });
+  });
+
   it('is short where there is little to say', async () => {
     expect((await writeLink(plain)).length).toBeLessThan(220);
   });
@@ -213,7 +229,7 @@ describe('what is no link of ours', () => {
     [{ ...fields, pace: ['warp', 9] }, 'pace'],
     [{ ...fields, idle: 1 }, 'idle'],
     [{ ...fields, disk: false }, 'disk'],
-  ])('%.80j is refused for its %s', async (value, field) => {
+  ])('wrong link %# is refused, naming the field', async (value, field) => {
     expect(await readLink(await around(value))).toEqual({ wrong: { kind: 'unreadable', field } });
   });
 

@@ -9,7 +9,7 @@ import { joined } from '../../src/engine/timeline';
 import type { Cause, Lanes, TimelinePart } from '../../src/engine/view';
 import { groupsOf } from '../../src/model/grouping';
 import { eventCourse } from '../../src/model/pacing';
-import { hash } from '../../src/share/hash';
+import { storyHash } from '../../src/share/story_hash';
 import { becauseSentence } from '../../src/text/because';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
@@ -35,8 +35,8 @@ it('there is a reel for every story, and the first of them is what an element sh
 });
 
 it('a reel knows its story by the hash that a link has', async () => {
-  for (const { name } of engine.stories().slice(0, 5))
-    expect((await reelOf(name)).hash).toBe(hash(engine.storyText(name)));
+  for (const { name } of engine.stories())
+    expect(storyHash((await reelOf(name)).text), name).toBe(storyHash(engine.storyText(name)));
 });
 
 it('no reel is larger than a picture in a document', () => {

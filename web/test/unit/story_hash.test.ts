@@ -1,0 +1,35 @@
+// Which edits of a shipped story its links survive without a notice.
+
+import { expect, it } from 'vitest';
+import { storyHash } from '../../src/share/story_hash';
+// @ts-expect-error: a script without types.
+import { startEngine } from '../fixtures/engine_in_node.mjs';
+import released from '../fixtures/released_stories.json';
+
+const story = '# About.\ncluster brokers=3\ntopic t\nbegin\nsay a "One."\nproduce t k#1 value="a # b"\nrun 1s\n';
+
+it.each([
+  ['a comment', '# About.', '# About "this.\n\n# More.'],
+  ['a comment after a command', 'run 1s', 'run   1s  # wait'],
+  ['a caption', 'say a "One."', 'say b "Two." "More."\nfocus b1'],
+  ['an expectation', 'run 1s', 'run 1s\nexpect t-0 hw=1'],
+  ['line ends', '\n', '\r\n'],
+])('editing %s keeps the hash', (_, before, after) => {
+  expect(storyHash(story.replaceAll(before, after))).toBe(storyHash(story));
+});
+
+it.each([
+  ['run 1s', 'run 2s'],
+  ['k#1', 'k#2'],
+  ['a # b', 'a # c'],
+  ['a # b', 'a  # b'],
+  ['begin\n', ''],
+])('changing %j to %j changes the hash', (before, after) => {
+  expect(storyHash(story.replace(before, after))).not.toBe(storyHash(story));
+});
+
+it('every story of version 0.1.0 still has the hash that its links hold', () => {
+  const engine = startEngine();
+  const now = Object.keys(released).map((name) => [name, storyHash(engine.storyText(name))]);
+  expect(Object.fromEntries(now)).toEqual(released);
+});
