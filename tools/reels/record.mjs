@@ -4,7 +4,9 @@
 // A reel holds every position around whatever happens. Of the waits between, which event pace folds, it holds a few.
 
 import { gzip } from 'pako';
+import { storyCards } from './cards.mjs';
 import { change, Slots } from './change.mjs';
+import { ALL, wholeBoard } from './whole_board.mjs';
 
 /** µs of model time before and after whatever happens. Event pace folds only waits longer than their sum. */
 const BEFORE = 5_000;
@@ -12,22 +14,6 @@ const AFTER = 40_000;
 /** Positions of a wait, and how far apart they are at least (µs): so many pictures are seen of a fold. */
 const OF_A_WAIT = 12;
 const APART = 250_000;
-/** More records than a story's log has, and more events than one position has. */
-const ALL = 1_000;
-/** Of the board everything; of a log, that of a partition that is named as open. */
-const everything = {
-  records: ALL,
-  whole: ALL,
-  first: 0,
-  count: 0,
-  open: [],
-  unfolded: [],
-  find: '',
-  troubled: false,
-  idle: true,
-  fields: ALL,
-  message: null,
-};
 /** Fields that hold a moment of model time. */
 const times = [
   'time',
@@ -44,8 +30,9 @@ const times = [
 
 /** What is known of an engine's stories without it, by the name of the file: gzipped JSON. */
 export function* record(engine) {
-  const stories = engine.stories();
-  yield ['all.stories', packed(stories)];
+  const cards = storyCards(engine);
+  yield ['all.stories', packed(cards)];
+  const stories = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
   for (const [i, listing] of stories.entries()) {
     const reel = reelOf(engine, listing, stories[i + 1] ?? null);
     yield [`${listing.name}.reel`, packed(reel)];
@@ -62,7 +49,7 @@ function reelOf(engine, listing, next) {
   let before = { board: null, why: null };
   const recorded = positions(session, timeline);
   const frames = recorded.map((position, i) => {
-    const board = session.board(position, { ...everything, open: timeline.partitions });
+    const board = session.board(position, wholeBoard(timeline.partitions));
     const why = Object.fromEntries(
       board.partitions.map(({ name }) => [name, session.why({ kind: 'high-watermark', partition: name })]),
     );
@@ -70,7 +57,7 @@ function reelOf(engine, listing, next) {
     const frame = change(before, { board, why }, clock, slots);
     before = { board, why };
     const isLast = position === timeline.end.position || recorded[i + 1] === position + 1;
-    return [position, board.time, frame, ...(isLast ? [] : [session.board(position + 1, everything).time])];
+    return [position, board.time, frame, ...(isLast ? [] : [session.board(position + 1, wholeBoard([])).time])];
   });
   const happened = recorded.flatMap((at) => session.happened(at, ALL).filter(({ position }) => position === at));
   const reel = {

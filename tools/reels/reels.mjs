@@ -9,10 +9,11 @@ import { record } from './record.mjs';
 /** Names of files and what is in them. */
 export async function reels(engineFolder) {
   const module = readFileSync(join(engineFolder, 'engine_bg.wasm'));
-  const recorders = ['record.mjs', 'change.mjs'].map((file) =>
-    readFileSync(fileURLToPath(new URL(file, import.meta.url))),
+  const here = fileURLToPath(new URL('.', import.meta.url));
+  const inputs = [...readdirSync(here), '../../crates/scenario/stories.json'].map((file) =>
+    readFileSync(join(here, file)),
   );
-  const hash = [module, ...recorders].reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
+  const hash = [module, ...inputs].reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
   const folder = join(engineFolder, 'reels');
   const stamp = join(folder, '.recorded-from');
   if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== hash) {

@@ -53,9 +53,11 @@ export class Supply {
 
   /** The engine; after a failure the next call tries again. */
   engine(): Promise<EngineLoad> {
-    this.#engine ??= engineAndWords().then((load) => {
+    this.#engine ??= Promise.all([engineAndWords(), this.stories()]).then(([load, stories]) => {
       if ('failed' in load) this.#engine = null;
-      return load;
+      if ('failed' in load || stories.length === 0) return load;
+      // The engine knows its stories only by their file names. Titles, groups and order come from the cards.
+      return { room: { ...load.room, engine: { ...load.room.engine, stories: () => stories } } };
     });
     return this.#engine;
   }

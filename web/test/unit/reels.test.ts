@@ -5,8 +5,9 @@ import type { Engine, Session } from '../../src/engine/engine';
 import { RecordedSession } from '../../src/engine/recorded';
 import { type Reel, readReel } from '../../src/engine/reel';
 import { stored } from '../../src/engine/stored';
+import type { StoryCard } from '../../src/engine/story_card';
 import { joined } from '../../src/engine/timeline';
-import type { Cause, Lanes, TimelinePart } from '../../src/engine/view';
+import type { Cause, Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
 import { groupsOf } from '../../src/model/grouping';
 import { eventCourse } from '../../src/model/pacing';
 import { storyHash } from '../../src/share/story_hash';
@@ -30,7 +31,10 @@ beforeAll(async () => {
 it('there is a reel for every story, and the first of them is what an element shows by itself', async () => {
   const stories = engine.stories();
   expect([...files.keys()].sort()).toEqual(['all.stories', ...stories.map(({ name }) => `${name}.reel`)].sort());
-  expect(JSON.parse(await unpacked('all.stories'))).toEqual(stories);
+  const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
+  const summaries = (all: StoryListing[]) => all.map(({ name, summary }) => [name, summary]).sort();
+  expect(summaries(cards)).toEqual(summaries(stories));
+  expect(stored.first).toBe(cards[0]?.name);
   expect(stored.first).toBe(stories[0]?.name);
 });
 

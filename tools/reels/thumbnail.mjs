@@ -1,0 +1,80 @@
+// @ts-check
+// A board as a small SVG with the signs of the stage: brokers are rows, records are boxes in the colour of their leader epoch,
+// filled once they are below the flag of the high watermark.
+
+/** @import { Board, BrokerView, PartitionView, ReplicaView } from '../../web/src/engine/view' */
+
+const WIDTH = 280;
+const ROW = 36;
+/** Room for the broker's number. */
+const MARGIN = 26;
+/** Room for the leader's star. */
+const INDENT = 22;
+const CELL = 23;
+
+/** @type {(token: string, light: string, dark: string) => string} */
+const colour = (token, light, dark) => `var(--hw-${token},light-dark(${light},${dark}))`;
+const ink = colour('ink', '#1b1e24', '#eceae4');
+const paper = colour('paper', '#fdfcf9', '#15181d');
+const wire = colour('wire', '#b4b2ab', '#555a64');
+const accent = colour('accent', '#1c5ba8', '#79b0f2');
+const error = colour('error', '#a5281b', '#f2907f');
+const epochs = [
+  colour('epoch-0', '#2463ad', '#79b0f2'),
+  colour('epoch-1', '#985a00', '#e5a544'),
+  colour('epoch-2', '#0c6e58', '#58c0a2'),
+  colour('epoch-3', '#8a3b7c', '#d898cd'),
+  colour('epoch-4', '#4c5668', '#aab4c5'),
+  colour('epoch-5', '#a33a1d', '#f0947a'),
+];
+
+/** @param {Board} board */
+export function thumbnail({ brokers, partitions }) {
+  const rows = brokers.map((broker, i) => `<g transform="translate(0 ${i * ROW})">${row(broker, partitions)}</g>`);
+  const text = 'font-family="system-ui,sans-serif" font-size="11" font-weight="600" text-anchor="middle"';
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${brokers.length * ROW}" ${text} aria-hidden="true">${rows.join('')}</svg>`;
+}
+
+/**
+ * @param {BrokerView} broker
+ * @param {PartitionView[]} partitions
+ */
+function row({ id, state }, partitions) {
+  const width = Math.floor((WIDTH - MARGIN) / partitions.length);
+  const panels = partitions.map(({ replicas }, i) => {
+    const replica = replicas.find(({ broker }) => broker === id);
+    if (replica === undefined) return '';
+    // All replicas show the same offsets, so that a copy stands under its original.
+    const end = Math.max(...replicas.map(({ logEndOffset }) => logEndOffset));
+    const first = Math.max(0, end - Math.floor((width - INDENT - 10) / CELL));
+    return `<g transform="translate(${MARGIN + i * width})">${panel(replica, first, width - 4)}</g>`;
+  });
+  return state === 'down'
+    ? `<path d="M6 13l10 10m0-10L6 23" stroke="${error}" stroke-width="2.5"/><g opacity=".45">${panels.join('')}</g>`
+    : `<text x="11" y="22" fill="${ink}">b${id}</text>${panels.join('')}`;
+}
+
+/**
+ * @param {ReplicaView} replica
+ * @param {number} first The first offset to draw.
+ * @param {number} width
+ */
+function panel({ role, membership, records, highWatermark }, first, width) {
+  /** @param {number} offset */
+  const left = (offset) => INDENT + (offset - first) * CELL;
+  const dashes = membership === 'out' ? ' stroke-dasharray="3"' : '';
+  const parts = [
+    `<rect y="2" width="${width}" height="32" rx="6" fill="${paper}" stroke="${role === 'leader' ? accent : wire}"${dashes}/>`,
+  ];
+  if (role === 'leader') parts.push(`<path d="M11 12l3.6 11-9.4-6.8h11.6L7.4 23z" fill="${accent}"/>`);
+  for (const { offset, epoch, committed } of records.filter(({ offset }) => offset >= first)) {
+    const tone = epochs[epoch % epochs.length];
+    parts.push(
+      `<rect x="${left(offset) + 2}" y="11" width="19" height="19" rx="3" fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
+      `<text x="${left(offset) + CELL / 2}" y="24.5" fill="${committed ? paper : tone}">${offset}</text>`,
+    );
+  }
+  if (highWatermark !== null && highWatermark >= first)
+    parts.push(`<path d="M${left(highWatermark) - 1} 32V4l9 3-7 3v22z" fill="${ink}"/>`);
+  return parts.join('');
+}

@@ -1,0 +1,21 @@
+// A shipped story as people choose it. `tools/reels/cards.mjs` makes the cards when the page is built.
+
+import type { StoryListing } from './view';
+
+export interface StoryCard extends StoryListing {
+  /** The question that the story answers. */
+  question: string;
+  /** More words to find it by, separated by blanks. */
+  keywords: string;
+  /** Number of captions. */
+  steps: number;
+  /** An estimate of the time it takes to read and watch. */
+  minutes: number;
+  /** The id of the caption that the picture shows; a value for the element's attribute `at`. */
+  moment: string;
+  /** SVG markup. Inside the element it takes the theme's colours; elsewhere it follows `color-scheme`. */
+  picture: string;
+}
+
+/** The engine's own listing stands in for the card where the server does not have the cards. */
+export type ListedStory = StoryListing & Partial<StoryCard>;
