@@ -55,10 +55,10 @@ pub fn fuzz(words: &[&str]) -> Result<(), String> {
     let ran = run(from, seeds, &plan, usize::MAX);
     let seconds = begin.elapsed().as_secs_f64();
     for (seed, found) in &ran.found {
-        println!("seed {seed}, step {}: {}", found.position, found.text);
-        println!("  {}", keep(*seed, found)?);
+        outln!("seed {seed}, step {}: {}", found.position, found.text);
+        outln!("  {}", keep(*seed, found)?);
     }
-    println!(
+    outln!(
         "{} seeds from {from}, {} steps in {seconds:.0} s: {:.1} seeds/s, {:.2} M steps/s, {} found something",
         ran.seeds,
         ran.steps,
@@ -79,10 +79,10 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
         match ran.found.first() {
             Some((seed, found)) => {
                 let place = keep(*seed, found)?;
-                println!("without {rules}: {} at seed {seed}, number {} of them; {place}", found.what, seed - from + 1);
+                outln!("without {rules}: {} at seed {seed}, number {} of them; {place}", found.what, seed - from + 1);
             }
             None => {
-                println!("without {rules}: nothing in {seeds} seeds");
+                outln!("without {rules}: nothing in {seeds} seeds");
                 unnoticed.push(rules);
             }
         }

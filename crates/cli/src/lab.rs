@@ -16,16 +16,8 @@ use lab::time_dependent::TimeDependent;
 use real_kafka::error::{LabError, Outcome};
 use real_kafka::interrupted::unless_interrupted;
 
-use crate::command::text_of;
-use crate::naming::names_in;
-use crate::record::{record, recorded};
-
-/// Where recordings are kept.
-pub const RECORDINGS: &str = "crates/lab/recordings";
-/// Stories only the lab has: situations that teach nobody but us.
-const LAB_STORIES: &str = "crates/lab/stories";
-/// Situations that the engine's tests play.
-const CASES: &str = "crates/scenario/cases";
+use crate::lab_files::{RECORDINGS, name_of, recorded, story_text};
+use crate::record::record;
 
 pub const HELP: &str = "\
 highwater lab run STORY     tell a story to a real Kafka cluster on this machine, check what it expects, and compare
@@ -47,7 +39,7 @@ folder, with what each process printed.";
 
 pub fn lab(words: &[&str]) -> Result<(), String> {
     if matches!(words, [] | ["help" | "--help" | "-h"]) {
-        println!("{HELP}");
+        outln!("{HELP}");
         return Ok(());
     }
     let runtime = tokio::runtime::Runtime::new().map_err(|error| error.to_string())?;
@@ -64,50 +56,33 @@ async fn carry_out(words: &[&str]) -> Outcome<()> {
     }
 }
 
-pub fn name_of(story: &str) -> String {
-    let path = PathBuf::from(story);
-    path.file_stem().map_or(story.to_string(), |stem| stem.to_string_lossy().into_owned())
-}
-
-/// A story of the lab's own, a case, a story of the project, or one in a file.
-pub fn story_text(story: &str) -> Outcome<String> {
-    let kept = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
-    match kept.iter().find_map(|path| fs::read_to_string(path).ok()) {
-        Some(text) => Ok(text),
-        None => {
-            let others = [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
-            text_of(story, &others).map_err(LabError)
-        }
-    }
-}
-
 /// Runs a story on a real cluster, says whether what it expects is so there, and in what the engine agrees with it.
 async fn run(story: &str) -> Outcome<()> {
     let (text, name) = (story_text(story)?, name_of(story));
     let told = real_kafka::record::told(&name, &text)?;
-    println!("{name}: {}", told.summary);
+    outln!("{name}: {}", told.summary);
     if let Err(error) = scenario::runner::run(&told) {
-        println!("in the playground this story stops: {error}; Kafka is told it all the same");
+        outln!("in the playground this story stops: {error}; Kafka is told it all the same");
     }
     let kafka = real_kafka::record::kafka().await?;
-    println!("told to Apache Kafka {}, process by process:", real_kafka::kafka::VERSION);
+    outln!("told to Apache Kafka {}, process by process:", real_kafka::kafka::VERSION);
     for line in real_kafka::telling::refusing::left_out(&told) {
-        println!("left out, because a real Kafka has all its rules: {line}");
+        outln!("left out, because a real Kafka has all its rules: {line}");
     }
     let watch = |line: &Line| {
         if let Some(told) = real_kafka::watching::in_words(line) {
-            println!("{told}");
+            outln!("{told}");
         }
     };
     let recording = real_kafka::record::record_watched(&kafka, &name, &text, Some(watch)).await?;
     let kept = std::env::temp_dir().join(format!("{name}.jsonl"));
     fs::write(&kept, recording.print()).map_err(|error| LabError(format!("{}: {error}", kept.display())))?;
-    println!();
+    outln!();
     let comparison = with_engine(&recording, None).map_err(|error| {
         LabError(format!("recorded in {}, but the engine cannot do it: {}", kept.display(), error.0))
     })?;
     let said = report(&recording, &comparison);
-    println!("recorded in {}", kept.display());
+    outln!("recorded in {}", kept.display());
     said
 }
 
@@ -125,14 +100,14 @@ fn expectations(recording: &Recording) -> usize {
         return 0;
     }
     let tally = Tally::of(expects.iter().copied());
-    println!(
+    outln!(
         "of what the story expects {} so on Kafka, {} not so, {} not checked",
         lines(tally.so),
         tally.not_so,
         tally.not_checked
     );
     for expect in expects.iter().filter(|expect| expect.failed()) {
-        println!("  {expect}");
+        outln!("  {expect}");
     }
     tally.not_so
 }
@@ -148,13 +123,13 @@ fn lines(count: usize) -> String {
 fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
     if !comparison.is_exact() {
         let kind = TimeDependent::PausedProcess;
-        println!("not exact, and nothing of it is compared: {}", kind.why());
+        outln!("not exact, and nothing of it is compared: {}", kind.why());
         return Ok(());
     }
     let not_so = expectations(recording);
     let (expected, differences): (Vec<_>, Vec<_>) =
         comparison.differences.iter().partition(|difference| difference.is_expected());
-    println!(
+    outln!(
         "{} fields of what Kafka did compared with the engine, {} differ",
         comparison.fields(),
         differences.len() + expected.len()
@@ -162,13 +137,13 @@ fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
     for (field, count) in &comparison.compared {
         let differ =
             comparison.differences.iter().filter(|difference| difference.field.ends_with(field.as_str())).count();
-        println!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
+        outln!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
     }
     for (kind, count) in &comparison.left_out {
-        println!("  {count:5} not compared: {kind}, because {}", kind.why());
+        outln!("  {count:5} not compared: {kind}, because {}", kind.why());
     }
     for difference in &differences {
-        println!("  {difference}");
+        outln!("  {difference}");
     }
     match (differences.len(), not_so) {
         (0, 0) => Ok(()),
@@ -190,7 +165,7 @@ fn compare(files: &[&str]) -> Outcome<()> {
         let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
         let recording = Recording::parse(&text).map_err(|error| LabError(format!("{file}: {error}")))?;
         let header = &recording.header;
-        println!("{}: Apache Kafka {}, recorded {}", header.story, header.kafka, header.date);
+        outln!("{}: Apache Kafka {}, recorded {}", header.story, header.kafka, header.date);
         let comparison = with_engine(&recording, None).map_err(|error| LabError(format!("{file}: {}", error.0)))?;
         if let Err(error) = report(&recording, &comparison) {
             wrong.push(error.0);

@@ -1,16 +1,14 @@
-//! Names that are nearly right: what somebody who named no story may have meant.
+//! Suggestions for a mistyped name of a story or recording.
 
-#[cfg(feature = "lab")]
-use std::fs;
 use std::path::Path;
 
 /// Names suggested at most.
 const SUGGESTED: usize = 3;
 
-/// So many names nobody reads.
+/// More names than this are not listed.
 const MANY: usize = 20;
 
-/// That there is no such thing, and which there are of nearly that name.
+/// The error for an unknown name, with the nearest known ones.
 pub fn unknown(what: &str, name: &str, known: &[String]) -> String {
     let near = near(name, known);
     let kind = match Path::new(name).extension() {
@@ -22,7 +20,7 @@ pub fn unknown(what: &str, name: &str, known: &[String]) -> String {
             format!("there is {kind} {name}, and none of the {} has nearly that name", known.len())
         }
         true => format!("there is {kind} {name}; there are {}", known.join(", ")),
-        false => format!("there is {kind} {name}; near it there is {}", near.join(", ")),
+        false => format!("there is {kind} {name}; did you mean {}?", near.join(" or ")),
     }
 }
 
@@ -41,16 +39,6 @@ fn near<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
     }
     found.sort_by_key(|(missing, distance, name)| (*distance + 4 * missing, *name));
     found.into_iter().take(SUGGESTED).map(|(_, _, name)| name).collect()
-}
-
-/// The names of the files in a folder that end so, in order.
-#[cfg(feature = "lab")]
-pub fn names_in(folder: &str, extension: &str) -> std::io::Result<Vec<String>> {
-    let paths = fs::read_dir(folder)?.filter_map(|entry| Some(entry.ok()?.path()));
-    let wanted = paths.filter(|path| path.extension().is_some_and(|found| found == extension));
-    let mut names: Vec<String> = wanted.filter_map(|path| Some(path.file_stem()?.to_str()?.to_string())).collect();
-    names.sort();
-    Ok(names)
 }
 
 #[cfg(test)]
@@ -75,7 +63,7 @@ mod tests {
     fn what_is_near_is_said() {
         assert_eq!(
             unknown("story", "the_life_of_batch", &known()),
-            "there is no story the_life_of_batch; near it there is the_life_of_a_batch"
+            "there is no story the_life_of_batch; did you mean the_life_of_a_batch?"
         );
         assert!(unknown("story", "zookeeper", &known()).starts_with("there is no story zookeeper; there are the_life"));
         assert!(unknown("story", "my.story", &known()).starts_with("there is no file and no story my.story; "));

@@ -20,8 +20,7 @@ use real_kafka::kafka::Kafka;
 use real_kafka::load::Load;
 use tokio::task::JoinSet;
 
-use crate::lab::{RECORDINGS, name_of, story_text};
-use crate::naming::names_in;
+use crate::lab_files::{RECORDINGS, name_of, recorded, story_text};
 
 /// Differences printed of each recording; `lab compare` prints all.
 const SHOWN: usize = 6;
@@ -38,7 +37,7 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
         stories => (true, false, owned(stories)),
     };
     if stories.is_empty() {
-        return Err(LabError(crate::lab::HELP.into()));
+        return Err(LabError("lab record needs a story or --all; highwater lab --help says more".into()));
     }
     let kafka = real_kafka::record::kafka().await?;
     let begin = Instant::now();
@@ -51,7 +50,7 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
         let _load = adds_load.then(Load::on_every_core);
         failed.extend(each(&kafka, &stories, record_again).await?);
     }
-    println!("{} stories, {} s", stories.len(), begin.elapsed().as_secs());
+    outln!("{} stories, {} s", stories.len(), begin.elapsed().as_secs());
     match failed.is_empty() {
         true => Ok(()),
         false => Err(LabError(format!("not recorded: {}", failed.join(", ")))),
@@ -60,11 +59,6 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
 
 fn owned(words: &[&str]) -> Vec<String> {
     words.iter().map(ToString::to_string).collect()
-}
-
-/// The stories there are recordings of.
-pub fn recorded() -> Outcome<Vec<String>> {
-    names_in(RECORDINGS, "jsonl").map_err(|error| LabError(format!("{RECORDINGS}: {error}")))
 }
 
 /// Does it with each story, on as many clusters at once as there are cores, and gives those with which it failed.
@@ -91,9 +85,9 @@ where
         };
         let (story, done, seconds) = done.map_err(|error| LabError(error.to_string()))?;
         match done {
-            Ok(summary) => println!("{story}: {summary}, {seconds} s"),
+            Ok(summary) => outln!("{story}: {summary}, {seconds} s"),
             Err(error) => {
-                println!("{story}: {error}");
+                outln!("{story}: {error}");
                 failed.push(story);
             }
         }
@@ -115,7 +109,7 @@ async fn record_one(kafka: Kafka, story: String) -> Outcome<String> {
     Ok(match with_engine(&recording, None) {
         Ok(comparison) => {
             for difference in comparison.differences.iter().take(SHOWN) {
-                println!("  {difference}");
+                outln!("  {difference}");
             }
             let (fields, differ) = (comparison.fields(), comparison.differences.len());
             format!("recorded, {fields} fields compared with the engine, {differ} differ")
@@ -132,7 +126,7 @@ async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
     let again = real_kafka::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
     let comparison = compare(&recording, &again);
     for difference in &comparison.differences {
-        println!("  under load: {difference}");
+        outln!("  under load: {difference}");
     }
     real_kafka::record::note_again(&mut recording, &comparison);
     keep(&path, &recording)?;

@@ -1,0 +1,46 @@
+//! Where the lab finds stories and recordings, from the top of the repository.
+
+use std::fs;
+use std::path::PathBuf;
+
+use real_kafka::error::{LabError, Outcome};
+
+use crate::input::read_story;
+
+/// Where recordings are kept.
+pub const RECORDINGS: &str = "crates/lab/recordings";
+/// Stories written only for the comparison with Kafka.
+const LAB_STORIES: &str = "crates/lab/stories";
+/// Situations that the engine's tests play.
+const CASES: &str = "crates/scenario/cases";
+
+pub fn name_of(story: &str) -> String {
+    let path = PathBuf::from(story);
+    path.file_stem().map_or(story.to_string(), |stem| stem.to_string_lossy().into_owned())
+}
+
+/// A story of the lab's own, a case, a story of the project, or one in a file.
+pub fn story_text(story: &str) -> Outcome<String> {
+    let kept = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
+    match kept.iter().find_map(|path| fs::read_to_string(path).ok()) {
+        Some(text) => Ok(text),
+        None => {
+            let others = [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
+            read_story(story, &others).map_err(LabError)
+        }
+    }
+}
+
+/// The stories there are recordings of.
+pub fn recorded() -> Outcome<Vec<String>> {
+    names_in(RECORDINGS, "jsonl").map_err(|error| LabError(format!("{RECORDINGS}: {error}")))
+}
+
+/// The names of the files in a folder that end so, in order.
+fn names_in(folder: &str, extension: &str) -> std::io::Result<Vec<String>> {
+    let paths = fs::read_dir(folder)?.filter_map(|entry| Some(entry.ok()?.path()));
+    let wanted = paths.filter(|path| path.extension().is_some_and(|found| found == extension));
+    let mut names: Vec<String> = wanted.filter_map(|path| Some(path.file_stem()?.to_str()?.to_string())).collect();
+    names.sort();
+    Ok(names)
+}
