@@ -73,8 +73,6 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,4	Isr: 1,2,4	Elr: 	LastKnownElr: 
    0.022594  b4 is follower of orders.placed-0 in epoch 1: leo 20, hw 20
    0.022704  b1 is leader of orders.placed-0 in epoch 1: leo 20, hw 20
-   0.022704  b1 hears that b2 is at 20 of orders.placed-0 (knew 20)
-   0.022704  b1 hears that b4 is at 20 of orders.placed-0 (knew 20)
    0.022704  b1 has isr 1,2,4 of orders.placed-0
    0.022722  b2 is follower of orders.placed-0 in epoch 1: leo 20, hw 20
    0.022722    -- Now only the order changes.

@@ -66,7 +66,6 @@ run 20ms
   10.724981  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
   10.725145  c1 unfences b3
   11.225184  b3 (follower) orders.placed-0: hw 2 → 3
-  11.225437  b1 hears that b3 is at 3 of orders.placed-0 (knew 3)
   11.225437  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   11.225890  c1 orders.placed-0: isr 1,2 → 1,2,3
   11.225890    -- Back in the ISR.

@@ -122,7 +122,6 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   32.662899  b1 (leader) orders.placed-0: hw 2 → 3
   33.162287  b3 (follower) orders.placed-0: hw 2 → 3
   33.162926  b2 (follower) orders.placed-0: hw 2 → 3
-  33.163344  b1 hears that b2 is at 3 of orders.placed-0 (knew 3)
   33.163344  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
   33.163797  c1 orders.placed-0: isr 1,3 → 1,2,3
   33.164627    -- All is there, c2 too.

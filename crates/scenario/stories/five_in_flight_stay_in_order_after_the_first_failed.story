@@ -86,7 +86,6 @@ run 20ms
    0.125023  order-service sends 1 record of orders.placed-0 to b1
    0.560659  b3 (follower) orders.placed-0: hw 1 → 2
    0.561086  b2 (follower) orders.placed-0: hw 1 → 2
-   0.561504  b1 hears that b2 is at 2 of orders.placed-0 (knew 2)
    0.561504  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
    0.561957  c1 orders.placed-0: isr 1,3 → 1,2,3
    0.561957    -- The followers are back. Broker 1 takes records again.

@@ -98,7 +98,6 @@ run 20ms
    0.621720  b1 answers the produce of order-service to orders.placed-0: NONE
    0.622019  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
    0.626346  > step b2>b1:fetch
-   0.626346  b1 hears that b2 is at 2 of orders.placed-0 (knew 2)
    0.626680  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.631346  > step b2>b1:fetch
    0.631346  b1 hears that b2 is at 3 of orders.placed-0 (knew 2)
@@ -109,7 +108,6 @@ run 20ms
    0.637019  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
    0.637054  b2 copies 3 of orders.placed-0: leo 4, hw 2, epoch 0
    0.641346  > step b3>b1:fetch
-   0.641346  b1 hears that b3 is at 2 of orders.placed-0 (knew 2)
    0.641549  b3 copies 2..3 of orders.placed-0: leo 4, hw 2, epoch 0
    0.646346  > produce orders.placed b4 from=order-service
    0.646346  order-service sends 1 record of orders.placed-0 to b1

@@ -86,7 +86,6 @@ run 20ms
    9.403395  admin sends 1 record of orders.placed-0 to b2
    9.403648  b2 appends 2 of orders.placed-0: leo 3, hw 2, epoch 1
    9.403714  b1 appends 3 of orders.placed-0: leo 4, hw 2, epoch 0
-   9.403785  b2 hears that b3 is at 2 of orders.placed-0 (knew 2)
    9.404074  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 1
    9.404435  b2 hears that b3 is at 3 of orders.placed-0 (knew 2)
    9.404435  b2 (leader) orders.placed-0: hw 2 → 3

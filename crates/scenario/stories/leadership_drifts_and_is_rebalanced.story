@@ -51,7 +51,6 @@ run 20ms
    0.020815  b1 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.020833  b2 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    0.493794  b2 hears that b3 is at 1 of orders.placed-0 (knew -1)
-   0.493794  b2 hears that b3 is at 0 of orders.placed-1 (knew 0)
    2.072083  c1 fences b1
    2.072445  b1 stops
    2.072445  b1 starts
@@ -62,13 +61,9 @@ run 20ms
   12.088965  b1 is follower of orders.placed-1 in epoch 0: leo 0, hw 0
   12.088965  b1 is follower of orders.placed-2 in epoch 0: leo 0, hw 0
   12.089354  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
-  12.089354  b2 hears that b1 is at 0 of orders.placed-1 (knew 0)
   12.089418  c1 unfences b1
-  12.589770  b3 hears that b1 is at 0 of orders.placed-2 (knew 0)
   12.589770  b3 asks for isr 2,3 → 1,2,3 of orders.placed-2
-  12.590077  b2 hears that b1 is at 1 of orders.placed-0 (knew 1)
   12.590077  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  12.590077  b2 hears that b1 is at 0 of orders.placed-1 (knew 0)
   12.590077  b2 asks for isr 2,3 → 1,2,3 of orders.placed-1
   12.590186  c1 orders.placed-2: isr 3,2 → 1,2,3
   12.590552  c1 orders.placed-0: isr 2,3 → 1,2,3
@@ -89,7 +84,6 @@ run 20ms
   12.592993  b1 is follower of orders.placed-1 in epoch 1: leo 0, hw 0
   12.593000  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
   13.090274  b3 hears that b1 is at 0 of orders.placed-1 (knew -1)
-  13.090274  b3 hears that b1 is at 0 of orders.placed-2 (knew 0)
   14.643592  c1 fences b2
   14.643972  b2 stops
   14.643972  b2 starts
@@ -100,14 +94,10 @@ run 20ms
   24.660812  b2 is follower of orders.placed-1 in epoch 1: leo 0, hw 0
   24.660812  b2 is follower of orders.placed-2 in epoch 0: leo 0, hw 0
   24.661196  b3 hears that b2 is at 0 of orders.placed-1 (knew -1)
-  24.661196  b3 hears that b2 is at 0 of orders.placed-2 (knew 0)
   24.661230  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
   24.661287  c1 unfences b2
-  25.161869  b3 hears that b2 is at 0 of orders.placed-1 (knew 0)
   25.161869  b3 asks for isr 1,3 → 1,2,3 of orders.placed-1
-  25.161869  b3 hears that b2 is at 0 of orders.placed-2 (knew 0)
   25.161869  b3 asks for isr 1,3 → 1,2,3 of orders.placed-2
-  25.161982  b1 hears that b2 is at 1 of orders.placed-0 (knew 1)
   25.161982  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
   25.162285  c1 orders.placed-1: isr 1,3 → 1,2,3
   25.162435  c1 orders.placed-0: isr 1,3 → 1,2,3
@@ -127,7 +117,6 @@ run 20ms
   25.164232  b2 is leader of orders.placed-1 in epoch 2: leo 0, hw 0
   25.164232  b2 is follower of orders.placed-2 in epoch 1: leo 0, hw 0
   25.164483  b2 hears that b1 is at 0 of orders.placed-1 (knew -1)
-  25.662734  b1 hears that b2 is at 1 of orders.placed-0 (knew 1)
   25.662734  b1 hears that b2 is at 0 of orders.placed-2 (knew -1)
   27.214948  c1 fences b3
   27.215281  b3 stops
@@ -138,15 +127,11 @@ run 20ms
   37.231273  b3 (follower) orders.placed-0: hw 0 → 1
   37.231273  b3 is follower of orders.placed-1 in epoch 2: leo 0, hw 0
   37.231273  b3 is follower of orders.placed-2 in epoch 1: leo 0, hw 0
-  37.231526  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   37.231526  b1 hears that b3 is at 0 of orders.placed-2 (knew -1)
   37.231634  b2 hears that b3 is at 0 of orders.placed-1 (knew -1)
   37.231689  c1 unfences b3
-  37.731982  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   37.731982  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-  37.731982  b1 hears that b3 is at 0 of orders.placed-2 (knew 0)
   37.731982  b1 asks for isr 1,2 → 1,2,3 of orders.placed-2
-  37.732284  b2 hears that b3 is at 0 of orders.placed-1 (knew 0)
   37.732284  b2 asks for isr 1,2 → 1,2,3 of orders.placed-1
   37.732435  c1 orders.placed-0: isr 1,2 → 1,2,3
   37.732759  c1 orders.placed-1: isr 1,2 → 1,2,3

@@ -97,11 +97,9 @@ run 20ms
   10.024560  c1 registers b3, broker epoch 17
   10.036391  b3 is follower of orders.placed-0 in epoch 0: leo 1, hw 1
   10.036391  b3 (follower) orders.placed-0: hw 0 → 1
-  10.036644  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   10.036807  c1 unfences b3
   10.036847  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
   10.037100  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
-  10.537556  b1 hears that b3 is at 2 of orders.placed-0 (knew 2)
   10.537556  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   10.538009  c1 orders.placed-0: isr 1,2 → 1,2,3
   10.538009  c1 orders.placed-0: elr 3 → none

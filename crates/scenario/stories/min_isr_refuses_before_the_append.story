@@ -58,9 +58,7 @@ run 20ms
    0.071864  b2>b1 is whole
    0.071864  b1>b3 is whole
    0.071864  b3>b1 is whole
-   0.072067  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
    0.072067  b1 asks for isr 1 → 1,3 of orders.placed-0
-   0.072198  b1 hears that b2 is at 1 of orders.placed-0 (knew 1)
    0.072270  b3 copies 1..2 of orders.placed-0: leo 3, hw 1, epoch 0
    0.072520  c1 orders.placed-0: isr 1 → 1,3
    0.072520  c1 orders.placed-0: elr 2,3 → none

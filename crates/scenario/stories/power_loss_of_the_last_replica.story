@@ -119,7 +119,6 @@ run 20ms
   30.660281  b3 asks for isr 3 → 2,3 of orders.placed-0
   30.660515  b3 hears that b1 is at 3 of orders.placed-0 (knew 2)
   30.660697  c1 orders.placed-0: isr 3 → 2,3
-  31.161019  b3 hears that b1 is at 3 of orders.placed-0 (knew 3)
   31.161019  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
   31.161435  c1 orders.placed-0: isr 2,3 → 1,2,3
   31.161815    -- m2 is on all three again.

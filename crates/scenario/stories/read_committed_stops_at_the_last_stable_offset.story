@@ -97,8 +97,6 @@ run 20ms
    1.328070  b2>b1:fetch is whole
    1.328070  > release b3>b1:fetch
    1.328070  b3>b1:fetch is whole
-   1.328070  b1 hears that b2 is at 4 of orders.placed-0 (knew 4)
-   1.328070  b1 hears that b3 is at 4 of orders.placed-0 (knew 4)
    1.328273  b3 copies 4 of orders.placed-0: leo 5, hw 4, epoch 0
    1.328404  b2 copies 4 of orders.placed-0: leo 5, hw 4, epoch 0
    1.328526  b1 hears that b3 is at 5 of orders.placed-0 (knew 4)

@@ -87,7 +87,6 @@ run 20ms
    9.819098  b1 is leader of notes-0 in epoch 2: leo 2, hw 2
    9.819098  b1 (leader) notes-0: hw 0 → 2
   10.319006  b1 (follower) orders.placed-0: hw 0 → 2
-  10.319395  b2 hears that b1 is at 2 of orders.placed-0 (knew 2)
   10.319395  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   10.319870  c1 orders.placed-0: isr 2,3 → 1,2,3
   10.320826    -- Broker 1 is back, and so is notes.

@@ -130,7 +130,6 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   21.062326  c1 unfences b2
   21.525648  order-service sends 1 record of orders.placed-0 to b1
   21.526022  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-  21.563021  b1 hears that b2 is at 2 of orders.placed-0 (knew 2)
   21.563021  b1 asks for isr 1 → 1,2 of orders.placed-0
   21.563474  c1 orders.placed-0: isr 1 → 1,2
   21.563474  c1 orders.placed-0: elr 2 → none
@@ -145,7 +144,6 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.498959  > heal b3-b1:fetch
   22.498959  b1>b3:fetch is whole
   22.498959  b3>b1:fetch is whole
-  22.499162  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   22.499365  b3 copies 1..2 of orders.placed-0: leo 3, hw 3, epoch 0
   22.499365  b3 (follower) orders.placed-0: hw 1 → 3
   22.499618  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
@@ -163,6 +161,5 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   32.517766  b2 (follower) orders.placed-0: hw 0 → 2
   32.518241  c1 unfences b2
   33.018518  b2 (follower) orders.placed-0: hw 2 → 3
-  33.018936  b1 hears that b2 is at 3 of orders.placed-0 (knew 3)
   33.018936  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
   33.019389  c1 orders.placed-0: isr 1,3 → 1,2,3

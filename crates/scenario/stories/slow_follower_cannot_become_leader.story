@@ -145,7 +145,6 @@ run 20ms
   61.255035  c1 unfences b1
   61.743863  b2 (follower) orders.placed-0: hw 3 → 4
   61.755086  b1 (follower) orders.placed-0: hw 3 → 4
-  61.755387  b3 hears that b1 is at 4 of orders.placed-0 (knew 4)
   61.755387  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
   61.755803  c1 orders.placed-0: isr 2,3 → 1,2,3
   61.756866    -- With a healthy disk broker 2 is a candidate again.

@@ -170,13 +170,11 @@ run 100ms
    9.732625  b3 is follower of orders.placed-0 in epoch 1: leo 45, hw 45
    9.732629  b2 is leader of orders.placed-0 in epoch 1: leo 45, hw 45
   10.009176  b2 hears that b3 is at 45 of orders.placed-0 (knew -1)
-  10.009176  b2 hears that b3 is at 0 of orders.placed-1 (knew 0)
   10.026252  order-service sends 1 record of orders.placed-0 to b2
   10.026586  b2 appends 45 of orders.placed-0: leo 46, hw 45, epoch 1
   10.026840  b3 copies 45 of orders.placed-0: leo 46, hw 45, epoch 1
   10.027157  b2 hears that b3 is at 46 of orders.placed-0 (knew 45)
   10.027157  b2 (leader) orders.placed-0: hw 45 → 46
-  10.027157  b2 hears that b3 is at 0 of orders.placed-1 (knew 0)
   10.027157  b2 answers the produce of order-service to orders.placed-0: NONE
   10.027424  order-service is told: 1 record acknowledged, from 45 of orders.placed-0
   10.027424    -- Writing goes on at 45.
@@ -191,13 +189,11 @@ run 100ms
   11.373509    -- The old leader comes back as a follower.
   11.373784  c1 unfences b1
   11.373803  b2 hears that b1 is at 45 of orders.placed-0 (knew -1)
-  11.373803  b2 hears that b1 is at 0 of orders.placed-1 (knew 0)
   11.374024  b1 copies 45 of orders.placed-0: leo 46, hw 46, epoch 1
   11.374024  b1 (follower) orders.placed-0: hw 0 → 46
   11.374024    -- Broker 1 has the record it missed.
   11.374318  b2 hears that b1 is at 46 of orders.placed-0 (knew 45)
   11.374318  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
-  11.374318  b2 hears that b1 is at 0 of orders.placed-1 (knew 0)
   11.374318  b2 asks for isr 2,3 → 1,2,3 of orders.placed-1
   11.374652  c1 orders.placed-0: isr 2,3 → 1,2,3
   11.375253  c1 orders.placed-1: isr 2,3 → 1,2,3

@@ -47,7 +47,6 @@ run 20ms
    8.915275  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
    8.915339  c1 unfences b1
    9.415609  b1 (follower) orders.placed-0: hw 0 → 1
-   9.415998  b2 hears that b1 is at 1 of orders.placed-0 (knew 1)
    9.415998  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
    9.416473  c1 orders.placed-0: isr 2,3 → 1,2,3
    9.416473  > elect preferred orders.placed-0

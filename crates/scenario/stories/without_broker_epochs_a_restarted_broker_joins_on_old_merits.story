@@ -60,7 +60,6 @@ run 20ms
   43.695252  b1>c1:alter-partition is held
   43.695252  > release b3>b1:fetch
   43.695252  b3>b1:fetch is whole
-  43.695252  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   43.695455  b3 copies 1 of orders.placed-0: leo 2, hw 2, epoch 0
   43.695455  b3 (follower) orders.placed-0: hw 1 → 2
   43.695708  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)

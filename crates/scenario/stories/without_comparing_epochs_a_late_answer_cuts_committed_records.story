@@ -83,10 +83,7 @@ run 20ms
    8.828893  c1 unfences b3
    8.828933  b3 truncates orders.placed-0: leo 2 → 1
    8.829186  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
-   8.829186  b1 hears that b3 is at 0 of orders.placed-1 (knew 0)
-   9.329642  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
    9.329642  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
-   9.329642  b1 hears that b3 is at 0 of orders.placed-1 (knew 0)
    9.329642  b1 asks for isr 1,2 → 1,2,3 of orders.placed-1
    9.330095  c1 orders.placed-0: isr 1,2 → 1,2,3
    9.330910  c1 orders.placed-1: isr 1,2 → 1,2,3
@@ -130,7 +127,6 @@ run 20ms
   12.333980  ! I-11 does not hold for orders.placed-0 (b1, b2): log_end_offset=1 high_watermark=2
   12.333980  ! I-13 does not hold for orders.placed-0 (b2): log_end_offset=1 committed=2
   12.334398  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  12.334398  b1 hears that b2 is at 0 of orders.placed-1 (knew 0)
   12.343980    -- Broker 2 cuts k2, which is committed.
   12.343980  > crash b1
   12.343980  b1 crashes

@@ -55,7 +55,6 @@ run 20ms
    0.607507  > hold b1>b2:fetch
    0.607507  b1>b2:fetch is held
    0.607925  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.607925  b1 hears that b2 is at 0 of orders.placed-1 (knew 0)
    0.617507  > produce orders.placed k2 acks=1 partition=0
    0.622507  producer sends 1 record of orders.placed-0 to b1
    0.622881  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 1
@@ -85,7 +84,6 @@ run 20ms
    0.819144  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=2
    0.819562  b1 hears that b2 is at 3 of orders.placed-0 (knew -1)
    0.819562  b1 (leader) orders.placed-0: hw 1 → 3
-   0.819562  b1 hears that b2 is at 0 of orders.placed-1 (knew 0)
    0.819562  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
    0.819562  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
    0.829144    -- The old answer brings k2 to offset 2. Offset 1 is empty.

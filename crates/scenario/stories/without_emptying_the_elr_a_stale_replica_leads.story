@@ -54,7 +54,6 @@ run 20ms
   10.017596  b3 is follower of orders.placed-0 in epoch 0: leo 1, hw 1
   10.017596  b3 (follower) orders.placed-0: hw 0 → 1
   10.018012  c1 unfences b3
-  10.518305  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   10.518305  b1 asks for isr 1 → 1,3 of orders.placed-0
   10.518758  c1 orders.placed-0: isr 1 → 1,3
   10.518758  ! I-03 does not hold for orders.placed-0 (b2): partition_epoch=3 min_isr=2

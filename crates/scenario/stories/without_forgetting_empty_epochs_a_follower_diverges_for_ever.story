@@ -48,7 +48,6 @@ run 20ms
   12.068965  b1 (follower) orders.placed-0: hw 0 → 1
   12.069354  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
   12.069418  c1 unfences b1
-  12.570077  b2 hears that b1 is at 1 of orders.placed-0 (knew 1)
   12.570077  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   12.570552  c1 orders.placed-0: isr 2,3 → 1,2,3
   12.570552  > elect preferred orders.placed-0

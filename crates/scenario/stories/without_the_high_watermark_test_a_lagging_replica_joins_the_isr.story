@@ -49,7 +49,6 @@ run 20ms
   43.695252  b1>b3:fetch is held
   43.695252  > release b3>b1:fetch
   43.695252  b3>b1:fetch is whole
-  43.695252  b1 hears that b3 is at 1 of orders.placed-0 (knew 1)
   43.695252  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   43.695252  ! I-17 does not hold for orders.placed-0 (b1, b3): log_end_offset=1 high_watermark=4 epoch_start_offset=0
   43.695705  c1 orders.placed-0: isr 1,2 → 1,2,3

@@ -5,6 +5,7 @@
 //! that none is forgotten and the kinds stay apart.
 
 use replication::base::id::TopicPartition;
+use replication::base::map::Map;
 use replication::base::time::SimTime;
 use replication::message::Response;
 use replication::message::application::{Answer, Completion, SendOutcome};
@@ -117,18 +118,18 @@ impl ClientTrace {
     /// Of each kind and partition, every second mark goes into the one before it; the last of each stays as it is.
     fn thin(&mut self) {
         let mut kept: Vec<ClientMark> = Vec::with_capacity(self.marks.len() / 2);
-        // Places of marks that still take another one in. There are a few kinds and some partitions: a list will do.
-        let mut open: Vec<usize> = Vec::new();
+        // Per kind and partition, the place of the mark that takes in the next one.
+        let mut open: Map<_, Option<usize>> = Map::new();
         for mark in &self.marks {
-            let same = |place: &usize| (kept[*place].sign, kept[*place].partition) == (mark.sign, mark.partition);
-            match open.iter().position(same) {
-                Some(n) => {
-                    let before = &mut kept[open.swap_remove(n)];
+            let open = open.entry((mark.sign, mark.partition)).or_default();
+            match open.take() {
+                Some(place) => {
+                    let before = &mut kept[place];
                     before.records += mark.records;
                     before.count += mark.count;
                 }
                 None => {
-                    open.push(kept.len());
+                    *open = Some(kept.len());
                     kept.push(*mark);
                 }
             }

@@ -1,19 +1,21 @@
 //! A run that can be gone through in both directions.
 //!
 //! A default step costs nothing to remember: history holds the choices that differ from the default, and checkpoints from
-//! which the rest is derived again. A position is a number of steps; position 0 is the empty cluster. Checkpoints are spaced
-//! by what it costs to replay, and old ones are thinned, so that memory is bounded. Acting in the past drops what came after; a
-//! clone keeps it, and shares with the run all that neither has changed.
+//! which the rest is derived again. A position is a number of steps; position 0 is the empty cluster. Acting in the past
+//! drops what came after; a clone keeps it, and shares with the run all that neither has changed.
 
 use replication::base::map::Map;
+use replication::base::set::Set;
 use replication::base::time::SimTime;
 
 use crate::act::Act;
+use crate::checkpoints::Checkpoints;
 use crate::chooser::scripted;
-use crate::event::{Happening, Ineffective, Step};
+use crate::diff::Before;
+use crate::event::Step;
 use crate::invariant::{Glances, check_all, check_closely, check_step};
-use crate::observe::{Change, diff};
-use crate::track::{LeaderPoint, Track};
+use crate::observe::Change;
+use crate::track::{LeaderPoint, Track, moments_of};
 use crate::watch::Notes;
 use crate::world::World;
 
@@ -38,7 +40,7 @@ impl Choice {
     }
 }
 
-/// One step, looked at closely.
+/// One step and what it changed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Observed {
     pub act: Act,
@@ -46,12 +48,13 @@ pub struct Observed {
     pub changes: Vec<Change>,
 }
 
-/// Replaying this much takes about 6 ms in a browser. A unit is a step, or a change noticed in one.
-const CHECKPOINT_COST: u64 = 5_000;
-/// Checkpoints kept at most.
-const CHECKPOINTS: usize = 64;
-/// Old checkpoints may be this many times farther apart before newer ones are touched.
-const THINNED: u64 = 4;
+impl Observed {
+    /// Whether the step has a mark on the time line.
+    pub fn is_moment(&self) -> bool {
+        moments_of(self).next().is_some()
+    }
+}
+
 /// A run that is only checked is looked at as a whole so often.
 const STEPS_BETWEEN_CHECKS: Position = 1_000;
 /// After a long replay the state this many steps before is kept, so that going on backwards is cheap.
@@ -64,15 +67,15 @@ pub struct History {
     notes: Notes,
     /// By the position in which the choice was made.
     choices: Map<Position, Choice>,
-    checkpoints: Map<Position, World>,
+    checkpoints: Checkpoints,
+    /// The world at the end, while the current position is elsewhere.
+    last: Option<World>,
     /// One more checkpoint, a little before the position sought last.
     near: Option<World>,
     track: Track,
     begin: Position,
     end: Position,
-    /// Cost of replaying from the last checkpoint to the end.
-    cost: u64,
-    /// It only looks for what does not hold, with this, and keeps nothing to go back to.
+    /// Set in a run that only checks invariants and keeps no checkpoints.
     checks: Option<Glances>,
 }
 
@@ -81,7 +84,8 @@ impl History {
     pub fn new(seed: u64) -> Self {
         let world = World::new(seed);
         History {
-            checkpoints: Map::from([(0, world.clone())]),
+            checkpoints: Checkpoints::new(&world),
+            last: None,
             world,
             notes: Notes::default(),
             choices: Map::new(),
@@ -89,7 +93,6 @@ impl History {
             track: Track::default(),
             begin: 0,
             end: 0,
-            cost: 0,
             checks: None,
         }
     }
@@ -133,7 +136,7 @@ impl History {
     }
 
     pub fn checkpoints(&self) -> impl Iterator<Item = Position> {
-        self.checkpoints.keys().copied()
+        self.checkpoints.worlds().map(|world| world.cluster.steps)
     }
 
     /// What was or would be chosen at a position.
@@ -158,6 +161,7 @@ impl History {
         if !choice.is_default() {
             self.choices.insert(position, choice);
         }
+        self.last = None;
         let step = self.play_one();
         self.end = self.position();
         step
@@ -172,9 +176,9 @@ impl History {
 
     /// One step on, and all that it changed.
     pub fn advance_observed(&mut self, act: &Act) -> Observed {
-        let before = self.world.clone();
+        let before = Before::of(&self.world, act);
         let step = self.advance(act);
-        let changes = diff(&before, &self.world, &step);
+        let changes = before.changes(&self.world, &step, &self.notes.sent_on);
         Observed { act: act.clone(), step, changes }
     }
 
@@ -193,14 +197,15 @@ impl History {
             if position == 0 || position > self.end {
                 continue;
             }
-            let before = self.world_from(here.as_ref(), position - 1);
-            let mut after = before.clone();
-            let step = replay(&mut after, &self.choices, &mut Notes::default());
-            let changes = diff(&before, &after, &step);
-            let act = self.act_at(position - 1);
-            look(Observed { act, step, changes }, &after);
-            here = Some(after);
+            let mut world = self.world_from(here.take(), position - 1);
+            look(replay_observed(&mut world, &self.choices, &mut self.notes), &world);
+            here = Some(world);
         }
+    }
+
+    /// The steps after a position, to be taken one at a time. The current position stays.
+    pub fn replay_from(&mut self, position: Position) -> Replay<'_> {
+        Replay { world: self.world_at(position.min(self.end)), history: self, notes: Notes::default() }
     }
 
     /// Goes over the steps after a position up to another, each with the world after it. The current position stays.
@@ -209,7 +214,6 @@ impl History {
         let mut notes = Notes::default();
         while world.cluster.steps < to.min(self.end) {
             let step = replay(&mut world, &self.choices, &mut notes);
-            notes.changes.clear();
             look(&step, &world);
         }
     }
@@ -220,7 +224,21 @@ impl History {
         if position == self.position() {
             return;
         }
-        self.world = self.world_at(position);
+        let world = self.world_at(position);
+        self.move_to(world);
+    }
+
+    fn move_to(&mut self, world: World) {
+        let left = std::mem::replace(&mut self.world, world);
+        if left.cluster.steps == self.end {
+            self.last = Some(left);
+        }
+    }
+
+    /// The latest world at hand that meets a condition, which position 0 must meet.
+    fn latest_known(&self, fits: impl Fn(&World) -> bool) -> &World {
+        let known = self.checkpoints.worlds().chain(&self.near).chain(&self.last).chain([&self.world]);
+        known.filter(|world| fits(world)).max_by_key(|world| world.cluster.steps).expect("position 0 is always kept")
     }
 
     /// The world at a position up to the end.
@@ -229,15 +247,10 @@ impl History {
     }
 
     /// The same, where one more world of this run is at hand.
-    fn world_from(&mut self, here: Option<&World>, position: Position) -> World {
-        let (_, checkpoint) = self.checkpoints.range(..=position).next_back().expect("position 0 is kept");
-        let candidates = [Some(checkpoint), self.near.as_ref(), Some(&self.world), here];
-        let nearest = candidates
-            .into_iter()
-            .flatten()
-            .filter(|world| world.cluster.steps <= position)
-            .max_by_key(|world| world.cluster.steps);
-        let mut world = nearest.expect("the checkpoint is one").clone();
+    fn world_from(&mut self, here: Option<World>, position: Position) -> World {
+        let known = self.latest_known(|world| world.cluster.steps <= position);
+        let here = here.filter(|here| (known.cluster.steps..=position).contains(&here.cluster.steps));
+        let mut world = here.unwrap_or_else(|| known.clone());
         let far = position - world.cluster.steps > 2 * NEAR;
         let mut notes = Notes::default();
         while world.cluster.steps < position {
@@ -245,16 +258,13 @@ impl History {
                 self.near = Some(world.clone());
             }
             replay(&mut world, &self.choices, &mut notes);
-            notes.changes.clear();
         }
         world
     }
 
     /// Goes to the last position whose time is not after `at`.
     pub fn seek_time(&mut self, at: SimTime) {
-        let known = self.checkpoints.values().chain(self.near.as_ref()).chain([&self.world]);
-        let nearest = known.filter(|world| world.cluster.now <= at).max_by_key(|world| world.cluster.steps);
-        let mut world = nearest.expect("position 0 is at time zero").clone();
+        let mut world = self.latest_known(|world| world.cluster.now <= at).clone();
         let mut notes = Notes::default();
         // The world at the last two of every so many steps: the older of them is a little before wherever this ends.
         let mut passed = (None, None);
@@ -270,7 +280,6 @@ impl History {
                 break;
             }
             replay(&mut world, &self.choices, &mut notes);
-            notes.changes.clear();
             if let Some(before) = before.filter(|_| world.cluster.now > at) {
                 world = before;
                 break;
@@ -279,10 +288,10 @@ impl History {
         if passed.0.is_some() {
             self.near = passed.0;
         }
-        self.world = world;
+        self.move_to(world);
     }
 
-    /// Goes to a position and drops what came after. Who wants to keep it clones the history before.
+    /// Goes to a position and drops what came after. Clone the history first to keep it.
     pub fn cut_at(&mut self, position: Position) {
         self.seek(position);
         self.cut(self.position());
@@ -290,18 +299,17 @@ impl History {
 
     fn cut(&mut self, position: Position) {
         self.choices.split_off(&position);
-        self.checkpoints.split_off(&(position + 1));
+        self.checkpoints.truncate(position);
+        self.last = None;
         if self.near.as_ref().is_some_and(|near| near.cluster.steps > position) {
             self.near = None;
         }
         self.track.truncate(position);
         self.end = position;
         self.begin = self.begin.min(position);
-        let last = self.checkpoints.last_key_value().map_or(0, |(position, _)| *position);
-        self.cost = position - last;
     }
 
-    /// Plays a step for the first time: it is looked at closely, so that the trace holds whatever the running log tells.
+    /// Plays a step for the first time: its changes are entered into the track.
     fn play_one(&mut self) -> Step {
         if let Some(mut before) = self.checks.take() {
             let step = self.replay_one();
@@ -313,48 +321,27 @@ impl History {
             }
             return step;
         }
-        let before = self.world.clone();
-        let act = self.act_at(self.position());
-        let step = self.replay_one();
-        let changes = diff(&before, &self.world, &step);
-        self.note(&act, &step, &changes, self.notes.changes.len() as u64);
-        if self.world.cluster.rules.off().next().is_some() {
-            self.track.findings_of(&step, check_closely(&before, &self.world));
+        let before = self.world.cluster.rules.off().next().map(|_| self.world.clone());
+        let observed = replay_observed(&mut self.world, &self.choices, &mut self.notes);
+        self.track.record(&observed);
+        self.note_leaders(&observed.step, &observed.changes);
+        self.checkpoints.step_played(1 + self.notes.work, &self.world);
+        if let Some(before) = before {
+            self.track.findings_of(&observed.step, check_closely(&before, &self.world));
         }
-        step
+        observed.step
     }
 
     fn replay_one(&mut self) -> Step {
-        self.notes.changes.clear();
         replay(&mut self.world, &self.choices, &mut self.notes)
     }
 
-    /// Keeps what is remembered of a step that is played for the first time. `noticed` is what replaying it notices again.
-    fn note(&mut self, act: &Act, step: &Step, changes: &[Change], noticed: u64) {
-        self.track.keep_answers(step);
-        self.track.record(act, step, changes);
-        self.note_leaders(step, changes);
-        self.cost += 1 + noticed;
-        if self.cost >= CHECKPOINT_COST && step.happening != Happening::Ineffective(Ineffective::NothingDue) {
-            self.cost = 0;
-            self.checkpoints.insert(self.position(), self.world.clone());
-            self.thin();
-        }
-    }
-
     fn note_leaders(&mut self, step: &Step, changes: &[Change]) {
-        let mut partitions = Vec::new();
-        for change in changes {
-            match change {
-                Change::IsrChanged { partition, .. } | Change::LeaderChanged { partition, .. }
-                    if !partitions.contains(partition) =>
-                {
-                    partitions.push(*partition);
-                }
-                _ => {}
-            }
-        }
-        for partition in partitions {
+        let partitions = changes.iter().filter_map(|change| match change {
+            Change::IsrChanged { partition, .. } | Change::LeaderChanged { partition, .. } => Some(*partition),
+            _ => None,
+        });
+        for partition in partitions.collect::<Set<_>>() {
             let Some(ghost) = self.world.ghosts.partitions.get(&partition) else {
                 continue;
             };
@@ -368,21 +355,31 @@ impl History {
             self.track.leader(partition, point);
         }
     }
+}
 
-    /// Takes old checkpoints out while there are too many: first those whose neighbours stay close enough.
-    fn thin(&mut self) {
-        let mut limit = THINNED * CHECKPOINT_COST;
-        while self.checkpoints.len() > CHECKPOINTS {
-            let positions: Vec<Position> = self.checkpoints.keys().copied().collect();
-            let spare = positions.windows(3).find(|three| three[2] - three[0] <= limit);
-            match spare {
-                Some(three) => {
-                    self.checkpoints.remove(&three[1]);
-                }
-                None => limit *= 2,
-            }
+/// A pass over the steps of a history, each with its changes.
+#[derive(Debug)]
+pub struct Replay<'a> {
+    history: &'a History,
+    world: World,
+    notes: Notes,
+}
+
+impl Replay<'_> {
+    /// The next step and the world after it, unless it would lead past `last` or the end.
+    pub fn next_up_to(&mut self, last: Position) -> Option<(Observed, &World)> {
+        if self.world.cluster.steps >= last.min(self.history.end) {
+            return None;
         }
+        Some((replay_observed(&mut self.world, &self.history.choices, &mut self.notes), &self.world))
     }
+}
+
+fn replay_observed(world: &mut World, choices: &Map<Position, Choice>, notes: &mut Notes) -> Observed {
+    let act = choices.get(&world.cluster.steps).map_or(Act::Due, |choice| choice.act.clone());
+    let before = Before::of(world, &act);
+    let step = replay(world, choices, notes);
+    Observed { changes: before.changes(world, &step, &notes.sent_on), act, step }
 }
 
 /// The step that a run takes at its position.

@@ -4,10 +4,12 @@
 //! messages, fires timers and does harm. `World` adds ghosts: what no process may know but people and checkers must.
 
 pub mod act;
+mod checkpoints;
 pub mod chooser;
 mod chunks;
 pub mod client_trace;
 pub mod cluster;
+pub mod diff;
 pub mod digest;
 pub mod event;
 mod fault;

@@ -80,6 +80,21 @@ pub fn settled(world: &World) -> Result<(), Vec<NotSettled>> {
     if open.is_empty() { Ok(()) } else { Err(open) }
 }
 
+/// Like `settled`, but stops at the first thing that is under way: cheap enough to ask after every step.
+pub fn is_settled(world: &World) -> bool {
+    let mut open = Vec::new();
+    let mut passes = |check: &dyn Fn(&World, &mut Vec<NotSettled>)| {
+        check(world, &mut open);
+        open.is_empty()
+    };
+    // The newest topic is the most likely to be busy.
+    let mut partitions = world.cluster.metadata().into_iter().flat_map(|image| image.partitions.keys().rev());
+    passes(&brokers)
+        && passes(&clients)
+        && passes(&timers)
+        && partitions.all(|partition| passes(&|world, open| partition_settled(world, *partition, open)))
+}
+
 fn clients(world: &World, open: &mut Vec<NotSettled>) {
     for (client, sender) in &world.ghosts.senders {
         let records = (sender.records.len() as u32).saturating_sub(sender.told);

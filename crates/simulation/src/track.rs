@@ -1,6 +1,6 @@
 //! The trace of a run for the time line and for pacing: its moments, and how each partition fared.
 //!
-//! Recorded once, when the run is first played; a seek reads it. A moment is a step worth an eye; its kind has a weight. Lanes
+//! Recorded once, when the run is first played; a seek reads it. A moment is a notable step; its kind has a weight. Lanes
 //! keep every change of leader and ISR, and of the high watermark and log end as many points as fit: when they are
 //! full, every second one goes.
 
@@ -15,8 +15,8 @@ use replication::message::application::{Answer, Completion, SendOutcome};
 
 use crate::act::Act;
 use crate::client_trace::ClientTrace;
-use crate::event::{Happening, Ineffective, Step};
-use crate::history::Position;
+use crate::event::{Happening, Step};
+use crate::history::{Observed, Position};
 use crate::invariant::Finding;
 use crate::observe::Change;
 
@@ -31,7 +31,7 @@ macro_rules! kinds {
 
             pub fn name(self) -> &'static str { match self { $(MomentKind::$kind => $name),* } }
 
-            /// 1 barely worth an eye, 10 above all.
+            /// From 1 (routine) to 10 (most notable).
             pub fn weight(self) -> u8 { match self { $(MomentKind::$kind => $weight),* } }
         }
     };
@@ -94,7 +94,7 @@ kinds! {
     Finding "finding" 10;
 }
 
-/// A step worth an eye.
+/// A notable step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Moment {
     /// The position after the step.
@@ -104,7 +104,6 @@ pub struct Moment {
     pub partition: Option<TopicPartition>,
     /// Its place among the track's partitions.
     pub place: Option<u16>,
-    pub broker: Option<BrokerId>,
 }
 
 /// How one partition fared.
@@ -138,15 +137,18 @@ pub struct OffsetPoint {
 
 /// Points of offsets that a lane holds at most.
 const POINTS: usize = 1024;
-/// Moments that are kept at most; beyond, the oldest of weight below `KEEP` go.
+/// Up to this many recent moments are all kept. Of older ones, only those of at least weight `KEEP` are.
 const MOMENTS: usize = 60_000;
 const KEEP: u8 = 7;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Track {
     moments: Vec<PackedMoment>,
+    /// This many moments at the front have survived thinning and are not examined again.
+    thinned: usize,
     lanes: Map<TopicPartition, Lane>,
     partitions: Vec<TopicPartition>,
+    places: Map<TopicPartition, u16>,
     /// By the position after the step that showed it.
     findings: Vec<(Position, Finding)>,
     clients: ClientTrace,
@@ -162,12 +164,11 @@ pub struct Answered {
     pub answer: Answer,
 }
 
-/// A moment in 24 bytes.
+/// A moment in 16 bytes.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct PackedMoment {
     at: SimTime,
     position: u32,
-    broker: i32,
     /// Index among the track's partitions, `u16::MAX` for none.
     partition: u16,
     kind: MomentKind,
@@ -189,141 +190,41 @@ impl Track {
         known.filter(|answered| answered.position <= by).map(|answered| &answered.answer)
     }
 
-    /// Notes what a step was worth. `changes` is what was noticed in it.
-    pub(crate) fn record(&mut self, act: &Act, step: &Step, changes: &[Change]) {
-        if matches!(act, Act::Operate(_)) && !matches!(step.happening, Happening::Ineffective(_)) {
-            self.add(step, MomentKind::Acted, None, None);
-        }
-        match step.happening {
-            // A request to a process that is down, tried again and again, is not one.
-            Happening::Lost { .. } => self.add(step, MomentKind::ConnectionLost, None, None),
-            Happening::Ineffective(Ineffective::NothingDue) => return,
-            _ => {}
-        }
+    /// Enters a step that was played for the first time.
+    pub(crate) fn record(&mut self, observed: &Observed) {
+        let Observed { step, changes, .. } = observed;
+        self.keep_answers(step);
         self.clients.record(step, changes);
-        for completion in &step.completed {
-            let (kind, partition) = match completion {
-                Completion::Sent { partition, outcome, .. } => match outcome {
-                    SendOutcome::Acknowledged { .. } => (MomentKind::Acknowledged, *partition),
-                    SendOutcome::Failed { .. } => (MomentKind::Refused, *partition),
-                },
-                Completion::Received { partition, .. } => (MomentKind::ConsumerRead, Some(*partition)),
-                Completion::ReadFailed { partition, .. } => (MomentKind::Refused, Some(*partition)),
-                Completion::Answered { .. } => (MomentKind::Acknowledged, None),
-            };
-            self.add(step, kind, partition, None);
-        }
+        moments_of(observed).for_each(|(kind, partition)| self.add(step, kind, partition));
         for change in changes {
-            self.note(step, change);
+            match *change {
+                Change::Appended { partition, as_leader: true, next_offset, high_watermark, .. } => {
+                    self.offsets(step, partition, high_watermark, next_offset);
+                }
+                Change::HighWatermarkMoved { partition, to, is_leader: true, .. } => {
+                    let last = self.lanes.get(&partition).and_then(|lane| lane.offsets.last());
+                    self.offsets(step, partition, to, last.map_or(to, |last| last.log_end_offset.max(to)));
+                }
+                _ => {}
+            }
         }
     }
 
-    fn note(&mut self, step: &Step, change: &Change) {
-        match change {
-            Change::Appended { broker, partition, as_leader, next_offset, high_watermark, .. } => {
-                let kind = if *as_leader {
-                    self.offsets(step, *partition, *high_watermark, *next_offset);
-                    MomentKind::Appended
-                } else {
-                    MomentKind::Pulled
-                };
-                self.add(step, kind, Some(*partition), Some(*broker));
-            }
-            Change::HighWatermarkMoved { broker, partition, to, is_leader, .. } => {
-                let kind = if *is_leader {
-                    let end = self.lanes.get(partition).and_then(|lane| lane.offsets.last()).map(|p| p.log_end_offset);
-                    self.offsets(step, *partition, *to, end.unwrap_or(*to).max(*to));
-                    MomentKind::HighWatermarkMoved
-                } else {
-                    MomentKind::HighWatermarkLearnt
-                };
-                self.add(step, kind, Some(*partition), Some(*broker));
-            }
-            Change::ProduceSent { to, partition, .. } => {
-                self.add(step, MomentKind::ProduceSent, Some(*partition), Some(*to));
-            }
-            Change::ProduceAnswered { broker, partition, error, .. } if error.is_error() => {
-                self.add(step, MomentKind::ProduceRefused, Some(*partition), Some(*broker))
-            }
-            Change::DuplicateRecognised { broker, partition, .. } => {
-                self.add(step, MomentKind::DuplicateRecognised, Some(*partition), Some(*broker));
-            }
-            Change::ProducerEpochBumped { .. } => self.add(step, MomentKind::ProducerEpochBumped, None, None),
-            Change::FetchAnswered { broker, partition, error, .. } if error.is_error() => {
-                self.add(step, MomentKind::FetchRefused, Some(*partition), Some(*broker))
-            }
-            Change::FetchAnswered { broker, partition, records: 1.., .. } => {
-                self.add(step, MomentKind::FetchAnswered, Some(*partition), Some(*broker))
-            }
-            Change::FollowerHeard { follower, partition, knew, asked_for, .. } if knew != asked_for => {
-                self.add(step, MomentKind::Fetched, Some(*partition), Some(*follower))
-            }
-            Change::Saved { partition, .. } => self.add(step, MomentKind::ConsumerSaved, Some(*partition), None),
-            Change::IsrProposed { broker, partition, .. } => {
-                self.add(step, MomentKind::IsrProposed, Some(*partition), Some(*broker));
-            }
-            Change::ElrChanged { partition, .. } => self.add(step, MomentKind::ElrChanged, Some(*partition), None),
-            Change::RoleChanged { broker, partition, .. } => {
-                self.add(step, MomentKind::RoleChanged, Some(*partition), Some(*broker));
-            }
-            Change::Truncated { broker, partition, .. } => {
-                self.add(step, MomentKind::Truncated, Some(*partition), Some(*broker));
-            }
-            Change::LogStartMoved { broker, partition, .. } => {
-                self.add(step, MomentKind::LogStartMoved, Some(*partition), Some(*broker));
-            }
-            Change::IsrChanged { partition, .. } => self.add(step, MomentKind::IsrChanged, Some(*partition), None),
-            Change::LeaderChanged { partition, to, .. } => {
-                self.add(step, MomentKind::LeaderChanged, Some(*partition), *to);
-            }
-            Change::ReplicasChanged { partition, .. } => {
-                self.add(step, MomentKind::ReplicasChanged, Some(*partition), None);
-            }
-            Change::BrokerRegistered { broker, .. } => {
-                self.add(step, MomentKind::BrokerRegistered, None, Some(*broker))
-            }
-            Change::BrokerFenced { broker } => self.add(step, MomentKind::BrokerFenced, None, Some(*broker)),
-            Change::BrokerUnfenced { broker } => self.add(step, MomentKind::BrokerUnfenced, None, Some(*broker)),
-            Change::BrokerUnregistered { broker } => {
-                self.add(step, MomentKind::BrokerUnregistered, None, Some(*broker));
-            }
-            Change::PartitionsAdded { .. } => self.add(step, MomentKind::PartitionsAdded, None, None),
-            Change::TopicCreated { .. } => self.add(step, MomentKind::TopicCreated, None, None),
-            Change::ConfigChanged { .. } => self.add(step, MomentKind::ConfigChanged, None, None),
-            Change::ProcessStarted { node, .. }
-            | Change::ProcessEnded { node, .. }
-            | Change::ProcessPaused { node }
-            | Change::ProcessResumed { node } => self.add(step, MomentKind::Process, None, node.broker()),
-            Change::ControlledShutdownBegan { broker } => self.add(step, MomentKind::Process, None, Some(*broker)),
-            _ => {}
-        }
-    }
-
-    fn add(&mut self, step: &Step, kind: MomentKind, partition: Option<TopicPartition>, broker: Option<BrokerId>) {
+    fn add(&mut self, step: &Step, kind: MomentKind, partition: Option<TopicPartition>) {
         let partition = partition.map_or(u16::MAX, |partition| self.place_of(partition));
-        self.moments.push(PackedMoment {
-            at: step.at,
-            position: step.number as u32,
-            broker: broker.map_or(-1, |broker| broker.0),
-            partition,
-            kind,
-        });
-        if self.moments.len() > MOMENTS {
-            let old = MOMENTS / 2;
-            let mut n = 0;
-            self.moments.retain(|moment| {
-                n += 1;
-                n > old || moment.kind.weight() >= KEEP
-            });
+        self.moments.push(PackedMoment { at: step.at, position: step.number as u32, partition, kind });
+        if self.moments.len() - self.thinned > MOMENTS {
+            let older = self.thinned..self.thinned + MOMENTS / 2;
+            let dropped = self.moments.extract_if(older.clone(), |moment| moment.kind.weight() < KEEP).count();
+            self.thinned = older.end - dropped;
         }
     }
 
     fn place_of(&mut self, partition: TopicPartition) -> u16 {
-        let place = self.partitions.iter().position(|known| *known == partition);
-        place.unwrap_or_else(|| {
+        *self.places.entry(partition).or_insert_with(|| {
             self.partitions.push(partition);
-            self.partitions.len() - 1
-        }) as u16
+            self.partitions.len() as u16 - 1
+        })
     }
 
     /// Notes what the controller has on record of a partition.
@@ -363,7 +264,6 @@ impl Track {
             kind: moment.kind,
             partition: self.partitions.get(usize::from(moment.partition)).copied(),
             place: (moment.partition != u16::MAX).then_some(moment.partition),
-            broker: (moment.broker >= 0).then_some(BrokerId(moment.broker)),
         })
     }
 
@@ -385,7 +285,7 @@ impl Track {
         for finding in findings {
             let same = |known: &Finding| known.invariant == finding.invariant && known.partition == finding.partition;
             if !self.findings.iter().any(|(_, known)| same(known)) {
-                self.add(step, MomentKind::Finding, Some(finding.partition), None);
+                self.add(step, MomentKind::Finding, Some(finding.partition));
                 self.findings.push((step.number, finding));
             }
         }
@@ -399,7 +299,8 @@ impl Track {
 
     /// Forgets everything after a position.
     pub(crate) fn truncate(&mut self, position: Position) {
-        self.moments.retain(|moment| Position::from(moment.position) <= position);
+        self.moments.truncate(self.place_in_moments(position + 1));
+        self.thinned = self.thinned.min(self.moments.len());
         self.findings.retain(|(at, _)| *at <= position);
         self.clients.truncate(position);
         self.answers.retain(|answered| answered.position <= position);
@@ -408,6 +309,65 @@ impl Track {
             lane.offsets.retain(|point| point.position <= position);
         }
     }
+}
+
+/// The kinds of moment that a step is, each with the partition it concerns.
+pub(crate) fn moments_of(observed: &Observed) -> impl Iterator<Item = (MomentKind, Option<TopicPartition>)> {
+    let own = match (&observed.act, &observed.step.happening) {
+        (_, Happening::Ineffective(_)) => None,
+        (Act::Operate(_), _) => Some((MomentKind::Acted, None)),
+        (_, Happening::Lost { .. }) => Some((MomentKind::ConnectionLost, None)),
+        _ => None,
+    };
+    let told = observed.step.completed.iter().map(|completion| match completion {
+        Completion::Sent { partition, outcome: SendOutcome::Acknowledged { .. }, .. } => {
+            (MomentKind::Acknowledged, *partition)
+        }
+        Completion::Sent { partition, .. } => (MomentKind::Refused, *partition),
+        Completion::Received { partition, .. } => (MomentKind::ConsumerRead, Some(*partition)),
+        Completion::ReadFailed { partition, .. } => (MomentKind::Refused, Some(*partition)),
+        Completion::Answered { .. } => (MomentKind::Acknowledged, None),
+    });
+    own.into_iter().chain(told).chain(observed.changes.iter().filter_map(moment_of))
+}
+
+fn moment_of(change: &Change) -> Option<(MomentKind, Option<TopicPartition>)> {
+    use MomentKind as Kind;
+    Some(match *change {
+        Change::Appended { partition, as_leader: true, .. } => (Kind::Appended, Some(partition)),
+        Change::Appended { partition, .. } => (Kind::Pulled, Some(partition)),
+        Change::HighWatermarkMoved { partition, is_leader: true, .. } => (Kind::HighWatermarkMoved, Some(partition)),
+        Change::HighWatermarkMoved { partition, .. } => (Kind::HighWatermarkLearnt, Some(partition)),
+        Change::ProduceAnswered { partition, error, .. } if error.is_error() => (Kind::ProduceRefused, Some(partition)),
+        Change::FetchAnswered { partition, error, .. } if error.is_error() => (Kind::FetchRefused, Some(partition)),
+        Change::FetchAnswered { partition, records: 1.., .. } => (Kind::FetchAnswered, Some(partition)),
+        Change::FollowerHeard { partition, .. } => (Kind::Fetched, Some(partition)),
+        Change::Saved { partition, .. } => (Kind::ConsumerSaved, Some(partition)),
+        Change::ProduceSent { partition, .. } => (Kind::ProduceSent, Some(partition)),
+        Change::DuplicateRecognised { partition, .. } => (Kind::DuplicateRecognised, Some(partition)),
+        Change::IsrProposed { partition, .. } => (Kind::IsrProposed, Some(partition)),
+        Change::IsrChanged { partition, .. } => (Kind::IsrChanged, Some(partition)),
+        Change::ElrChanged { partition, .. } => (Kind::ElrChanged, Some(partition)),
+        Change::LeaderChanged { partition, .. } => (Kind::LeaderChanged, Some(partition)),
+        Change::ReplicasChanged { partition, .. } => (Kind::ReplicasChanged, Some(partition)),
+        Change::RoleChanged { partition, .. } => (Kind::RoleChanged, Some(partition)),
+        Change::Truncated { partition, .. } => (Kind::Truncated, Some(partition)),
+        Change::LogStartMoved { partition, .. } => (Kind::LogStartMoved, Some(partition)),
+        Change::ProducerEpochBumped { .. } => (Kind::ProducerEpochBumped, None),
+        Change::BrokerRegistered { .. } => (Kind::BrokerRegistered, None),
+        Change::BrokerFenced { .. } => (Kind::BrokerFenced, None),
+        Change::BrokerUnfenced { .. } => (Kind::BrokerUnfenced, None),
+        Change::BrokerUnregistered { .. } => (Kind::BrokerUnregistered, None),
+        Change::PartitionsAdded { .. } => (Kind::PartitionsAdded, None),
+        Change::TopicCreated { .. } => (Kind::TopicCreated, None),
+        Change::ConfigChanged { .. } => (Kind::ConfigChanged, None),
+        Change::ProcessStarted { .. }
+        | Change::ProcessEnded { .. }
+        | Change::ProcessPaused { .. }
+        | Change::ProcessResumed { .. }
+        | Change::ControlledShutdownBegan { .. } => (Kind::Process, None),
+        _ => return None,
+    })
 }
 
 impl Lane {

@@ -17,9 +17,8 @@ use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
 use replication::log::record_batch::RecordBatch;
 use replication::message::admin::ElectionType;
 use replication::message::application::{Answer, Command, Completion, SendOutcome};
-use replication::message::fetch::Reader;
 use replication::message::produce::ProduceRequest;
-use replication::message::{Body, Envelope, Request, Response};
+use replication::message::{Body, Connection, Envelope, Request, Response};
 use replication::node::Node;
 use replication::outbox::Effect;
 
@@ -29,13 +28,15 @@ use crate::ghost::{
     RecordGhost, Sender, Term, Told, TurnedAway,
 };
 use crate::lens::{Leading, Replica, Role, image_of, leading_of, proposes, replica_of};
-use crate::observe::{Change, metadata_changes};
 
-/// What steps leave behind for whoever applies them, and room that is used again from step to step.
+/// By-products of the last step, and buffers that are reused from step to step.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
-    /// What the ghosts noticed. Whoever reads it empties it.
-    pub changes: Vec<Change>,
+    /// Number of replicas changed and metadata records written: a measure of what replaying the step costs.
+    pub work: u64,
+    /// Connections on which a Produce, its answer or the answer to a Fetch was sent.
+    pub(crate) sent_on: Vec<Connection>,
+    reached: Vec<TopicPartition>,
     before: Vec<Before>,
     effects: Vec<Effect>,
 }
@@ -60,18 +61,21 @@ struct Before {
 
 impl Ghosts {
     pub(crate) fn watching<'a>(&'a mut self, notes: &'a mut Notes) -> Watching<'a> {
+        notes.work = 0;
+        notes.sent_on.clear();
         Watching { ghosts: self, notes }
     }
 }
 
-/// Whether the input makes a broker do what the metadata log says: it brings records, or the controller's word that the
-/// broker, still fenced, has caught up with them.
-fn applies_metadata(input: &Input<'_>) -> bool {
+/// Whether the input can make a broker truncate a log.
+fn may_truncate(input: &Input<'_>) -> bool {
     let Input::Message(envelope) = input else { return false };
     match &envelope.body {
-        Body::Response(Response::MetadataFetch(fetched)) => !fetched.records.is_empty(),
-        Body::Response(Response::BrokerHeartbeat(answer)) => answer.is_caught_up && answer.is_fenced,
-        _ => false,
+        Body::Response(Response::Fetch(fetch)) => {
+            fetch.partitions.iter().any(|answer| answer.diverging_epoch.is_some())
+        }
+        Body::Response(_) => true,
+        Body::Request(_) => false,
     }
 }
 
@@ -79,7 +83,10 @@ impl Watch for Watching<'_> {
     fn before(&mut self, moment: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>) {
         self.notes.before.clear();
         match node {
-            Node::Broker(_) => self.look_before(node, disk, input),
+            Node::Broker(broker) => {
+                broker.reach(disk, input, &mut self.notes.reached);
+                self.look_before(node, disk, input);
+            }
             Node::Controller(_) => {}
             Node::Producer(_) | Node::Consumer(_) | Node::Admin(_) => {
                 let Some(client) = id.client() else { return };
@@ -101,11 +108,16 @@ impl Watch for Watching<'_> {
     }
 
     fn after(&mut self, moment: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]) {
+        for effect in effects {
+            if let Effect::Send(envelope) = effect
+                && let Body::Request(Request::Produce(_)) | Body::Response(Response::Produce(_) | Response::Fetch(_)) =
+                    envelope.body
+            {
+                self.notes.sent_on.push(envelope.connection);
+            }
+        }
         match (node, id) {
             (Node::Broker(_), NodeId::Broker(broker)) => {
-                if applies_metadata(input) {
-                    self.new_replicas(node, disk);
-                }
                 for n in 0..self.notes.before.len() {
                     self.compare(moment, broker, node, disk, n);
                 }
@@ -127,7 +139,6 @@ impl Watch for Watching<'_> {
                 }
             }
         }
-        self.notes.changes.push(Change::ProcessStarted { node: id });
     }
 
     fn spare_effects(&mut self) -> Vec<Effect> {
@@ -143,7 +154,6 @@ impl Watch for Watching<'_> {
         if let (NodeId::Broker(broker), End::Crashed | End::PowerLost | End::DiskLost) = (id, end) {
             self.ghosts.harmed(broker, |harm| harm.unclean_ends += 1);
         }
-        self.notes.changes.push(Change::ProcessEnded { node: id, end });
     }
 
     fn harmed(&mut self, moment: &Moment, broker: BrokerId, before: &Disk, after: &Disk) {
@@ -161,60 +171,20 @@ impl Watch for Watching<'_> {
 }
 
 impl Watching<'_> {
-    /// Replicas that the process hosts only now.
-    fn new_replicas(&mut self, node: &Node, disk: &Disk) {
-        for partition in disk.logs.keys() {
-            let known = self.notes.before.iter().any(|before| before.partition == *partition);
-            if !known && replica_of(node, disk, *partition).is_some() {
-                self.notes.before.push(Before {
-                    partition: *partition,
-                    replica: None,
-                    proposes: false,
-                    log_end_offset: Offset::ZERO,
-                    log: None,
-                });
-            }
-        }
-    }
-
-    /// Looks at the replicas that the input can touch.
+    /// Records the replicas that the input can change.
     fn look_before(&mut self, node: &Node, disk: &Disk, input: &Input<'_>) {
-        let Input::Message(envelope) = input else { return };
-        let news = applies_metadata(input);
-        let mut look = |partition: TopicPartition, may_cut: bool| {
+        let is_metadata =
+            matches!(input, Input::Message(Envelope { body: Body::Response(Response::MetadataFetch(_)), .. }));
+        let may_truncate = may_truncate(input);
+        for &partition in &self.notes.reached {
             let log = disk.logs.get(&partition);
             self.notes.before.push(Before {
                 partition,
                 replica: replica_of(node, disk, partition),
-                proposes: news && proposes(node, partition),
+                proposes: is_metadata && proposes(node, partition),
                 log_end_offset: log.map_or(Offset::ZERO, |log| log.log_end_offset()),
-                log: log.filter(|_| may_cut).cloned(),
+                log: log.filter(|_| may_truncate).cloned(),
             });
-        };
-        match &envelope.body {
-            Body::Request(Request::Produce(produce)) => {
-                produce.batches.iter().for_each(|(partition, _)| look(*partition, false));
-            }
-            Body::Request(Request::WriteTxnMarkers(write)) => {
-                let written = write.markers.iter().flat_map(|marker| &marker.partitions);
-                written.for_each(|partition| look(*partition, false));
-            }
-            // A consumer's fetch moves nothing.
-            Body::Request(Request::Fetch(fetch)) if matches!(fetch.reader, Reader::Replica { .. }) => {
-                fetch.partitions.iter().for_each(|asked| look(asked.partition, false));
-            }
-            Body::Response(Response::Fetch(fetch)) => {
-                for answer in &fetch.partitions {
-                    look(answer.partition, answer.error.is_error() || answer.diverging_epoch.is_some());
-                }
-            }
-            Body::Response(Response::AlterPartition(altered)) => {
-                altered.partitions.iter().for_each(|answer| look(answer.partition, false));
-            }
-            Body::Response(Response::MetadataFetch(_) | Response::BrokerHeartbeat(_)) if news => {
-                disk.logs.keys().for_each(|partition| look(*partition, true));
-            }
-            Body::Request(_) | Body::Response(_) => {}
         }
     }
 
@@ -234,60 +204,26 @@ impl Watching<'_> {
             return;
         }
         let Some(log) = disk.log(partition) else { return };
+        self.notes.work += 1;
         let is_leader = after.role == Role::Leader;
         let new_end = after.log_end_offset;
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
-        if before.map(role) != Some(role(after)) {
-            self.notes.changes.push(Change::RoleChanged {
-                broker,
-                partition,
-                role: after.role,
-                epoch: after.leader_epoch,
-                leader: after.leader,
-                log_end_offset: new_end,
-                high_watermark: after.high_watermark,
-            });
-            if is_leader {
-                self.ghosts.term_began(partition, broker, &after);
-                let led = before.filter(|before| before.role == Role::Leader);
-                if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {
-                    self.ghosts.led_on(partition, broker, led.leader_epoch, &leading);
-                }
+        if is_leader && before.map(role) != Some(role(after)) {
+            self.ghosts.term_began(partition, broker, &after);
+            let led = before.filter(|before| before.role == Role::Leader);
+            if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {
+                self.ghosts.led_on(partition, broker, led.leader_epoch, &leading);
             }
         }
-        if new_end < old_end {
-            if let Some(old) = &old_log {
-                let known = before.map(|replica| replica.high_watermark);
-                self.lost(moment, broker, partition, old, new_end, LossCause::Truncation, known);
-            }
-            self.notes.changes.push(Change::Truncated { broker, partition, from: old_end, to: new_end });
-        } else if new_end > old_end.max(log.log_start_offset()) {
-            self.notes.changes.push(Change::Appended {
-                broker,
-                partition,
-                // A log that lagged behind its leader's start begins anew there: nothing was copied up to it.
-                base_offset: old_end.max(log.log_start_offset()),
-                next_offset: new_end,
-                epoch: log.last_batch().map_or(after.leader_epoch, |batch| batch.leader_epoch),
-                as_leader: is_leader,
-                high_watermark: after.high_watermark,
-            });
-            if is_leader {
-                self.ghosts.appended(moment, broker, log, old_end);
-            }
+        let old_high_watermark = before.map(|replica| replica.high_watermark);
+        if let Some(old) = old_log.filter(|_| new_end < old_end) {
+            self.lost(moment, broker, partition, &old, new_end, LossCause::Truncation, old_high_watermark);
         }
-        let old_high_watermark = before.map_or(Offset::ZERO, |replica| replica.high_watermark);
-        if after.high_watermark != old_high_watermark {
-            self.notes.changes.push(Change::HighWatermarkMoved {
-                broker,
-                partition,
-                from: old_high_watermark,
-                to: after.high_watermark,
-                is_leader,
-            });
-            if is_leader {
-                self.ghosts.committed(moment, partition, log, after.high_watermark);
-            }
+        if is_leader && new_end > old_end.max(log.log_start_offset()) {
+            self.ghosts.appended(moment, broker, log, old_end);
+        }
+        if is_leader && after.high_watermark != old_high_watermark.unwrap_or(Offset::ZERO) {
+            self.ghosts.committed(moment, partition, log, after.high_watermark);
         }
     }
 
@@ -321,8 +257,7 @@ impl Watching<'_> {
         if records.is_empty() {
             return;
         }
-        let known = |partition| self.ghosts.partitions.get(&partition).map(|ghost| ghost.registration.clone());
-        self.notes.changes.extend(metadata_changes(records, known));
+        self.notes.work += records.len() as u64;
         self.ghosts.metadata_end += records.len() as u64;
         // A new partition, another number of replicas or another setting: nothing else moves min ISR.
         let mut min_isr_of: Vec<TopicPartition> = Vec::new();
@@ -381,9 +316,10 @@ impl Watching<'_> {
             && let Body::Request(Request::Produce(produce)) = &envelope.body
             && produce.acks == Acks::None
         {
-            for (before, (partition, batch)) in self.notes.before.iter().zip(&produce.batches) {
+            for (partition, batch) in &produce.batches {
+                let place = self.notes.reached.binary_search(partition);
                 let end = disk.log(*partition).map_or(Offset::ZERO, Log::log_end_offset);
-                if end == before.log_end_offset
+                if place.is_ok_and(|place| self.notes.before[place].log_end_offset == end)
                     && let Some(ghost) = self.ghosts.batch_mut(batch.records[0].id)
                 {
                     let replica = replica_of(node, disk, *partition);

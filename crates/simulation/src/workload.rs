@@ -145,14 +145,13 @@ pub fn fast_forward(world: &mut World, load: &mut SteadyProduce, length: Micros)
         let step = world.apply(&act, &mut decide, &mut notes);
         if act == Act::Due {
             figures.steps += 1;
-            figures.idle_steps += u64::from(notes.changes.is_empty() && step.completed.is_empty());
+            figures.idle_steps += u64::from(notes.work == 0 && step.completed.is_empty());
         }
         for completion in &step.completed {
             if let Completion::Sent { records, outcome: SendOutcome::Acknowledged { .. }, .. } = completion {
                 figures.acknowledged += records.len() as u64;
             }
         }
-        notes.changes.clear();
     }
     figures
 }

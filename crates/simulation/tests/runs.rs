@@ -15,9 +15,10 @@ use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
 use simulation::act::{Act, Links, Operation};
 use simulation::chooser::by_seed;
+use simulation::diff::diff;
 use simulation::history::History;
 use simulation::invariant::{Glances, Seen, check_all, check_step, check_touched};
-use simulation::observe::{Change, diff};
+use simulation::observe::Change;
 use simulation::settle::settled;
 use simulation::track::MomentKind;
 use simulation::watch::Notes;
@@ -145,35 +146,19 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 }
 
 #[test]
-fn what_ghosts_notice_is_what_changed() {
-    let run = rough_run(seed_of(3));
-    let is_watched = |change: &&Change| {
-        matches!(
-            change,
-            Change::Appended { .. }
-                | Change::Truncated { .. }
-                | Change::HighWatermarkMoved { .. }
-                | Change::RoleChanged { .. }
-        )
-    };
-    let end = run.history.end();
-    let mut world = World::new(3);
-    let mut seen = 0;
-    while world.cluster.steps < end {
-        let before = world.clone();
-        let act = run.history.act_at(world.cluster.steps);
-        let mut notes = Notes::default();
-        let step = world.apply(&act, &mut by_seed(3), &mut notes);
-        let changed: BTreeSet<String> =
-            diff(&before, &world, &step).iter().filter(is_watched).map(|c| format!("{c:?}")).collect();
-        let noticed: BTreeSet<String> = notes.changes.iter().filter(is_watched).map(|c| format!("{c:?}")).collect();
-        // A process that starts or ends is not an input; its replicas come and go with it.
-        if changed != noticed {
-            panic!("step {} {:?}\nchanged {changed:#?}\nnoticed {noticed:#?}", step.number, step.happening);
+fn comparing_what_an_input_can_reach_finds_every_change() {
+    for run in [rough_run, divergent_run, lossy_run, refused_run, numbered_run] {
+        let mut history = run(seed_of(3)).history;
+        let (mut before, end) = (history.world_at(0), history.end());
+        let mut replay = history.replay_from(0);
+        let mut seen = 0;
+        while let Some((observed, after)) = replay.next_up_to(end) {
+            assert_eq!(observed.changes, diff(&before, after, &observed.step), "{:?}", observed.step);
+            seen += observed.changes.len();
+            before = after.clone();
         }
-        seen += changed.len();
+        assert!(seen > 100);
     }
-    assert!(seen > 1_000);
 }
 
 /// A leader that is cut off from everybody but its producer goes on with acks=1, below min ISR in the end, while another one
@@ -396,4 +381,13 @@ fn a_consumer_that_saves_its_position_is_seen_to_do_so() {
     let observed = run.history.advance_observed(&Act::Operate(Operation::Command { client, command }));
     let saved = |change: &Change| matches!(change, Change::Saved { offset: Offset(7), .. });
     assert!(observed.changes.iter().any(saved), "{:?}", observed.changes);
+}
+
+#[test]
+fn a_long_run_drops_old_routine_moments_and_keeps_every_move_of_the_high_watermark() {
+    let mut run = Workload::start(Shape::default());
+    run.produce_for(Micros(600 * SECOND.0));
+    let count = |kind| run.history.track().moments().filter(|moment| moment.kind == kind).count();
+    assert_eq!(count(MomentKind::HighWatermarkMoved), 6_000);
+    assert!((1_000..6_000).contains(&count(MomentKind::Appended)));
 }

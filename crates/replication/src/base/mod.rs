@@ -9,6 +9,7 @@ pub mod id;
 pub mod map;
 pub mod metric;
 pub mod offset;
+pub mod queue;
 pub mod rule;
 pub mod set;
 pub mod time;

@@ -13,7 +13,7 @@
 //! | `fetcher.rs`, `follow.rs` | ReplicaFetcherManager, AbstractFetcherThread, ReplicaFetcherThread |
 //! | `alter_partition.rs` | AlterPartitionManager |
 //! | `storage.rs` | LogManager, ReplicaManager.checkpointHighWatermarks |
-//! | `why.rs` | nothing: it answers people |
+//! | `why.rs`, `reach.rs` | none: they serve observers |
 
 pub mod alter_partition;
 #[cfg(test)]
@@ -29,6 +29,7 @@ pub mod metrics;
 mod offsets;
 mod produce;
 pub mod producer_ids;
+mod reach;
 mod storage;
 mod topics;
 mod transaction_markers;

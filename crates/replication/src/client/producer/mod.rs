@@ -22,7 +22,6 @@ mod sender;
 mod tests;
 pub mod transaction_manager;
 
-use std::collections::VecDeque;
 use std::sync::Arc;
 
 use self::accumulator::RecordAccumulator;
@@ -35,6 +34,7 @@ use super::settings::ClientSettings;
 use crate::base::config::{NodeConfig, ProcessConfig, ProducerConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, ClientId, RecordId, TopicId, TopicPartition};
+use crate::base::queue::SharedQueue;
 use crate::base::time::SimTime;
 use crate::base::timer::Timer;
 use crate::base::why::{BatchWaits, Why};
@@ -82,7 +82,7 @@ pub struct Producer {
     /// Of an idempotent producer.
     transactions: Option<TransactionManager>,
     /// In the order called; only the first can be waiting for metadata.
-    calls: VecDeque<Call>,
+    calls: SharedQueue<Call>,
     metadata_wait: Option<MetadataWait>,
     /// When the running `Timer::DeliveryTimeout` fires.
     delivery_timer: Option<SimTime>,
@@ -124,7 +124,7 @@ impl Producer {
             client: NetworkClient::new(id, Metadata::new(bootstrap, true)),
             accumulator: RecordAccumulator::default(),
             transactions: None,
-            calls: VecDeque::new(),
+            calls: SharedQueue::default(),
             metadata_wait: None,
             delivery_timer: None,
             closing: false,
@@ -338,7 +338,7 @@ fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> 
 /// What the outside may see.
 impl Producer {
     /// Calls that have not returned; the first may be waiting for metadata.
-    pub fn calls(&self) -> &VecDeque<Call> {
+    pub fn calls(&self) -> &SharedQueue<Call> {
         &self.calls
     }
 

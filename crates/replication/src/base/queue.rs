@@ -1,0 +1,82 @@
+//! A first-in, first-out queue whose copies share their items.
+//!
+//! A history keeps dozens of copies of every process. With a plain `VecDeque`, each of them would hold its own copy of a long backlog.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+const CHUNK: usize = 128;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct SharedQueue<T> {
+    /// The oldest items; empty only if the queue is. A short queue needs nothing else.
+    head: VecDeque<T>,
+    /// Full chunks, then at most one that is still filling.
+    rest: VecDeque<Arc<Vec<T>>>,
+}
+
+impl<T> Default for SharedQueue<T> {
+    fn default() -> Self {
+        SharedQueue { head: VecDeque::new(), rest: VecDeque::new() }
+    }
+}
+
+impl<T: Clone> SharedQueue<T> {
+    pub fn len(&self) -> usize {
+        self.head.len() + self.rest.back().map_or(0, |last| (self.rest.len() - 1) * CHUNK + last.len())
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.head.is_empty()
+    }
+
+    pub fn front(&self) -> Option<&T> {
+        self.head.front()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &T> {
+        self.head.iter().chain(self.rest.iter().flat_map(|chunk| chunk.iter()))
+    }
+
+    pub fn pop_front(&mut self) -> Option<T> {
+        let item = self.head.pop_front();
+        if self.head.is_empty()
+            && let Some(chunk) = self.rest.pop_front()
+        {
+            self.head = Arc::unwrap_or_clone(chunk).into();
+        }
+        item
+    }
+}
+
+impl<T: Clone> Extend<T> for SharedQueue<T> {
+    fn extend<I: IntoIterator<Item = T>>(&mut self, items: I) {
+        for item in items {
+            match self.rest.back_mut() {
+                None if self.head.len() < CHUNK => self.head.push_back(item),
+                Some(last) if last.len() < CHUNK => Arc::make_mut(last).push(item),
+                _ => self.rest.push_back(Arc::new(vec![item])),
+            }
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn it_behaves_like_a_plain_queue_and_leaves_its_copies_alone() {
+        let (mut queue, mut plain) = (SharedQueue::default(), VecDeque::new());
+        for (pushes, pops) in [(3, 1), (500, 127), (1, 129), (256, 600), (129, 128)] {
+            let (copy, plain_copy) = (queue.clone(), plain.clone());
+            queue.extend(0..pushes);
+            plain.extend(0..pushes);
+            for _ in 0..pops {
+                assert_eq!((queue.len(), queue.front()), (plain.len(), plain.front()));
+                assert_eq!(queue.pop_front(), plain.pop_front());
+            }
+            assert!(queue.iter().eq(&plain) && copy.iter().eq(&plain_copy));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+//! Which replicas an input can change.
+//!
+//! Kafka has no counterpart. Observers compare only these replicas before and after a step, so that a step costs what it touches
+//! and not what the broker hosts. Frequent messages are listed one by one; any other is assumed to reach every replica.
+
+use super::Broker;
+use super::lifecycle::BrokerState;
+use crate::base::config::ConfigResource;
+use crate::base::id::TopicPartition;
+use crate::base::timer::Timer;
+use crate::input::Input;
+use crate::log::disk::Disk;
+use crate::log::metadata_record::MetadataRecord;
+use crate::message::{Body, Request, Response};
+
+impl Broker {
+    /// Replaces the contents of `reached` with the partitions that `input` may change or create here, sorted.
+    pub fn reach(&self, disk: &Disk, input: &Input<'_>, reached: &mut Vec<TopicPartition>) {
+        reached.clear();
+        let is_bounded = match input {
+            Input::Message(envelope) => self.reach_of_message(&envelope.body, reached),
+            Input::Timer(timer) => {
+                !matches!(timer, Timer::IsrExpiration | Timer::InitialRegistration | Timer::ControlledShutdown)
+            }
+            Input::Disconnected(_) => true,
+            _ => false,
+        };
+        if !is_bounded {
+            reached.extend(disk.logs.keys());
+            if !self.metadata.published {
+                let assigned = self.metadata.image.partitions.iter().filter(|(_, of)| of.replicas.contains(&self.id));
+                reached.extend(assigned.map(|(id, _)| *id));
+            }
+        }
+        reached.sort_unstable();
+        reached.dedup();
+    }
+
+    /// Adds the partitions that a message names. Returns whether it can change no others.
+    fn reach_of_message(&self, body: &Body, reached: &mut Vec<TopicPartition>) -> bool {
+        match body {
+            Body::Request(Request::Produce(produce)) => reached.extend(produce.batches.iter().map(|(id, _)| *id)),
+            Body::Request(Request::Fetch(fetch)) => reached.extend(fetch.partitions.iter().map(|p| p.partition)),
+            Body::Response(Response::Fetch(fetch)) => reached.extend(fetch.partitions.iter().map(|p| p.partition)),
+            Body::Response(Response::AlterPartition(altered)) => {
+                reached.extend(altered.partitions.iter().map(|p| p.partition));
+            }
+            Body::Response(Response::MetadataFetch(fetched)) => {
+                let mut is_bounded = true;
+                for record in &fetched.records {
+                    is_bounded &= self.reach_of_record(record, reached);
+                }
+                return is_bounded;
+            }
+            // In other states the answer may open or close the logs.
+            Body::Response(Response::BrokerHeartbeat(_)) => return self.lifecycle.state == BrokerState::Running,
+            Body::Request(Request::Metadata(_) | Request::ApiVersions(_) | Request::ListOffsets(_)) => {}
+            _ => return false,
+        }
+        true
+    }
+
+    fn reach_of_record(&self, record: &MetadataRecord, reached: &mut Vec<TopicPartition>) -> bool {
+        match record {
+            MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
+                reached.push(*partition);
+                true
+            }
+            MetadataRecord::Topic { .. } => true,
+            // The settings of a new topic come with the records of its partitions.
+            MetadataRecord::Config { resource: ConfigResource::Topic(name), .. } => {
+                !self.metadata.image.topic_ids.contains_key(name)
+            }
+            _ => false,
+        }
+    }
+}

@@ -1,0 +1,58 @@
+//! Copies of the world from which any position of a run is reached by replaying.
+//!
+//! They are spaced by the cost of replaying: a unit is a step, or a replica changed in one. A short run has them close together,
+//! so that seeking is nearly free. As the run grows their number stays bounded and they move apart evenly.
+
+use std::sync::Arc;
+
+use crate::history::Position;
+use crate::world::World;
+
+const MAX_CHECKPOINTS: usize = 64;
+/// Bounds of the cost between the newest checkpoint and the end of the run. A unit takes about a microsecond.
+const MIN_SPACING: u64 = 400;
+const MAX_SPACING: u64 = 5_000;
+
+#[derive(Clone, Debug)]
+pub(crate) struct Checkpoints {
+    /// Oldest first, each with the cost of the run up to it. The first is at position 0.
+    kept: Vec<(u64, Arc<World>)>,
+    /// Of the whole run.
+    cost: u64,
+}
+
+impl Checkpoints {
+    pub fn new(start: &World) -> Self {
+        Checkpoints { kept: vec![(0, Arc::new(start.clone()))], cost: 0 }
+    }
+
+    pub fn worlds(&self) -> impl Iterator<Item = &World> {
+        self.kept.iter().map(|(_, world)| world.as_ref())
+    }
+
+    /// Accounts for a new step at the end of the run, and keeps the world after it if a checkpoint is due.
+    pub fn step_played(&mut self, cost: u64, world: &World) {
+        self.cost += cost;
+        let spacing = (self.cost / MAX_CHECKPOINTS as u64).clamp(MIN_SPACING, MAX_SPACING);
+        if self.cost - self.newest().0 < spacing {
+            return;
+        }
+        self.kept.push((self.cost, Arc::new(world.clone())));
+        if self.kept.len() > MAX_CHECKPOINTS {
+            let gap_without = |n: &usize| self.kept[n + 1].0 - self.kept[n - 1].0;
+            let least_missed = (1..MAX_CHECKPOINTS).min_by_key(gap_without).expect("the range is not empty");
+            self.kept.remove(least_missed);
+        }
+    }
+
+    /// Drops the checkpoints after a position.
+    pub fn truncate(&mut self, position: Position) {
+        self.kept.retain(|(_, world)| world.cluster.steps <= position);
+        let (cost, world) = self.newest();
+        self.cost = cost + position - world.cluster.steps;
+    }
+
+    fn newest(&self) -> &(u64, Arc<World>) {
+        self.kept.last().expect("position 0 is always kept")
+    }
+}

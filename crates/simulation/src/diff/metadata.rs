@@ -1,0 +1,115 @@
+//! The changes that new records of the metadata log stand for.
+
+use std::sync::Arc;
+
+use replication::base::id::{BrokerId, TopicId, TopicPartition};
+use replication::base::map::Map;
+use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
+
+use crate::observe::Change;
+
+/// What the controller added to the metadata log. `known` is its record of a partition before.
+pub(super) fn metadata_changes(
+    records: &[Arc<MetadataRecord>],
+    known: impl Fn(TopicPartition) -> Option<Arc<PartitionRegistration>>,
+) -> Vec<Change> {
+    let mut changes = Vec::new();
+    let mut written: Map<TopicPartition, Arc<PartitionRegistration>> = Map::new();
+    for record in records {
+        match &**record {
+            MetadataRecord::RegisterBroker { broker, broker_epoch, .. } => {
+                changes.push(Change::BrokerRegistered { broker: *broker, epoch: *broker_epoch })
+            }
+            MetadataRecord::BrokerRegistrationChange { broker, fenced, in_controlled_shutdown, .. } => {
+                let broker = *broker;
+                match fenced {
+                    Some(true) => changes.push(Change::BrokerFenced { broker }),
+                    Some(false) => changes.push(Change::BrokerUnfenced { broker }),
+                    None => {}
+                }
+                if *in_controlled_shutdown == Some(true) {
+                    changes.push(Change::ControlledShutdownBegan { broker });
+                }
+            }
+            MetadataRecord::UnregisterBroker { broker, .. } => {
+                changes.push(Change::BrokerUnregistered { broker: *broker });
+            }
+            MetadataRecord::Topic { topic, name } => {
+                let of_topic = |record: &&Arc<MetadataRecord>| matches!(&***record, MetadataRecord::Partition { partition, .. } if partition.topic == *topic);
+                changes.push(Change::TopicCreated {
+                    topic: *topic,
+                    name: name.clone(),
+                    partitions: records.iter().filter(of_topic).count() as u32,
+                });
+            }
+            MetadataRecord::RemoveTopic { topic } => changes.push(Change::TopicDeleted { topic: *topic }),
+            MetadataRecord::Config { resource, name, value } => changes.push(Change::ConfigChanged {
+                resource: resource.clone(),
+                name: name.clone(),
+                value: value.clone(),
+            }),
+            MetadataRecord::Partition { partition, registration } => {
+                if written.is_empty() && !is_created(records, partition.topic) {
+                    changes.push(Change::PartitionsAdded {
+                        topic: partition.topic,
+                        first: partition.partition,
+                        count: records.len() as u32,
+                    });
+                }
+                registration_changes(*partition, None, registration, &mut changes);
+                written.insert(*partition, Arc::new(registration.clone()));
+            }
+            MetadataRecord::PartitionChange { partition, change } => {
+                let old = written.get(partition).cloned().or_else(|| known(*partition));
+                let Some(old) = old else { continue };
+                let new = old.merge(change);
+                registration_changes(*partition, Some(&old), &new, &mut changes);
+                written.insert(*partition, Arc::new(new));
+            }
+            _ => {}
+        }
+    }
+    changes
+}
+
+/// The topic itself is among the records.
+fn is_created(records: &[Arc<MetadataRecord>], topic: TopicId) -> bool {
+    let creates =
+        |record: &Arc<MetadataRecord>| matches!(&**record, MetadataRecord::Topic { topic: of, .. } if *of == topic);
+    records.iter().any(creates)
+}
+
+fn registration_changes(
+    partition: TopicPartition,
+    old: Option<&PartitionRegistration>,
+    new: &PartitionRegistration,
+    changes: &mut Vec<Change>,
+) {
+    let list = |of: fn(&PartitionRegistration) -> &Vec<BrokerId>| old.map_or(Vec::new(), |old| of(old).clone());
+    let isr = list(|r| &r.isr);
+    if isr != new.isr {
+        let to = new.isr.clone();
+        changes.push(Change::IsrChanged { partition, from: isr.clone(), to });
+    }
+    let elr = list(|r| &r.elr);
+    if elr != new.elr {
+        let to = new.elr.clone();
+        changes.push(Change::ElrChanged { partition, from: elr.clone(), to });
+    }
+    if old.is_none_or(|old| old.leader_epoch != new.leader_epoch) {
+        let eligible = |leader: BrokerId| old.is_none() || isr.contains(&leader) || elr.contains(&leader);
+        changes.push(Change::LeaderChanged {
+            partition,
+            from: old.and_then(|old| old.leader),
+            to: new.leader,
+            epoch: new.leader_epoch,
+            partition_epoch: new.partition_epoch,
+            unclean: new.leader.is_some_and(|leader| !eligible(leader)),
+        });
+    }
+    if let Some(old) = old
+        && old.replicas != new.replicas
+    {
+        changes.push(Change::ReplicasChanged { partition, from: old.replicas.clone(), to: new.replicas.clone() });
+    }
+}

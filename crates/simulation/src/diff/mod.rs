@@ -1,0 +1,204 @@
+//! Finds what a step changed by comparing the state before and after it.
+//!
+//! `diff` compares two whole worlds. That needs a copy of the world, after which the process that acts must copy whatever it writes.
+//! Nearly all steps hand one input to one process, so `Before` records just what that input can change, and falls back on a copy
+//! for the rest. Both ways give the same changes in the same order.
+
+mod broker;
+mod metadata;
+mod passing;
+
+use std::sync::Arc;
+
+use replication::base::id::{NodeId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::set::Set;
+use replication::client::consumer::SavedOffset;
+use replication::input::Input;
+use replication::message::Connection;
+use replication::message::admin::NamedPartition;
+use replication::node::Node;
+
+use self::broker::{BrokerBefore, broker_in};
+use self::metadata::metadata_changes;
+use self::passing::{explained_changes, sent_changes, told_changes};
+use crate::act::Act;
+use crate::cluster::{Cluster, Slot};
+use crate::event::{Event, Step};
+use crate::ghost::PartitionGhost;
+use crate::network::{Condition, Content, Link, Path};
+use crate::observe::Change;
+use crate::world::World;
+
+/// As much of a world as its next step can change.
+pub(crate) struct Before {
+    /// Number of processes that had ended.
+    ends: usize,
+    scope: Scope,
+}
+
+enum Scope {
+    World(Box<World>),
+    Process(NodeId, ProcessBefore),
+    /// The step only sends messages or lets time pass.
+    NoProcess,
+}
+
+enum ProcessBefore {
+    Broker(BrokerBefore),
+    Controller { log_length: usize, partitions: Arc<Map<TopicPartition, Arc<PartitionGhost>>> },
+    Consumer { saved: Map<NamedPartition, SavedOffset> },
+    Other,
+}
+
+impl Before {
+    pub(crate) fn of(world: &World, act: &Act) -> Self {
+        let scope = match act {
+            Act::Due => scope_of_next_event(world),
+            Act::Wait(_) => Some(Scope::NoProcess),
+            Act::Deliver(..) | Act::Operate(_) => None,
+        };
+        Before { ends: world.ghosts.ends.len(), scope: scope.unwrap_or_else(|| Scope::World(Box::new(world.clone()))) }
+    }
+
+    /// What the step changed. `sent_on` lists the connections on which it sent messages.
+    pub(crate) fn changes(self, after: &World, step: &Step, sent_on: &[Connection]) -> Vec<Change> {
+        let mut changes = Vec::new();
+        match self.scope {
+            Scope::World(before) => return diff(&before, after, step),
+            Scope::Process(id, before) => before.changes(id, after, &mut changes),
+            Scope::NoProcess => {}
+        }
+        let network = &after.cluster.network;
+        let links: Set<_> = sent_on.iter().filter_map(|connection| network.find(*connection)).collect();
+        step_changes(step, links.iter().map(|id| network.link(*id)), self.ends, after, &mut changes);
+        changes
+    }
+}
+
+/// `None` if the event can change more than one process and its connections.
+fn scope_of_next_event(world: &World) -> Option<Scope> {
+    let Cluster { queue, network, .. } = &world.cluster;
+    let (id, input) = match *queue.iter().next()?.1 {
+        Event::Timer(id, timer) => (id, Input::Timer(timer)),
+        Event::Arrival(link, direction) => {
+            let link = network.link(link);
+            let lane = Some(link.lane(direction)).filter(|lane| !lane.condition.lose)?;
+            let input = match &lane.parcels.front()?.content {
+                Content::Message(envelope) => Input::Message(envelope),
+                Content::Closed => Input::Disconnected(link.connection),
+            };
+            (link.receiver(direction), input)
+        }
+        Event::Feed(_) => return Some(Scope::NoProcess),
+        Event::Late(..) => return None,
+    };
+    let slot = world.cluster.slot(id)?;
+    let mut reached = Vec::new();
+    if let Some(broker) = broker_in(slot) {
+        broker.reach(&slot.disk, &input, &mut reached);
+    }
+    Some(Scope::Process(id, ProcessBefore::of(world, id, &reached)))
+}
+
+/// What changed between two worlds, one step apart. Whatever they share by pointer is skipped.
+pub fn diff(before: &World, after: &World, step: &Step) -> Vec<Change> {
+    let mut changes = Vec::new();
+    for (id, slot) in &after.cluster.slots {
+        let old = before.cluster.slots.get(id);
+        if old.is_some_and(|old| Arc::ptr_eq(old, slot)) {
+            continue;
+        }
+        lifecycle_changes(*id, old.map(AsRef::as_ref), slot, &mut changes);
+        let logs = old.into_iter().chain([slot]).flat_map(|slot| slot.disk.logs.keys().copied());
+        let partitions = Vec::from_iter(logs.collect::<Set<_>>());
+        ProcessBefore::of(before, *id, &partitions).changes(*id, after, &mut changes);
+    }
+    let links = after.cluster.network.links_since(&before.cluster.network);
+    step_changes(step, links, before.ghosts.ends.len(), after, &mut changes);
+    link_changes(before, after, &mut changes);
+    changes
+}
+
+fn step_changes<'a>(
+    step: &Step,
+    links: impl Iterator<Item = &'a Link>,
+    ends_before: usize,
+    after: &World,
+    changes: &mut Vec<Change>,
+) {
+    explained_changes(step, changes);
+    links.for_each(|link| sent_changes(link, step, changes));
+    let ends = (ends_before..).map_while(|n| after.ghosts.ends.get(n));
+    changes.extend(ends.map(|ended| Change::ProcessEnded { node: ended.node, end: ended.end }));
+    told_changes(step, changes);
+}
+
+impl ProcessBefore {
+    /// Of a broker, only the replicas of `partitions` are recorded.
+    fn of(world: &World, id: NodeId, partitions: &[TopicPartition]) -> Self {
+        let slot = world.cluster.slot(id);
+        match (id, slot, slot.and_then(Slot::node)) {
+            (NodeId::Broker(_), Some(slot), _) => ProcessBefore::Broker(BrokerBefore::of(slot, partitions)),
+            (NodeId::Controller(_), ..) => ProcessBefore::Controller {
+                log_length: slot.map_or(0, |slot| slot.disk.metadata_log.len()),
+                partitions: world.ghosts.partitions.clone(),
+            },
+            (_, _, Some(Node::Consumer(consumer))) => ProcessBefore::Consumer { saved: consumer.saved().clone() },
+            _ => ProcessBefore::Other,
+        }
+    }
+
+    fn changes(&self, id: NodeId, after: &World, changes: &mut Vec<Change>) {
+        let Some(slot) = after.cluster.slot(id) else { return };
+        match (self, id, slot.node()) {
+            (ProcessBefore::Broker(before), NodeId::Broker(broker), _) => before.changes(broker, slot, changes),
+            (ProcessBefore::Controller { log_length, partitions }, ..) => {
+                let records = slot.disk.metadata_log.get(*log_length..).unwrap_or_default();
+                changes.extend(metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone())));
+            }
+            (ProcessBefore::Consumer { saved: before }, NodeId::Client(client), Some(Node::Consumer(consumer))) => {
+                for (name, saved) in consumer.saved() {
+                    if before.get(name) != Some(saved)
+                        && let Some(partition) = after.cluster.partition_named(&name.topic, name.partition)
+                    {
+                        changes.push(Change::Saved { client, partition, offset: saved.offset });
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Starts, pauses, slowness of the disk.
+fn lifecycle_changes(node: NodeId, old: Option<&Slot>, new: &Slot, changes: &mut Vec<Change>) {
+    let ran = old.is_some_and(|slot| slot.process.is_some());
+    let runs = new.process.is_some();
+    let incarnation = old.map_or(0, |slot| slot.incarnation);
+    if runs && (!ran || new.incarnation != incarnation) {
+        changes.push(Change::ProcessStarted { node });
+    }
+    match (old.is_some_and(|slot| slot.paused), new.paused) {
+        (false, true) => changes.push(Change::ProcessPaused { node }),
+        (true, false) if runs => changes.push(Change::ProcessResumed { node }),
+        _ => {}
+    }
+    if let (NodeId::Broker(broker), Some(old)) = (node, old)
+        && old.slow_disk != new.slow_disk
+    {
+        changes.push(Change::DiskSlowed { broker, per_append: new.slow_disk });
+    }
+}
+
+fn link_changes(before: &World, after: &World, changes: &mut Vec<Change>) {
+    let (old, new) = (before.cluster.network.conditions(), after.cluster.network.conditions());
+    let paths: Set<&Path> = old.keys().chain(new.keys()).collect();
+    for path in paths {
+        let of = |conditions: &Map<Path, Condition>| conditions.get(path).copied().unwrap_or_default();
+        let (from, to) = (of(old), of(new));
+        if from != to {
+            changes.push(Change::LinkChanged { path: *path, from, to });
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Changes that leave no trace in a process: messages sent, reasons given, results handed to an application.
+
+use replication::base::id::NodeId;
+use replication::base::offset::Offset;
+use replication::base::why::Why;
+use replication::message::{Body, Envelope, Request, Response};
+
+use crate::event::Step;
+use crate::network::{Content, Link};
+use crate::observe::Change;
+
+/// What a process did that leaves no trace in its state, and of which it said why.
+pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
+    if step.explained.is_empty() {
+        return;
+    }
+    let change = |why: &Why| match (why, step.actor()?) {
+        (
+            Why::DuplicateBatch { partition, producer, base_sequence, last_sequence, base_offset },
+            NodeId::Broker(broker),
+        ) => Some(Change::DuplicateRecognised {
+            broker,
+            partition: *partition,
+            producer: *producer,
+            base_sequence: *base_sequence,
+            last_sequence: *last_sequence,
+            base_offset: *base_offset,
+        }),
+        (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
+            Some(Change::ProducerEpochBumped { client, producer: *producer })
+        }
+        _ => None,
+    };
+    changes.extend(step.explained.iter().filter_map(change));
+}
+
+/// What a client told its application.
+pub(super) fn told_changes(step: &Step, changes: &mut Vec<Change>) {
+    let Some(client) = step.actor().and_then(NodeId::client) else {
+        return;
+    };
+    for completion in &step.completed {
+        changes.push(Change::Told { client, completion: completion.clone() });
+    }
+}
+
+/// The messages that this step put on a link.
+pub(super) fn sent_changes(link: &Link, step: &Step, changes: &mut Vec<Change>) {
+    for lane in [&link.requests, &link.responses] {
+        for parcel in lane.parcels.iter().rev().take_while(|parcel| parcel.because == step.number) {
+            if let Content::Message(envelope) = &parcel.content {
+                message_changes(envelope, changes);
+            }
+        }
+    }
+}
+
+fn message_changes(envelope: &Envelope, changes: &mut Vec<Change>) {
+    let (from, to) = (envelope.sender(), envelope.receiver());
+    match (&envelope.body, from, to) {
+        (Body::Request(Request::Produce(produce)), NodeId::Client(client), NodeId::Broker(to)) => {
+            for (partition, batch) in &produce.batches {
+                changes.push(Change::ProduceSent {
+                    client,
+                    to,
+                    partition: *partition,
+                    first: batch.records[0].id,
+                    records: batch.records.len() as u32,
+                    acks: produce.acks,
+                    attempt: batch.attempt,
+                });
+            }
+        }
+        (Body::Response(Response::Produce(produce)), NodeId::Broker(broker), NodeId::Client(client)) => {
+            for answer in &produce.partitions {
+                changes.push(Change::ProduceAnswered {
+                    broker,
+                    client,
+                    partition: answer.partition,
+                    base_offset: answer.base_offset,
+                    error: answer.error,
+                });
+            }
+        }
+        (Body::Response(Response::Fetch(fetch)), NodeId::Broker(broker), reader) => {
+            for answer in &fetch.partitions {
+                if answer.records.is_empty() && answer.diverging_epoch.is_none() && !answer.error.is_error() {
+                    continue;
+                }
+                changes.push(Change::FetchAnswered {
+                    broker,
+                    reader,
+                    partition: answer.partition,
+                    base_offset: answer.records.first().map_or(Offset::UNKNOWN, |batch| batch.base_offset),
+                    records: answer.records.iter().map(|batch| batch.records.len() as u32).sum(),
+                    high_watermark: answer.high_watermark,
+                    diverging_epoch: answer.diverging_epoch,
+                    error: answer.error,
+                });
+            }
+        }
+        _ => {}
+    }
+}
