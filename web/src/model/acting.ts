@@ -5,6 +5,8 @@ import { isStoryError } from '../engine/engine';
 import type { Board, Mark, StoryError } from '../engine/view';
 import { produceLine } from '../text/story_line';
 import { isSameStory } from './branch';
+import { nextDraft } from './draft';
+import { firstPlace } from './first_place';
 import type { Arrival, Futures } from './futures';
 import type { Playing } from './playing';
 import { Run, type Written } from './run';
@@ -31,7 +33,7 @@ export class Acting {
       return;
     }
     this.#showing.set({
-      draft: { ...draft, key: counted(draft.key, Number(draft.count) || 1) },
+      draft: nextDraft(draft),
       draftError: null,
       tab: 'happened',
     });
@@ -88,7 +90,7 @@ export class Acting {
     this.#playing.halt();
     const { time } = shown;
     this.#showing.set({ ...this.#futures.begin(run, story, true), trouble: null });
-    this.#arrive({ place: at === 'begin' ? run.timeline.begin : timeIn(run, time), story });
+    this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
     return null;
   }
 
@@ -96,8 +98,8 @@ export class Acting {
     if (arrival === null) return;
     const { place, story } = arrival;
     const isOther = !isSameStory(story, this.#showing.state.story);
-    const selection = isOther ? { selected: null, also: [], openPartition: null } : {};
-    this.#showing.set({ story, ...selection, playing: null, passing: null, stopped: null, menu: null });
+    const selection = isOther ? { selected: null, also: [], openPartition: null, draftError: null } : {};
+    this.#showing.set({ story, ...selection, playing: null, passing: null, stopped: null, menu: null, touched: true });
     this.#showing.retell();
     this.#showing.place(place);
     this.#showing.speak();
@@ -123,11 +125,6 @@ function timeIn(run: Run, time: number): Mark {
   const { begin, end } = run.timeline;
   const at = Math.min(Math.max(begin.time, time), end.time);
   return { position: run.positionAt(at, begin.position, end.position), time: at };
-}
-
-/** ord-1045 → ord-1046: the next record of somebody who numbers keys. */
-function counted(key: string, by: number): string {
-  return key.replace(/\d+$/, (number) => String(Number(number) + by));
 }
 
 /** A producer of the story, so that no new one appears: one with these acks if there is one. */

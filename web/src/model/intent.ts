@@ -18,7 +18,8 @@ export interface Draft {
   topic: string;
   key: string;
   value: string;
-  partition: 'auto' | number;
+  /** A number when it was chosen; text as it was typed, for the engine to check. */
+  partition: 'auto' | number | string;
   acks: Acks;
   headers: string;
   /** How many records, and how many a second; as entered. */

@@ -4,6 +4,7 @@ import { type Engine, isStoryError } from '../engine/engine';
 import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import type { Trouble } from '../text/trouble';
+import { firstPlace } from './first_place';
 import type { Futures } from './futures';
 import type { Playing } from './playing';
 import { Run } from './run';
@@ -69,7 +70,7 @@ export class Opening {
     this.#showing.retell();
     const { run } = this.#showing;
     if (run === null) return;
-    this.#stand((at === null ? null : this.#markOf(at, run.timeline)) ?? run.timeline.begin, at);
+    this.#stand((at === null ? null : this.#markOf(at, run.timeline)) ?? firstPlace(run), at);
     this.prefill();
   }
 
@@ -113,10 +114,7 @@ export class Opening {
   }
 
   prefill(): void {
-    const partition = this.#showing.state.shown?.board.partitions[0];
-    this.#showing.set({
-      draft: { ...initialState.draft, topic: partition?.topic ?? '', key: 'ord-1045', value: 'OrderPlaced' },
-    });
+    this.#showing.set({ draft: { ...this.#showing.state.draft, key: 'ord-1045', value: 'OrderPlaced' } });
   }
 
   broken(trouble: Trouble): void {

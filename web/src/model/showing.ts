@@ -9,6 +9,7 @@ import { beyond } from '../text/beyond';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { wallOf } from './course';
+import { aimedAt } from './draft';
 import { actSince, captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { ROWS } from './ledger';
@@ -67,7 +68,9 @@ export class Showing {
   }
 
   retell(): void {
-    if (this.run !== null) this.telling = tell(this.run, this.state.pace, this.openRow, this.visited);
+    if (this.run === null) return;
+    this.telling = tell(this.run, this.state.pace, this.openRow, this.visited);
+    this.state = { ...this.state, draft: aimedAt(this.state.draft, this.run.timeline.partitions) };
   }
 
   /** The row that is open on the board. */

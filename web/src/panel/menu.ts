@@ -293,7 +293,7 @@ function entry(field: Field, value: string, first: boolean, enter: (event: Event
       ${choices.map((choice) => html`<option value=${choice} .selected=${choice === value}>${choice}</option>`)}
     </select>`;
   const list = `choices-${name}`;
-  return html`<input .value=${live(value)} ?required=${must} ?data-first=${first} maxlength="1000" spellcheck="false"
+  return html`<input .value=${live(value)} ?required=${must} ?data-first=${first} spellcheck="false"
       autocapitalize="off" enterkeyhint="done" list=${choices.length === 0 ? nothing : list} @input=${enter} />
     ${choices.length === 0 ? nothing : html`<datalist id=${list}>${choices.map((choice) => html`<option value=${choice}></option>`)}</datalist>`}`;
 }
@@ -326,7 +326,7 @@ function settingOf({ entered }: State, offer: Offer, first: boolean, send: Send)
               ? html`<select @change=${enter(valueKey)}>
                   ${['', ...setting.choices].map((choice) => html`<option value=${choice} .selected=${choice === (entered[valueKey] ?? '')}>${choice}</option>`)}
                 </select>`
-              : html`<input .value=${live(entered[valueKey] ?? '')} placeholder=${setting.default} maxlength="200" spellcheck="false"
+              : html`<input .value=${live(entered[valueKey] ?? '')} placeholder=${setting.default} spellcheck="false"
                   autocapitalize="off" enterkeyhint="done" @input=${enter(valueKey)} />`
           }</label>`
     }`;

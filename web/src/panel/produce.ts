@@ -26,10 +26,10 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
     <form class=${topics.length > 1 ? 'with-topics' : ''} @submit=${submit} autocomplete="off">
       ${topics.length > 1 ? topicField(topics, draft, change) : nothing}
       <label class="field key"><span>${produceWords.key}</span>
-        <input name="key" .value=${live(draft.key)} maxlength="200" spellcheck="false" enterkeyhint="send"
+        <input name="key" .value=${live(draft.key)} spellcheck="false" enterkeyhint="send"
           @input=${(event: Event) => change({ key: entered(event) })} /></label>
       <label class="field value"><span>${produceWords.value}</span>
-        <input name="value" .value=${live(draft.value)} maxlength="1000" spellcheck="false" enterkeyhint="send"
+        <input name="value" .value=${live(draft.value)} spellcheck="false" enterkeyhint="send"
           @input=${(event: Event) => change({ value: entered(event) })} /></label>
       <fieldset class="acks" aria-describedby="acks-hint">
         <legend>${term(produceWords.acks, define('acks'))}</legend>
@@ -40,7 +40,7 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
       </fieldset>
       ${more(draft, numbersOf(partitions, draft.topic), shown?.aim ?? null, change)}
       <button type="submit" class="send">${produceWords.send}</button>
-      ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.message}</p>`}
+      ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.message.replace(/^line \d+, column \d+: /, '')}</p>`}
     </form>
   </section>`;
 }
@@ -48,7 +48,7 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
 function topicField(topics: readonly string[], draft: Draft, change: (change: Partial<Draft>) => void): TemplateResult {
   return html`<label class="field topic"><span>${produceWords.topic}</span>
     <select name="topic" @change=${(event: Event) => change({ topic: entered(event), partition: 'auto' })}>
-      ${topics.map((topic) => html`<option .selected=${topic === draft.topic}>${topic}</option>`)}
+      ${topics.map((topic) => html`<option .selected=${live(topic === draft.topic)}>${topic}</option>`)}
     </select></label>`;
 }
 
@@ -61,8 +61,8 @@ function more(
 ): TemplateResult {
   const field = (name: 'headers' | 'count' | 'rate', label: string, hint: string, mode: string) =>
     html`<label class="field ${name}"><span>${label}</span>
-      <input name=${name} .value=${live(draft[name])} placeholder=${hint} maxlength="300" spellcheck="false" autocapitalize="off" inputmode=${mode}
-        enterkeyhint="send" @input=${(event: Event) => change({ [name]: entered(event).trim() })} /></label>`;
+      <input name=${name} .value=${live(draft[name])} placeholder=${hint} spellcheck="false" autocapitalize="off" inputmode=${mode}
+        enterkeyhint="send" @input=${(event: Event) => change({ [name]: entered(event) })} /></label>`;
   return html`<details class="more">
     <summary>${produceWords.more}</summary>
     <div>
@@ -84,14 +84,14 @@ function partitionField(
   change: (change: Partial<Draft>) => void,
 ): TemplateResult {
   const choose = (event: Event) => {
-    const chosen = entered(event).trim();
-    change({ partition: /^\d+$/.test(chosen) ? Number(chosen) : 'auto' });
+    const chosen = entered(event);
+    change({ partition: numbers.find((number) => String(number) === chosen) ?? (chosen || 'auto') });
   };
   const { partition } = draft;
   if (numbers.length > MOST_TO_CHOOSE)
     return html`<label class="field partition"><span>${produceWords.partition}</span>
       <input name="partition" list="partitions" .value=${live(partition === 'auto' ? '' : String(partition))} placeholder=${produceWords.auto(aim)}
-        inputmode="numeric" enterkeyhint="send" title=${produceWords.autoHint} @change=${choose} />
+        inputmode="numeric" enterkeyhint="send" title=${produceWords.autoHint} @input=${choose} />
       <datalist id="partitions">${numbers.map((number) => html`<option value=${number}></option>`)}</datalist></label>`;
   return html`<label class="field partition"><span>${produceWords.partition}</span>
     <select name="partition" @change=${choose} title=${produceWords.autoHint}>

@@ -4,7 +4,7 @@ export interface Produced {
   topic: string;
   key: string;
   value: string;
-  partition: 'auto' | number;
+  partition: 'auto' | number | string;
   acks: string;
   headers: string;
   /** How many; one when it is empty. */
@@ -15,21 +15,27 @@ export interface Produced {
   from: string | null;
 }
 
-export function produceLine({ topic, key, value, partition, acks, headers, count, rate, from }: Produced): string {
-  const words = ['produce', topic];
+export function produceLine({ topic, key, value, acks, from, ...typed }: Produced): string {
+  const [headers, count, rate] = [typed.headers.trim(), typed.count.trim(), typed.rate.trim()];
+  const partition = String(typed.partition).trim();
   const many = count !== '' && count !== '1';
-  const [, stem, first] = (many && /^(.*?)(\d+)$/.exec(key)) || [];
-  // Several records count on from a key that ends in a number.
-  if (stem !== undefined) words.push(`key=${quoted(`${stem}{n}`)}`, `first=${Number(first)}`);
-  else if (key !== '') words.push(`key=${quoted(key)}`);
+  const words = ['produce', topic, ...keyWords(key, many)];
   words.push(`value=${quoted(value)}`);
   if (headers !== '') words.push(`headers=${quoted(headers)}`);
   if (many || rate !== '') words.push(`count=${quoted(count === '' ? '1' : count)}`);
   if (rate !== '') words.push(`rate=${quoted(rate)}`);
-  if (partition !== 'auto') words.push(`partition=${partition}`);
+  if (partition !== 'auto' && partition !== '') words.push(`partition=${quoted(partition)}`);
   words.push(`acks=${acks}`);
   if (from !== null) words.push(`from=${from}`);
   return words.join(' ');
+}
+
+/** Several records count on from a key that ends in a number. The engine counts with up to 18 digits. */
+function keyWords(key: string, many: boolean): string[] {
+  const [, stem, digits] = (many && /^(.*?)(\d{1,18})$/.exec(key)) || [];
+  if (digits === undefined) return key === '' ? [] : [`key=${quoted(key)}`];
+  const padding = /^0\d/.test(digits) ? [`digits=${digits.length}`] : [];
+  return [`key=${quoted(`${stem}{n}`)}`, `first=${BigInt(digits)}`, ...padding];
 }
 
 /** As it is when it is one plain word, else in quotes. */

@@ -303,7 +303,7 @@ describe('a story line', () => {
   });
 
   it.each([
-    [{ key: 'ord-0099', count: '3' }, 'produce t key="ord-{n}" first=99 value=v count=3 acks=1'],
+    [{ key: 'ord-0099', count: '3' }, 'produce t key="ord-{n}" first=99 digits=4 value=v count=3 acks=1'],
     [{ key: 'k', count: '3', rate: '50' }, 'produce t key=k value=v count=3 rate=50 acks=1'],
     [{ key: 'k1', rate: '5' }, 'produce t key=k1 value=v count=1 rate=5 acks=1'],
     [{ key: 'k1', headers: 'source:a b' }, 'produce t key=k1 value=v headers="source:a b" acks=1'],

@@ -1,0 +1,19 @@
+// The record that the produce form is about to send.
+
+import type { Draft } from './intent';
+import { topicsOf } from './partition_name';
+
+/** The draft, aimed at the run's first topic if the run does not have the draft's. */
+export function aimedAt(draft: Draft, partitions: readonly string[]): Draft {
+  const topics = topicsOf(partitions);
+  if (!topics.includes(draft.topic)) return { ...draft, topic: topics[0] ?? '', partition: 'auto' };
+  const isGone = typeof draft.partition === 'number' && !partitions.includes(`${draft.topic}-${draft.partition}`);
+  return isGone ? { ...draft, partition: 'auto' } : draft;
+}
+
+/** The draft after it was sent. A key that ends in a number counts on and keeps its width: order-009, order-010. */
+export function nextDraft(draft: Draft): Draft {
+  const sent = BigInt(Number.parseInt(draft.count, 10) || 1);
+  const key = draft.key.replace(/\d+$/, (digits) => String(BigInt(digits) + sent).padStart(digits.length, '0'));
+  return { ...draft, key };
+}
