@@ -30,6 +30,8 @@ export class Settings {
   #entered = new Map<string, string>();
   #faults = new Map<string, Fault>();
   #said = '';
+  /** Values sent to the controller, by setting and owner, with the act that sent them. */
+  #sent = new Map<string, { value: string; line: string }>();
 
   constructor(redraw: () => void, asText: (text: string, error: StoryError) => void) {
     this.#redraw = redraw;
@@ -111,7 +113,8 @@ export class Settings {
   #setting(listing: ConfigListing, of: string, views: readonly ConfigView[], store: Store): TemplateResult {
     const { scope, name, default: initial, unit } = listing;
     const key = `${scope} ${of} ${name}`;
-    const values = valuesOf(views, listing, of);
+    const requested = this.#requested(key, store);
+    const values = requested === undefined ? valuesOf(views, listing, of) : [requested];
     const [only] = values.length === 1 ? values : [];
     const value = this.#entered.get(key) ?? only ?? '';
     const isOther = this.#entered.has(key) && this.#entered.get(key) !== (only ?? '');
@@ -133,7 +136,8 @@ export class Settings {
         <span class="quiet">${unit}</span></div>
       <div class="edit-meaning">${listing.meaning}
         <span class="quiet">${sentenceCase([boundsOf(listing), settingWords.defaultIs(initial)].filter(Boolean).join(', '))}.
-          ${only === undefined ? settingWords.differ(values) : nothing}</span></div>
+          ${only === undefined ? settingWords.differ(values) : nothing}
+          ${requested === undefined ? nothing : settingWords.underWay}</span></div>
       ${this.#ways(listing, of, value, isOther, isSet(views, listing, of) && scope === 'topic', key, store)}
       ${
         fault === undefined
@@ -141,6 +145,15 @@ export class Settings {
           : html`<div class="edit-fault"><p class="error" role="alert">${mistake(fault.error.message)}</p>${this.#waysOn(fault, name, key, store)}</div>`
       }
     </form></li>`;
+  }
+
+  /** The value that was sent to the controller at the very time shown. It cannot have arrived, as no time has passed. */
+  #requested(key: string, { state: { shown } }: Store): string | undefined {
+    const sent = this.#sent.get(key);
+    const isUnderWay = shown?.timeline.acts.some(
+      ({ line, position, time }) => line === sent?.line && position <= shown.position && time === shown.board.time,
+    );
+    return isUnderWay ? sent?.value : undefined;
   }
 
   #control(
@@ -156,7 +169,7 @@ export class Settings {
         ${differ ? html`<option value="" .selected=${value === ''}></option>` : nothing}
         ${choices.map((choice) => html`<option .selected=${choice === value}>${choice}</option>`)}
       </select>`;
-    return html`<input id=${id} .value=${live(value)} placeholder=${initial} maxlength="200" spellcheck="false" autocapitalize="off"
+    return html`<input id=${id} .value=${live(value)} placeholder=${initial} spellcheck="false" autocapitalize="off"
       inputmode=${kind === 'number' ? 'numeric' : 'text'} enterkeyhint="done" ?readonly=${fixed}
       @input=${(event: Event) => enter(entered(event))} />`;
   }
@@ -175,7 +188,7 @@ export class Settings {
       html`<button type="button" class="quiet-button" title=${hint} @click=${go}>${name}</button>`;
     if (!isOther)
       return mayGo
-        ? html`<div class="edit-done">${button(settingWords.toDefault, () => this.#now(lineNow(listing, of, '') ?? '', key, store))}</div>`
+        ? html`<div class="edit-done">${button(settingWords.toDefault, () => this.#do(listing, of, '', key, store))}</div>`
         : nothing;
     return html`<div class="edit-done">
       <button type="submit" class="primary">${listing.dynamic ? settingWords.now : settingWords.again}</button>
@@ -184,8 +197,13 @@ export class Settings {
   }
 
   #do(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
-    if (listing.dynamic) this.#now(lineNow(listing, of, value) ?? '', key, store);
-    else this.#again(listing, of, value, key, store);
+    if (!listing.dynamic) {
+      this.#again(listing, of, value, key, store);
+      return;
+    }
+    const line = lineNow(listing, of, value) ?? '';
+    this.#sent.set(key, { value, line });
+    this.#now(line, key, store);
   }
 
   #now(line: string, key: string, store: Store): void {

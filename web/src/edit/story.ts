@@ -9,9 +9,10 @@ import type { StoryHead } from '../model/state';
 import type { Store } from '../model/store';
 import { storyWords as words } from '../text/edit';
 import { type Help, helpFor, type Proposal } from './completion';
+import { fileText } from './file_text';
 
 /** A file is not read beyond this many bytes; what a story may have, the engine says. */
-const FILE_BYTES = 1_048_576;
+const FILE_BYTES = 4 * 1_048_576;
 /** After the last key mistakes are looked for (ms). */
 const REST = 150;
 
@@ -263,7 +264,7 @@ export class StoryText {
     if (file.size > FILE_BYTES) this.#said = words.tooLarge(file.name, file.size, FILE_BYTES);
     else
       try {
-        this.#text = await file.text();
+        this.#text = fileText(new Uint8Array(await file.arrayBuffer()));
         this.#check();
         this.#said = this.#mistakes.length === 0 ? words.opened(file.name) : '';
       } catch {

@@ -47,6 +47,7 @@ export const settingWords = {
   toDefault: 'Back to its default',
   value: (name: string) => `Value of ${name}`,
   done: (what: string) => `Done at this moment: ${what}`,
+  underWay: 'The change is on its way to the controller, and applies when the run goes on.',
   rerun: (name: string) => `The run was made anew with another ${name}. The one you saw is kept as a branch.`,
   rerunUnchecked: (name: string) =>
     `The run was made anew with another ${name}, without what the story expects of it: some of that is not so any more. The one you saw is kept as a branch.`,
