@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzip } from 'pako';
 import { defineConfig } from 'vite';
+import { reels } from '../tools/reels/reels.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
@@ -21,6 +22,12 @@ export default defineConfig({
   plugins: [engineWithin(), noReels(), noAddressInGlue()],
 });
 
+/** An expression that holds gzipped bytes and gives the stream of their content. */
+function unpacking(gzipped) {
+  const bytes = `Uint8Array.from(atob('${Buffer.from(gzipped).toString('base64')}'), (letter) => letter.charCodeAt(0))`;
+  return `new Blob([${bytes}]).stream().pipeThrough(new DecompressionStream('gzip'))`;
+}
+
 /** The module is a gzipped part of the script, unpacked when it is wanted. */
 function engineWithin() {
   return {
@@ -28,23 +35,22 @@ function engineWithin() {
     load(id) {
       if (!id.endsWith('/web/src/engine/module.ts')) return undefined;
       const packed = gzip(readFileSync(`${top}web/engine/engine_bg.wasm`), { level: 9 });
-      return `const packed = ${JSON.stringify(Buffer.from(packed).toString('base64'))};
-        export async function engineModule() {
-          const bytes = Uint8Array.from(atob(packed), (letter) => letter.charCodeAt(0));
-          const module = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-          return new Response(module, { headers: { 'content-type': 'application/wasm' } });
-        }`;
+      return `export async function engineModule() {
+        return new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } });
+      }`;
     },
   };
 }
 
-/** There is nothing beside the script, and with the engine at hand a story needs no reel. */
+/** There is nothing beside the script, and with the engine at hand a story needs no reel. The story cards are inlined. */
 function noReels() {
   return {
     name: 'no-reels',
-    transform(code, id) {
+    async transform(code, id) {
       if (!id.endsWith('/web/src/engine/stored.ts')) return undefined;
-      const without = code.replace('fetch: fetchStored', 'fetch: async () => null');
+      const cards = new Map(await reels(`${top}web/engine/`)).get('all.stories');
+      const inlined = `fetch: async (file) => (file === 'all.stories' ? new Response(${unpacking(cards)}).text() : null)`;
+      const without = code.replace('fetch: fetchStored', () => inlined);
       if (without === code) throw new Error('stored.ts no longer hands out fetchStored as expected');
       return { code: without, map: null };
     },

@@ -71,7 +71,7 @@ export class HighwaterPlayground extends Base {
     const given = this.getAttribute('link');
     if (given) return given;
     // Other fragments are somebody else's.
-    return this.hasAttribute('fragment') && /^#v\d/.test(location.hash) ? location.hash : null;
+    return this.hasAttribute('fragment') && /^#v\d/i.test(location.hash) ? location.hash : null;
   }
 
   set link(link: string | null) {

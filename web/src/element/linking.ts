@@ -1,11 +1,12 @@
-// Links into an element and out of it. One is opened by what is loaded on demand; the element that is the page keeps the address
-// at what it shows whenever that rests, so that the address can be copied, kept and loaded again.
+// Opens links, and keeps the page's address at a link to what is shown whenever the picture rests. The code that reads and
+// writes links is loaded on demand.
 
 import type { Engine, EngineRoom } from '../engine/engine';
 import type { OpenedLink } from '../model/linked';
 import type { State } from '../model/state';
 import type { Store } from '../model/store';
 import { partMissing, type TroubleText } from '../text/trouble';
+import { PageHistory } from './page_history';
 
 /** What is shown rests this long (ms) before the address says so: browsers allow a hundred changes in half a minute. */
 const REST = 700;
@@ -21,19 +22,22 @@ interface OnReel {
 
 export class Linking {
   readonly #host: LinkedElement;
-  readonly #came: () => void;
+  readonly #history: PageHistory;
+  /** The element is opening what its address or attributes say. That makes no new entry in the history. */
+  isOpening = false;
+  /** The name of the story last shown, or its title if it has none. */
+  #story: string | null = null;
   #trouble: State['trouble'] = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `came` is called when the address has another link. */
-  constructor(host: LinkedElement, came: () => void) {
+  /** `navigated` is called when the address asks for something else. */
+  constructor(host: LinkedElement, navigated: () => void) {
     this.#host = host;
-    this.#came = came;
-    addEventListener('hashchange', this.#changed);
+    this.#history = new PageHistory(host, navigated);
   }
 
   end(): void {
-    removeEventListener('hashchange', this.#changed);
+    this.#history.end();
     clearTimeout(this.#timer);
   }
 
@@ -54,22 +58,21 @@ export class Linking {
   }
 
   /** Something may have changed on screen. */
-  shows({ playing, touched, shown, trouble }: State, store: Store): void {
+  shows({ playing, touched, shown, story, trouble }: State, store: Store): void {
     if (trouble !== this.#trouble && trouble?.kind === 'engine-stopped') void this.#writeFault(store, trouble);
     this.#trouble = trouble;
     clearTimeout(this.#timer);
+    if (story !== null && (story.name ?? story.title) !== this.#story) {
+      this.#story = story.name ?? story.title;
+      if (!this.isOpening) this.#history.pushStory(story.name);
+    }
     if (!this.#host.hasAttribute('fragment') || !touched || playing !== null || shown === null) return;
     this.#timer = setTimeout(() => void this.#write(store), REST);
   }
 
   /** Puts a link into the address, without an entry of its own in the history. */
   keep(link: string): void {
-    if (!this.#host.hasAttribute('fragment') || link === location.hash) return;
-    try {
-      history.replaceState(history.state, '', link);
-    } catch {
-      // The browser found these changes too many, or the page is not one that may change its address: it stays as it is.
-    }
+    if (!this.isOpening) this.#history.replaceLink(link);
   }
 
   async #write(store: Store): Promise<void> {
@@ -79,14 +82,10 @@ export class Linking {
     if (link && store.state.shown === shown) this.keep(link);
   }
 
-  /** For whoever mends the engine. */
+  /** Makes the link that reproduces a crash of the engine. */
   async #writeFault(store: Store, trouble: State['trouble']): Promise<void> {
     const [share, address] = await Promise.all([import('../share/make'), import('../share/address')]).catch(() => []);
     const link = await share?.makeFaultLink(store);
     if (link && address && store.state.trouble === trouble) store.faultLink = address.pageAddress(this.#host) + link;
   }
-
-  readonly #changed = (): void => {
-    if (this.#host.hasAttribute('fragment') && this.#host.link === location.hash) this.#came();
-  };
 }

@@ -13,6 +13,7 @@ import type { Thing } from '../model/thing';
 import { fetchPanels, onArrival, panelsStyle } from '../panel/on_demand';
 import style from '../panel/panel.css?inline';
 import { loading, playground } from '../panel/playground';
+import { sheet } from '../panel/sheet';
 import { trouble } from '../panel/trouble';
 import { BoardStage } from '../render/board_stage';
 import { onLinkDragged } from '../render/drag';
@@ -21,9 +22,9 @@ import { boardText } from '../text/board';
 import { nodeName } from '../text/quantity';
 import { partMissing, type Trouble } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
-import { Editing } from './editing';
+import { containKeys } from './contain_keys';
+import { type Dialogs, dialogsOf } from './dialogs';
 import { type LinkedElement, Linking } from './linking';
-import { Sharing } from './sharing';
 import { type Coming, Supply } from './supply';
 import { Telling } from './telling';
 
@@ -43,8 +44,8 @@ export class Mounted {
   readonly #ownStory: Handed['ownStory'];
   readonly #supply: Supply;
   readonly #linking: Linking;
-  readonly #sharing: Sharing;
-  readonly #editing: Editing;
+  readonly #dialogs: Dialogs;
+  readonly #releaseKeys: () => void;
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
   #stage: BoardStage | null = null;
@@ -67,8 +68,8 @@ export class Mounted {
     this.#root.querySelector('slot')?.remove();
     this.#root.adoptedStyleSheets = [sheet(tokens + style)];
     this.#dress();
-    this.#editing = new Editing(this.#root);
-    this.#sharing = new Sharing(host, this.#root, (link) => this.#linking.keep(link));
+    this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
+    this.#releaseKeys = containKeys(this.#root);
     this.#reducedMotion.addEventListener('change', this.#motionChanged);
     const receiver = {
       engineWanted: () => void this.#bringEngine(),
@@ -112,12 +113,13 @@ export class Mounted {
     this.#stage?.destroy();
     this.#store?.close();
     this.#linking.end();
-    this.#sharing.end();
-    this.#editing.end();
+    this.#releaseKeys();
+    for (const dialog of this.#dialogs) dialog.end();
     render(html``, this.#root);
   }
 
   #open(): void {
+    this.#linking.isOpening = true;
     const { link } = this.#host;
     if (link === null) void this.#load(this.#wanted, this.#host.getAttribute('at'));
     else void this.#loadLink(link);
@@ -212,6 +214,7 @@ export class Mounted {
   }
 
   #ready(): void {
+    this.#linking.isOpening = false;
     if (this.#store?.state.shown != null) this.#telling.ready();
     for (const intent of this.#early.splice(0)) this.send(intent);
   }
@@ -260,8 +263,7 @@ export class Mounted {
     const { shown } = state;
     if (this.#store !== null) {
       this.#linking.shows(state, this.#store);
-      this.#sharing.shows(state, this.#store);
-      this.#editing.shows(state, this.#store);
+      for (const dialog of this.#dialogs) dialog.update(state, this.#store);
     }
     this.#telling.shows(state);
     if (shown === null) return;
@@ -315,17 +317,4 @@ function unindented(text: string): string {
 function whenIdle(work: () => void): void {
   if ('requestIdleCallback' in globalThis) requestIdleCallback(work, { timeout: 2000 });
   else setTimeout(work, 200);
-}
-
-const sheets = new Map<string, CSSStyleSheet>();
-
-/** One for all elements of a page; constructed, so that a strict content security policy lets it pass. */
-function sheet(css: string): CSSStyleSheet {
-  let shared = sheets.get(css);
-  if (shared === undefined) {
-    shared = new CSSStyleSheet();
-    shared.replaceSync(css);
-    sheets.set(css, shared);
-  }
-  return shared;
 }

@@ -20,6 +20,8 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
     'produce-to',
     'tab',
     'help',
+    'find-story',
+    'your-cluster',
     'idle-messages',
     'disk-layer',
     'dismiss',

@@ -11,9 +11,12 @@ import { leftOutPart } from './left_out';
 export function help(open: boolean, send: Send): TemplateResult {
   const show = (element: Element | undefined) => {
     const dialog = element as HTMLDialogElement | undefined;
-    if (dialog === undefined || dialog.open === open) return;
-    if (open) dialog.showModal();
-    else dialog.close();
+    // When it is first drawn, the dialog is not in the document yet and cannot be opened.
+    queueMicrotask(() => {
+      if (!dialog?.isConnected || dialog.open === open) return;
+      if (open) dialog.showModal();
+      else dialog.close();
+    });
   };
   return html`<dialog class="help" ${ref(show)} aria-labelledby="help-title" @close=${() => send({ want: 'help', open: false })}>
     ${open ? content(send) : ''}

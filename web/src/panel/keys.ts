@@ -1,37 +1,45 @@
 // Keys that count anywhere in the playground, but not where somebody types.
 
-import type { Send } from '../model/intent';
+import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
 
 export function anywhereKey(event: KeyboardEvent, state: State, send: Send): void {
   if (event.defaultPrevented || event.altKey || isTyping(event.target)) return;
-  if (event.ctrlKey || event.metaKey) {
-    const again = event.key === 'y' || (event.key.toLowerCase() === 'z' && event.shiftKey);
-    if (!again && event.key !== 'z') return;
-    event.preventDefault();
-    send({ want: again ? 'redo' : 'undo' });
-    return;
+  const intent = intentOf(event, state);
+  if (intent === null) return;
+  // This also keeps the key from the page around the element.
+  event.preventDefault();
+  send(intent);
+}
+
+function intentOf({ key, ctrlKey, metaKey, shiftKey, target }: KeyboardEvent, state: State): Intent | null {
+  if (ctrlKey || metaKey) {
+    if (key.toLowerCase() === 'z') return { want: shiftKey ? 'redo' : 'undo' };
+    return key === 'y' ? { want: 'redo' } : null;
   }
-  switch (event.key) {
+  switch (key) {
     case ',':
-      send({ want: 'step', by: -1 });
-      return;
+      return { want: 'step', by: -1 };
     case '.':
-      send({ want: 'step', by: 1 });
-      return;
+      return { want: 'step', by: 1 };
     case '?':
-      send({ want: 'help', open: true });
-      return;
+      return { want: 'help', open: true };
     case 'Escape':
-      if (state.helpOpen) return;
-      if (state.console !== null) send({ want: 'close-console' });
-      else if (state.ledger !== null) send({ want: 'ledger', open: false });
-      else if (state.selected !== null) send({ want: 'select', thing: null });
-      return;
+      return closeTopmost(state, (target as Node).getRootNode() as ShadowRoot);
+    default:
+      return null;
   }
 }
 
-function isTyping(target: EventTarget | null): boolean {
+/** The browser closes dialogs and popovers by itself. */
+function closeTopmost(state: State, root: ShadowRoot): Intent | null {
+  if (root.querySelector(':modal, :popover-open') !== null) return null;
+  if (state.console !== null) return { want: 'close-console' };
+  if (state.ledger !== null) return { want: 'ledger', open: false };
+  return state.selected === null ? null : { want: 'select', thing: null };
+}
+
+export function isTyping(target: EventTarget | null): boolean {
   if (target instanceof HTMLTextAreaElement) return true;
   return target instanceof HTMLInputElement && !['range', 'radio', 'checkbox'].includes(target.type);
 }

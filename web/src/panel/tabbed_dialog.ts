@@ -3,6 +3,7 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { icon } from './icon';
+import { sheet } from './sheet';
 import style from './tabbed_dialog.css?inline';
 
 export interface TabbedDialogOwner<Tab extends string> {
@@ -39,7 +40,7 @@ export class TabbedDialog<Tab extends string> {
       if (this.#tab !== null) this.#owner.closed();
     };
     render(
-      html`<dialog class="tabbed ${name}" aria-labelledby="${name}-title" @close=${closed} @keydown=${inDialog}>
+      html`<dialog class="tabbed ${name}" aria-labelledby="${name}-title" @close=${closed}>
         ${tab === null ? nothing : this.#content(tab, closed)}
       </dialog>`,
       this.#place,
@@ -83,21 +84,4 @@ export class TabbedDialog<Tab extends string> {
     turn(next);
     this.#root.querySelector<HTMLElement>(`#${name}-tab-${next}`)?.focus();
   }
-}
-
-/** Keys of the page, such as those that step, do not count in here. */
-function inDialog(event: KeyboardEvent): void {
-  event.stopPropagation();
-}
-
-const sheets = new Map<string, CSSStyleSheet>();
-
-/** One for all elements of a page. */
-function sheet(text: string): CSSStyleSheet {
-  const known = sheets.get(text);
-  if (known !== undefined) return known;
-  const made = new CSSStyleSheet();
-  made.replaceSync(text);
-  sheets.set(text, made);
-  return made;
 }

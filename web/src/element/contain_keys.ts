@@ -1,0 +1,36 @@
+// Keeps the keys that the playground uses from the page around it. Outside the shadow root every key seems to be pressed on
+// the element itself, so a site cannot tell that its "/" shortcut was typed into a field, or that Space pressed a button.
+
+import { isTyping } from '../panel/keys';
+
+const ADJUSTS_A_CONTROL = /^(Arrow\w+|Page\w+|Home|End)$/;
+
+/** Returns a function that stops it. */
+export function containKeys(root: ShadowRoot): () => void {
+  const listening = new AbortController();
+  // Some sites act on `keypress` or `keyup`, so these follow what was decided at `keydown`.
+  const contained = new Set<string>();
+  const contain = (event: Event) => {
+    if (!(event instanceof KeyboardEvent)) return;
+    if (event.type === 'keydown') {
+      if (isUsed(event, root)) contained.add(event.code);
+      else contained.delete(event.code);
+    }
+    if (contained.has(event.code)) event.stopPropagation();
+  };
+  for (const type of ['keydown', 'keypress', 'keyup'])
+    root.addEventListener(type, contain, { signal: listening.signal });
+  return () => listening.abort();
+}
+
+/** Whether one of our handlers took the key, or the browser is about to apply it to one of our controls. */
+function isUsed({ defaultPrevented, key, ctrlKey, metaKey, altKey, target }: KeyboardEvent, root: ShadowRoot): boolean {
+  if (defaultPrevented || root.querySelector(':modal') !== null) return true;
+  if (key === 'Escape') return root.querySelector(':popover-open') !== null;
+  // Windows reports AltGr, which types characters, as Ctrl and Alt together.
+  const isShortcut = (metaKey || (ctrlKey && !altKey)) && key.length === 1;
+  if (key === 'Tab' || isShortcut || !(target instanceof Element)) return false;
+  if (isTyping(target) || target.matches('select')) return true;
+  if (key === ' ' || key === 'Enter') return target.matches('button, summary, input, a');
+  return ADJUSTS_A_CONTROL.test(key) && target.matches('[type="range"], [type="radio"]');
+}

@@ -1,0 +1,67 @@
+// The address of a page that is one playground (attribute `fragment`). Each story gets an entry in the browser's history, so
+// Reload, Back and Forward show what the address says. Within a story the entry's fragment is replaced.
+
+/** The query parameters that say what is shown. The element mirrors them in attributes. */
+const PARAMETERS = ['story', 'at'];
+
+export class PageHistory {
+  readonly #host: HTMLElement;
+  readonly #navigated: () => void;
+  /** Attributes that the page's author wrote win over the query, and are left alone. */
+  readonly #mirrored: readonly string[];
+  #address = new URL(location.href);
+
+  /** `navigated` is called when the user goes to an address that shows something else. */
+  constructor(host: HTMLElement, navigated: () => void) {
+    this.#host = host;
+    this.#navigated = navigated;
+    this.#mirrored = PARAMETERS.filter((name) => host.getAttribute(name) === this.#address.searchParams.get(name));
+    // Browsers also fire this when only the fragment is changed.
+    addEventListener('popstate', this.#popped);
+  }
+
+  end(): void {
+    removeEventListener('popstate', this.#popped);
+  }
+
+  /** Starts an entry for another story. One that is not shipped has no name; its link follows. */
+  pushStory(name: string | null): void {
+    const address = new URL(location.href);
+    address.hash = '';
+    for (const parameter of PARAMETERS) address.searchParams.delete(parameter);
+    if (name !== null) address.searchParams.set('story', name);
+    this.#write('pushState', address);
+  }
+
+  replaceLink(link: string): void {
+    if (link !== location.hash) this.#write('replaceState', new URL(link, location.href));
+  }
+
+  #write(method: 'pushState' | 'replaceState', address: URL): void {
+    if (!this.#host.hasAttribute('fragment')) return;
+    try {
+      history[method](history.state, '', address);
+      this.#address = address;
+    } catch {
+      // The browser limits the rate of these calls, and sandboxed frames may not make them. The address stays as it is.
+    }
+  }
+
+  readonly #popped = (): void => {
+    const before = this.#address;
+    const now = new URL(location.href);
+    this.#address = now;
+    const isOnlyAnAnchor = now.search === before.search && !isLink(now) && (now.hash !== '' || !isLink(before));
+    if (!this.#host.hasAttribute('fragment') || isOnlyAnAnchor) return;
+    for (const name of this.#mirrored) {
+      const value = now.searchParams.get(name);
+      if (value === null) this.#host.removeAttribute(name);
+      else this.#host.setAttribute(name, value);
+    }
+    this.#navigated();
+  };
+}
+
+function isLink({ hash }: URL): boolean {
+  return /^#v\d/i.test(hash);
+}

@@ -1,0 +1,47 @@
+// Finds stories by what people type: a word, a setting, an error's name or a whole question.
+
+import MiniSearch from 'minisearch';
+import type { ListedStory } from '../engine/story_card';
+import { fillerWords, synonyms } from '../text/story_finder';
+
+/** Where a word stands says how much the story is about it. */
+const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
+/** A story that scores less than this share of the best one only mentions a word in passing. */
+const LEAST_SHARE = 0.1;
+
+/** Returns a search that gives the best match first, or null for a query without any word to look for. */
+export function storySearch(stories: readonly ListedStory[]): (query: string) => ListedStory[] | null {
+  const index = new MiniSearch<ListedStory>({
+    idField: 'name',
+    fields: Object.keys(WEIGHTS),
+    tokenize: termsOf,
+    searchOptions: {
+      boost: WEIGHTS,
+      // The last word may be half typed.
+      prefix: (_, i, terms) => i === terms.length - 1,
+      fuzzy: (term) => (term.length > 5 ? 1 : false),
+      // Somebody with a problem wants Kafka as it is before Kafka with a rule switched off.
+      boostDocument: (name: string) => (name.startsWith('without_') ? 0.4 : 1),
+    },
+  });
+  index.addAll(stories);
+  return (query) => {
+    if (termsOf(query).length === 0) return null;
+    const complete = index.search(query, { combineWith: 'AND' });
+    const hits = complete.length > 0 ? complete : index.search(query);
+    const least = (hits[0]?.score ?? 0) * LEAST_SHARE;
+    return hits.filter(({ score }) => score >= least).flatMap(({ id }) => stories.filter(({ name }) => name === id));
+  };
+}
+
+function termsOf(text: string): string[] {
+  const words = text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  return words
+    .filter((word) => !fillerWords.has(word))
+    .map((word) => synonyms.find((alike) => alike.includes(word))?.[0] ?? withoutEnding(word));
+}
+
+/** "restarts", "restarted" and "restarting" are one word. */
+function withoutEnding(word: string): string {
+  return word.replace(/^(.{3,}?)(ing|ed|es|e|s)$/, '$1');
+}

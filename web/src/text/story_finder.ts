@@ -1,0 +1,37 @@
+// The words of the story finder, and those its search knows.
+
+import { plural } from './quantity';
+
+export const finderWords = {
+  title: 'What do you want to know?',
+  search: 'Search stories',
+  hint: 'A question, a setting or an error',
+  examples: ['lost', 'duplicate', 'restart', 'slow', 'ISR'],
+  examplesLabel: 'Common searches',
+  otherGroup: 'More stories',
+  current: 'open now',
+  length: (steps: number, minutes: number) => `${plural(steps, 'step')} · ${minutes} min`,
+  found: (count: number) => (count === 1 ? '1 story' : `${count} stories, the closest first`),
+  none: (query: string) => `No story matches “${query}”. Here are all of them.`,
+} as const;
+
+/** Words of a question that say nothing about its subject. */
+export const fillerWords: ReadonlySet<string> = new Set(
+  `a an and are at be by can did do does for get gets getting got happen happens has have how i if in is it its kafka me
+  my of on or our s see should so t that the there to was we were what when where which who why will with`.split(/\s+/),
+);
+
+/** Words that find the same stories. */
+export const synonyms: readonly (readonly string[])[] = [
+  'lost lose loses losing loss missing disappear disappears disappeared vanish vanishes vanished',
+  'duplicate duplicates duplicated duplication dupe dupes twice double',
+  'record records message messages event events data',
+  'broker brokers server servers node nodes',
+  'crash crashes crashed crashing die dies died dead kill killed',
+  'restart restarts restarted restarting reboot rebooted bounce',
+  'stuck hang hangs hanging blocked',
+  'refused refuse refuses refusing reject rejects rejected',
+  'retry retries retried retrying',
+  'lag lags lagging',
+  'truncation truncate truncates truncated',
+].map((words) => words.split(' '));
