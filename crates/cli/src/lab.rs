@@ -59,14 +59,14 @@ async fn carry_out(words: &[&str]) -> Outcome<()> {
 /// Runs a story on a real cluster, says whether what it expects is so there, and in what the engine agrees with it.
 async fn run(story: &str) -> Outcome<()> {
     let (text, name) = (story_text(story)?, name_of(story));
-    let told = real_kafka::record::told(&name, &text)?;
+    let told = real_kafka::record::runnable_story(&name, &text)?;
     outln!("{name}: {}", told.summary);
     if let Err(error) = scenario::runner::run(&told) {
         outln!("in the playground this story stops: {error}; Kafka is told it all the same");
     }
     let kafka = real_kafka::record::kafka().await?;
     outln!("told to Apache Kafka {}, process by process:", real_kafka::kafka::VERSION);
-    for line in real_kafka::telling::refusing::left_out(&told) {
+    for line in real_kafka::support::left_out(&told) {
         outln!("left out, because a real Kafka has all its rules: {line}");
     }
     let watch = |line: &Line| {

@@ -8,8 +8,6 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use crate::tool::Tool;
-
 /// The first controller's number; the others follow.
 pub const FIRST_CONTROLLER: i32 = 100;
 
@@ -160,6 +158,55 @@ pub enum Act {
     Tool(Tool),
     Describe {
         topic: String,
+    },
+}
+
+/// A run of one of Kafka's tools. `Line` covers every tool that the story language has; the other forms also take arguments
+/// that the language would refuse, such as a topic that does not exist.
+#[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
+#[serde(tag = "tool", rename_all = "snake_case")]
+pub enum Tool {
+    /// The tool that a story line stands for.
+    Line {
+        line: String,
+        /// It changes the cluster.
+        #[serde(default, skip_serializing_if = "is_false")]
+        changes: bool,
+    },
+    Describe {
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        topic: Option<String>,
+        /// A filter, as Kafka's option is called.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        only: Option<String>,
+        #[serde(default)]
+        exclude_internal: bool,
+        /// The broker that is asked.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        from: Option<i32>,
+    },
+    GetOffsets {
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        topic: Option<String>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        partition: Option<i32>,
+        /// As `--time` has it; the latest when left out.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        time: Option<String>,
+        #[serde(default)]
+        exclude_internal: bool,
+    },
+    ReassignList,
+    ReassignVerify {
+        plan: BTreeMap<String, Vec<i32>>,
+    },
+    ReassignGenerate {
+        topics: Vec<String>,
+        brokers: Vec<i32>,
+    },
+    /// The act is one of the requests that a tool can make.
+    Ask {
+        act: Box<Act>,
     },
 }
 

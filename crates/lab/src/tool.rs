@@ -4,8 +4,6 @@
 //! what it said are compared. The command is the one that the console shows; the lab runs that very command. What a plan or a
 //! list of topics says stands in a file beside it.
 
-use std::collections::BTreeMap;
-
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;
 use replication::message::Request;
@@ -14,83 +12,19 @@ use replication::message::admin::{
     ElectionType, NamedPartition, Placement, UnregisterBrokerRequest,
 };
 use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
+use scenario::language::command::{AdminRequest, Command};
+use scenario::language::declared::Declared;
 use scenario::language::value::PartitionName;
 use scenario::printed::topics::{Described, Only};
 use scenario::printed::{Tool as Printed, offsets, reassignment};
-use serde::{Deserialize, Serialize};
+use serde_json::json;
 
-use crate::act::Act;
-
-#[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
-#[serde(tag = "tool", rename_all = "snake_case")]
-pub enum Tool {
-    Describe {
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        topic: Option<String>,
-        /// A filter, as Kafka's option is called.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        only: Option<String>,
-        #[serde(default)]
-        exclude_internal: bool,
-        /// The broker that is asked.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        from: Option<i32>,
-    },
-    GetOffsets {
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        topic: Option<String>,
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        partition: Option<i32>,
-        /// As `--time` has it; the latest when left out.
-        #[serde(default, skip_serializing_if = "Option::is_none")]
-        time: Option<String>,
-        #[serde(default)]
-        exclude_internal: bool,
-    },
-    ReassignList,
-    ReassignVerify {
-        plan: BTreeMap<String, Vec<i32>>,
-    },
-    ReassignGenerate {
-        topics: Vec<String>,
-        brokers: Vec<i32>,
-    },
-    /// The act is one of the requests that a tool can make.
-    Ask {
-        act: Box<Act>,
-    },
-}
+use crate::act::{Act, Tool};
 
 impl Tool {
-    /// What a story's line asks to be printed, if a tool that only looks prints it.
-    pub fn looking(printed: &Printed) -> Option<Tool> {
-        Some(match printed {
-            Printed::Describe(wanted) => Tool::Describe {
-                topic: wanted.topic.clone(),
-                only: wanted.only.map(|only| only.name().to_string()),
-                exclude_internal: wanted.exclude_internal,
-                from: wanted.from,
-            },
-            Printed::GetOffsets(wanted) => Tool::GetOffsets {
-                topic: wanted.topic.clone(),
-                partition: wanted.partition,
-                time: (wanted.time != offsets::Time::Latest).then(|| wanted.time.text()),
-                exclude_internal: wanted.exclude_internal,
-            },
-            Printed::ReassignmentList => Tool::ReassignList,
-            Printed::ReassignmentVerify(plan) => {
-                Tool::ReassignVerify { plan: plan.iter().map(|(name, ids)| (name.to_string(), ids.clone())).collect() }
-            }
-            Printed::ReassignmentGenerate { topics, brokers } => {
-                Tool::ReassignGenerate { topics: topics.clone(), brokers: brokers.clone() }
-            }
-            Printed::Answer(_) | Printed::ConsoleProducer(_) | Printed::ConsoleConsumer { .. } => return None,
-        })
-    }
-
-    /// The same in the console's words; None if it makes a request.
-    pub fn printed(&self) -> Option<Printed> {
-        Some(match self {
+    /// What the tool does, in the engine's types. `partitions` are those created so far, by name.
+    pub fn invocation<'a>(&self, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
+        Some(Invocation::Query(match self {
             Tool::Describe { topic, only, exclude_internal, from } => Printed::Describe(Described {
                 topic: topic.clone(),
                 only: only.as_deref().and_then(Only::named),
@@ -115,36 +49,111 @@ impl Tool {
             Tool::ReassignGenerate { topics, brokers } => {
                 Printed::ReassignmentGenerate { topics: topics.clone(), brokers: brokers.clone() }
             }
-            Tool::Ask { .. } => return None,
-        })
-    }
-
-    /// Files that its command names, by name.
-    pub fn files(&self) -> BTreeMap<&'static str, String> {
-        let plan_file = |plan: Vec<(String, Vec<i32>)>| {
-            let plan: Vec<(NamedPartition, Vec<BrokerId>)> =
-                plan.into_iter().filter_map(|(name, ids)| Some((named(&name)?, brokers(&ids)))).collect();
-            let text = reassignment::json(plan.iter().map(|(of, ids)| (&*of.topic, of.partition, ids.as_slice())));
-            BTreeMap::from([("plan.json", text)])
-        };
-        match self {
-            Tool::ReassignVerify { plan } => plan_file(plan.clone().into_iter().collect()),
-            Tool::ReassignGenerate { topics, .. } => {
-                let topics: Vec<String> = topics.iter().map(|topic| format!("{{\"topic\":\"{topic}\"}}")).collect();
-                let text = format!("{{\"version\":1,\"topics\":[{}]}}", topics.join(","));
-                BTreeMap::from([("topics.json", text)])
+            Tool::Ask { act } => {
+                let additional = !matches!(**act, Act::ReassignPlan { additional: false, .. });
+                return Some(Invocation::Change { request: request(act)?, additional });
             }
-            Tool::Ask { act } => match &**act {
-                // A cancellation says of each partition where it shall not be any more; Kafka reads only which partitions.
-                Act::ReassignPlan { plan, .. } => {
-                    let plan = plan.iter().map(|(name, ids)| (name.clone(), ids.clone().unwrap_or_default()));
-                    plan_file(plan.collect())
-                }
-                _ => BTreeMap::new(),
-            },
-            _ => BTreeMap::new(),
+            Tool::Line { line, .. } => return Invocation::parse(line, partitions),
+        }))
+    }
+}
+
+/// One run of a tool, in the engine's types.
+#[derive(Clone, Debug)]
+pub enum Invocation {
+    Query(Printed),
+    Change { request: Request, additional: bool },
+}
+
+impl Invocation {
+    /// The line was checked with its story when it was recorded, so it is enough to declare the topics again.
+    fn parse<'a>(line: &str, partitions: impl Iterator<Item = &'a String>) -> Option<Invocation> {
+        let mut declared = Declared::default();
+        declared.suppose("cluster");
+        for partition in partitions {
+            declared.suppose(&format!("topic {}", named(partition)?.topic));
+        }
+        match scenario::language::line(1, line, &mut declared).ok()??.command {
+            Command::Print(tool) => Some(Invocation::Query(tool)),
+            Command::Admin(AdminRequest { request, additional, .. }) => {
+                Some(Invocation::Change { request, additional })
+            }
+            _ => None,
         }
     }
+
+    /// Name and content of the file that the tool's command line refers to.
+    pub fn file(&self) -> Option<(&'static str, String)> {
+        match self {
+            Invocation::Query(Printed::ReassignmentVerify(plan)) => {
+                let plan: Vec<_> = plan.iter().map(|(name, ids)| (name, brokers(ids))).collect();
+                Some(("plan.json", reassignment::json(plan.iter().map(|(of, ids)| (&*of.topic, of.partition, &**ids)))))
+            }
+            Invocation::Query(Printed::ReassignmentGenerate { topics, .. }) => {
+                let topics: Vec<_> = topics.iter().map(|topic| json!({"topic": topic})).collect();
+                Some(("topics.json", json!({"version": 1, "topics": topics}).to_string()))
+            }
+            // For a cancellation Kafka reads only the partitions, not their replicas.
+            Invocation::Change { request: Request::AlterPartitionReassignments(plan), .. } => {
+                let plan = plan.partitions.iter().map(|ReassignablePartition { partition, replicas }| {
+                    (&*partition.topic, partition.partition, replicas.as_deref().unwrap_or_default())
+                });
+                Some(("plan.json", reassignment::json(plan)))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The topic to which a request adds partitions.
+pub fn grown_topic(request: &Request) -> Option<&str> {
+    match request {
+        Request::CreateTopics(request) => Some(&request.topics.first()?.name),
+        Request::CreatePartitions(request) => Some(&request.topic),
+        _ => None,
+    }
+}
+
+/// The act that sends a request over Kafka's protocol: the inverse of `request`. Requests without one go through their tool.
+pub fn act_for(admin: &AdminRequest) -> Option<Act> {
+    let ids = |brokers: &Vec<BrokerId>| brokers.iter().map(|id| id.0).collect::<Vec<_>>();
+    let name = |of: &NamedPartition| format!("{}-{}", of.topic, of.partition);
+    Some(match &admin.request {
+        Request::CreateTopics(request) => {
+            let topic = request.topics.first()?;
+            let Placement::Assignment(assignment) = &topic.placement else { return None };
+            Act::CreateTopic {
+                topic: topic.name.to_string(),
+                assignment: assignment.iter().map(ids).collect(),
+                partitions: None,
+                replication_factor: None,
+                config: topic.configs.iter().map(|(name, value)| (name.to_string(), value.to_string())).collect(),
+            }
+        }
+        Request::CreatePartitions(request) => Act::CreatePartitions {
+            topic: request.topic.to_string(),
+            count: request.count,
+            assignment: request.assignments.as_ref().map(|all| all.iter().map(ids).collect()),
+        },
+        Request::ElectLeaders(request) => Act::Elect {
+            unclean: request.election == ElectionType::Unclean,
+            partition: request.partitions.iter().flatten().next().map(name),
+        },
+        Request::AlterPartitionReassignments(request) => Act::ReassignPlan {
+            plan: request.partitions.iter().map(|of| (name(&of.partition), of.replicas.as_ref().map(ids))).collect(),
+            allow_replication_factor_change: request.allow_replication_factor_change,
+            additional: admin.additional,
+        },
+        Request::AlterConfigs(AlterConfigsRequest { resource, configs }) => Act::Config {
+            topic: match resource {
+                ConfigResource::Topic(topic) => Some(topic.to_string()),
+                ConfigResource::Cluster => None,
+            },
+            set: configs.iter().map(|(name, value)| (name.to_string(), value.as_deref().map(String::from))).collect(),
+        },
+        Request::UnregisterBroker(request) => Act::Unregister { broker: request.broker.0 },
+        _ => return None,
+    })
 }
 
 /// `orders.placed-0` → topic and number.

@@ -1,49 +1,29 @@
-//! The lab's requests, API by API: what is asked, and what of the answer a recording keeps.
+//! The lab's requests to brokers, API by API, and what a recording keeps of each answer.
 
 use std::time::{Duration, Instant};
 
-use kafka_protocol::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
-use kafka_protocol::messages::create_topics_request::{
-    CreatableReplicaAssignment, CreatableTopic, CreatableTopicConfig,
-};
 use kafka_protocol::messages::delete_records_request::{DeleteRecordsPartition, DeleteRecordsTopic};
-use kafka_protocol::messages::elect_leaders_request::TopicPartitions;
 use kafka_protocol::messages::fetch_request::{FetchPartition, FetchTopic};
-use kafka_protocol::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
 use kafka_protocol::messages::list_offsets_request::{ListOffsetsPartition, ListOffsetsTopic};
 use kafka_protocol::messages::offset_for_leader_epoch_request::{OffsetForLeaderPartition, OffsetForLeaderTopic};
 use kafka_protocol::messages::produce_request::{PartitionProduceData, TopicProduceData};
 use kafka_protocol::messages::{
-    AlterPartitionReassignmentsRequest, BrokerId, CreateTopicsRequest, DeleteRecordsRequest, ElectLeadersRequest,
-    FetchRequest, IncrementalAlterConfigsRequest, InitProducerIdRequest, ListOffsetsRequest, MetadataRequest,
+    BrokerId, DeleteRecordsRequest, FetchRequest, InitProducerIdRequest, ListOffsetsRequest, MetadataRequest,
     MetadataResponse, OffsetForLeaderEpochRequest, ProduceRequest,
 };
-use kafka_protocol::protocol::StrBytes;
 use lab::act::{Act, Numbered};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::disk;
 use crate::error::{LabError, Outcome};
-use crate::operating;
-use crate::request::{ask, batch, error_name, tell, text, topic_name};
+use crate::request::{ask, batch, error_name, partition_of, tell, text, topic_name};
+use crate::{disk, operating};
 
 /// The replica id with which a debugging tool reads past the high watermark.
 pub const DEBUGGING: i32 = -2;
 const CONSUMER: i32 = -1;
-pub(crate) const ADMIN_TIMEOUT_MS: i32 = 20_000;
 const ID_PATIENCE: Duration = Duration::from_secs(10);
 const ID_POLL: Duration = Duration::from_millis(50);
-
-/// `orders.placed-0` → `orders.placed`, 0.
-pub fn partition_of(name: &str) -> Outcome<(&str, i32)> {
-    let found = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse().ok()?)));
-    found.ok_or_else(|| LabError(format!("{name} is no partition")))
-}
-
-pub(crate) fn message(message: Option<StrBytes>) -> Value {
-    message.map_or(Value::Null, |message| message.to_string().into())
-}
 
 /// What a broker that could not be asked leaves.
 fn or_disconnected(result: Outcome<Value>) -> Value {
@@ -209,7 +189,9 @@ pub async fn init_producer_id(port: u16) -> Outcome<(i64, i16)> {
 /// What one request says, for every act that is one; None for the others. `port` is the asked broker's, or any live one's.
 pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
     Ok(Some(match act {
-        Act::CreateTopic { topic, assignment, config, .. } => create_topic(port, topic, assignment, config).await?,
+        Act::CreateTopic { topic, assignment, config, .. } => {
+            operating::create_topic(port, topic, assignment, config).await?
+        }
         Act::Fetch { partition, offset, epoch, rack, max_wait_ms, min_bytes, read_committed, .. } => {
             let reading = Reading {
                 offset: *offset,
@@ -230,8 +212,8 @@ pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
         Act::DeleteRecords { partition, before, timeout_ms, .. } => {
             delete_records(port, partition, *before, *timeout_ms).await?
         }
-        Act::Elect { unclean, partition: Some(partition) } => elect(port, partition, *unclean).await?,
-        Act::Reassign { partition, replicas } => reassign(port, partition, replicas.as_deref()).await?,
+        Act::Elect { unclean, partition: Some(partition) } => operating::elect(port, partition, *unclean).await?,
+        Act::Reassign { partition, replicas } => operating::reassign(port, partition, replicas.as_deref()).await?,
         Act::ReassignPlan { plan, allow_replication_factor_change, .. } => {
             operating::reassign_plan(port, plan, *allow_replication_factor_change).await?
         }
@@ -239,35 +221,9 @@ pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
             operating::create_partitions(port, topic, *count, assignment.as_deref()).await?
         }
         Act::Unregister { broker } => operating::unregister(port, *broker).await?,
-        Act::Config { topic, set } => config(port, topic.as_deref(), set).await?,
+        Act::Config { topic, set } => operating::config(port, topic.as_deref(), set).await?,
         _ => return Ok(None),
     }))
-}
-
-async fn create_topic(
-    port: u16,
-    topic: &str,
-    assignment: &[Vec<i32>],
-    config: &std::collections::BTreeMap<String, String>,
-) -> Outcome<Value> {
-    let assignments = assignment.iter().enumerate().map(|(n, brokers)| {
-        CreatableReplicaAssignment::default()
-            .with_partition_index(n as i32)
-            .with_broker_ids(brokers.iter().map(|id| BrokerId(*id)).collect())
-    });
-    let configs = config
-        .iter()
-        .map(|(name, value)| CreatableTopicConfig::default().with_name(text(name)).with_value(Some(text(value))));
-    let topic = CreatableTopic::default()
-        .with_name(topic_name(topic))
-        .with_num_partitions(-1)
-        .with_replication_factor(-1)
-        .with_assignments(assignments.collect())
-        .with_configs(configs.collect());
-    let request = CreateTopicsRequest::default().with_timeout_ms(ADMIN_TIMEOUT_MS).with_topics(vec![topic]);
-    let answer = ask(port, 7, &request).await?;
-    let topic = answer.topics.first().ok_or_else(|| LabError("an empty answer to CreateTopics".into()))?;
-    Ok(json!({"error": error_name(topic.error_code)}))
 }
 
 async fn delete_records(port: u16, partition: &str, before: i64, timeout_ms: i32) -> Outcome<Value> {
@@ -280,60 +236,4 @@ async fn delete_records(port: u16, partition: &str, before: i64, timeout_ms: i32
     let part = answer.topics.first().and_then(|topic| topic.partitions.first());
     let part = part.ok_or_else(|| LabError("an empty answer to DeleteRecords".into()))?;
     Ok(json!({"error": error_name(part.error_code), "low_watermark": part.low_watermark}))
-}
-
-async fn elect(port: u16, partition: &str, unclean: bool) -> Outcome<Value> {
-    let (topic, number) = partition_of(partition)?;
-    let partitions = TopicPartitions::default().with_topic(topic_name(topic)).with_partitions(vec![number]);
-    let request = ElectLeadersRequest::default()
-        .with_election_type(i8::from(unclean))
-        .with_topic_partitions(Some(vec![partitions]))
-        .with_timeout_ms(ADMIN_TIMEOUT_MS);
-    let answer = ask(port, 2, &request).await?;
-    let part = answer.replica_election_results.first().and_then(|topic| topic.partition_result.first());
-    Ok(match part {
-        Some(part) => json!({"error": error_name(part.error_code), "message": message(part.error_message.clone())}),
-        None => json!({"error": error_name(answer.error_code), "message": null}),
-    })
-}
-
-async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> Outcome<Value> {
-    let (topic, number) = partition_of(partition)?;
-    let replicas = replicas.map(|replicas| replicas.iter().map(|id| BrokerId(*id)).collect());
-    let part = ReassignablePartition::default().with_partition_index(number).with_replicas(replicas);
-    let request = AlterPartitionReassignmentsRequest::default()
-        .with_timeout_ms(ADMIN_TIMEOUT_MS)
-        .with_topics(vec![ReassignableTopic::default().with_name(topic_name(topic)).with_partitions(vec![part])]);
-    let answer = ask(port, 0, &request).await?;
-    let part = answer.responses.first().and_then(|topic| topic.partitions.first());
-    Ok(match part {
-        Some(part) => json!({"error": error_name(part.error_code), "message": message(part.error_message.clone())}),
-        None => json!({"error": error_name(answer.error_code), "message": message(answer.error_message)}),
-    })
-}
-
-const TOPIC: i8 = 2;
-const BROKER: i8 = 4;
-
-async fn config(
-    port: u16,
-    topic: Option<&str>,
-    set: &std::collections::BTreeMap<String, Option<String>>,
-) -> Outcome<Value> {
-    // Operation 0 sets a value, 1 deletes it.
-    let configs = set.iter().map(|(name, value)| {
-        AlterableConfig::default()
-            .with_name(text(name))
-            .with_config_operation(i8::from(value.is_none()))
-            .with_value(value.as_deref().map(text))
-    });
-    let resource = AlterConfigsResource::default()
-        .with_resource_type(if topic.is_some() { TOPIC } else { BROKER })
-        .with_resource_name(text(topic.unwrap_or_default()))
-        .with_configs(configs.collect());
-    let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
-    let answer = ask(port, 1, &request).await?;
-    let altered = answer.responses.first();
-    let altered = altered.ok_or_else(|| LabError("an empty answer to IncrementalAlterConfigs".into()))?;
-    Ok(json!({"error": error_name(altered.error_code)}))
 }

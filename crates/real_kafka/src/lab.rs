@@ -12,19 +12,24 @@ use serde_json::{Value, json};
 use tokio::task::JoinHandle;
 use tokio::time::{sleep, timeout};
 
-use crate::asking::{self, partition_of};
+use crate::asking;
 use crate::error::{LabError, Outcome};
 use crate::gate::Gate;
 use crate::kafka::Kafka;
 use crate::metadata_log::MetadataLog;
-use crate::observe::QUIET;
 use crate::processes::{Plan, Processes};
+use crate::request::partition_of;
 
 /// How long anything is waited for.
 const PATIENCE: Duration = Duration::from_secs(40);
 const POLL: Duration = Duration::from_millis(30);
 /// Longer than `replica.high.watermark.checkpoint.interval.ms` below.
 const CHECKPOINT: Duration = Duration::from_millis(450);
+
+/// Nothing may move for so long before the cluster counts as at rest.
+pub const QUIET: Duration = Duration::from_millis(500);
+/// A lag time no story lives through.
+pub const NO_LAG: &str = "3600000";
 
 /// What every node of a lab is started with: times short enough to wait for and long enough for a busy machine, and no actor
 /// but the story.
@@ -141,6 +146,15 @@ impl Lab {
         log
     }
 
+    /// The leader as the controller has it, if it lives.
+    pub(crate) fn live_leader(&mut self, partition: &str) -> Outcome<Option<i32>> {
+        let (topic, number) = partition_of(partition)?;
+        let log = self.metadata();
+        let record = log.partitions.get(&(topic.to_string(), number));
+        let leader = record.map(|record| record.leader).filter(|leader| *leader > 0);
+        Ok(leader.filter(|leader| self.processes.state(*leader) == "up"))
+    }
+
     /// A live broker that hears of the controllers.
     fn any(&mut self) -> Outcome<i32> {
         let brokers = self.processes.plan.brokers.clone();
@@ -202,7 +216,9 @@ impl Lab {
             | Act::Unregister { .. }
             | Act::Config { .. } => {
                 let answer = asking::answer(self.any_port()?, act).await?;
-                self.learn_partitions(act).await?;
+                if let Some(request) = lab::tool::request(act) {
+                    self.learn_partitions(&request).await?;
+                }
                 return answer.ok_or_else(|| LabError(format!("the lab does not ask for {act:?}")));
             }
             Act::Tool(tool) => return self.run_tool(tool).await,

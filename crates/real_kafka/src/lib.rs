@@ -2,7 +2,8 @@
 //!
 //! `kafka` fetches Kafka, `processes` runs its nodes, `gate` stands between them and lets requests through one by one,
 //! `request` speaks to them, `tools` runs Kafka's own, `disk` and `metadata_log` read what they wrote. `lab` has them all: it does acts and looks.
-//! `telling` makes acts of a story's lines, `expecting` checks what the story expects, `record` writes
+//! `support` says which stories it can run, `driver` turns their lines into acts,
+//! `expecting` checks what the story expects, `record` writes
 //! recordings, `watching` shows one as it is made. What is compared with what is in the crate `lab`.
 
 #![allow(
@@ -15,6 +16,7 @@ pub mod archives;
 pub mod asking;
 pub mod clients;
 pub mod disk;
+pub mod driver;
 pub mod error;
 pub mod expecting;
 pub mod gate;
@@ -28,6 +30,7 @@ pub mod operating;
 pub mod processes;
 pub mod record;
 pub mod request;
-pub mod telling;
+pub mod support;
+pub mod tape;
 pub mod tools;
 pub mod watching;

@@ -10,14 +10,13 @@ use lab::recording::{Look, Partition, Replica};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use crate::asking::{Reading, fetch, list_offsets, partition_of};
+use crate::asking::{Reading, fetch, list_offsets};
 use crate::disk;
 use crate::error::{LabError, Outcome};
 use crate::gate::dialogue::Exchange;
 use crate::lab::Lab;
+use crate::request::partition_of;
 
-/// Nothing may move for so long before the cluster counts as at rest.
-pub const QUIET: Duration = Duration::from_millis(500);
 /// After links were healed: longer than the longest wait of a node for another attempt to connect, 500 ms and a fifth.
 pub const QUIET_AFTER_HEAL: Duration = Duration::from_millis(1_000);
 /// After a step on held links nothing moves by itself.

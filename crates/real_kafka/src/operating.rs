@@ -1,17 +1,29 @@
-//! Requests of operators that change what the cluster consists of: more partitions, a plan for several of them, a broker less.
+//! The lab's administrative requests, API by API, and what a recording keeps of each answer.
 
 use std::collections::BTreeMap;
 
 use kafka_protocol::messages::alter_partition_reassignments_request::{ReassignablePartition, ReassignableTopic};
 use kafka_protocol::messages::create_partitions_request::{CreatePartitionsAssignment, CreatePartitionsTopic};
-use kafka_protocol::messages::{
-    AlterPartitionReassignmentsRequest, BrokerId, CreatePartitionsRequest, UnregisterBrokerRequest,
+use kafka_protocol::messages::create_topics_request::{
+    CreatableReplicaAssignment, CreatableTopic, CreatableTopicConfig,
 };
+use kafka_protocol::messages::elect_leaders_request::TopicPartitions;
+use kafka_protocol::messages::incremental_alter_configs_request::{AlterConfigsResource, AlterableConfig};
+use kafka_protocol::messages::{
+    AlterPartitionReassignmentsRequest, BrokerId, CreatePartitionsRequest, CreateTopicsRequest, ElectLeadersRequest,
+    IncrementalAlterConfigsRequest, UnregisterBrokerRequest,
+};
+use kafka_protocol::protocol::StrBytes;
 use serde_json::{Map, Value, json};
 
-use crate::asking::{ADMIN_TIMEOUT_MS, message, partition_of};
 use crate::error::{LabError, Outcome};
-use crate::request::{ask, error_name, topic_name};
+use crate::request::{ask, error_name, partition_of, text, topic_name};
+
+const ADMIN_TIMEOUT_MS: i32 = 20_000;
+
+fn message(message: Option<StrBytes>) -> Value {
+    message.map_or(Value::Null, |message| message.to_string().into())
+}
 
 fn ids(brokers: &[i32]) -> Vec<BrokerId> {
     brokers.iter().map(|id| BrokerId(*id)).collect()
@@ -67,4 +79,80 @@ pub async fn unregister(port: u16, broker: i32) -> Outcome<Value> {
     let request = UnregisterBrokerRequest::default().with_broker_id(BrokerId(broker));
     let answer = ask(port, 0, &request).await?;
     Ok(json!({"error": error_name(answer.error_code), "message": message(answer.error_message)}))
+}
+
+pub async fn create_topic(
+    port: u16,
+    topic: &str,
+    assignment: &[Vec<i32>],
+    config: &BTreeMap<String, String>,
+) -> Outcome<Value> {
+    let assignments = assignment.iter().enumerate().map(|(n, brokers)| {
+        CreatableReplicaAssignment::default().with_partition_index(n as i32).with_broker_ids(ids(brokers))
+    });
+    let configs = config
+        .iter()
+        .map(|(name, value)| CreatableTopicConfig::default().with_name(text(name)).with_value(Some(text(value))));
+    let topic = CreatableTopic::default()
+        .with_name(topic_name(topic))
+        .with_num_partitions(-1)
+        .with_replication_factor(-1)
+        .with_assignments(assignments.collect())
+        .with_configs(configs.collect());
+    let request = CreateTopicsRequest::default().with_timeout_ms(ADMIN_TIMEOUT_MS).with_topics(vec![topic]);
+    let answer = ask(port, 7, &request).await?;
+    let topic = answer.topics.first().ok_or_else(|| LabError("an empty answer to CreateTopics".into()))?;
+    Ok(json!({"error": error_name(topic.error_code)}))
+}
+
+pub async fn elect(port: u16, partition: &str, unclean: bool) -> Outcome<Value> {
+    let (topic, number) = partition_of(partition)?;
+    let partitions = TopicPartitions::default().with_topic(topic_name(topic)).with_partitions(vec![number]);
+    let request = ElectLeadersRequest::default()
+        .with_election_type(i8::from(unclean))
+        .with_topic_partitions(Some(vec![partitions]))
+        .with_timeout_ms(ADMIN_TIMEOUT_MS);
+    let answer = ask(port, 2, &request).await?;
+    let part = answer.replica_election_results.first().and_then(|topic| topic.partition_result.first());
+    Ok(match part {
+        Some(part) => json!({"error": error_name(part.error_code), "message": message(part.error_message.clone())}),
+        None => json!({"error": error_name(answer.error_code), "message": null}),
+    })
+}
+
+pub async fn reassign(port: u16, partition: &str, replicas: Option<&[i32]>) -> Outcome<Value> {
+    let (topic, number) = partition_of(partition)?;
+    let replicas = replicas.map(ids);
+    let part = ReassignablePartition::default().with_partition_index(number).with_replicas(replicas);
+    let request = AlterPartitionReassignmentsRequest::default()
+        .with_timeout_ms(ADMIN_TIMEOUT_MS)
+        .with_topics(vec![ReassignableTopic::default().with_name(topic_name(topic)).with_partitions(vec![part])]);
+    let answer = ask(port, 0, &request).await?;
+    let part = answer.responses.first().and_then(|topic| topic.partitions.first());
+    Ok(match part {
+        Some(part) => json!({"error": error_name(part.error_code), "message": message(part.error_message.clone())}),
+        None => json!({"error": error_name(answer.error_code), "message": message(answer.error_message)}),
+    })
+}
+
+const TOPIC: i8 = 2;
+const BROKER: i8 = 4;
+
+pub async fn config(port: u16, topic: Option<&str>, set: &BTreeMap<String, Option<String>>) -> Outcome<Value> {
+    // Operation 0 sets a value, 1 deletes it.
+    let configs = set.iter().map(|(name, value)| {
+        AlterableConfig::default()
+            .with_name(text(name))
+            .with_config_operation(i8::from(value.is_none()))
+            .with_value(value.as_deref().map(text))
+    });
+    let resource = AlterConfigsResource::default()
+        .with_resource_type(if topic.is_some() { TOPIC } else { BROKER })
+        .with_resource_name(text(topic.unwrap_or_default()))
+        .with_configs(configs.collect());
+    let request = IncrementalAlterConfigsRequest::default().with_resources(vec![resource]);
+    let answer = ask(port, 1, &request).await?;
+    let altered = answer.responses.first();
+    let altered = altered.ok_or_else(|| LabError("an empty answer to IncrementalAlterConfigs".into()))?;
+    Ok(json!({"error": error_name(altered.error_code)}))
 }

@@ -5,7 +5,6 @@
 //! by the clock.
 
 use std::collections::BTreeMap;
-use std::time::Instant;
 
 use lab::act::FIRST_CONTROLLER;
 use lab::compare::Comparison;
@@ -17,62 +16,16 @@ use scenario::story::Story;
 use time::OffsetDateTime;
 
 use crate::archives;
+use crate::driver::Driver;
 use crate::error::{Doing, LabError, Outcome};
 use crate::kafka::{Kafka, VERSION};
-use crate::lab::{Lab, properties};
+use crate::lab::{Lab, NO_LAG, properties};
 use crate::processes::Plan;
-use crate::telling::Teller;
-use crate::telling::refusing::{left_out, mistakes_in_comments, refusals};
+use crate::support::{left_out, mistakes_in_comments, refusals};
+use crate::tape::Tape;
 
 /// Of a fresh 4.3.1 cluster.
 const METADATA_VERSION: &str = "4.3-IV0";
-/// A lag time no story lives through.
-pub const NO_LAG: &str = "3600000";
-
-/// A recording being made.
-#[derive(Debug)]
-pub struct Tape {
-    lines: Vec<Line>,
-    number: u32,
-    begun: Instant,
-    watch: Option<fn(&Line)>,
-}
-
-impl Tape {
-    fn new(watch: Option<fn(&Line)>) -> Self {
-        Tape { watch, lines: Vec::new(), number: 0, begun: Instant::now() }
-    }
-
-    /// The number of the next act or wait.
-    pub fn count_on(&mut self) -> u32 {
-        self.number += 1;
-        self.number
-    }
-
-    pub fn number(&self) -> u32 {
-        self.number
-    }
-
-    pub fn begun(&self) -> Instant {
-        self.begun
-    }
-
-    pub fn ms(&self) -> u64 {
-        self.begun.elapsed().as_millis() as u64
-    }
-
-    pub fn lines(&self) -> &[Line] {
-        &self.lines
-    }
-
-    pub fn write(&mut self, line: Line) {
-        if let Some(watch) = self.watch {
-            watch(&line);
-        }
-        self.lines.push(line);
-    }
-}
-
 /// `# Lab: controllers=3 name=value …`
 fn head(text: &str) -> BTreeMap<String, String> {
     let lines = text.lines().filter_map(|line| line.trim().strip_prefix("# Lab:"));
@@ -141,8 +94,8 @@ pub async fn kafka() -> Outcome<Kafka> {
     Ok(kafka)
 }
 
-/// A story that the lab can tell; or every mistake in it, or everything that the lab cannot do, at once.
-pub fn told(name: &str, text: &str) -> Outcome<Story> {
+/// Parses a story for the lab. The error lists all its mistakes, or all lines that the lab cannot run.
+pub fn runnable_story(name: &str, text: &str) -> Outcome<Story> {
     let mistakes: Vec<String> = Story::mistakes(text).iter().map(ToString::to_string).collect();
     let mistakes = [mistakes, mistakes_in_comments(text)].concat();
     if !mistakes.is_empty() {
@@ -168,7 +121,7 @@ pub async fn record(kafka: &Kafka, name: &str, text: &str) -> Outcome<Recording>
 
 /// The same, and shows each line as it is written.
 pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option<fn(&Line)>) -> Outcome<Recording> {
-    let story = told(name, text)?;
+    let story = runnable_story(name, text)?;
     let cluster = story.lines.iter().find_map(|line| match &line.command {
         Command::Cluster(cluster) => Some(cluster),
         _ => None,
@@ -184,8 +137,8 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         let ms = tape.ms();
         eprintln!("ready after {}.{} s", ms / 1000, ms % 1000 / 100);
     }
-    let told = Teller::new(&mut lab, &mut tape, &story).tell(&story, text).await;
-    told.map_err(|error| LabError(format!("{name}, {error}")))?;
+    let result = Driver::new(&mut lab, &mut tape, &story).run(&story, text).await;
+    result.map_err(|error| LabError(format!("{name}, {error}")))?;
     tape.write(Line::End(End { ms: tape.ms(), again_under_load: None }));
     let header = Header {
         format: FORMAT,
@@ -200,7 +153,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
         left_out: left_out(&story),
         properties: plan.properties,
     };
-    Ok(Recording { header, lines: tape.lines })
+    Ok(Recording { header, lines: tape.lines().to_vec() })
 }
 
 /// Writes into a recording what differed when its story was recorded again under load.

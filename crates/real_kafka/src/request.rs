@@ -87,6 +87,12 @@ pub fn error_name(code: i16) -> String {
     name
 }
 
+/// `orders.placed-0` → `orders.placed`, 0.
+pub fn partition_of(name: &str) -> Outcome<(&str, i32)> {
+    let found = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse().ok()?)));
+    found.ok_or_else(|| LabError(format!("{name} is no partition")))
+}
+
 pub fn text(text: &str) -> StrBytes {
     StrBytes::from_string(text.to_string())
 }

@@ -6,9 +6,10 @@
 
 use std::process::Stdio;
 
-use lab::act::Act;
-use lab::tool::{Tool, request};
+use lab::act::Tool;
+use lab::tool::{Invocation, grown_topic};
 use replication::base::id::BrokerId;
+use replication::message::Request;
 use scenario::printed::admin;
 use serde_json::{Value, json};
 
@@ -32,14 +33,16 @@ fn class(script: &str) -> Option<&'static str> {
 impl Lab {
     /// Runs a tool; what it changed is there when it has ended.
     pub async fn run_tool(&mut self, tool: &Tool) -> Outcome<Value> {
-        let command = self.command(tool)?;
+        let unknown = || LabError(format!("no tool of Kafka does {tool:?}"));
+        let invocation = tool.invocation(self.partitions.iter()).ok_or_else(unknown)?;
+        let command = self.command(&invocation).ok_or_else(unknown)?;
         let port = self.any_port()?;
-        for (name, text) in tool.files() {
+        if let Some((name, text)) = invocation.file() {
             std::fs::write(self.processes.folder.join(name), text).doing(name)?;
         }
         let (output, exit) = self.processes.run(&command, port).await?;
-        if let Tool::Ask { act } = tool {
-            self.learn_partitions(act).await?;
+        if let Invocation::Change { request, .. } = &invocation {
+            self.learn_partitions(request).await?;
         }
         let folder = self.processes.folder.display().to_string();
         let kept = output.lines().filter(|line| !is_frame(line));
@@ -48,29 +51,24 @@ impl Lab {
     }
 
     /// The command, as the console shows it.
-    fn command(&mut self, tool: &Tool) -> Outcome<String> {
-        let Tool::Ask { act } = tool else {
-            let command = tool.printed().and_then(|printed| printed.looking_command());
-            return command.ok_or_else(|| LabError(format!("no command for {tool:?}")));
+    fn command(&mut self, invocation: &Invocation) -> Option<String> {
+        let (request, additional) = match invocation {
+            Invocation::Query(tool) => return tool.looking_command(),
+            Invocation::Change { request, additional } => (request, *additional),
         };
         let log = self.metadata();
-        let grown = match &**act {
-            Act::CreatePartitions { topic, .. } => topic.as_str(),
-            _ => "",
-        };
+        let grown = grown_topic(request).unwrap_or_default();
         let of_topic = log.partitions.iter().filter(|((topic, _), _)| topic == grown);
         let assigned: Vec<Vec<BrokerId>> =
             of_topic.map(|(_, partition)| partition.replicas.iter().copied().map(BrokerId).collect()).collect();
         let moving =
             log.partitions.values().any(|partition| !(partition.adding.is_empty() && partition.removing.is_empty()));
-        let additional = !matches!(**act, Act::ReassignPlan { additional: false, .. });
-        let command = request(act).and_then(|request| admin::command(&request, &assigned, moving && additional));
-        command.ok_or_else(|| LabError(format!("no tool does {act:?}")))
+        admin::command(request, &assigned, moving && additional)
     }
 
-    /// Waits for the partitions that an act has made.
-    pub(crate) async fn learn_partitions(&mut self, act: &Act) -> Outcome<()> {
-        let (Act::CreateTopic { topic, .. } | Act::CreatePartitions { topic, .. }) = act else {
+    /// Waits for the partitions that a request has created.
+    pub(crate) async fn learn_partitions(&mut self, request: &Request) -> Outcome<()> {
+        let Some(topic) = grown_topic(request) else {
             return Ok(());
         };
         let log = self.metadata();

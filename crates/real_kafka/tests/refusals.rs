@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use real_kafka::record::told;
-use real_kafka::telling::refusing::{left_out, refusals};
+use real_kafka::record::runnable_story;
+use real_kafka::support::{left_out, refusals};
+use scenario::language::command::Lab;
 use scenario::language::registry::find;
 use scenario::story::Story;
 
@@ -31,7 +32,7 @@ fn the_grammar_says_of_a_real_cluster_what_the_lab_does() {
             let spec = find(words.next().unwrap_or_default(), words.next()).expect("a command of the language");
             let is_refused = refused.iter().any(|told| told.contains(&format!(", {}: ", line.text)));
             let is_not_done = is_refused || left_out.contains(&line.text);
-            let entry = found.entry(spec.name).or_insert((spec.lab, 0, 0));
+            let entry = found.entry(spec.name).or_insert((spec.lab == Lab::Runs, 0, 0));
             *(if is_not_done { &mut entry.2 } else { &mut entry.1 }) += 1;
         }
     }
@@ -53,7 +54,7 @@ fn everything_the_lab_cannot_do_is_said_at_once() {
                 step app>b1\n\
                 request fetch b1 u-0 offset=0 reader=debugging as=r\n\
                 power-loss b1\n";
-    let Err(refused) = told("much", text) else {
+    let Err(refused) = runnable_story("much", text) else {
         panic!("a story that is refused");
     };
     let lines: Vec<&str> = refused.0.lines().skip(1).collect();
@@ -62,7 +63,7 @@ fn everything_the_lab_cannot_do_is_said_at_once() {
         "  line 6, produce u value=x from=app: produce without key",
         "  line 8, step app>b1: a client's connection",
         "  line 9, request fetch b1 u-0 offset=0 reader=debugging as=r: request fetch reader=debugging",
-        "  line 10, power-loss b1: power-loss",
+        "  line 10, power-loss b1: a process can be killed",
     ];
     assert_eq!(lines.len(), begin.len(), "{refused}");
     for (line, begin) in lines.iter().zip(begin) {
@@ -73,7 +74,7 @@ fn everything_the_lab_cannot_do_is_said_at_once() {
 #[test]
 fn every_mistake_of_a_story_has_its_place() {
     let text = "# Mistakes.\ncluster brokers=3\ntopic t assignment=1,2,3\ncrash b9\nexpect t-0 leadr=1\n# Act: {\"do\":\"crush\"}\n";
-    let Err(mistakes) = told("mine", text) else {
+    let Err(mistakes) = runnable_story("mine", text) else {
         panic!("a story with mistakes");
     };
     let lines: Vec<&str> = mistakes.0.lines().collect();

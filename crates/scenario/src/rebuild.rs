@@ -5,7 +5,7 @@
 
 use replication::base::config::{Acks, ProducerConfig};
 
-use crate::language::command::{Command, ConfigOf, Line};
+use crate::language::command::{Command, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
 use crate::language::token::{in_quotes, tokens};
@@ -105,7 +105,7 @@ fn place_of_process(lines: &[Option<Line>], cluster: usize, whose: &str) -> Plac
     let head = lines.iter().enumerate().skip(cluster + 1);
     let mut head = head.map_while(|(at, line)| match line.as_ref().map(|line| &line.command) {
         None => Some((at, false)),
-        Some(Command::Config { of: ConfigOf::Process(name), .. }) => Some((at, name.to_string() == whose)),
+        Some(Command::Configure { process: name, .. }) => Some((at, name.to_string() == whose)),
         Some(_) => None,
     });
     match head.find(|(_, is_it)| *is_it) {

@@ -2,7 +2,9 @@
 //! appears in the page's menus, and in what its editor proposes, by its line in that registry alone.
 
 use replication::base::config::Setting;
-use scenario::language::registry::{Arg, COMMANDS, Group, Need, Spec};
+use scenario::language::command::Group;
+use scenario::language::registry::COMMANDS;
+use scenario::language::spec::{Arg, Need, Spec};
 use scenario::language::value::{Kind, PURPOSES};
 use serde::Serialize;
 

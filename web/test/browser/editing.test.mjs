@@ -66,7 +66,7 @@ test('a setting that is read at the start makes the run anew, at the same time; 
     await lag.press('Enter');
     await dialog(page)
       .getByRole('alert')
-      .getByText('0 is out of bounds; a number of milliseconds from 1 is right here.')
+      .getByText('0 is out of bounds; expected a number of milliseconds from 1.')
       .waitFor();
     assert.equal(await lag.inputValue(), '0');
     await lag.fill('10000');

@@ -102,10 +102,10 @@ impl Replay {
     /// What the controller is asked.
     fn administer(&mut self, act: &Act) -> Outcome<Value> {
         let request = tool::request(act).ok_or_else(|| Unsupported(act.name()))?;
-        let Some(response) = self.ask(self.controller, request) else {
+        let Some(response) = self.ask(self.controller, request.clone()) else {
             return Ok(disconnected());
         };
-        self.learn_partitions(act);
+        self.learn_partitions(&request);
         let (error, message) = match response {
             Response::CreateTopics(created) => return Ok(json!({"error": created.topics[0].error.name()})),
             Response::AlterConfigs(altered) => return Ok(json!({"error": altered.error.name()})),
@@ -132,9 +132,9 @@ impl Replay {
         Ok(json!({"error": error.name(), "message": message}))
     }
 
-    /// Names the partitions that an act has made.
-    pub(super) fn learn_partitions(&mut self, act: &Act) {
-        let (Act::CreateTopic { topic, .. } | Act::CreatePartitions { topic, .. }) = act else {
+    /// Names the partitions that a request has created.
+    pub(super) fn learn_partitions(&mut self, request: &Request) {
+        let Some(topic) = tool::grown_topic(request) else {
             return;
         };
         self.settle();

@@ -1,20 +1,61 @@
-//! One line of a story, understood: what the runner carries out.
+//! A parsed line of a story: what the runner carries out.
 
 use replication::base::config::Acks;
 use replication::base::config::{BrokerConfig, ConsumerConfig, ControllerConfig, Isolation, ProducerConfig};
 use replication::base::id::ProducerIdAndEpoch;
 use replication::base::rule::Rule;
 use replication::log::record_batch::EndTransactionMarker;
-use replication::message::admin::ElectionType;
+use replication::message::Request;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
 
 use simulation::feed::numbered;
 
 use super::condition::Condition;
-use super::registry::Group;
 use super::value::{At, LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
+
+/// Chapters of the grammar.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Group {
+    SetUp,
+    Clients,
+    Processes,
+    Connections,
+    Administration,
+    Time,
+    Narration,
+    Checking,
+}
+
+impl Group {
+    /// Lines of this chapter do something to the cluster, beyond letting time pass.
+    pub fn acts(self) -> bool {
+        !matches!(self, Group::Time | Group::Narration | Group::Checking)
+    }
+
+    pub const ALL: &[(Group, &str)] = &[
+        (Group::SetUp, "Setting up"),
+        (Group::Clients, "Producing and consuming"),
+        (Group::Processes, "Processes and disks"),
+        (Group::Connections, "Connections"),
+        (Group::Administration, "Administration"),
+        (Group::Time, "Time"),
+        (Group::Narration, "Narration"),
+        (Group::Checking, "Checking"),
+    ];
+}
+
+/// What the lab does with a command on a real cluster.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Lab {
+    /// It runs the command; single forms of it may still be refused.
+    Runs,
+    /// It runs the story without the line, and says so in the recording.
+    Skips,
+    /// It refuses the story, for this reason.
+    Refuses(&'static str),
+}
 
 /// A command with its place in the text.
 #[derive(Clone, PartialEq, Debug)]
@@ -24,24 +65,14 @@ pub struct Line {
     /// As it was written, without comment and outer blanks.
     pub text: String,
     pub group: Group,
+    pub lab: Lab,
     pub command: Command,
 }
 
 #[derive(Clone, PartialEq, Debug)]
 pub enum Command {
     Cluster(Box<ClusterLine>),
-    Topic {
-        name: String,
-        placement: TopicPlacement,
-        configs: Vec<(String, String)>,
-        asked: Asked,
-    },
-    CreatePartitions {
-        topic: String,
-        count: i32,
-        assignment: Option<Vec<Vec<i32>>>,
-        asked: Asked,
-    },
+    Admin(AdminRequest),
     Producer {
         name: String,
         config: Box<ProducerConfig>,
@@ -110,27 +141,10 @@ pub enum Command {
     },
     Lose(LinksName),
     Reset(LinksName),
-    Elect {
-        election: ElectionType,
-        partition: Option<PartitionName>,
-        asked: Asked,
-    },
-    Reassign {
-        /// Where each partition shall be; `None` cancels what is under way.
-        plan: Vec<(PartitionName, Option<Vec<i32>>)>,
-        /// Also while another reassignment is under way.
-        additional: bool,
-        allow_replication_factor_change: bool,
-        asked: Asked,
-    },
-    Unregister {
-        broker: NodeName,
-        asked: Asked,
-    },
-    Config {
-        of: ConfigOf,
+    /// Changes static settings of one running process.
+    Configure {
+        process: NodeName,
         settings: Vec<(String, String)>,
-        asked: Asked,
     },
     Rule {
         rule: Rule,
@@ -167,8 +181,17 @@ pub enum Command {
     TraceAll,
 }
 
-/// The name by which one can ask about the controller's answer, if the line gives one.
-pub type Asked = Option<String>;
+/// An administrator's request to the controller.
+#[derive(Clone, PartialEq, Debug)]
+pub struct AdminRequest {
+    pub request: Request,
+    /// What it does, for error messages: "creating the topic".
+    pub action: &'static str,
+    /// The name by which `expect` and `print` refer to the answer. Only a named request may fail during set-up.
+    pub name: Option<String>,
+    /// `--additional` of kafka-reassign-partitions: without it the tool refuses to start a second reassignment.
+    pub additional: bool,
+}
 
 /// The cluster and its static configuration.
 #[derive(Clone, PartialEq, Debug)]
@@ -179,16 +202,6 @@ pub struct ClusterLine {
     pub seed: u64,
     pub broker: BrokerConfig,
     pub controller: ControllerConfig,
-}
-
-#[derive(Clone, PartialEq, Debug)]
-pub enum TopicPlacement {
-    Assignment(Vec<Vec<i32>>),
-    /// Left to the controller; -1 is its default.
-    Automatic {
-        partitions: i32,
-        replication_factor: i32,
-    },
 }
 
 /// A client that a line may introduce.
@@ -275,16 +288,6 @@ pub enum RawRequest {
         epoch: Option<i32>,
         isolation: Isolation,
     },
-}
-
-/// Whose settings.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub enum ConfigOf {
-    Topic(String),
-    /// The cluster-wide default of topic settings.
-    Cluster,
-    /// Static settings of one process. It reads them as it goes on.
-    Process(NodeName),
 }
 
 /// When a rolling restart goes on to the next broker.

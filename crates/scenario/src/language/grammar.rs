@@ -4,10 +4,12 @@ use std::fmt::Write;
 
 use replication::base::rule::Rule;
 
+use super::command::{Group, Lab};
 use super::condition::{FactKind, SUBJECTS};
 use super::error::Code;
 use super::limits;
-use super::registry::{Arg, COMMANDS, Extra, Group, Need, Spec};
+use super::registry::COMMANDS;
+use super::spec::{Arg, Extra, Need, Spec};
 
 /// `crash PROCESS`, `run until SUBJECT fact=… [max=…]`
 pub fn usage(spec: &Spec) -> String {
@@ -77,7 +79,8 @@ pub fn page() -> String {
                 let default = if setting.default.is_empty() { "empty" } else { setting.default };
                 let _ = writeln!(out, "- `{}` (default {default}): {}", setting.name, setting.meaning);
             }
-            let lab = if spec.lab { "The lab does it on a real cluster." } else { "The lab does not do it." };
+            let lab =
+                if spec.lab == Lab::Runs { "The lab does it on a real cluster." } else { "The lab does not do it." };
             let menus: Vec<String> =
                 spec.menu.iter().map(|(of, label)| format!("of a {}: “{label}”", of.name())).collect();
             let menus = match menus.is_empty() {

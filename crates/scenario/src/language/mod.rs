@@ -1,9 +1,8 @@
 //! The story language: from text to commands, with names checked and every mistake placed.
 //!
 //! `registry` is the table of commands; `token` cuts a line into words, `parse` gives each word its argument, `value` reads
-//! it, `build` makes the command. `declared` is what the story has named so far. `grammar` writes the one page about it all.
+//! it, the command's `spec` builds it. `declared` is what the story has named so far. `grammar` writes the one page about it all.
 
-mod build;
 pub mod command;
 pub mod condition;
 pub mod declared;
@@ -12,6 +11,7 @@ pub mod grammar;
 pub mod limits;
 mod parse;
 pub mod registry;
+pub mod spec;
 pub(crate) mod spelling;
 pub mod suggest;
 pub(crate) mod token;

@@ -1,44 +1,15 @@
 //! From text to commands, line by line, checking names as it goes.
 
 use super::command::Line;
-use super::condition::Condition;
 use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
 use super::limits;
-use super::registry::{COMMANDS, Extra, Need, Spec, find};
+use super::registry::{COMMANDS, find};
+use super::spec::{Args, Extra, Need, Spec};
 use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
-use super::value::{At, Value, quoted};
-
-/// The arguments of one line, read by kind. A command takes them by the names its registry entry gives them.
-#[derive(Debug)]
-pub struct Args<'a> {
-    /// Where the command begins.
-    pub at: At,
-    pub command: &'static Spec,
-    values: Vec<(&'static str, Value, At)>,
-    /// `key=value`s beyond the command's own: key, value, place of each.
-    pub extra: Vec<(String, String, At, At)>,
-    pub declared: &'a mut Declared,
-}
-
-impl Args<'_> {
-    /// Takes an argument with its place. It may be missing only if the registry says so.
-    pub fn take(&mut self, name: &str) -> Option<(Value, At)> {
-        let place = self.values.iter().position(|(given, ..)| *given == name)?;
-        let (_, value, at) = self.values.remove(place);
-        Some((value, at))
-    }
-
-    /// The condition this line states.
-    pub fn condition(&mut self) -> Result<Condition, StoryError> {
-        let Some((Value::Text(subject), at)) = self.take("subject") else {
-            unreachable!("a condition has a subject");
-        };
-        Condition::read((&subject, at), &self.extra, self.declared)
-    }
-}
+use super::value::{At, quoted};
 
 /// Reads one line. `None` if there is nothing on it. What it declares is declared afterwards.
 pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<Line>, StoryError> {
@@ -75,7 +46,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
     } else {
         arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
     };
-    Ok(Some(Line { at, text, group: spec.group, command }))
+    Ok(Some(Line { at, text, group: spec.group, lab: spec.lab, command }))
 }
 
 /// The command that the words begin with, and its arguments in clean spelling.

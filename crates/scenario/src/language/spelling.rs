@@ -7,7 +7,7 @@ use replication::base::config;
 
 use super::condition::{FactKind, SUBJECTS, Subject};
 use super::declared::Declared;
-use super::registry::{Extra, Need, Spec};
+use super::spec::{Extra, Need, Spec};
 use super::token::{Token, is_invisible};
 use super::value::{Kind, duration};
 

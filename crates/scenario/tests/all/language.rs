@@ -165,7 +165,7 @@ fn sentences_say_what_would_be_right() {
 }
 
 #[test]
-fn every_command_is_read() {
+fn commands_parse_with_their_optional_arguments() {
     let lines = "\
         trace all\n\
         produce orders.placed k1 acks=1\n\
@@ -202,9 +202,16 @@ fn every_command_is_read() {
         reassign list\nreassign generate orders.placed brokers=3,1,2\nreassign verify orders.placed-0=2,3\nreassign cancel orders.placed-0 orders.placed-1\nunregister b3\n\
         get-offsets\nget-offsets orders.placed-3 time=-2\nexpect printed \"orders.placed:3:0\" \"a\\tb\"\n";
     let story = Story::parse(&format!("{WORLD}{lines}")).unwrap_or_else(|error| panic!("{error}"));
-    let texts: Vec<&str> = story.lines.iter().map(|line| line.text.as_str()).collect();
-    for spec in COMMANDS {
-        assert!(texts.iter().any(|text| text.starts_with(spec.name)), "{} is not in the test", spec.name);
+    assert_eq!(story.lines.len(), WORLD.lines().count() + lines.lines().count());
+}
+
+#[test]
+fn every_command_has_an_example_that_parses() {
+    let world = "cluster brokers=3\ntopic orders partitions=2\nproducer shop\nconsumer reporting\nsay start Start\n";
+    for spec in COMMANDS.iter() {
+        assert!(spec.example.starts_with(spec.name), "{}", spec.name);
+        let before = if spec.name == "cluster" { "" } else { world };
+        Story::parse(&format!("{before}{}", spec.example)).unwrap_or_else(|error| panic!("{}: {error}", spec.example));
     }
 }
 

@@ -1,33 +1,21 @@
-//! What the lab does not do of a story, with the reason: said of all lines at once, before anything is started.
+//! Which lines of a story the lab cannot run, and why. All are reported together, before any process starts.
 
 use std::collections::BTreeMap;
 
 use lab::act::Act;
 use lab::recording::Want;
 use replication::message::Purpose as ModelPurpose;
-use scenario::language::command::{Command, ConfigOf, RawRequest, TopicPlacement};
+use replication::message::Request;
+use replication::message::admin::{CreatableTopic, Placement};
+use scenario::language::command::{AdminRequest, Command, Lab, Line, RawRequest};
 use scenario::language::value::{LinksName, NodeName};
 use scenario::printed::Tool;
-use scenario::printed::topics::Described;
 use scenario::story::Story;
 
-/// The same description without filters, of which the controller is asked.
-pub(super) fn plain(described: &Described) -> Described {
-    Described { topic: described.topic.clone(), ..Described::default() }
-}
-
-/// Why the lab does not do a command, or None if it does.
-pub fn refusal(command: &Command) -> Option<&'static str> {
+/// Why the lab cannot run this form of a command that it otherwise runs.
+fn refused_form(command: &Command) -> Option<&'static str> {
     Some(match command {
-        Command::PowerLoss(_) => "power-loss: a process can be killed, but what the page cache holds survives it",
-        Command::LoseDisk(_) => "lose-disk: the lab has no disk that could fail under a running broker",
-        Command::SlowDisk { .. } => "slow-disk: the lab has no disk that it could slow down",
-        Command::Slow { .. } => "slow: the gate holds or passes; a latency would be real time, which is not compared",
-        Command::Retention { .. } => "retention: Kafka deletes by age and size, not at a named offset",
-        Command::Rate { .. } => "rate: records per second are real time, which is not compared",
-        Command::RunTo { .. } => "run to: a moment of the model's time means nothing to real processes",
-        Command::TraceAll => "trace all: real processes do not say what they decide",
-        Command::Topic { placement: TopicPlacement::Automatic { .. }, .. } => {
+        _ if created_topic(command).is_some_and(|topic| matches!(topic.placement, Placement::Automatic { .. })) => {
             "topic without assignment=: the controller places replicas by chance"
         }
         Command::Produce(produce) if produce.every.is_some() => {
@@ -35,12 +23,6 @@ pub fn refusal(command: &Command) -> Option<&'static str> {
         }
         Command::Print(Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) => {
             "print: the lab's clients are small ones of its own, not Kafka's console"
-        }
-        Command::ExpectPrinted(_) => {
-            "expect printed: topic ids, times and what else differs between clusters is part of it"
-        }
-        Command::Config { of: ConfigOf::Process(_), .. } => {
-            "config process: a real process reads its static settings when it starts"
         }
         Command::Request { request, .. } => return refusal_of_request(request),
         Command::Cut(links)
@@ -60,9 +42,6 @@ pub fn refusal(command: &Command) -> Option<&'static str> {
 
 fn refusal_of_request(request: &RawRequest) -> Option<&'static str> {
     Some(match request {
-        RawRequest::WriteTxnMarkers { .. } => {
-            "request write-txn-markers: brokers take markers from a transaction coordinator only"
-        }
         RawRequest::Produce { corrupt: true, .. } => "request produce corrupt=true: the lab's batches are whole",
         RawRequest::Produce { transactional: true, .. } => {
             "request produce transactional=true: the lab has no transaction coordinator"
@@ -86,14 +65,21 @@ fn of_client(links: &LinksName) -> bool {
     }
 }
 
-/// A rule is switched off to show what would happen without it; the lab tells such a story with all of Kafka's rules, and says so.
-pub(super) fn is_left_out(command: &Command) -> bool {
-    matches!(command, Command::Rule { .. } | Command::ExpectFinding(_))
+fn created_topic(command: &Command) -> Option<&CreatableTopic> {
+    match command {
+        Command::Admin(AdminRequest { request: Request::CreateTopics(request), .. }) => request.topics.first(),
+        _ => None,
+    }
+}
+
+/// Kafka's safety rules cannot be switched off: the lab runs such a story with all of them, and says so.
+pub(crate) fn is_left_out(line: &Line) -> bool {
+    line.lab == Lab::Skips
 }
 
 /// What the lab leaves out of a story.
 pub fn left_out(story: &Story) -> Vec<String> {
-    story.lines.iter().filter(|line| is_left_out(&line.command)).map(|line| line.text.clone()).collect()
+    story.lines.iter().filter(|line| is_left_out(line)).map(|line| line.text.clone()).collect()
 }
 
 /// Every line of a story that the lab cannot do, with the reason.
@@ -101,7 +87,9 @@ pub fn refusals(story: &Story) -> Vec<String> {
     let mut partitions: BTreeMap<&str, usize> = BTreeMap::new();
     let mut refused = Vec::new();
     for line in &story.lines {
-        if let Command::Topic { name, placement: TopicPlacement::Assignment(assignment), .. } = &line.command {
+        if let Some(CreatableTopic { name, placement: Placement::Assignment(assignment), .. }) =
+            created_topic(&line.command)
+        {
             partitions.insert(name, assignment.len());
         }
         let by_chance = match &line.command {
@@ -113,7 +101,11 @@ pub fn refusals(story: &Story) -> Vec<String> {
             }
             _ => None,
         };
-        if let Some(why) = refusal(&line.command).or(by_chance) {
+        let refusal = match line.lab {
+            Lab::Refuses(why) => Some(why),
+            Lab::Runs | Lab::Skips => refused_form(&line.command).or(by_chance),
+        };
+        if let Some(why) = refusal {
             refused.push(format!("line {}, {}: {why}", line.at.0, line.text));
         }
     }

@@ -1,4 +1,4 @@
-//! Waiting: until a condition holds, until sessions and lag times are over, until nothing moves; then somebody looks.
+//! Waiting: until a condition holds, until sessions and lag times are over, until nothing moves; then a snapshot.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,14 +9,13 @@ use scenario::language::condition::{Condition, Subject, Wanted};
 use scenario::language::value::NodeName;
 use serde_json::{Value, json};
 
-use super::Teller;
-use crate::asking::partition_of;
-use crate::clients;
+use super::{Driver, consuming, producing};
 use crate::error::Outcome;
-use crate::observe::{QUIET, QUIET_AFTER_HEAL, QUIET_AFTER_STEP};
-use crate::record::NO_LAG;
+use crate::lab::{NO_LAG, QUIET};
+use crate::observe::{QUIET_AFTER_HEAL, QUIET_AFTER_STEP};
+use crate::request::partition_of;
 
-impl Teller<'_> {
+impl Driver<'_> {
     pub(super) async fn run_until(&mut self, condition: &Condition) -> Outcome<()> {
         match &condition.subject {
             Subject::Partition(partition) => {
@@ -52,12 +51,12 @@ impl Teller<'_> {
                 }
             }
             // What a controller counts changes when sessions end.
-            Subject::Server(NodeName::Controller(_)) => return self.rest().await,
+            Subject::Server(NodeName::Controller(_)) => return self.settle().await,
             // The session of a dead broker goes on meanwhile.
-            Subject::Producer(name) if self.clients.is_waiting(name) => return self.rest().await,
+            Subject::Producer(name) if self.clients.is_waiting(name) => return self.settle().await,
             _ => {}
         }
-        self.pause().await
+        self.look_if_stable().await
     }
 
     /// Whether the controller can still decide so: not what a broker believes that has not heard of a later decision.
@@ -77,16 +76,16 @@ impl Teller<'_> {
 
     /// Brokers that are down or cut from every controller, and not yet fenced.
     pub(super) fn sessions_running(&mut self) -> Vec<i32> {
-        self.unnoticed(false)
+        self.stale_fencing(false)
     }
 
     /// Brokers that live and reach a controller, and are still fenced.
     fn coming_back(&mut self) -> Vec<i32> {
-        self.unnoticed(true)
+        self.stale_fencing(true)
     }
 
-    /// Brokers that the controller has fenced, or has not, and that are otherwise by now.
-    fn unnoticed(&mut self, fenced: bool) -> Vec<i32> {
+    /// Brokers whose fenced flag has this value and contradicts their availability.
+    fn stale_fencing(&mut self, fenced: bool) -> Vec<i32> {
         let log = self.lab.metadata();
         let mut brokers = self.lab.processes.plan.brokers.clone();
         brokers.retain(|broker| {
@@ -97,15 +96,15 @@ impl Teller<'_> {
     }
 
     /// Lets the cluster come to rest and looks, unless a session is running: then it will not come to rest.
-    pub(super) async fn pause(&mut self) -> Outcome<()> {
+    pub(super) async fn look_if_stable(&mut self) -> Outcome<()> {
         if !self.sessions_running().is_empty() {
             return Ok(());
         }
         self.look(QUIET).await
     }
 
-    /// The same, when sessions have ended.
-    pub(super) async fn rest(&mut self) -> Outcome<()> {
+    /// Waits for sessions and lag times to end, then takes a snapshot.
+    pub(super) async fn settle(&mut self) -> Outcome<()> {
         self.send_batches().await?;
         for broker in self.sessions_running() {
             self.wait(Want::Fenced { broker }).await?;
@@ -156,10 +155,10 @@ impl Teller<'_> {
     }
 
     pub(super) async fn send_batches(&mut self) -> Outcome<()> {
-        clients::send(self, false).await
+        producing::send(self, false).await
     }
 
-    /// At rest clients do what they have to do, and then somebody looks.
+    /// Lets clients retry and read, then records a snapshot of the cluster at rest.
     pub(super) async fn look(&mut self, quiet: Duration) -> Outcome<()> {
         if !self.moved {
             return Ok(());
@@ -171,12 +170,12 @@ impl Teller<'_> {
         };
         if self.clients.have_work(self.lab) {
             self.wait(Want::Rest).await?;
-            clients::collect(self).await?;
-            clients::send(self, true).await?;
+            producing::collect(self).await?;
+            producing::send(self, true).await?;
         }
-        if self.clients.consume() {
+        if self.clients.any_assigned() {
             self.wait(Want::Rest).await?;
-            clients::read(self).await?;
+            consuming::read(self).await?;
         }
         let (n, line) = (self.tape.number(), self.line);
         let begun = self.tape.begun();

@@ -1,0 +1,84 @@
+//! Administrative requests and Kafka's command-line tools.
+
+use std::collections::BTreeSet;
+
+use lab::act::{Act, Tool as LabTool};
+use lab::tool::act_for;
+use scenario::language::command::AdminRequest;
+use scenario::printed::Tool;
+use scenario::printed::topics::Described;
+
+use super::Driver;
+use crate::error::Outcome;
+use crate::lab::QUIET;
+use crate::request::partition_of;
+
+impl Driver<'_> {
+    /// Sends a request over the protocol if the lab has an act for it. Otherwise, and whenever the story prints the result,
+    /// Kafka's own tool sends it.
+    pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> Outcome<()> {
+        let is_printed = admin.name.as_ref().is_some_and(|name| self.printed.contains(name));
+        let Some(act) = act_for(admin) else {
+            self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;
+            return self.look_if_stable().await;
+        };
+        // It is the tool, not the controller, that refuses a second reassignment without --additional.
+        if is_printed || !admin.additional {
+            self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
+        } else {
+            self.answers.extend(admin.name.clone().map(|name| (name, self.tape.number() + 1)));
+            for request in self.single_requests(&act) {
+                self.act(request).await?;
+            }
+        }
+        match act {
+            Act::CreateTopic { .. } => self.look(QUIET).await,
+            Act::CreatePartitions { .. } => self.look_if_stable().await,
+            _ => Ok(()),
+        }
+    }
+
+    /// Requests about one partition each, where possible, so that an answer has one error code.
+    fn single_requests(&self, act: &Act) -> Vec<Act> {
+        match act {
+            Act::Elect { unclean, partition: None } => {
+                let elect = |name: &String| Act::Elect { unclean: *unclean, partition: Some(name.clone()) };
+                self.lab.partitions.iter().map(elect).collect()
+            }
+            Act::ReassignPlan { plan, allow_replication_factor_change: true, .. } if plan.len() == 1 => {
+                plan.clone().into_iter().map(|(partition, replicas)| Act::Reassign { partition, replicas }).collect()
+            }
+            _ => vec![act.clone()],
+        }
+    }
+
+    pub(super) async fn print(&mut self, tool: &Tool, line: &str) -> Outcome<()> {
+        match tool {
+            // Its output was recorded when the tool sent the request.
+            Tool::Answer(_) => Ok(()),
+            Tool::Describe(wanted)
+                if *wanted == (Described { topic: wanted.topic.clone(), ..Described::default() }) =>
+            {
+                self.describe(wanted.topic.as_deref()).await
+            }
+            _ => {
+                self.look_if_stable().await?;
+                self.act(Act::Tool(LabTool::Line { line: line.into(), changes: false })).await.map(drop)
+            }
+        }
+    }
+
+    async fn describe(&mut self, topic: Option<&str>) -> Outcome<()> {
+        self.look_if_stable().await?;
+        let topics: BTreeSet<String> = match topic {
+            Some(one) => [one.to_string()].into(),
+            None => {
+                self.lab.partitions.iter().filter_map(|name| Some(partition_of(name).ok()?.0.to_string())).collect()
+            }
+        };
+        for topic in topics {
+            self.act(Act::Describe { topic }).await?;
+        }
+        Ok(())
+    }
+}

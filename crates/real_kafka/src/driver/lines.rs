@@ -1,0 +1,178 @@
+//! What the lab does for each line of a story. The match is exhaustive, so a new command does not compile without its arm.
+
+use lab::act::Act;
+use lab::recording::Want;
+use scenario::language::command::{Command, Line as StoryLine};
+use scenario::language::value::LinksName;
+use scenario::printed::Tool;
+use scenario::story::Story;
+
+use super::{Driver, consuming};
+use crate::error::{LabError, Outcome};
+use crate::observe::QUIET_AFTER_STEP;
+use crate::support::is_left_out;
+
+/// Longer than Kafka's default session, in µs of the story.
+const SESSION: u64 = 9_000_000;
+
+impl Driver<'_> {
+    /// Runs a story that `support` has accepted, including the acts written in its comments.
+    pub async fn run(&mut self, story: &Story, text: &str) -> Outcome<()> {
+        let at_line = |at: u32, what: &str, error: LabError| LabError(format!("line {at}, {what}: {error}"));
+        let printed = story.lines.iter().filter_map(|line| match &line.command {
+            Command::Print(Tool::Answer(name)) => Some(name.clone()),
+            _ => None,
+        });
+        self.printed = printed.collect();
+        for (at, text) in (1..).zip(text.lines()) {
+            self.line = at;
+            if let Some(done) = self.in_comment(text).await {
+                done.map_err(|error| at_line(at, text, error))?;
+            }
+            let Some(line) = story.lines.iter().find(|line| line.at.0 == at) else {
+                continue;
+            };
+            self.engine.follow(line);
+            if is_left_out(line) {
+                continue;
+            }
+            let result = match &line.command {
+                Command::Expect(condition) => self.expect((line, text), condition).await,
+                _ => self.command(line).await,
+            };
+            result.map_err(|error| at_line(at, &line.text, error))?;
+        }
+        self.settle().await
+    }
+
+    /// `# Act: {…}` and `# Wait: {…}`: what only the lab can do, in a recording's words. None for any other line.
+    async fn in_comment(&mut self, text: &str) -> Option<Outcome<()>> {
+        let comment = text.trim_start().strip_prefix("# ")?;
+        let acting = comment.strip_prefix("Act: ");
+        let json = acting.or_else(|| comment.strip_prefix("Wait: "))?;
+        if let Err(error) = self.send_batches().await {
+            return Some(Err(error));
+        }
+        Some(match acting {
+            Some(_) => match serde_json::from_str::<Act>(json) {
+                Ok(act) => self.act(act).await.map(drop),
+                Err(error) => Err(LabError(error.to_string())),
+            },
+            None => match serde_json::from_str::<Want>(json) {
+                Ok(want) => self.wait(want).await,
+                Err(error) => Err(LabError(error.to_string())),
+            },
+        })
+    }
+
+    async fn command(&mut self, line: &StoryLine) -> Outcome<()> {
+        let command = &line.command;
+        if !matches!(command, Command::Produce(_) | Command::Say { .. } | Command::Focus(_) | Command::Label(_)) {
+            self.send_batches().await?;
+        }
+        match command {
+            Command::Admin(admin) => self.administer(admin, &line.text).await,
+            Command::Producer { name, config } => {
+                self.clients.add_producer(name, config);
+                Ok(())
+            }
+            Command::Consumer { name, config } => {
+                self.clients.add_consumer(name, config);
+                Ok(())
+            }
+            Command::Produce(produce) => self.clients.produce(self.lab, produce),
+            Command::Request { name, to, partition, request } => {
+                self.request(name, to, &partition.to_string(), request).await
+            }
+            Command::Consume { partition, by, from } => {
+                let partition = partition.to_string();
+                consuming::consume(self, &by.name, &partition, *from).await
+            }
+            Command::Commit { partition, by, offset } => {
+                self.clients.commit(by, &partition.to_string(), *offset);
+                Ok(())
+            }
+            Command::Crash(names) => self.on_nodes(names, |node| Act::Crash { node }).await,
+            Command::Stop(names) => self.on_nodes(names, |node| Act::Stop { node }).await,
+            Command::Start(names) => self.on_nodes(names, |node| Act::Start { node }).await,
+            Command::Pause(names) => self.on_nodes(names, |node| Act::Pause { node }).await,
+            Command::Resume(names) => self.on_nodes(names, |node| Act::Resume { node }).await,
+            Command::Roll { brokers, wait, .. } => self.roll(brokers, *wait).await,
+            Command::Isolate(names) => {
+                let mut links = Vec::new();
+                for name in names {
+                    links.extend(self.around(self.node(name)?));
+                }
+                self.cut(links).await
+            }
+            Command::Cut(name) => {
+                let links = self.links(name)?;
+                self.cut(links).await
+            }
+            Command::Heal(name) => {
+                let links = self.links(name)?;
+                self.heal(links).await
+            }
+            Command::Hold(name) => {
+                let links = self.links(name)?;
+                self.held.extend(&links);
+                self.act(Act::Hold { links }).await.map(drop)
+            }
+            Command::Release(name) => {
+                let links = match name {
+                    LinksName::All => std::mem::take(&mut self.held),
+                    _ => self.links(name)?,
+                };
+                self.held.retain(|link| !links.contains(link));
+                self.act(Act::Release { links }).await.map(drop)
+            }
+            Command::Reset(name) => {
+                let links = self.links(name)?;
+                self.act(Act::Reset { links }).await.map(drop)
+            }
+            Command::Lose(name) => {
+                for link in self.links(name)? {
+                    self.act(Act::Lose { link }).await?;
+                }
+                Ok(())
+            }
+            Command::Step { links, count } => {
+                for link in self.links(links)? {
+                    for _ in 0..*count {
+                        self.act(Act::Step { link }).await?;
+                        self.look(QUIET_AFTER_STEP).await?;
+                    }
+                }
+                Ok(())
+            }
+            Command::Print(tool) => self.print(tool, &line.text).await,
+            Command::Run(time) => match *time >= SESSION {
+                true => self.settle().await,
+                false => self.look_if_stable().await,
+            },
+            Command::RunUntil { condition, .. } => self.run_until(condition).await,
+            Command::Settle { .. } => self.settle().await,
+            // The cluster was started from this line.
+            Command::Cluster(_) => Ok(()),
+            // These do nothing to a cluster.
+            Command::Begin
+            | Command::Say { .. }
+            | Command::Focus(_)
+            | Command::Pace(_)
+            | Command::Label(_)
+            | Command::Expect(_) => Ok(()),
+            Command::Rule { .. }
+            | Command::ExpectFinding(_)
+            | Command::ExpectPrinted(_)
+            | Command::Configure { .. }
+            | Command::Rate { .. }
+            | Command::PowerLoss(_)
+            | Command::LoseDisk(_)
+            | Command::Retention { .. }
+            | Command::SlowDisk { .. }
+            | Command::Slow { .. }
+            | Command::RunTo { .. }
+            | Command::TraceAll => Err(LabError("the lab does not do this".into())),
+        }
+    }
+}

@@ -1,0 +1,62 @@
+//! Resolves the connections that a story names, and cuts and heals them.
+
+use lab::act::{Act, FIRST_CONTROLLER, Link, Purpose};
+use replication::message::Purpose as ModelPurpose;
+use scenario::language::value::LinksName;
+
+use super::Driver;
+use crate::error::{LabError, Outcome};
+
+impl Driver<'_> {
+    pub(super) fn around(&self, node: i32) -> Vec<Link> {
+        let others = self.lab.processes.nodes().into_iter().filter(|other| *other != node);
+        let both = |to| Link { from: node, to, purpose: None, both_ways: true };
+        others.map(both).collect()
+    }
+
+    pub(super) fn links(&self, name: &LinksName) -> Outcome<Vec<Link>> {
+        let LinksName::One(link) = name else {
+            return match name {
+                LinksName::Of(name) => Ok(self.around(self.node(name)?)),
+                _ => Ok(self.held.iter().chain(&self.cut).copied().collect()),
+            };
+        };
+        let (from, to) = (self.node(&link.from)?, self.node(&link.to)?);
+        let purpose = match link.purpose {
+            None => None,
+            Some(ModelPurpose::Fetch) => Some(Purpose::Fetch),
+            Some(ModelPurpose::Heartbeat) => Some(Purpose::Heartbeat),
+            Some(ModelPurpose::AlterPartition) => Some(Purpose::AlterPartition),
+            Some(ModelPurpose::Metadata) => Some(Purpose::Metadata),
+            Some(ModelPurpose::Forwarding) => Some(Purpose::Forwarding),
+            Some(ModelPurpose::Client) => return Err(LabError("the gate knows no connections of clients".into())),
+        };
+        let expand = |id: i32| match id >= FIRST_CONTROLLER {
+            true => self.lab.processes.plan.controllers.clone(),
+            false => vec![id],
+        };
+        let mut links = Vec::new();
+        for from in expand(from) {
+            for to in expand(to) {
+                links.push(Link { from, to, purpose, both_ways: link.both_ways });
+            }
+        }
+        Ok(links)
+    }
+
+    pub(super) async fn cut(&mut self, links: Vec<Link>) -> Outcome<()> {
+        self.cut.extend(&links);
+        self.act(Act::Cut { links }).await.map(drop)
+    }
+
+    pub(super) async fn heal(&mut self, links: Vec<Link>) -> Outcome<()> {
+        let same = |a: &Link, b: &Link| {
+            let ends = [(b.from, b.to), (b.to, b.from)];
+            ends.contains(&(a.from, a.to)) && (b.purpose.is_none() || a.purpose == b.purpose)
+        };
+        let healed: Vec<Link> =
+            self.cut.iter().filter(|cut| links.iter().any(|link| same(cut, link))).copied().collect();
+        self.cut.retain(|cut| !healed.contains(cut));
+        self.act(Act::Heal { links: healed }).await.map(drop)
+    }
+}

@@ -1,0 +1,74 @@
+//! Stops, starts and restarts the processes that a story names.
+
+use lab::act::{Act, FIRST_CONTROLLER};
+use lab::recording::Want;
+use scenario::language::command::RollWait;
+use scenario::language::value::NodeName;
+use serde_json::json;
+
+use super::Driver;
+use crate::error::{LabError, Outcome};
+use crate::request::partition_of;
+
+/// Brokers that crash so long apart are fenced in this order: they send a heartbeat five times a second.
+const APART_MS: u32 = 1_000;
+
+impl Driver<'_> {
+    /// A process by its name. With several controllers c1 is the one that leads them.
+    pub(super) fn node(&self, name: &NodeName) -> Outcome<i32> {
+        match name {
+            NodeName::Broker(id) => Ok(*id),
+            NodeName::Controller(_) => Ok(FIRST_CONTROLLER),
+            NodeName::Client(name) => Err(LabError(format!("{name} is no process of the cluster"))),
+        }
+    }
+
+    pub(super) async fn on_nodes(&mut self, names: &[NodeName], make: impl Fn(i32) -> Act) -> Outcome<()> {
+        for name in names {
+            let mut node = self.node(name)?;
+            if node >= FIRST_CONTROLLER && self.lab.processes.plan.controllers.len() > 1 {
+                node = match make(node) {
+                    Act::Crash { .. } | Act::Stop { .. } => self.lab.active_controller().await?,
+                    _ => {
+                        let all = self.lab.processes.plan.controllers.clone();
+                        let live = self.lab.processes.live(&all);
+                        all.into_iter().find(|id| !live.contains(id)).unwrap_or(node)
+                    }
+                };
+            }
+            let act = make(node);
+            if matches!(act, Act::Crash { .. }) && !self.sessions_running().is_empty() {
+                self.wait(Want::Time { for_ms: APART_MS }).await?;
+            }
+            // Whether the one before has joined its ISRs by now would be a race.
+            if self.started && matches!(act, Act::Start { .. }) {
+                self.wait(Want::Rest).await?;
+            }
+            self.act(act).await?;
+        }
+        Ok(())
+    }
+
+    /// Restarts brokers one after another.
+    pub(super) async fn roll(&mut self, brokers: &[NodeName], wait: RollWait) -> Outcome<()> {
+        for name in brokers {
+            let node = self.node(name)?;
+            self.act(Act::Stop { node }).await?;
+            self.look_if_stable().await?;
+            self.act(Act::Start { node }).await?;
+            if wait == RollWait::Isr {
+                for partition in self.lab.partitions.clone() {
+                    let (topic, number) = partition_of(&partition)?;
+                    let key = (topic.to_string(), number);
+                    let replicas = self.lab.metadata().partitions.get(&key).map(|record| record.replicas.clone());
+                    if let Some(replicas) = replicas.filter(|replicas| replicas.contains(&node)) {
+                        let facts = [("isr".to_string(), json!(replicas))].into();
+                        self.wait(Want::Partition { partition, facts }).await?;
+                    }
+                }
+            }
+            self.settle().await?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,150 @@
+//! Sends the batches of the story's producers, one request at a time.
+//!
+//! A batch goes to the leader that the controller has on record. While no leader is up, or after a retriable error, it waits
+//! until the cluster is next at rest. With acks=0 it goes to the leader the producer last knew, until a broker closes the
+//! connection. An idempotent producer bumps its epoch after a sequence gap that no retry can fill.
+
+use lab::act::Act;
+use serde_json::Value;
+
+use super::{Driver, PATIENCE_MS};
+use crate::asking::init_producer_id;
+use crate::error::Outcome;
+
+/// `request.timeout.ms`: how long the broker parks acks=all.
+const TIMEOUT_MS: i32 = 30_000;
+/// Errors at which a Java producer tries again. Source: errors that extend RetriableException.
+const RETRIABLE: [&str; 5] = [
+    "NOT_LEADER_OR_FOLLOWER",
+    "NOT_ENOUGH_REPLICAS",
+    "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
+    "REQUEST_TIMED_OUT",
+    "DISCONNECTED",
+];
+
+/// Sends every batch that can go now, in order; one that has to be tried again holds up the later ones of its partition, and
+/// is tried only `again` if asked for, which is at rest.
+pub async fn send(driver: &mut Driver<'_>, again: bool) -> Outcome<()> {
+    let names: Vec<String> = driver.clients.producers.keys().cloned().collect();
+    for name in names {
+        let mut held_up: Vec<String> = Vec::new();
+        let mut at = 0;
+        while let Some(batch) = driver.clients.producers[&name].batches.get(at) {
+            if batch.open.is_some() || held_up.contains(&batch.partition) || batch.tried && !again {
+                held_up.extend((batch.tried && batch.open.is_none()).then(|| batch.partition.clone()));
+                at += 1;
+                continue;
+            }
+            let partition = batch.partition.clone();
+            let Some(leader) = leader_for(driver, &name, &partition)? else {
+                held_up.push(partition);
+                at += 1;
+                continue;
+            };
+            match send_one(driver, &name, at, leader).await? {
+                true => {}
+                false => {
+                    if driver.clients.producers[&name].batches[at].open.is_none() {
+                        held_up.push(partition);
+                    }
+                    at += 1;
+                }
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The broker that a producer sends to.
+fn leader_for(driver: &mut Driver<'_>, name: &str, partition: &str) -> Outcome<Option<i32>> {
+    let producer = &driver.clients.producers[name];
+    let (acks, believed) = (producer.acks, producer.believed.get(partition).copied());
+    if let Some(broker) = believed.filter(|broker| acks == 0 && driver.lab.processes.state(*broker) == "up") {
+        return Ok(Some(broker));
+    }
+    let leader = driver.lab.live_leader(partition)?;
+    if let Some(leader) = leader {
+        let producer = driver.clients.producers.get_mut(name).expect("it exists");
+        producer.believed.insert(partition.into(), leader);
+    }
+    Ok(leader)
+}
+
+/// Sends one batch; true if that is the end of it.
+async fn send_one(driver: &mut Driver<'_>, name: &str, at: usize, leader: i32) -> Outcome<bool> {
+    let needs_id = {
+        let producer = &driver.clients.producers[name];
+        producer.idempotent && producer.id.is_none()
+    };
+    if needs_id {
+        let port = driver.lab.processes.client_port(leader);
+        let id = init_producer_id(port).await?;
+        driver.clients.producers.get_mut(name).expect("it exists").id = Some(id);
+    }
+    let producer = driver.clients.producers.get_mut(name).expect("it exists");
+    producer.number(at);
+    let batch = &producer.batches[at];
+    let act = Act::Produce {
+        partition: batch.partition.clone(),
+        to: leader,
+        acks: batch.acks,
+        records: batch.records.clone(),
+        timeout_ms: TIMEOUT_MS,
+        patience_ms: PATIENCE_MS,
+        numbered: batch.numbered,
+    };
+    let result = driver.act(act).await?;
+    let n = driver.tape.number();
+    Ok(handle_answer(driver, name, at, n, &result))
+}
+
+/// What becomes of a batch by an answer; true if it is done with.
+fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result: &Value) -> bool {
+    let producer = driver.clients.producers.get_mut(name).expect("it exists");
+    if result["open"] == true {
+        producer.batches[at].open = Some(n);
+        return false;
+    }
+    producer.batches[at].open = None;
+    if result["connection_closed"] == true {
+        producer.believed.clear();
+    }
+    if producer.id.is_some() && result["error"] == "OUT_OF_ORDER_SEQUENCE_NUMBER" && producer.retries {
+        producer.bump_epoch();
+        return false;
+    }
+    let again = result["error"].as_str().is_some_and(|error| RETRIABLE.contains(&error));
+    if again && producer.retries && producer.batches[at].acks != 0 {
+        return false;
+    }
+    let Some(batch) = producer.batches.remove(at) else {
+        return true;
+    };
+    let records = batch.records.len() as i64;
+    // With acks=0 a producer hears nothing and takes it for sent.
+    match result["error"].as_str().filter(|error| *error != "NONE") {
+        Some(error) if batch.acks != 0 => {
+            producer.failed += records;
+            producer.error = Some(error.into());
+        }
+        _ => producer.acknowledged += records,
+    }
+    true
+}
+
+/// Takes the answers that have come to requests left open.
+pub async fn collect(driver: &mut Driver<'_>) -> Outcome<()> {
+    let answered = driver.lab.open().into_iter().filter(|(_, answered)| *answered).map(|(n, _)| n);
+    for of in answered.collect::<Vec<_>>() {
+        let owner = driver.clients.producers.iter().find_map(|(name, producer)| {
+            let at = producer.batches.iter().position(|batch| batch.open == Some(of))?;
+            Some((name.clone(), at))
+        });
+        // A raw request's answer is taken when the story asks for it.
+        if let Some((name, at)) = owner {
+            let result = driver.act(Act::Answer { of }).await?;
+            handle_answer(driver, &name, at, of, &result);
+        }
+    }
+    Ok(())
+}

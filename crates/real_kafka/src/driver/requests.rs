@@ -1,0 +1,81 @@
+//! Turns a story's raw requests into acts.
+
+use lab::act::{Act, Numbered};
+use replication::message::list_offsets::OffsetSpec;
+use scenario::language::command::{Numbered as ModelNumbered, RawRequest};
+use scenario::language::value::NodeName;
+
+use super::{Driver, PATIENCE_MS};
+use crate::clients::acks_number;
+use crate::error::{LabError, Outcome};
+
+/// A raw request that waits longer than this in the story waits this long in the lab.
+const LONGEST_TIMEOUT_MS: i64 = 3_000;
+/// Unless the story asks for more than Kafka's own default, for something that is meant to come late.
+const DEFAULT_TIMEOUT_MS: i64 = 30_000;
+
+impl Driver<'_> {
+    pub(super) async fn request(
+        &mut self,
+        name: &str,
+        to: &NodeName,
+        partition: &str,
+        request: &RawRequest,
+    ) -> Outcome<()> {
+        let (to, partition) = (self.node(to)?, partition.to_string());
+        let act = match request {
+            RawRequest::Produce { acks, timeout, records, numbered, .. } => Act::Produce {
+                partition,
+                to,
+                acks: acks_number(*acks),
+                records: records.texts().collect(),
+                timeout_ms: timeout_ms(*timeout),
+                patience_ms: PATIENCE_MS,
+                numbered: numbered.map(sequence_numbers),
+            },
+            RawRequest::Fetch { offset, epoch, isolation, max_wait, min_bytes, .. } => Act::Fetch {
+                partition,
+                to,
+                offset: *offset,
+                epoch: *epoch,
+                rack: None,
+                max_wait_ms: timeout_ms(*max_wait),
+                min_bytes: *min_bytes as i32,
+                read_committed: *isolation == replication::base::config::Isolation::ReadCommitted,
+            },
+            RawRequest::ListOffsets { at, epoch, .. } => {
+                Act::ListOffsets { partition, to, at: spec_number(*at), epoch: *epoch }
+            }
+            RawRequest::DeleteRecords { before, timeout } => {
+                Act::DeleteRecords { partition, to, before: *before, timeout_ms: timeout_ms(*timeout) }
+            }
+            RawRequest::WriteTxnMarkers { .. } => return Err(LabError("the lab does not send this".into())),
+        };
+        self.answers.insert(name.into(), self.tape.number() + 1);
+        self.act(act).await.map(drop)
+    }
+}
+
+fn timeout_ms(of_story: i64) -> i32 {
+    match of_story > DEFAULT_TIMEOUT_MS {
+        true => i32::try_from(of_story).unwrap_or(i32::MAX),
+        false => of_story.min(LONGEST_TIMEOUT_MS) as i32,
+    }
+}
+
+fn spec_number(at: OffsetSpec) -> i64 {
+    match at {
+        OffsetSpec::Latest => -1,
+        OffsetSpec::Earliest => -2,
+        OffsetSpec::MaxTimestamp => -3,
+        OffsetSpec::Timestamp(time) => time,
+    }
+}
+
+fn sequence_numbers(numbered: ModelNumbered) -> Numbered {
+    Numbered {
+        producer_id: numbered.producer.id,
+        producer_epoch: numbered.producer.epoch,
+        sequence: numbered.base_sequence,
+    }
+}

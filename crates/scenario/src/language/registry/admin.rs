@@ -1,0 +1,137 @@
+//! Elections, reassignments and unregistering a broker.
+
+use replication::message::Request;
+use replication::message::admin::{ElectLeadersRequest, ElectionType, NamedPartition, UnregisterBrokerRequest};
+use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
+
+use super::arguments::{ANSWER_NAME, OF_PARTITION, ask_controller, broker_ids, given, plan};
+use crate::language::command::{Group, Lab};
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, repeated, required};
+use crate::language::value::{Kind, PartitionName};
+
+pub static COMMANDS: &[Spec] = &[ELECT, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
+
+const REPLICAS: Arg = required("replicas", Kind::Replicas, "where it shall be, the preferred leader first");
+const ADDITIONAL: Arg =
+    optional("additional", Kind::Bool, "false refuses it while another reassignment is under way; true when left out");
+const FACTOR_CHANGE: Arg = optional(
+    "allow-replication-factor-change",
+    Kind::Bool,
+    "whether it may have more or fewer replicas than before; true when left out",
+);
+
+const ELECT: Spec = Spec {
+    name: "elect",
+    group: Group::Administration,
+    words: &[
+        required("election", Kind::Word(&["preferred", "unclean"]), ""),
+        optional("partition", Kind::Partition, "every partition when left out"),
+    ],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Nothing,
+    help: "kafka-leader-election.",
+    example: "elect preferred orders-0",
+    menu: &[(MenuOf::Partition, "Elect a leader"), (MenuOf::Cluster, "Elect leaders everywhere")],
+    lab: Lab::Runs,
+    build: elect,
+};
+
+fn elect(args: &mut Args<'_>) -> Built {
+    let election = match given(args.text("election")).as_str() {
+        "unclean" => ElectionType::Unclean,
+        _ => ElectionType::Preferred,
+    };
+    let partitions = args.partition("partition").map(|name| vec![named(name)]);
+    ask_controller(args, "electing leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
+}
+
+const REASSIGN: Spec = Spec {
+    name: "reassign",
+    group: Group::Administration,
+    words: &[OF_PARTITION],
+    keys: &[REPLICAS, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
+    extra: Extra::Nothing,
+    help: "kafka-reassign-partitions --execute: added replicas copy the log, then removed ones go. With as= the tool refuses a broker that is down; without, an Admin client asks, which does not.",
+    example: "reassign orders-0 replicas=2,3",
+    menu: &[(MenuOf::Partition, "Move to other brokers")],
+    lab: Lab::Runs,
+    build: reassign,
+};
+
+fn reassign(args: &mut Args<'_>) -> Built {
+    let plan = vec![(given(args.partition("partition")), args.replicas("replicas"))];
+    alter_reassignments(args, plan)
+}
+
+const REASSIGN_PLAN: Spec = Spec {
+    name: "reassign plan",
+    group: Group::Administration,
+    words: &[],
+    keys: &[ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
+    extra: Extra::Plan,
+    help: "The same for several partitions at once, such as orders-0=4,2,3 orders-1=2,3,4.",
+    example: "reassign plan orders-0=2,3 orders-1=3,1",
+    menu: &[],
+    lab: Lab::Runs,
+    build: reassign_plan,
+};
+
+fn reassign_plan(args: &mut Args<'_>) -> Built {
+    let plan = plan(args)?;
+    let plan = plan.into_iter().map(|(name, replicas)| (name, Some(replicas)));
+    alter_reassignments(args, plan.collect())
+}
+
+const REASSIGN_CANCEL: Spec = Spec {
+    name: "reassign cancel",
+    group: Group::Administration,
+    words: &[repeated("partition", Kind::Partition, "")],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Nothing,
+    help: "kafka-reassign-partitions --cancel: back to the replicas it had before.",
+    example: "reassign cancel orders-0",
+    menu: &[(MenuOf::Partition, "Cancel the move")],
+    lab: Lab::Runs,
+    build: reassign_cancel,
+};
+
+fn reassign_cancel(args: &mut Args<'_>) -> Built {
+    let plan = std::iter::from_fn(|| args.partition("partition"));
+    let plan = plan.map(|name| (name, None)).collect();
+    alter_reassignments(args, plan)
+}
+
+const UNREGISTER: Spec = Spec {
+    name: "unregister",
+    group: Group::Administration,
+    words: &[required("broker", Kind::Broker, "")],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Nothing,
+    help: "kafka-cluster unregister: the controller forgets a broker. One that still runs is heard no more until it is started again.",
+    example: "unregister b3",
+    menu: &[(MenuOf::Broker, "Unregister (forget it)")],
+    lab: Lab::Runs,
+    build: unregister,
+};
+
+fn unregister(args: &mut Args<'_>) -> Built {
+    let broker = given(args.broker("broker"));
+    ask_controller(args, "unregistering the broker", Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
+}
+
+/// A partition without replicas cancels its reassignment.
+fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec<i32>>)>) -> Built {
+    let partitions = plan.into_iter().map(|(name, replicas)| ReassignablePartition {
+        partition: named(name),
+        replicas: replicas.as_deref().map(broker_ids),
+    });
+    let request = AlterPartitionReassignmentsRequest {
+        allow_replication_factor_change: args.bool("allow-replication-factor-change").unwrap_or(true),
+        partitions: partitions.collect(),
+    };
+    ask_controller(args, "moving the partition", Request::AlterPartitionReassignments(request))
+}
+
+fn named(name: PartitionName) -> NamedPartition {
+    NamedPartition { topic: name.topic.into(), partition: name.partition }
+}

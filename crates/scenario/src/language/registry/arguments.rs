@@ -1,0 +1,170 @@
+//! Arguments that several commands share, and the functions that read them.
+
+use replication::base::config::{ConfigError, Kind as SettingKind, ProducerConfig};
+use replication::base::id::BrokerId;
+use replication::client::producer::config_rules::{self, ConfigException};
+use replication::message::Request;
+
+use crate::language::command::{AdminRequest, Command, Records};
+use crate::language::error::{Code, StoryError, choices};
+use crate::language::limits;
+use crate::language::spec::{Arg, Args, Built, count, optional, repeated, required};
+use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_duration, quoted};
+
+pub const ANSWER_NAME: Arg = optional(
+    "as",
+    Kind::Name,
+    "name by which `expect` and `print` ask about the answer; a line that has one may be refused",
+);
+pub const BROKERS: &[Arg] = &[repeated("broker", Kind::Broker, "")];
+pub const OF_PARTITION: Arg = required("partition", Kind::Partition, "");
+pub const WAIT: Arg = optional("max", Kind::Duration, "longest wait; one minute when left out");
+pub const RECORD_COUNT: Arg = optional(
+    "count",
+    count(1, limits::RECORDS_AT_ONCE),
+    "how many records; `{n}` in key and value is the number of each",
+);
+pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "number of the first record; 0 when left out");
+
+/// The argument is there: the registry says it must be, and the parser has seen to it.
+pub fn given<T>(value: Option<T>) -> T {
+    value.expect("the parser has refused a line without a needed argument")
+}
+
+/// Applies the line's Kafka settings through `set`.
+pub fn apply_settings(
+    args: &Args<'_>,
+    mut set: impl FnMut(&str, &str) -> Result<(), ConfigError>,
+) -> Result<(), StoryError> {
+    for (name, text, key_at, text_at) in &args.extra {
+        set(name, text).map_err(|error| setting_error(error, name, text, *key_at, *text_at))?;
+    }
+    Ok(())
+}
+
+/// The command that sends `request` to the controller. `action` names it in error messages.
+pub fn ask_controller(args: &mut Args<'_>, action: &'static str, request: Request) -> Built {
+    let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
+    let additional = args.bool("additional").unwrap_or(true);
+    Ok(Command::Admin(AdminRequest { request, action, name, additional }))
+}
+
+pub fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
+    ids.iter().copied().map(BrokerId).collect()
+}
+
+/// Declares a request by its name.
+pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError> {
+    let taken = args.declared.clients.contains_key(&name) || args.declared.topics.contains_key(&name);
+    if taken {
+        return Err(StoryError::new(Code::NameTaken, args.at, name, "a request has a name of its own"));
+    }
+    args.declared.requests.insert(name.clone());
+    Ok(name)
+}
+
+/// Derives a producer's implied settings, or reports their conflict at `at`, as the Java client would.
+pub fn resolve_producer(mut config: ProducerConfig, given: &[&str], at: At) -> Result<Box<ProducerConfig>, StoryError> {
+    let conflict = |exception: ConfigException| {
+        let found = match exception {
+            ConfigException::IdempotenceNeedsAcksAll | ConfigException::IdempotenceNeedsRetries => {
+                "enable.idempotence=true".to_string()
+            }
+            ConfigException::IdempotenceNeedsFewInFlight { max_in_flight } => {
+                format!("max.in.flight.requests.per.connection={max_in_flight}")
+            }
+            ConfigException::DeliveryTimeoutTooShort => "delivery.timeout.ms".to_string(),
+        };
+        StoryError::new(Code::ConfigConflict, at, found, exception.to_string())
+    };
+    config_rules::settle(&mut config, |name| given.contains(&name)).map_err(conflict)?;
+    Ok(Box::new(config))
+}
+
+/// Key, value, headers and number of the records a line asks for.
+pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
+    let key = args.text("key");
+    let records = Records {
+        value: args.text("value").or_else(|| key.clone()),
+        key,
+        headers: args.headers("headers").unwrap_or_default(),
+        count: args.number("count").unwrap_or(1),
+        first: args.number("first").unwrap_or(0),
+    };
+    if records.value.is_none() {
+        let expected = "a record has a key or a value, such as k1 or value=v1";
+        return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
+    }
+    if records.first.checked_add(records.count).is_none() {
+        let expected = "expected a smaller number";
+        return Err(StoryError::new(Code::OutOfBounds, args.at, records.first.to_string(), expected));
+    }
+    let at = args.at;
+    args.declared.count_records(records.count as u64, at)?;
+    Ok(records)
+}
+
+/// All processes that a line names, in its order.
+pub fn nodes(args: &mut Args<'_>, name: &str) -> Vec<NodeName> {
+    std::iter::from_fn(|| args.node(name)).collect()
+}
+
+/// The `partition=replicas` of a line, of which it needs one at least.
+pub fn plan(args: &mut Args<'_>) -> Result<Vec<(PartitionName, Vec<i32>)>, StoryError> {
+    let mut plan = Vec::new();
+    for (key, text, key_at, text_at) in &args.extra {
+        let partition = Kind::Partition.read(key, *key_at, args.declared)?;
+        let replicas = Kind::Replicas.read(text, *text_at, args.declared)?;
+        if let (Value::Partition(partition), Value::Replicas(replicas)) = (partition, replicas) {
+            plan.push((partition, replicas));
+        }
+    }
+    if plan.is_empty() {
+        let expected = "partitions with their replicas follow, such as orders-0=4,2,3";
+        return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, expected));
+    }
+    Ok(plan)
+}
+
+/// A duration no longer than a run may last; the default wait if it is left out.
+pub fn run_duration(args: &mut Args<'_>, name: &str) -> Result<u64, StoryError> {
+    match args.take(name) {
+        Some((Value::Duration(micros), _)) if micros <= limits::MODEL_TIME => Ok(micros),
+        Some((Value::Duration(micros), at)) => {
+            let expected = format!("a run lasts at most {} s", limits::MODEL_TIME / 1_000_000);
+            let found = print_duration(micros);
+            Err(StoryError::new(Code::OutOfBounds, at, found, expected))
+        }
+        _ => Ok(limits::DEFAULT_WAIT),
+    }
+}
+
+/// Kafka's bounds, as an error says them.
+fn setting_kind(kind: SettingKind) -> String {
+    let from = |what: &str, least: i64, most: i64| match most {
+        i64::MAX => format!("expected {what} from {least}"),
+        _ => format!("expected {what} from {least} to {most}"),
+    };
+    match kind {
+        SettingKind::Millis { least, most } => from("a number of milliseconds", least, most),
+        SettingKind::Int { least, most } => from("a whole number", least, most),
+        SettingKind::Bool => "expected true or false".into(),
+        SettingKind::Acks => "expected 0, 1 or all".into(),
+        SettingKind::Isolation => "expected read_uncommitted or read_committed".into(),
+        SettingKind::OffsetReset => "expected earliest, latest or none".into(),
+        SettingKind::Text => "expected a text".into(),
+    }
+}
+
+fn setting_error(error: ConfigError, name: &str, text: &str, key_at: At, text_at: At) -> StoryError {
+    match error {
+        ConfigError::UnknownName { known } => {
+            StoryError::new(Code::UnknownKey, key_at, name, format!("settings are {}", choices(known)))
+        }
+        ConfigError::NotOfKind { kind } => {
+            let written = text.parse::<i64>().is_ok();
+            let code = if written { Code::OutOfBounds } else { Code::BadValue };
+            StoryError::new(code, text_at, quoted(text), setting_kind(kind))
+        }
+    }
+}

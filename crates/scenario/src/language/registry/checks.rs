@@ -1,0 +1,83 @@
+//! Expectations.
+
+use simulation::invariant::INVARIANTS;
+
+use crate::language::command::{Command, Group, Lab};
+use crate::language::error::{Code, StoryError};
+use crate::language::spec::{Args, Built, Extra, Spec, repeated, required};
+use crate::language::value::{Kind, Value, quoted};
+
+pub static COMMANDS: &[Spec] = &[EXPECT, EXPECT_FINDING, EXPECT_PRINTED, TRACE_ALL];
+
+const EXPECT: Spec = Spec {
+    name: "expect",
+    group: Group::Checking,
+    words: &[required("subject", Kind::Subject, "")],
+    keys: &[],
+    extra: Extra::Facts,
+    help: "Fails, with what was found, unless a condition holds.",
+    example: "expect orders-0 leader=1 isr=1,2,3",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Expect(args.condition()?)),
+};
+
+const EXPECT_FINDING: Spec = Spec {
+    name: "expect finding",
+    group: Group::Checking,
+    words: &[repeated("invariant", Kind::Text, "a number such as I-10")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Fails unless these invariants were broken by now, a rule being switched off. A story expects all that is found in it.",
+    example: "expect finding I-10",
+    menu: &[],
+    lab: Lab::Skips,
+    build: expect_finding,
+};
+
+fn expect_finding(args: &mut Args<'_>) -> Built {
+    let mut expected = Vec::new();
+    while let Some((Value::Text(code), at)) = args.take("invariant") {
+        let Some(invariant) = INVARIANTS.iter().find(|invariant| invariant.code == code) else {
+            let codes: Vec<&str> = INVARIANTS.iter().map(|invariant| invariant.code).collect();
+            let right = format!("invariants that are watched are {}", codes.join(", "));
+            return Err(StoryError::new(Code::UnknownInvariant, at, quoted(&code), right));
+        };
+        expected.push(invariant.code);
+    }
+    Ok(Command::ExpectFinding(expected))
+}
+
+const EXPECT_PRINTED: Spec = Spec {
+    name: "expect printed",
+    group: Group::Checking,
+    words: &[repeated("line", Kind::Text, "one line of it, letter by letter")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Fails unless this is what was printed last, all of its lines and no other; \"\" for nothing at all.",
+    example: "expect printed orders:0:3 orders:1:0",
+    menu: &[],
+    lab: Lab::Refuses("the output has topic ids and times, which differ between clusters"),
+    build: expect_printed,
+};
+
+fn expect_printed(args: &mut Args<'_>) -> Built {
+    let mut lines: Vec<String> = std::iter::from_fn(|| args.text("line")).collect();
+    if lines == [""] {
+        lines.clear();
+    }
+    Ok(Command::ExpectPrinted(lines))
+}
+
+const TRACE_ALL: Spec = Spec {
+    name: "trace all",
+    group: Group::Checking,
+    words: &[],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "The recorded output holds every step, not only moments.",
+    example: "trace all",
+    menu: &[],
+    lab: Lab::Refuses("real processes do not report each step"),
+    build: |_| Ok(Command::TraceAll),
+};

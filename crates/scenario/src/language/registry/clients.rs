@@ -1,0 +1,273 @@
+//! Java producers and consumers, and what their applications ask of them.
+
+use replication::base::config::{Acks, ConsumerConfig, ProducerConfig};
+use replication::message::application::StartPosition;
+
+use super::arguments::{OF_PARTITION, RECORD_COUNT, RECORD_FIRST, apply_settings, given, records, resolve_producer};
+use crate::language::command::{Command, Group, Implicit, Lab, Produce};
+use crate::language::declared::Client;
+use crate::language::error::{Code, StoryError};
+use crate::language::limits;
+use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::value::{Kind, Value};
+
+pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, RATE, CONSUME, COMMIT];
+
+const PRODUCER: Spec = Spec {
+    name: "producer",
+    group: Group::Clients,
+    words: &[required("name", Kind::NewClient, "")],
+    keys: &[],
+    extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
+    help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false.",
+    example: "producer billing acks=1",
+    menu: &[(MenuOf::Cluster, "Add a producer")],
+    lab: Lab::Runs,
+    build: producer,
+};
+
+fn producer(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("name"));
+    let mut config = ProducerConfig::default();
+    apply_settings(args, |name, text| config.set(name, text))?;
+    let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
+    let config = resolve_producer(config, &names, args.at)?;
+    args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
+    Ok(Command::Producer { name, config })
+}
+
+const CONSOLE_PRODUCER: Spec = Spec {
+    name: "console-producer",
+    group: Group::Clients,
+    words: &[required("name", Kind::NewClient, "")],
+    keys: &[],
+    extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
+    help: "Starts kafka-console-producer: a producer with retries=3, request.timeout.ms=1500 and linger.ms=1000 where the line says nothing else.",
+    example: "console-producer shell",
+    menu: &[(MenuOf::Cluster, "Add a console producer")],
+    lab: Lab::Runs,
+    build: console_producer,
+};
+
+/// What the tool sets unless it is told otherwise. Source: ConsoleProducerOptions.
+fn console_producer(args: &mut Args<'_>) -> Built {
+    for (name, value) in [("retries", "3"), ("request.timeout.ms", "1500"), ("linger.ms", "1000")] {
+        if args.extra.iter().all(|(given, ..)| given != name) {
+            args.extra.push((name.into(), value.into(), args.at, args.at));
+        }
+    }
+    producer(args)
+}
+
+const CONSUMER: Spec = Spec {
+    name: "consumer",
+    group: Group::Clients,
+    words: &[required("name", Kind::NewClient, "")],
+    keys: &[],
+    extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
+    help: "Starts a Java consumer without a group; `consume` assigns it partitions.",
+    example: "consumer audit isolation.level=read_committed",
+    menu: &[(MenuOf::Cluster, "Add a consumer")],
+    lab: Lab::Runs,
+    build: consumer,
+};
+
+fn consumer(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("name"));
+    let mut config = ConsumerConfig::default();
+    apply_settings(args, |name, text| config.set(name, text))?;
+    args.declared.clients.insert(name.clone(), Client::Consumer);
+    Ok(Command::Consumer { name, config: Box::new(config) })
+}
+
+const PRODUCE: Spec = Spec {
+    name: "produce",
+    group: Group::Clients,
+    words: &[required("topic", Kind::Topic, ""), optional("key", Kind::Text, "the same as key=")],
+    keys: &[
+        optional("key", Kind::Text, ""),
+        optional("value", Kind::Text, "the key's text when left out"),
+        optional("headers", Kind::Headers, ""),
+        optional(
+            "partition",
+            count(0, limits::PARTITIONS - 1),
+            "the application's own choice; left to the partitioner when left out",
+        ),
+        optional(
+            "acks",
+            Kind::Acks,
+            "of the producer; one with other acks than its own sends through a sibling of that name",
+        ),
+        optional("enable.idempotence", Kind::Bool, "of the producer"),
+        RECORD_COUNT,
+        RECORD_FIRST,
+        optional(
+            "rate",
+            count(1, limits::RATE),
+            "records per second, one by one, as time goes on; all at once when left out",
+        ),
+        optional("from", Kind::Name, "the producer; `producer` when left out, introduced by its first record"),
+    ],
+    extra: Extra::Nothing,
+    help: "Hands records to a Java producer's send(): metadata, partitioner, batching, retries are the client's.",
+    example: "produce orders key=order-{n} count=3 from=shop",
+    menu: &[(MenuOf::Partition, "Produce"), (MenuOf::Producer, "Send records")],
+    lab: Lab::Runs,
+    build: produce,
+};
+
+fn produce(args: &mut Args<'_>) -> Built {
+    let topic = given(args.text("topic"));
+    let partition = args.take("partition");
+    let partition = match partition {
+        Some((Value::Number(partition), at)) => {
+            let partitions = args.declared.topic(&topic, at)?;
+            if partition >= i64::from(partitions) {
+                let expected = format!("{topic} has partitions 0 to {}", partitions - 1);
+                return Err(StoryError::new(Code::UnknownPartition, at, partition.to_string(), expected));
+            }
+            Some(partition as i32)
+        }
+        _ => None,
+    };
+    let (from, config) = sender(args)?;
+    let records = records(args)?;
+    let every = args.number("rate").map(between_records);
+    Ok(Command::Produce(Produce { every, topic, from, config, records, partition }))
+}
+
+const RATE: Spec = Spec {
+    name: "rate",
+    group: Group::Clients,
+    words: &[
+        required("producer", Kind::Producer, ""),
+        required("per-second", count(0, limits::RATE), "0 holds what is still to be sent"),
+    ],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Changes the rate at which an application goes on sending what `produce … rate=` has begun.",
+    example: "rate shop 50",
+    menu: &[(MenuOf::Producer, "Change its rate")],
+    lab: Lab::Refuses("records per second are real time, which is not compared"),
+    build: rate,
+};
+
+fn rate(args: &mut Args<'_>) -> Built {
+    let rate = given(args.number("per-second"));
+    Ok(Command::Rate { producer: given(args.text("producer")), every: (rate > 0).then(|| between_records(rate)) })
+}
+
+const CONSUME: Spec = Spec {
+    name: "consume",
+    group: Group::Clients,
+    words: &[OF_PARTITION],
+    keys: &[
+        optional("from", Kind::StartPosition, "earliest when left out; saved = from its own store, else the earliest"),
+        optional("by", Kind::Name, "the consumer; `consumer` when left out, introduced by its first use"),
+    ],
+    extra: Extra::Nothing,
+    help: "Assigns a partition to a consumer, which reads on from there for as long as it runs.",
+    example: "consume orders-0 from=earliest by=reporting",
+    menu: &[(MenuOf::Partition, "Consume"), (MenuOf::Consumer, "Read a partition")],
+    lab: Lab::Runs,
+    build: consume,
+};
+
+fn consume(args: &mut Args<'_>) -> Built {
+    let by = match args.take("by") {
+        Some((Value::Text(name), at)) => {
+            args.declared.consumer(&name, at)?;
+            Implicit { name, new: false }
+        }
+        _ => match args.declared.clients.get("consumer") {
+            Some(Client::Consumer) => Implicit { name: "consumer".into(), new: false },
+            Some(_) => {
+                return Err(StoryError::new(Code::NameTaken, args.at, "consumer", "write by= and a consumer's name"));
+            }
+            None => {
+                args.declared.client_name_is_free("consumer", args.at)?;
+                args.declared.clients.insert("consumer".into(), Client::Consumer);
+                Implicit { name: "consumer".into(), new: true }
+            }
+        },
+    };
+    Ok(Command::Consume {
+        partition: given(args.partition("partition")),
+        by,
+        from: args.start_position("from").unwrap_or(StartPosition::Earliest),
+    })
+}
+
+const COMMIT: Spec = Spec {
+    name: "commit",
+    group: Group::Clients,
+    words: &[OF_PARTITION],
+    keys: &[
+        optional("offset", count(0, i64::MAX), "its position when left out"),
+        optional("by", Kind::Consumer, "the consumer; `consumer` when left out"),
+    ],
+    extra: Extra::Nothing,
+    help: "Saves an offset in the consumer's own store; the brokers hear nothing of it.",
+    example: "commit orders-0 by=reporting",
+    menu: &[(MenuOf::Consumer, "Save its position")],
+    lab: Lab::Runs,
+    build: commit,
+};
+
+fn commit(args: &mut Args<'_>) -> Built {
+    let by = args.text("by").unwrap_or_else(|| "consumer".into());
+    args.declared.consumer(&by, args.at)?;
+    Ok(Command::Commit { partition: given(args.partition("partition")), by, offset: args.number("offset") })
+}
+
+/// µs from one record to the next, at so many a second.
+fn between_records(rate: i64) -> u64 {
+    1_000_000 / rate as u64
+}
+
+/// Which producer sends, and its settings. A Java producer has one `acks`; with another one it is another producer.
+fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryError> {
+    let (acks, idempotence) = (args.acks("acks"), args.bool("enable.idempotence"));
+    let base = match args.take("from") {
+        Some((Value::Text(name), at)) => {
+            args.declared.producer(&name, at)?;
+            name
+        }
+        _ => "producer".to_string(),
+    };
+    let declared = match args.declared.clients.get(&base) {
+        Some(Client::Producer(config)) => Some(config.clone()),
+        Some(_) => {
+            return Err(StoryError::new(Code::NameTaken, args.at, base, "write from= and the name of a producer"));
+        }
+        None => None,
+    };
+    let wanted = acks.or(declared.as_ref().map(|config| config.acks)).unwrap_or(Acks::All);
+    if let Some(config) = declared.as_ref().filter(|config| config.acks == wanted) {
+        if let Some(wanted) = idempotence.filter(|wanted| *wanted != config.enable_idempotence) {
+            let found = format!("enable.idempotence={wanted}");
+            let expected = format!("{base} is idempotent from its start or not at all; add another producer");
+            return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
+        }
+        return Ok((Implicit { name: base, new: false }, Box::new(config.clone())));
+    }
+    let name = match (&declared, wanted) {
+        (None, _) => base,
+        (Some(_), Acks::None) => format!("{base}-acks-0"),
+        (Some(_), Acks::Leader) => format!("{base}-acks-1"),
+        (Some(_), _) => format!("{base}-acks-all"),
+    };
+    if let Some(Client::Producer(config)) = args.declared.clients.get(&name) {
+        return Ok((Implicit { name, new: false }, Box::new(config.clone())));
+    }
+    args.declared.client_name_is_free(&name, args.at)?;
+    let implied_off = |config: &ProducerConfig| config.acks != Acks::All && !config.enable_idempotence;
+    let mut config = declared.unwrap_or_default();
+    // Idempotence that was off only because of acks=0 or 1 is on again in a copy with acks=all.
+    config.enable_idempotence = idempotence.unwrap_or(config.enable_idempotence || implied_off(&config));
+    config.acks = wanted;
+    let written: &[&str] = if idempotence.is_some() { &["acks", "enable.idempotence"] } else { &["acks"] };
+    let config = resolve_producer(config, written, args.at)?;
+    args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
+    Ok((Implicit { name, new: true }, config))
+}

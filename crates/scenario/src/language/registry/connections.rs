@@ -1,0 +1,131 @@
+//! Network faults.
+
+use super::arguments::{BROKERS, given, nodes, run_duration};
+use crate::language::command::{Command, Group, Lab};
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::value::Kind;
+
+pub static COMMANDS: &[Spec] = &[ISOLATE, CUT, HEAL, SLOW, HOLD, RELEASE, STEP, LOSE, RESET];
+
+const LINKS: &[Arg] = &[required("connection", Kind::Links, "")];
+
+const ISOLATE: Spec = Spec {
+    name: "isolate",
+    group: Group::Connections,
+    words: BROKERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Cuts a broker off from all other brokers and the controller; clients still reach it.",
+    example: "isolate b1",
+    menu: &[(MenuOf::Broker, "Isolate")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Isolate(nodes(args, "broker"))),
+};
+
+const CUT: Spec = Spec {
+    name: "cut",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Nothing gets through and nobody is told. What is sent waits, until the cut is healed or its connection closed.",
+    example: "cut b3-b1",
+    menu: &[(MenuOf::Connection, "Cut")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Cut(given(args.links("connection")))),
+};
+
+const HEAL: Spec = Spec {
+    name: "heal",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Ends a cut and a slowness.",
+    example: "heal all",
+    menu: &[(MenuOf::Connection, "Heal")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Heal(given(args.links("connection")))),
+};
+
+const SLOW: Spec = Spec {
+    name: "slow",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[required("by", Kind::Duration, "one way, per message; 0ms ends it")],
+    extra: Extra::Nothing,
+    help: "Messages take this much longer.",
+    example: "slow b2>b1 by=5ms",
+    menu: &[(MenuOf::Connection, "Slow")],
+    lab: Lab::Refuses("the lab holds or passes a message; a latency would be real time, which is not compared"),
+    build: |args| Ok(Command::Slow { links: given(args.links("connection")), by: run_duration(args, "by")? }),
+};
+
+const HOLD: Spec = Spec {
+    name: "hold",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Messages wait at the receiver's door, until `step` lets one through or `release` all.",
+    example: "hold b1>c1:alter-partition",
+    menu: &[(MenuOf::Connection, "Hold")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Hold(given(args.links("connection")))),
+};
+
+const RELEASE: Spec = Spec {
+    name: "release",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Held messages go on, and later ones are not held.",
+    example: "release all",
+    menu: &[(MenuOf::Connection, "Release")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Release(given(args.links("connection")))),
+};
+
+const STEP: Spec = Spec {
+    name: "step",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[optional("count", count(1, 1_000), "1 when left out")],
+    extra: Extra::Nothing,
+    help: "Lets held messages through, one on each held way.",
+    example: "step b2>b1:fetch",
+    menu: &[(MenuOf::Connection, "Let one through")],
+    lab: Lab::Runs,
+    build: step,
+};
+
+fn step(args: &mut Args<'_>) -> Built {
+    Ok(Command::Step { links: given(args.links("connection")), count: args.number("count").unwrap_or(1) })
+}
+
+const LOSE: Spec = Spec {
+    name: "lose",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "The next message that would arrive is lost, and its connection with it.",
+    example: "lose b1>shop",
+    menu: &[(MenuOf::Connection, "Lose the next message")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Lose(given(args.links("connection")))),
+};
+
+const RESET: Spec = Spec {
+    name: "reset",
+    group: Group::Connections,
+    words: LINKS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Resets connections: what is in flight is gone, both sides are told; the next message connects again.",
+    example: "reset b2-b1",
+    menu: &[(MenuOf::Connection, "Reset")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Reset(given(args.links("connection")))),
+};

@@ -1,0 +1,124 @@
+//! How the page presents a story: its beginning, captions and pace.
+
+use super::arguments::given;
+use crate::language::command::{Command, Group, Lab, Pace};
+use crate::language::error::{Code, StoryError};
+use crate::language::spec::{Args, Built, Extra, Spec, optional, repeated, required};
+use crate::language::value::{Kind, Value};
+
+pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, PACE, LABEL];
+
+const BEGIN: Spec = Spec {
+    name: "begin",
+    group: Group::Narration,
+    words: &[],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "What came before is hidden; time zero is here.",
+    example: "begin",
+    menu: &[],
+    lab: Lab::Runs,
+    build: begin,
+};
+
+fn begin(args: &mut Args<'_>) -> Built {
+    if std::mem::replace(&mut args.declared.begun, true) {
+        return Err(StoryError::new(Code::NotPossible, args.at, "begin", "a story begins once"));
+    }
+    Ok(Command::Begin)
+}
+
+const SAY: Spec = Spec {
+    name: "say",
+    group: Group::Narration,
+    words: &[
+        required("id", Kind::Name, ""),
+        required("headline", Kind::Text, "what is true now, in at most 12 words"),
+        optional("text", Kind::Text, "why it is so, or what to watch next"),
+    ],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "A caption, in force from here to the next one.",
+    example: "say elected \"Broker 2 leads now.\"",
+    menu: &[],
+    lab: Lab::Runs,
+    build: say,
+};
+
+fn say(args: &mut Args<'_>) -> Built {
+    let Some((Value::Text(id), at)) = args.take("id") else {
+        unreachable!("an id is a word");
+    };
+    if !args.declared.captions.insert(id.clone()) {
+        return Err(StoryError::new(Code::NameTaken, at, id, "every caption has an id of its own"));
+    }
+    Ok(Command::Say { id, headline: given(args.text("headline")), text: args.text("text").unwrap_or_default() })
+}
+
+const FOCUS: Spec = Spec {
+    name: "focus",
+    group: Group::Narration,
+    words: &[repeated("thing", Kind::Thing, "")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "What the caption before it wants looked at.",
+    example: "focus b2 orders-0",
+    menu: &[],
+    lab: Lab::Runs,
+    build: focus,
+};
+
+fn focus(args: &mut Args<'_>) -> Built {
+    if args.declared.captions.is_empty() {
+        let expected = "it belongs to the `say` before it";
+        return Err(StoryError::new(Code::NotPossible, args.at, "focus", expected));
+    }
+    let things = std::iter::from_fn(|| args.text("thing")).collect();
+    Ok(Command::Focus(things))
+}
+
+const PACE: Spec = Spec {
+    name: "pace",
+    group: Group::Narration,
+    words: &[required("pace", Kind::Word(&["event", "steady"]), "")],
+    keys: &[optional("per-second", Kind::Duration, "of steady pace: model time per second; 1s when left out")],
+    extra: Extra::Nothing,
+    help: "How fast the page plays from here on: by events, or at a steady rate.",
+    example: "pace steady per-second=5ms",
+    menu: &[],
+    lab: Lab::Runs,
+    build: pace,
+};
+
+fn pace(args: &mut Args<'_>) -> Built {
+    let rate = args.take("per-second");
+    match (given(args.text("pace")).as_str(), rate) {
+        ("steady", rate) => Ok(Command::Pace(Pace::Steady(match rate {
+            Some((Value::Duration(micros), _)) => micros.max(1),
+            _ => 1_000_000,
+        }))),
+        (_, None) => Ok(Command::Pace(Pace::Event)),
+        (_, Some((_, at))) => {
+            Err(StoryError::new(Code::UnknownKey, at, "per-second", "event pace has no rate; steady pace has one"))
+        }
+    }
+}
+
+const LABEL: Spec = Spec {
+    name: "label",
+    group: Group::Narration,
+    words: &[required("name", Kind::NewLabel, "")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Names this moment.",
+    example: "label crashed",
+    menu: &[],
+    lab: Lab::Runs,
+    build: label,
+};
+
+fn label(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("name"));
+    args.declared.labels.insert(name.clone());
+    Ok(Command::Label(name))
+}

@@ -1,0 +1,169 @@
+//! Stopping, starting and disturbing processes and their disks.
+
+use super::arguments::{BROKERS, OF_PARTITION, WAIT, given, nodes, run_duration};
+use crate::language::command::{Command, Group, Lab, RollWait};
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
+use crate::language::value::Kind;
+
+pub static COMMANDS: &[Spec] = &[CRASH, STOP, START, ROLL, PAUSE, RESUME, POWER_LOSS, LOSE_DISK, SLOW_DISK, RETENTION];
+
+const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
+
+const CRASH: Spec = Spec {
+    name: "crash",
+    group: Group::Processes,
+    words: SERVERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "kill -9: a process is gone at once; its files and what the page cache holds stay.",
+    example: "crash b1",
+    menu: &[(MenuOf::Broker, "Crash (kill -9)")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Crash(nodes(args, "process"))),
+};
+
+const STOP: Spec = Spec {
+    name: "stop",
+    group: Group::Processes,
+    words: SERVERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "SIGTERM: controlled shutdown.",
+    example: "stop b1",
+    menu: &[(MenuOf::Broker, "Stop (controlled)")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Stop(nodes(args, "process"))),
+};
+
+const START: Spec = Spec {
+    name: "start",
+    group: Group::Processes,
+    words: BROKERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Starts brokers that are down, each on the disk it left.",
+    example: "start b1",
+    menu: &[(MenuOf::Broker, "Start")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Start(nodes(args, "broker"))),
+};
+
+const ROLL: Spec = Spec {
+    name: "roll",
+    group: Group::Processes,
+    words: BROKERS,
+    keys: &[
+        optional(
+            "wait",
+            Kind::Word(&["isr", "unfenced"]),
+            "isr, until all its replicas are in sync, or unfenced, until its process is; isr when left out",
+        ),
+        WAIT,
+    ],
+    extra: Extra::Nothing,
+    help: "Restarts brokers one after another: each is stopped, started, and waited for.",
+    example: "roll b1 b2 b3",
+    menu: &[(MenuOf::Broker, "Restart (controlled)")],
+    lab: Lab::Runs,
+    build: roll,
+};
+
+fn roll(args: &mut Args<'_>) -> Built {
+    let wait = match args.text("wait").as_deref() {
+        Some("unfenced") => RollWait::Unfenced,
+        _ => RollWait::Isr,
+    };
+    let max = run_duration(args, "max")?;
+    let brokers = nodes(args, "broker");
+    Ok(Command::Roll { brokers, wait, max })
+}
+
+const PAUSE: Spec = Spec {
+    name: "pause",
+    group: Group::Processes,
+    words: SERVERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "A process stops running but keeps memory and connections: a long GC, SIGSTOP.",
+    example: "pause b1",
+    menu: &[(MenuOf::Broker, "Pause (long GC)")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Pause(nodes(args, "process"))),
+};
+
+const RESUME: Spec = Spec {
+    name: "resume",
+    group: Group::Processes,
+    words: SERVERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "A paused process goes on: first what waits in its sockets, then its overdue timers.",
+    example: "resume b1",
+    menu: &[(MenuOf::Broker, "Resume")],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Resume(nodes(args, "process"))),
+};
+
+const POWER_LOSS: Spec = Spec {
+    name: "power-loss",
+    group: Group::Processes,
+    words: BROKERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "As a crash, and what was not flushed to disk is gone.",
+    example: "power-loss b1 b2",
+    menu: &[(MenuOf::Broker, "Power loss")],
+    lab: Lab::Refuses("a process can be killed, but what the page cache holds survives it"),
+    build: |args| Ok(Command::PowerLoss(nodes(args, "broker"))),
+};
+
+const LOSE_DISK: Spec = Spec {
+    name: "lose-disk",
+    group: Group::Processes,
+    words: BROKERS,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "As a crash, and nothing is left on the disk.",
+    example: "lose-disk b3",
+    menu: &[(MenuOf::Broker, "Lose its disk")],
+    lab: Lab::Refuses("the lab has no disk that could fail under a running broker"),
+    build: |args| Ok(Command::LoseDisk(nodes(args, "broker"))),
+};
+
+const SLOW_DISK: Spec = Spec {
+    name: "slow-disk",
+    group: Group::Processes,
+    words: BROKERS,
+    keys: &[required("by", Kind::Duration, "per append; 0ms ends it")],
+    extra: Extra::Nothing,
+    help: "Each append of these brokers takes this much longer.",
+    example: "slow-disk b3 by=20ms",
+    menu: &[(MenuOf::Broker, "Slow its disk")],
+    lab: Lab::Refuses("the lab has no disk that it could slow down"),
+    build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "broker"), per_append: run_duration(args, "by")? }),
+};
+
+const RETENTION: Spec = Spec {
+    name: "retention",
+    group: Group::Processes,
+    words: &[required("broker", Kind::Broker, "whose replica"), OF_PARTITION],
+    keys: &[required(
+        "below",
+        count(0, i64::MAX),
+        "where the last segment ends that is old enough; never above the high watermark",
+    )],
+    extra: Extra::Nothing,
+    help: "The retention task of one broker finds segments that are old enough, and deletes them.",
+    example: "retention b1 orders-0 below=2",
+    menu: &[(MenuOf::Partition, "Delete old records")],
+    lab: Lab::Refuses("Kafka deletes by age and size, not at a named offset"),
+    build: retention,
+};
+
+fn retention(args: &mut Args<'_>) -> Built {
+    Ok(Command::Retention {
+        broker: given(args.node("broker")),
+        partition: given(args.partition("partition")),
+        below: given(args.number("below")),
+    })
+}

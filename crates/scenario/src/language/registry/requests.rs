@@ -1,0 +1,236 @@
+//! Raw requests: one request to one broker, one answer, no retry.
+
+use replication::base::config::{Acks, Isolation};
+use replication::base::id::ProducerIdAndEpoch;
+use replication::log::record_batch::{EndTransactionMarker, TransactionResult};
+
+use super::arguments::{OF_PARTITION, RECORD_COUNT, RECORD_FIRST, given, records, request_name};
+use crate::language::command::{Command, Group, Lab, Numbered, RawRequest};
+use crate::language::error::{Code, StoryError};
+use crate::language::spec::{Arg, Args, Built, Extra, Spec, count, optional, required};
+use crate::language::value::{Kind, Value, quoted};
+
+pub static COMMANDS: &[Spec] =
+    &[REQUEST_PRODUCE, REQUEST_WRITE_TXN_MARKERS, REQUEST_FETCH, REQUEST_DELETE_RECORDS, REQUEST_LIST_OFFSETS];
+
+const LEADER_EPOCH: Arg =
+    optional("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; not checked when left out");
+const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
+const REQUEST_NAME: Arg =
+    optional("as", Kind::Name, "name by which `expect` asks about the answer; `answer` when left out");
+const ISOLATION: Arg = optional("isolation", Kind::Isolation, "read_uncommitted when left out");
+const TO_NODE: Arg = required("node", Kind::Broker, "who is asked");
+
+const REQUEST_PRODUCE: Spec = Spec {
+    name: "request produce",
+    group: Group::Clients,
+    words: &[TO_NODE, OF_PARTITION],
+    keys: &[
+        optional("acks", Kind::Text, "0, 1, all, or any other number; all when left out"),
+        optional("key", Kind::Text, ""),
+        optional("value", Kind::Text, "the key's text when left out"),
+        RECORD_COUNT,
+        RECORD_FIRST,
+        optional("timeout", Kind::Duration, "how long the broker may park it; 30s when left out"),
+        optional(
+            "producer-id",
+            count(0, i64::MAX),
+            "as an idempotent producer numbers its batches; not numbered when left out",
+        ),
+        optional("producer-epoch", PRODUCER_EPOCH, "with a producer id; 0 when left out"),
+        optional("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; 0 when left out"),
+        optional("transactional", Kind::Bool, "part of a transaction of that producer; false when left out"),
+        optional("corrupt", Kind::Bool, "bits of the batch have changed on the way; false when left out"),
+        REQUEST_NAME,
+    ],
+    extra: Extra::Nothing,
+    help: "Sends one raw Produce request to a named broker: one answer, no retry.",
+    example: "request produce b1 orders-0 key=k1 acks=1",
+    menu: &[],
+    lab: Lab::Runs,
+    build: request_produce,
+};
+
+fn request_produce(args: &mut Args<'_>) -> Built {
+    let acks = match args.take("acks") {
+        None => Acks::All,
+        Some((Value::Text(text), at)) => match text.as_str() {
+            "0" => Acks::None,
+            "1" => Acks::Leader,
+            "all" | "-1" => Acks::All,
+            _ => Acks::Invalid(text.parse().map_err(|_| {
+                StoryError::new(Code::BadValue, at, quoted(&text), "expected 0, 1, all or another small number")
+            })?),
+        },
+        Some((other, _)) => unreachable!("acks was read as {other:?}"),
+    };
+    let timeout = args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64);
+    let records = records(args)?;
+    let (numbered, transactional) = numbered(args)?;
+    let produce = RawRequest::Produce {
+        acks,
+        timeout,
+        records,
+        numbered,
+        transactional,
+        corrupt: args.bool("corrupt").unwrap_or(false),
+    };
+    request(args, produce)
+}
+
+const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
+    name: "request write-txn-markers",
+    group: Group::Clients,
+    words: &[TO_NODE, OF_PARTITION],
+    keys: &[
+        required("producer-id", count(0, i64::MAX), "whose transaction ends"),
+        optional("producer-epoch", PRODUCER_EPOCH, "0 when left out"),
+        required("result", Kind::Word(&["commit", "abort"]), ""),
+        optional("coordinator-epoch", count(0, i32::MAX as i64), "of the transaction coordinator; 0 when left out"),
+        optional(
+            "transaction-version",
+            count(0, 2),
+            "with 2 the epoch has to be newer than that of the records; 2 when left out",
+        ),
+        REQUEST_NAME,
+    ],
+    extra: Extra::Nothing,
+    help: "Ends a transaction in one partition, as its coordinator would, by one raw WriteTxnMarkers request to the leader.",
+    example: "request write-txn-markers b1 orders-0 producer-id=7 result=commit",
+    menu: &[],
+    lab: Lab::Refuses("brokers take markers from a transaction coordinator only"),
+    build: request_write_txn_markers,
+};
+
+fn request_write_txn_markers(args: &mut Args<'_>) -> Built {
+    let result = match given(args.text("result")).as_str() {
+        "commit" => TransactionResult::Commit,
+        _ => TransactionResult::Abort,
+    };
+    let write = RawRequest::WriteTxnMarkers {
+        producer: producer_id_and_epoch(given(args.number("producer-id")), args.number("producer-epoch")),
+        marker: EndTransactionMarker {
+            result,
+            coordinator_epoch: args.number("coordinator-epoch").unwrap_or(0) as i32,
+        },
+        transaction_version: args.number("transaction-version").unwrap_or(2) as i16,
+    };
+    request(args, write)
+}
+
+const REQUEST_FETCH: Spec = Spec {
+    name: "request fetch",
+    group: Group::Clients,
+    words: &[TO_NODE, OF_PARTITION],
+    keys: &[
+        required("offset", count(0, i64::MAX), "first offset wanted"),
+        LEADER_EPOCH,
+        ISOLATION,
+        optional("reader", Kind::Word(&["consumer", "debugging"]), "debugging reads to the log end, from any replica"),
+        optional("wait", Kind::Duration, "how long the broker may park it; 0 when left out"),
+        optional("min-bytes", count(0, i32::MAX as i64), "1 when left out"),
+        REQUEST_NAME,
+    ],
+    extra: Extra::Nothing,
+    help: "Sends one raw Fetch request to a named broker.",
+    example: "request fetch b1 orders-0 offset=0",
+    menu: &[],
+    lab: Lab::Runs,
+    build: request_fetch,
+};
+
+fn request_fetch(args: &mut Args<'_>) -> Built {
+    let fetch = RawRequest::Fetch {
+        offset: given(args.number("offset")),
+        epoch: epoch(args),
+        isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
+        debugging: args.text("reader").as_deref() == Some("debugging"),
+        max_wait: args.duration("wait").map_or(0, |micros| (micros / 1_000) as i64),
+        min_bytes: args.number("min-bytes").unwrap_or(1),
+    };
+    request(args, fetch)
+}
+
+const REQUEST_DELETE_RECORDS: Spec = Spec {
+    name: "request delete-records",
+    group: Group::Clients,
+    words: &[TO_NODE, OF_PARTITION],
+    keys: &[
+        optional("before", count(0, i64::MAX), "records below this offset go; all that are committed when left out"),
+        optional("timeout", Kind::Duration, "how long the broker may wait for the other replicas; 30s when left out"),
+        REQUEST_NAME,
+    ],
+    extra: Extra::Nothing,
+    help: "kafka-delete-records: sends one raw DeleteRecords request to a named broker.",
+    example: "request delete-records b1 orders-0 before=2",
+    menu: &[],
+    lab: Lab::Runs,
+    build: request_delete_records,
+};
+
+fn request_delete_records(args: &mut Args<'_>) -> Built {
+    let delete = RawRequest::DeleteRecords {
+        before: args.number("before").unwrap_or(-1),
+        timeout: args.duration("timeout").map_or(30_000, |micros| (micros / 1_000) as i64),
+    };
+    request(args, delete)
+}
+
+const REQUEST_LIST_OFFSETS: Spec = Spec {
+    name: "request list-offsets",
+    group: Group::Clients,
+    words: &[TO_NODE, OF_PARTITION],
+    keys: &[required("at", Kind::OffsetSpec, ""), LEADER_EPOCH, ISOLATION, REQUEST_NAME],
+    extra: Extra::Nothing,
+    help: "Sends one raw ListOffsets request to a named broker.",
+    example: "request list-offsets b1 orders-0 at=latest",
+    menu: &[],
+    lab: Lab::Runs,
+    build: request_list_offsets,
+};
+
+fn request_list_offsets(args: &mut Args<'_>) -> Built {
+    let list = RawRequest::ListOffsets {
+        at: given(args.offset_spec("at")),
+        epoch: epoch(args),
+        isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
+    };
+    request(args, list)
+}
+
+fn request(args: &mut Args<'_>, request: RawRequest) -> Built {
+    let name = args.text("as").unwrap_or_else(|| "answer".into());
+    let name = request_name(args, name)?;
+    Ok(Command::Request { name, to: given(args.node("node")), partition: given(args.partition("partition")), request })
+}
+
+/// How a raw batch is numbered, and whether it is part of a transaction. Nothing of it goes without a producer id.
+fn numbered(args: &mut Args<'_>) -> Result<(Option<Numbered>, bool), StoryError> {
+    let id = args.number("producer-id");
+    let (epoch, base_sequence) = (args.number("producer-epoch"), args.number("sequence"));
+    let transactional = args.bool("transactional");
+    let given = [
+        (epoch.is_some(), "producer-epoch"),
+        (base_sequence.is_some(), "sequence"),
+        (transactional == Some(true), "transactional"),
+    ];
+    let alone = given.iter().find(|(is_given, _)| *is_given && id.is_none());
+    if let Some((_, name)) = alone {
+        let expected = "it goes with producer-id=";
+        return Err(StoryError::new(Code::ConfigConflict, args.at, *name, expected));
+    }
+    let numbered = id.map(|id| Numbered {
+        producer: producer_id_and_epoch(id, epoch),
+        base_sequence: base_sequence.unwrap_or(0) as i32,
+    });
+    Ok((numbered, transactional.unwrap_or(false)))
+}
+
+fn producer_id_and_epoch(id: i64, epoch: Option<i64>) -> ProducerIdAndEpoch {
+    let epoch = epoch.unwrap_or(0) as i16;
+    ProducerIdAndEpoch { id, epoch }
+}
+
+fn epoch(args: &mut Args<'_>) -> Option<i32> {
+    args.number("epoch").map(|epoch| epoch as i32)
+}

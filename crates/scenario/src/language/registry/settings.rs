@@ -1,0 +1,179 @@
+//! Changing settings and safety rules while the cluster runs.
+
+use replication::base::config::{
+    BrokerConfig, ConfigResource, ConsumerConfig, ControllerConfig, ProducerConfig, TopicConfig,
+};
+use replication::base::rule::Rule;
+use replication::message::Request;
+use replication::message::admin::AlterConfigsRequest;
+
+use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, given, resolve_producer};
+use crate::language::command::{Command, Group, Lab};
+use crate::language::declared::Client;
+use crate::language::error::{Code, StoryError, choices};
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, required};
+use crate::language::value::{Kind, NodeName, Value, quoted};
+
+pub static COMMANDS: &[Spec] = &[CONFIG_TOPIC, CONFIG_CLUSTER, CONFIG_PROCESS, CONFIG_PRODUCER, CONFIG_CONSUMER, RULE];
+
+const SERVER: &[Arg] = &[required("process", Kind::Server, "")];
+
+const CONFIG_TOPIC: Spec = Spec {
+    name: "config topic",
+    group: Group::Administration,
+    words: &[required("topic", Kind::Topic, "")],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Settings(&[TopicConfig::SETTINGS]),
+    help: "Changes settings of a topic, through the controller; an empty value deletes one.",
+    example: "config topic orders min.insync.replicas=2",
+    menu: &[(MenuOf::Topic, "Change a setting")],
+    lab: Lab::Runs,
+    build: config_topic,
+};
+
+fn config_topic(args: &mut Args<'_>) -> Built {
+    let topic = given(args.text("topic"));
+    alter_configs(args, ConfigResource::Topic(topic.into()))
+}
+
+const CONFIG_CLUSTER: Spec = Spec {
+    name: "config cluster",
+    group: Group::Administration,
+    words: &[],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Settings(&[TopicConfig::SETTINGS]),
+    help: "Changes the cluster-wide default of topic settings, through the controller; an empty value deletes one.",
+    example: "config cluster unclean.leader.election.enable=true",
+    menu: &[(MenuOf::Cluster, "Change a setting")],
+    lab: Lab::Runs,
+    build: |args| alter_configs(args, ConfigResource::Cluster),
+};
+
+const CONFIG_PROCESS: Spec = Spec {
+    name: "config process",
+    group: Group::Administration,
+    words: SERVER,
+    keys: &[],
+    extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
+    help: "Changes static settings of one process. Kafka would want a restart; here it counts when it is next read.",
+    example: "config process b1 replica.lag.time.max.ms=5000",
+    menu: &[(MenuOf::Broker, "Change a setting")],
+    lab: Lab::Refuses("a real process reads its static settings when it starts"),
+    build: config_process,
+};
+
+fn config_process(args: &mut Args<'_>) -> Built {
+    let process = given(args.node("process"));
+    apply_settings(args, |name, text| match process {
+        NodeName::Controller(_) => ControllerConfig::default().set(name, text),
+        _ => BrokerConfig::default().set(name, text),
+    })?;
+    Ok(Command::Configure { process, settings: given_settings(args)? })
+}
+
+const CONFIG_PRODUCER: Spec = Spec {
+    name: "config producer",
+    group: Group::Administration,
+    words: &[required("producer", Kind::Producer, "")],
+    keys: &[],
+    extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
+    help: "Changes settings of a producer. In Kafka its application would close it and make another; here it goes on as it is.",
+    example: "config producer shop linger.ms=0",
+    menu: &[(MenuOf::Producer, "Change a setting")],
+    lab: Lab::Refuses("a real client reads its settings when it starts"),
+    build: config_producer,
+};
+
+/// A producer that is idempotent stays so, and one that is not does not become so: it numbers its records from its start.
+fn config_producer(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("producer"));
+    let before = args.declared.producer(&name, args.at)?.clone();
+    let mut config = before.clone();
+    apply_settings(args, |name, text| config.set(name, text))?;
+    let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
+    let after = resolve_producer(config, &names, args.at)?;
+    if after.enable_idempotence != before.enable_idempotence {
+        let found = format!("enable.idempotence={}", after.enable_idempotence);
+        let expected = "a producer is idempotent from its start or not at all; add another producer";
+        return Err(StoryError::new(Code::ConfigConflict, args.at, found, expected));
+    }
+    let mut settings = given_settings(args)?;
+    // Settings that change as a consequence of the written ones are applied with them.
+    for setting in ProducerConfig::SETTINGS.iter().filter(|setting| !names.contains(&setting.name)) {
+        let implied = after.get(setting.name).filter(|value| Some(value) != before.get(setting.name).as_ref());
+        settings.extend(implied.map(|value| (setting.name.to_string(), value)));
+    }
+    args.declared.clients.insert(name.clone(), Client::Producer(*after));
+    Ok(Command::Configure { process: NodeName::Client(name), settings })
+}
+
+const CONFIG_CONSUMER: Spec = Spec {
+    name: "config consumer",
+    group: Group::Administration,
+    words: &[required("consumer", Kind::Consumer, "")],
+    keys: &[],
+    extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
+    help: "Changes settings of a consumer. In Kafka its application would close it and make another; here it goes on from where it is.",
+    example: "config consumer reporting client.rack=b",
+    menu: &[(MenuOf::Consumer, "Change a setting")],
+    lab: Lab::Refuses("a real client reads its settings when it starts"),
+    build: config_consumer,
+};
+
+fn config_consumer(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("consumer"));
+    apply_settings(args, |name, text| ConsumerConfig::default().set(name, text))?;
+    Ok(Command::Configure { process: NodeName::Client(name), settings: given_settings(args)? })
+}
+
+const RULE: Spec = Spec {
+    name: "rule",
+    group: Group::Administration,
+    words: &[
+        required("rule", Kind::Text, "one of Kafka's safety rules"),
+        required("state", Kind::Word(&["off", "on"]), ""),
+    ],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Takes one of Kafka's safety rules away from every process, or gives it back.",
+    example: "rule old-session-ends-first off",
+    menu: &[],
+    lab: Lab::Skips,
+    build: rule,
+};
+
+fn rule(args: &mut Args<'_>) -> Built {
+    let Some((Value::Text(name), at)) = args.take("rule") else {
+        unreachable!("a rule is a word");
+    };
+    let on = given(args.text("state")) == "on";
+    match Rule::ALL.iter().copied().find(|rule| rule.name() == name) {
+        Some(rule) => Ok(Command::Rule { rule, on }),
+        None => {
+            let expected = format!(
+                "rules that can be switched off are {}",
+                Rule::ALL.iter().map(|rule| rule.name()).collect::<Vec<_>>().join(", ")
+            );
+            Err(StoryError::new(Code::UnknownRule, at, quoted(&name), expected))
+        }
+    }
+}
+
+/// The settings that a line gives, of which it needs one at least.
+fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> {
+    if args.extra.is_empty() {
+        let known = args.command.extra.settings();
+        let names = choices(known.iter().map(|setting| setting.name));
+        let example = format!("a setting=value is needed; settings are {names}");
+        return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, example));
+    }
+    Ok(args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone())).collect())
+}
+
+/// An empty value deletes the setting.
+fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> Built {
+    apply_settings(args, |name, text| if text.is_empty() { Ok(()) } else { TopicConfig::default().set(name, text) })?;
+    let settings = given_settings(args)?.into_iter();
+    let configs = settings.map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))).collect();
+    ask_controller(args, "changing the settings", Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
+}

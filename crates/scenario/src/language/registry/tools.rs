@@ -1,0 +1,213 @@
+//! Printing what Kafka's command-line tools print.
+
+use super::arguments::plan;
+use crate::language::command::{Command, Group, Lab};
+use crate::language::declared::Client;
+use crate::language::error::{Code, StoryError, choices};
+use crate::language::limits;
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
+use crate::language::value::{Kind, Value, quoted};
+use crate::printed::Tool;
+use crate::printed::console_consumer::Formatter;
+use crate::printed::offsets::{Time, Wanted};
+use crate::printed::topics::{Described, Only};
+
+pub static COMMANDS: &[Spec] = &[DESCRIBE, GET_OFFSETS, REASSIGN_LIST, REASSIGN_GENERATE, REASSIGN_VERIFY, PRINT];
+
+const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
+const TRUE_PRINTS: &str = "true prints it; false when left out";
+
+const DESCRIBE: Spec = Spec {
+    name: "describe",
+    group: Group::Checking,
+    words: &[optional("topic", Kind::Topic, "every topic when left out")],
+    keys: &[
+        optional(
+            "only",
+            Kind::Word(&[
+                "under-replicated-partitions",
+                "unavailable-partitions",
+                "under-min-isr-partitions",
+                "at-min-isr-partitions",
+                "topics-with-overrides",
+            ]),
+            "a filter, by the name of Kafka's option",
+        ),
+        EXCLUDE_INTERNAL,
+        optional(
+            "from",
+            Kind::Broker,
+            "who is asked, and answers from its own metadata; the controller's newest is printed when left out",
+        ),
+    ],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-topics --describe prints.",
+    example: "describe orders only=under-replicated-partitions",
+    menu: &[(MenuOf::Topic, "Describe"), (MenuOf::Cluster, "Describe every topic")],
+    lab: Lab::Runs,
+    build: describe,
+};
+
+fn describe(args: &mut Args<'_>) -> Built {
+    Ok(Command::Print(Tool::Describe(Described {
+        topic: args.text("topic"),
+        only: args.text("only").as_deref().and_then(Only::named),
+        exclude_internal: args.bool("exclude-internal").unwrap_or(false),
+        from: args.broker("from").map(|broker| broker.0),
+    })))
+}
+
+const GET_OFFSETS: Spec = Spec {
+    name: "get-offsets",
+    group: Group::Checking,
+    words: &[optional("of", Kind::Thing, "a topic or a partition; every partition when left out")],
+    keys: &[
+        optional(
+            "time",
+            Kind::Text,
+            "latest, earliest, max-timestamp, earliest-local, latest-tiered, earliest-pending-upload, their numbers -1 to -6, \
+             or a timestamp in ms; latest when left out",
+        ),
+        EXCLUDE_INTERNAL,
+    ],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-get-offsets prints.",
+    example: "get-offsets orders time=earliest",
+    menu: &[(MenuOf::Topic, "Get its offsets"), (MenuOf::Cluster, "Get all offsets")],
+    lab: Lab::Runs,
+    build: get_offsets,
+};
+
+fn get_offsets(args: &mut Args<'_>) -> Built {
+    let (mut topic, mut partition) = (None, None);
+    if let Some((Value::Text(of), at)) = args.take("of") {
+        match args.declared.topics.contains_key(&of) {
+            true => topic = Some(of),
+            false => {
+                if let Value::Partition(name) = Kind::Partition.read(&of, at, args.declared)? {
+                    (topic, partition) = (Some(name.topic), Some(name.partition));
+                }
+            }
+        }
+    }
+    let time = match args.take("time") {
+        Some((Value::Text(text), at)) => Time::read(&text).ok_or_else(|| {
+            let expected = "expected latest, earliest, max-timestamp, earliest-local, latest-tiered, \
+                            earliest-pending-upload or a timestamp in ms";
+            StoryError::new(Code::BadValue, at, quoted(&text), expected)
+        })?,
+        _ => Time::Latest,
+    };
+    Ok(Command::Print(Tool::GetOffsets(Wanted {
+        topic,
+        partition,
+        time,
+        exclude_internal: args.bool("exclude-internal").unwrap_or(false),
+    })))
+}
+
+const REASSIGN_LIST: Spec = Spec {
+    name: "reassign list",
+    group: Group::Checking,
+    words: &[],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-reassign-partitions --list prints.",
+    example: "reassign list",
+    menu: &[(MenuOf::Cluster, "List reassignments")],
+    lab: Lab::Runs,
+    build: |_| Ok(Command::Print(Tool::ReassignmentList)),
+};
+
+const REASSIGN_GENERATE: Spec = Spec {
+    name: "reassign generate",
+    group: Group::Checking,
+    words: &[repeated("topic", Kind::Topic, "")],
+    keys: &[required("brokers", Kind::Replicas, "over which they are to be spread")],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-reassign-partitions --generate prints: where the topics are, and a plan that nobody carries out yet.",
+    example: "reassign generate orders brokers=1,2,3",
+    menu: &[],
+    lab: Lab::Runs,
+    build: reassign_generate,
+};
+
+fn reassign_generate(args: &mut Args<'_>) -> Built {
+    Ok(Command::Print(Tool::ReassignmentGenerate {
+        topics: std::iter::from_fn(|| args.text("topic")).collect(),
+        brokers: args.replicas("brokers").unwrap_or_default(),
+    }))
+}
+
+const REASSIGN_VERIFY: Spec = Spec {
+    name: "reassign verify",
+    group: Group::Checking,
+    words: &[],
+    keys: &[],
+    extra: Extra::Plan,
+    help: "Prints what kafka-reassign-partitions --verify prints about a plan.",
+    example: "reassign verify orders-0=2,3",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| Ok(Command::Print(Tool::ReassignmentVerify(plan(args)?))),
+};
+
+const PRINT: Spec = Spec {
+    name: "print",
+    group: Group::Checking,
+    words: &[required("name", Kind::Name, "of a producer, a consumer, or what was asked of the controller")],
+    keys: &[
+        optional("print.timestamp", Kind::Bool, TRUE_PRINTS),
+        optional("print.partition", Kind::Bool, TRUE_PRINTS),
+        optional("print.offset", Kind::Bool, TRUE_PRINTS),
+        optional("print.epoch", Kind::Bool, TRUE_PRINTS),
+        optional("print.headers", Kind::Bool, TRUE_PRINTS),
+        optional("print.key", Kind::Bool, TRUE_PRINTS),
+        optional("print.value", Kind::Bool, "true when left out"),
+        optional("max-messages", count(1, limits::RECORDS as i64), "after which a consumer ends"),
+    ],
+    extra: Extra::Nothing,
+    help: "Prints what a tool has printed so far: kafka-console-producer, kafka-console-consumer with its formatter, or the tool whose request was answered.",
+    example: "print reporting print.key=true",
+    menu: &[
+        (MenuOf::Producer, "What kafka-console-producer prints"),
+        (MenuOf::Consumer, "What kafka-console-consumer prints"),
+    ],
+    lab: Lab::Runs,
+    build: print,
+};
+
+fn print(args: &mut Args<'_>) -> Built {
+    let Some((Value::Text(name), at)) = args.take("name") else {
+        unreachable!("a name is a word");
+    };
+    let mut on = |property: &str| args.bool(property);
+    let formatter = Formatter {
+        timestamp: on("print.timestamp").unwrap_or(false),
+        partition: on("print.partition").unwrap_or(false),
+        offset: on("print.offset").unwrap_or(false),
+        epoch: on("print.epoch").unwrap_or(false),
+        headers: on("print.headers").unwrap_or(false),
+        key: on("print.key").unwrap_or(false),
+        value: on("print.value").unwrap_or(true),
+        max_messages: None,
+    };
+    let formatter = Formatter { max_messages: args.number("max-messages").map(|n| n as u64), ..formatter };
+    let is_consumer = matches!(args.declared.clients.get(&name), Some(Client::Consumer));
+    if !is_consumer && formatter != Formatter::default() {
+        let expected = "only a consumer has a formatter and a number of messages";
+        return Err(StoryError::new(Code::ConfigConflict, at, name, expected));
+    }
+    match args.declared.clients.get(&name) {
+        Some(Client::Producer(_)) => Ok(Command::Print(Tool::ConsoleProducer(name))),
+        Some(Client::Consumer) => Ok(Command::Print(Tool::ConsoleConsumer { name, formatter })),
+        _ if args.declared.requests.contains(&name) => Ok(Command::Print(Tool::Answer(name))),
+        _ => {
+            let clients = args.declared.clients.iter();
+            let clients = clients.filter(|(_, client)| **client != Client::Admin);
+            let names = clients.map(|(name, _)| name).chain(&args.declared.requests);
+            let expected = format!("one can print {}", choices(names));
+            Err(StoryError::new(Code::UnknownSubject, at, quoted(&name), expected))
+        }
+    }
+}

@@ -1,0 +1,116 @@
+//! Creating topics and adding partitions.
+
+use replication::base::config::TopicConfig;
+use replication::message::Request;
+use replication::message::admin::{CreatableTopic, CreatePartitionsRequest, CreateTopicsRequest, Placement};
+
+use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids, given};
+use crate::language::command::{Group, Lab};
+use crate::language::error::{Code, StoryError};
+use crate::language::limits;
+use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::value::{Kind, Value};
+
+pub static COMMANDS: &[Spec] = &[TOPIC, CREATE_PARTITIONS];
+
+const TOPIC: Spec = Spec {
+    name: "topic",
+    group: Group::SetUp,
+    words: &[required("name", Kind::NewTopic, "")],
+    keys: &[
+        optional("assignment", Kind::Assignment, ""),
+        optional("partitions", count(1, limits::PARTITIONS), "left to num.partitions when left out"),
+        optional("replication-factor", count(1, limits::BROKERS), "left to default.replication.factor when left out"),
+        ANSWER_NAME,
+    ],
+    extra: Extra::Settings(&[TopicConfig::SETTINGS]),
+    help: "Creates a topic and waits until every broker knows it.",
+    example: "topic payments assignment=1,2,3/2,3,1 min.insync.replicas=2",
+    menu: &[(MenuOf::Cluster, "Create a topic")],
+    lab: Lab::Runs,
+    build: topic,
+};
+
+fn topic(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("name"));
+    let assignment = args.take("assignment");
+    let partitions = args.number("partitions");
+    let replication_factor = args.take("replication-factor");
+    let placement = match assignment {
+        Some((Value::Assignment(assignment), at)) => {
+            if partitions.is_some() || replication_factor.is_some() {
+                let expected = "an assignment says already how many partitions and replicas there are";
+                return Err(StoryError::new(Code::UnknownKey, at, "assignment", expected));
+            }
+            Placement::Assignment(assignment.iter().map(|ids| broker_ids(ids)).collect())
+        }
+        _ => {
+            let factor = match replication_factor {
+                Some((Value::Number(factor), at)) if !args.declared.brokers().contains(&(factor as i32)) => {
+                    let expected = format!("there are {} brokers", args.declared.brokers().count());
+                    return Err(StoryError::new(Code::OutOfBounds, at, factor.to_string(), expected));
+                }
+                Some((Value::Number(factor), _)) => factor as i32,
+                _ => -1,
+            };
+            Placement::Automatic { partitions: partitions.map_or(-1, |n| n as i32), replication_factor: factor }
+        }
+    };
+    let mut scratch = TopicConfig::default();
+    apply_settings(args, |name, text| scratch.set(name, text))?;
+    let configs = args.extra.iter().map(|(name, text, ..)| (name.as_str().into(), text.as_str().into())).collect();
+    let count = match &placement {
+        Placement::Assignment(assignment) => assignment.len() as i32,
+        Placement::Automatic { partitions: -1, .. } => {
+            args.declared.cluster.as_ref().map_or(1, |cluster| cluster.num_partitions)
+        }
+        Placement::Automatic { partitions, .. } => *partitions,
+    };
+    check_partition_limit(args, count)?;
+    args.declared.topics.insert(name.clone(), count);
+    let topics = vec![CreatableTopic { name: name.into(), placement, configs }];
+    ask_controller(args, "creating the topic", Request::CreateTopics(CreateTopicsRequest { topics }))
+}
+
+const CREATE_PARTITIONS: Spec = Spec {
+    name: "create-partitions",
+    group: Group::Administration,
+    words: &[
+        required("topic", Kind::Topic, ""),
+        required("count", count(1, limits::PARTITIONS), "how many it shall have, those it has included"),
+    ],
+    keys: &[
+        optional("assignment", Kind::Assignment, "of the new ones; left to the controller when left out"),
+        ANSWER_NAME,
+    ],
+    extra: Extra::Nothing,
+    help: "kafka-topics --alter --partitions: a topic gets more partitions. Records stay where they are.",
+    example: "create-partitions orders 4",
+    menu: &[(MenuOf::Topic, "Add partitions")],
+    lab: Lab::Runs,
+    build: create_partitions,
+};
+
+fn create_partitions(args: &mut Args<'_>) -> Built {
+    let (topic, count) = (given(args.text("topic")), given(args.number("count")) as i32);
+    let known = args.declared.topic(&topic, args.at)?;
+    check_partition_limit(args, (count - known).max(0))?;
+    args.declared.topics.insert(topic.clone(), count.max(known));
+    let assignments = match args.take("assignment") {
+        Some((Value::Assignment(assignment), _)) => Some(assignment.iter().map(|ids| broker_ids(ids)).collect()),
+        _ => None,
+    };
+    let request = CreatePartitionsRequest { topic: topic.into(), count, assignments };
+    ask_controller(args, "adding partitions", Request::CreatePartitions(request))
+}
+
+/// Fails if `more` partitions would exceed the limit of all topics together.
+fn check_partition_limit(args: &Args<'_>, more: i32) -> Result<(), StoryError> {
+    let counts = args.declared.topics.values().map(|count| i64::from(*count));
+    let together = counts.sum::<i64>() + i64::from(more);
+    if together <= limits::PARTITIONS_TOGETHER {
+        return Ok(());
+    }
+    let expected = format!("all topics together have at most {} partitions", limits::PARTITIONS_TOGETHER);
+    Err(StoryError::new(Code::OutOfBounds, args.at, together.to_string(), expected))
+}

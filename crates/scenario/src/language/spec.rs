@@ -1,0 +1,187 @@
+//! The shape of a command's definition (`Spec`), and the parsed arguments that its `build` function gets (`Args`).
+
+use replication::base::config::{Acks, Isolation, Setting};
+use replication::base::id::BrokerId;
+use replication::message::application::StartPosition;
+
+use super::command::{Command, Group, Lab};
+use super::condition::Condition;
+use super::declared::Declared;
+use super::error::StoryError;
+use super::value::{At, Kind, LinksName, NodeName, PartitionName, Value};
+
+/// What a menu entry belongs to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum MenuOf {
+    Broker,
+    Connection,
+    Partition,
+    Topic,
+    Producer,
+    Consumer,
+    Cluster,
+}
+
+impl MenuOf {
+    pub fn name(self) -> &'static str {
+        match self {
+            MenuOf::Broker => "broker",
+            MenuOf::Connection => "connection",
+            MenuOf::Partition => "partition",
+            MenuOf::Topic => "topic",
+            MenuOf::Producer => "producer",
+            MenuOf::Consumer => "consumer",
+            MenuOf::Cluster => "cluster",
+        }
+    }
+}
+
+/// One argument.
+#[derive(Clone, Copy, Debug)]
+pub struct Arg {
+    pub name: &'static str,
+    pub kind: Kind,
+    pub need: Need,
+    pub help: &'static str,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Need {
+    Must,
+    May,
+    /// One or more, to the end of the words.
+    Many,
+}
+
+/// What other `key=value`s a command takes.
+#[derive(Clone, Copy, Debug)]
+pub enum Extra {
+    Nothing,
+    /// Kafka settings, by Kafka's names.
+    Settings(&'static [&'static [Setting]]),
+    /// Facts about the subject.
+    Facts,
+    /// Partitions, and the replicas that each shall have.
+    Plan,
+}
+
+impl Extra {
+    /// The settings, each once, in the order of their names.
+    pub fn settings(self) -> Vec<Setting> {
+        let mut settings = match self {
+            Extra::Settings(registries) => registries.concat(),
+            Extra::Nothing | Extra::Facts | Extra::Plan => Vec::new(),
+        };
+        // The cluster's racks= stands for it; and a setting of brokers and controller is one setting.
+        settings.retain(|setting| setting.name != "broker.rack");
+        settings.sort_by_key(|setting| setting.name);
+        settings.dedup_by_key(|setting| setting.name);
+        settings
+    }
+}
+
+pub type Built = Result<Command, StoryError>;
+
+/// The definition of one command.
+#[derive(Clone, Copy, Debug)]
+pub struct Spec {
+    pub name: &'static str,
+    pub group: Group,
+    /// Positional arguments.
+    pub words: &'static [Arg],
+    /// `key=value` arguments.
+    pub keys: &'static [Arg],
+    pub extra: Extra,
+    pub help: &'static str,
+    /// A line that uses it. The manual shows it and a test parses it.
+    pub example: &'static str,
+    /// Where menus offer it, and under which label.
+    pub menu: &'static [(MenuOf, &'static str)],
+    pub lab: Lab,
+    /// Turns the parsed arguments into a command, and declares the names that the line introduces.
+    pub build: fn(&mut Args<'_>) -> Built,
+}
+
+pub const fn required(name: &'static str, kind: Kind, help: &'static str) -> Arg {
+    Arg { name, kind, need: Need::Must, help }
+}
+
+pub const fn optional(name: &'static str, kind: Kind, help: &'static str) -> Arg {
+    Arg { name, kind, need: Need::May, help }
+}
+
+pub const fn repeated(name: &'static str, kind: Kind, help: &'static str) -> Arg {
+    Arg { name, kind, need: Need::Many, help }
+}
+
+pub const fn count(least: i64, most: i64) -> Kind {
+    Kind::Count { least, most }
+}
+
+/// The arguments of one line, read by kind. A command takes them by the names its registry entry gives them.
+#[derive(Debug)]
+pub struct Args<'a> {
+    /// Where the command begins.
+    pub at: At,
+    pub command: &'static Spec,
+    pub(super) values: Vec<(&'static str, Value, At)>,
+    /// `key=value`s beyond the command's own: key, value, place of each.
+    pub extra: Vec<(String, String, At, At)>,
+    pub declared: &'a mut Declared,
+}
+
+impl Args<'_> {
+    /// Takes an argument with its place. It may be missing only if the registry says so.
+    pub fn take(&mut self, name: &str) -> Option<(Value, At)> {
+        let place = self.values.iter().position(|(given, ..)| *given == name)?;
+        let (_, value, at) = self.values.remove(place);
+        Some((value, at))
+    }
+
+    /// The condition this line states.
+    pub fn condition(&mut self) -> Result<Condition, StoryError> {
+        let Some((Value::Text(subject), at)) = self.take("subject") else {
+            unreachable!("a condition has a subject");
+        };
+        Condition::read((&subject, at), &self.extra, self.declared)
+    }
+
+    /// Takes an argument of `Kind::Broker`.
+    pub fn broker(&mut self, name: &str) -> Option<BrokerId> {
+        match self.node(name)? {
+            NodeName::Broker(id) => Some(BrokerId(id)),
+            NodeName::Controller(_) | NodeName::Client(_) => None,
+        }
+    }
+}
+
+/// One method per kind of value: takes the argument of this name, if it was given.
+macro_rules! takers {
+    ($($taker:ident: $variant:ident => $type:ty),* $(,)?) => {
+        impl Args<'_> {
+            $(pub fn $taker(&mut self, name: &str) -> Option<$type> {
+                match self.take(name) {
+                    Some((Value::$variant(value), _)) => Some(value),
+                    Some((other, _)) => unreachable!("{} of {} was read as {other:?}", name, self.command.name),
+                    None => None,
+                }
+            })*
+        }
+    };
+}
+
+takers! {
+    text: Text => String,
+    node: Node => NodeName,
+    partition: Partition => PartitionName,
+    links: Links => LinksName,
+    duration: Duration => u64,
+    number: Number => i64,
+    headers: Headers => Vec<(String, String)>,
+    acks: Acks => Acks,
+    isolation: Isolation => Isolation,
+    bool: Bool => bool,
+    replicas: Replicas => Vec<i32>,
+    start_position: StartPosition => StartPosition,
+    offset_spec: OffsetSpec => replication::message::list_offsets::OffsetSpec,
+}

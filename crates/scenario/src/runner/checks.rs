@@ -1,0 +1,56 @@
+//! Evaluates `expect` lines.
+
+use replication::base::set::Set;
+
+use super::{Outcome, Runner};
+use crate::language::condition::Condition;
+use crate::language::error::{Code, StoryError};
+use crate::language::value::At;
+use crate::reading::unmet;
+
+impl Runner {
+    pub(super) fn expect(&self, condition: &Condition, at: At) -> Outcome {
+        let found = unmet(condition, &self.history, &self.memory);
+        if found.is_empty() {
+            return Ok(());
+        }
+        let found = format!("{} {}", condition.subject_text, found.join(" "));
+        Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {condition}")))
+    }
+
+    pub(super) fn expect_finding(&self, invariants: &[&str], at: At) -> Outcome {
+        let position = self.history.position();
+        let known = self.history.track().findings().iter();
+        let known = known.filter(|(found_at, _)| *found_at <= position);
+        let found: Set<&str> = known.map(|(_, finding)| finding.invariant).collect();
+        let missing = invariants.iter().filter(|invariant| !found.contains(*invariant));
+        let missing: Vec<&str> = missing.copied().collect();
+        if missing.is_empty() {
+            return Ok(());
+        }
+        let found = match found.is_empty() {
+            true => "no finding".to_string(),
+            false => format!("findings of {}", Vec::from_iter(found).join(", ")),
+        };
+        let expected = format!("expected findings of {}", missing.join(", "));
+        Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
+    }
+
+    pub(super) fn expect_printed(&self, lines: &[String], at: At) -> Outcome {
+        let last = self.done.iter().rev().find_map(|done| done.printed.as_deref());
+        let Some(printed) = last else {
+            let expected = "a line such as describe comes before it";
+            return Err(StoryError::new(Code::NotPossible, at, "expect printed", expected));
+        };
+        if printed.lines().eq(lines.iter().map(String::as_str)) {
+            return Ok(());
+        }
+        let quoted = |lines: &mut dyn Iterator<Item = &str>| {
+            let quoted = lines.map(|line| format!("\"{}\"", line.replace('\t', "\\t")));
+            quoted.collect::<Vec<_>>().join(" ")
+        };
+        let found = format!("printed {}", quoted(&mut printed.lines()));
+        let expected = format!("expected {}", quoted(&mut lines.iter().map(String::as_str)));
+        Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
+    }
+}

@@ -1,0 +1,77 @@
+//! Starts clients and calls them as their applications would.
+
+use std::sync::Arc;
+
+use replication::base::id::{ClientId, RecordId};
+use replication::base::time::Micros;
+use replication::log::record_batch::Header;
+use replication::message::application::{Command as ClientCommand, RecordToSend};
+use simulation::act::{ClientKind, Operation};
+use simulation::feed::Feed;
+
+use super::{Outcome, Runner};
+use crate::language::command::{Implicit, Produce};
+use crate::language::error::{Code, StoryError};
+use crate::language::value::At;
+
+impl Runner {
+    pub(super) fn client(&self, name: &str, at: At) -> Result<ClientId, StoryError> {
+        self.history
+            .world()
+            .cluster
+            .client_named(name)
+            .ok_or_else(|| StoryError::new(Code::UnknownClient, at, name, "it has not been started yet"))
+    }
+
+    pub(super) fn add_client(&mut self, name: &str, kind: ClientKind, at: At) -> Outcome {
+        self.operate(Operation::AddClient { name: name.into(), kind }, at)
+    }
+
+    pub(super) fn client_or_new(&mut self, by: &Implicit, kind: ClientKind, at: At) -> Result<ClientId, StoryError> {
+        if by.new {
+            self.add_client(&by.name, kind, at)?;
+        }
+        self.client(&by.name, at)
+    }
+
+    pub(super) fn call(&mut self, client: ClientId, command: ClientCommand, at: At) -> Outcome {
+        self.operate(Operation::Command { client, command }, at)
+    }
+
+    pub(super) fn produce(&mut self, produce: &Produce, at: At) -> Outcome {
+        let kind = ClientKind::Producer((*produce.config).clone());
+        let id = self.client_or_new(&produce.from, kind, at)?;
+        let text = |text: Option<String>| text.map(Arc::from);
+        let topic: Arc<str> = produce.topic.as_str().into();
+        let headers = produce
+            .records
+            .headers
+            .iter()
+            .map(|(key, value)| Header { key: key.as_str().into(), value: value.as_str().into() });
+        let headers: Vec<Header> = headers.collect();
+        if let Some(every) = produce.every {
+            let records = &produce.records;
+            let feed = Feed {
+                topic,
+                key: text(records.key.clone()),
+                value: text(records.value.clone()),
+                headers,
+                partition: produce.partition,
+                next: records.first,
+                left: records.count as u64,
+                every: Some(Micros(every)),
+            };
+            return self.operate(Operation::Feed { client: id, feed }, at);
+        }
+        let sent = self.history.world().cluster.sent_by(id);
+        let records = (sent..).zip(produce.records.texts()).map(|(n, (key, value))| RecordToSend {
+            id: RecordId { producer: id, n },
+            key: text(key),
+            value: text(value),
+            headers: headers.clone(),
+            partition: produce.partition,
+        });
+        let records = records.collect();
+        self.call(id, ClientCommand::Send { topic, records }, at)
+    }
+}

@@ -1,0 +1,62 @@
+//! Resolves the connections that a line names, and acts on them.
+
+use replication::base::id::NodeId;
+use simulation::act::{Act, Links, Operation};
+use simulation::event::Happening;
+
+use super::{Outcome, Runner};
+use crate::language::error::{Code, StoryError};
+use crate::language::value::{At, LinksName, NodeName};
+
+impl Runner {
+    /// Applies one operation to each link that the name stands for.
+    pub(super) fn on_links(&mut self, name: &LinksName, at: At, operation: &dyn Fn(Links) -> Operation) -> Outcome {
+        self.links(name, at)?.into_iter().try_for_each(|links| self.operate(operation(links), at))
+    }
+
+    /// Cuts brokers off from every other broker and the controller, but not from clients.
+    pub(super) fn isolate(&mut self, names: &[NodeName], at: At) -> Outcome {
+        for name in names {
+            let all = self.links(&LinksName::Of(name.clone()), at)?;
+            for links in all.into_iter().filter(|links| links.to.client().is_none()) {
+                self.operate(Operation::Cut(links), at)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Lets held messages through, one after the other, each on its way before the next.
+    pub(super) fn step(&mut self, name: &LinksName, count: i64, at: At) -> Outcome {
+        for _ in 0..count {
+            let mut any = false;
+            for links in self.links(name, at)? {
+                let step = self.advance(&Act::Operate(Operation::StepLink(links)), at)?;
+                any |= !matches!(step.happening, Happening::Ineffective(_));
+            }
+            if !any {
+                return Err(StoryError::new(Code::NotPossible, at, "step", "a message is held on this connection"));
+            }
+        }
+        Ok(())
+    }
+
+    fn links(&self, name: &LinksName, at: At) -> Result<Vec<Links>, StoryError> {
+        let all: Vec<NodeId> = self.history.world().cluster.slots.keys().copied().collect();
+        Ok(match name {
+            LinksName::One(link) => vec![Links {
+                from: self.node(&link.from, at)?,
+                to: self.node(&link.to, at)?,
+                purpose: link.purpose,
+                both_ways: link.both_ways,
+            }],
+            LinksName::Of(name) => {
+                let id = self.node(name, at)?;
+                all.into_iter().filter(|other| *other != id).map(|other| Links::both(id, other)).collect()
+            }
+            LinksName::All => {
+                let pairs = all.iter().enumerate();
+                pairs.flat_map(|(n, a)| all[n + 1..].iter().map(|b| Links::both(*a, *b))).collect()
+            }
+        })
+    }
+}

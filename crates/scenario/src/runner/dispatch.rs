@@ -1,0 +1,130 @@
+//! What the engine does for each command. The match is exhaustive, so a new command does not compile without its arm.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::offset::Offset;
+use replication::base::time::Micros;
+use replication::message::application::Command as ClientCommand;
+use simulation::act::{ClientKind, Operation};
+
+use super::{Caption, Runner};
+use crate::language::command::{Command, Line};
+use crate::language::error::StoryError;
+
+impl Runner {
+    /// Carries out a command and returns what it printed.
+    pub(super) fn command(&mut self, line: &Line) -> Result<Option<String>, StoryError> {
+        let at = line.at;
+        match &line.command {
+            Command::Cluster(cluster) => self.cluster(cluster, at),
+            Command::Admin(request) => self.administer(request, at),
+            Command::Producer { name, config } => self.add_client(name, ClientKind::Producer((**config).clone()), at),
+            Command::Consumer { name, config } => self.add_client(name, ClientKind::Consumer((**config).clone()), at),
+            Command::Produce(produce) => self.produce(produce, at),
+            Command::Rate { producer, every } => {
+                let (client, every) = (self.client(producer, at)?, every.map(Micros));
+                self.operate(Operation::Rate { client, every }, at)
+            }
+            Command::Request { name, to, partition, request } => self.request(name, to, partition, request, at),
+            Command::Consume { partition, by, from } => {
+                let id = self.client_or_new(by, ClientKind::Consumer(Default::default()), at)?;
+                let command = ClientCommand::Assign {
+                    topic: partition.topic.as_str().into(),
+                    partition: partition.partition,
+                    from: *from,
+                };
+                self.call(id, command, at)
+            }
+            Command::Commit { partition, by, offset } => {
+                let id = self.client(by, at)?;
+                let command = ClientCommand::Save {
+                    topic: partition.topic.as_str().into(),
+                    partition: partition.partition,
+                    offset: offset.map(Offset),
+                };
+                self.call(id, command, at)
+            }
+            Command::Run(time) => {
+                let until = self.mark().time.saturating_add(*time);
+                self.run_to(until, None, at)
+            }
+            Command::RunTo { time, steps } => {
+                let until = self.memory.zero.saturating_add(*time);
+                self.run_to(until, *steps, at)
+            }
+            Command::RunUntil { condition, max } => self.run_until(condition, *max, at),
+            Command::Settle { max } => self.settle(*max, at),
+            Command::Begin => {
+                self.begin = Some(self.mark());
+                self.memory.zero = self.mark().time;
+                self.history.set_begin(self.mark().position);
+                Ok(())
+            }
+            Command::Say { id, headline, text } => {
+                self.captions.push(Caption {
+                    at: self.mark(),
+                    id: id.clone(),
+                    headline: headline.clone(),
+                    text: text.clone(),
+                    focus: Vec::new(),
+                });
+                Ok(())
+            }
+            Command::Focus(things) => {
+                if let Some(caption) = self.captions.last_mut() {
+                    caption.focus.clone_from(things);
+                }
+                Ok(())
+            }
+            Command::Pace(pace) => {
+                self.paces.push((self.mark(), *pace));
+                Ok(())
+            }
+            Command::Label(name) => {
+                self.memory.labels.insert(name.clone(), self.mark().time);
+                Ok(())
+            }
+            Command::Expect(condition) => self.expect(condition, at),
+            Command::ExpectFinding(invariants) => self.expect_finding(invariants, at),
+            Command::ExpectPrinted(lines) => self.expect_printed(lines, at),
+            Command::Print(tool) => return Ok(Some(self.print(tool).output)),
+            Command::TraceAll => Ok(()),
+            Command::Crash(names) => self.on_nodes(names, at, &Operation::Crash),
+            Command::Stop(names) => self.on_nodes(names, at, &Operation::Stop),
+            Command::Start(names) => self.on_nodes(names, at, &Operation::Start),
+            Command::Pause(names) => self.on_nodes(names, at, &Operation::Pause),
+            Command::Resume(names) => self.on_nodes(names, at, &Operation::Resume),
+            Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::PowerLoss(broker(id))),
+            Command::LoseDisk(names) => self.on_nodes(names, at, &|id| Operation::LoseDisk(broker(id))),
+            Command::SlowDisk { brokers, per_append } => {
+                let per_append = Micros(*per_append);
+                self.on_nodes(brokers, at, &|id| Operation::SlowDisk { broker: broker(id), per_append })
+            }
+            Command::Retention { broker: name, partition, below } => {
+                let (broker, partition) = (broker(self.node(name, at)?), self.partition(partition, at)?);
+                self.operate(Operation::Retention { broker, partition, below: Offset(*below) }, at)
+            }
+            Command::Roll { brokers, wait, max } => {
+                brokers.iter().try_for_each(|name| self.restart(name, *wait, *max, at))
+            }
+            Command::Configure { process, settings } => self.configure(process, settings, at),
+            Command::Rule { rule, on } => self.operate(Operation::SwitchRule { rule: *rule, on: *on }, at),
+            Command::Isolate(names) => self.isolate(names, at),
+            Command::Cut(links) => self.on_links(links, at, &Operation::Cut),
+            Command::Heal(links) => self.on_links(links, at, &Operation::Heal),
+            Command::Hold(links) => self.on_links(links, at, &Operation::Hold),
+            Command::Release(links) => self.on_links(links, at, &Operation::Release),
+            Command::Lose(links) => self.on_links(links, at, &Operation::Lose),
+            Command::Reset(links) => self.on_links(links, at, &Operation::Reset),
+            Command::Slow { links, by } => {
+                self.on_links(links, at, &|links| Operation::Slow { links, latency: Micros(*by) })
+            }
+            Command::Step { links, count } => self.step(links, *count, at),
+        }?;
+        Ok(None)
+    }
+}
+
+/// Of a process that a line may name only as a broker.
+fn broker(id: NodeId) -> BrokerId {
+    id.broker().expect("it was read as a broker")
+}

@@ -1,0 +1,70 @@
+//! Starts the cluster and acts on its processes.
+
+use replication::base::id::{BrokerId, ControllerId, NodeId};
+use simulation::act::Operation;
+
+use super::{Outcome, Runner, SET_UP_TIMEOUT};
+use crate::language::command::{ClusterLine, RollWait};
+use crate::language::error::Code;
+use crate::language::value::{At, NodeName};
+use crate::reading::{partition_name, state};
+
+impl Runner {
+    /// Starts controller and brokers, and waits until all brokers are unfenced and know each other.
+    pub(super) fn cluster(&mut self, line: &ClusterLine, at: At) -> Outcome {
+        let id = ControllerId(1);
+        self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
+        for n in 1..=line.brokers {
+            let mut config = line.broker.clone();
+            config.rack = line.racks.get(n as usize - 1).cloned();
+            self.operate(Operation::AddBroker { id: BrokerId(n), config }, at)?;
+        }
+        self.settle(SET_UP_TIMEOUT, at)
+    }
+
+    /// Applies one operation to each named process.
+    pub(super) fn on_nodes(&mut self, names: &[NodeName], at: At, operation: &dyn Fn(NodeId) -> Operation) -> Outcome {
+        names.iter().try_for_each(|name| self.operate(operation(self.node(name, at)?), at))
+    }
+
+    pub(super) fn configure(&mut self, process: &NodeName, settings: &[(String, String)], at: At) -> Outcome {
+        let node = self.node(process, at)?;
+        settings.iter().try_for_each(|(name, value)| {
+            let (name, value) = (name.as_str().into(), value.as_str().into());
+            self.operate(Operation::Configure { node, name, value }, at)
+        })
+    }
+
+    /// Stops a broker, starts it when its process has ended, and waits for it.
+    pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
+        let id = self.node(name, at)?;
+        let now = |runner: &Self| state(&runner.history.world().cluster, id);
+        let is_not = |wanted: &str, found: &str| match found == wanted {
+            true => Vec::new(),
+            false => vec![format!("{name} is {found}")],
+        };
+        self.operate(Operation::Stop(id), at)?;
+        self.wait(|runner| is_not("down", now(runner)), max, Code::NotSettled, at)?;
+        self.operate(Operation::Start(id), at)?;
+        self.wait(|runner| is_not("running", now(runner)), max, Code::NotSettled, at)?;
+        if wait == RollWait::Isr {
+            self.wait(|runner| runner.out_of_sync(id), max, Code::NotSettled, at)?;
+        }
+        Ok(())
+    }
+
+    /// The replicas of a broker that are not in the ISR, as phrases.
+    fn out_of_sync(&self, id: NodeId) -> Vec<String> {
+        let cluster = &self.history.world().cluster;
+        let broker = id.broker();
+        let out = cluster.partitions().into_iter().filter(|partition| {
+            let of = cluster.registration(*partition);
+            of.zip(broker).is_some_and(|(of, broker)| of.replicas.contains(&broker) && !of.isr.contains(&broker))
+        });
+        out.map(|partition| {
+            let name = partition_name(cluster, partition);
+            format!("the replica of {name} is not in the isr")
+        })
+        .collect()
+    }
+}

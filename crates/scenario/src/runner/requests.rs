@@ -1,0 +1,129 @@
+//! Raw and administrative requests, and what Kafka's tools print about them.
+
+use replication::base::id::{ClientId, ControllerId, NodeId};
+use replication::message::application::{Answer, Command as ClientCommand};
+use replication::message::{Request, Response};
+use simulation::act::ClientKind;
+
+use super::{Outcome, Runner, SET_UP_TIMEOUT};
+use crate::language::command::{AdminRequest, RawRequest};
+use crate::language::error::{Code, StoryError};
+use crate::language::value::{At, NodeName, PartitionName};
+use crate::printed::reassignment::{any_under_way, refused};
+use crate::printed::{Printout, Tool, admin, print};
+use crate::raw_request::raw_request;
+use crate::reading::{NamedRequest, told};
+
+/// The client that sends these requests.
+const ADMIN: &str = "admin";
+
+impl Runner {
+    pub(super) fn request(
+        &mut self,
+        name: &String,
+        to: &NodeName,
+        partition: &PartitionName,
+        request: &RawRequest,
+        at: At,
+    ) -> Outcome {
+        let (partition, to) = (self.partition(partition, at)?, self.node(to, at)?);
+        let admin = self.admin(at)?;
+        let request = raw_request(self.history.world(), admin, partition, request);
+        self.ask(Some(name), to, request, at).map(drop)
+    }
+
+    /// Sends a request to the controller. Before `begin` it waits for the answer, and an unnamed request must succeed.
+    pub(super) fn administer(&mut self, admin: &AdminRequest, at: At) -> Outcome {
+        let AdminRequest { request, action, name, .. } = admin;
+        if let Some(printout) = self.refused_by_tool(admin) {
+            if name.is_none() {
+                let reason = printout.output.lines().next().unwrap_or_default();
+                return Err(StoryError::new(Code::NotPossible, at, *action, reason));
+            }
+            self.name_request(name.as_ref(), None, Some(printout));
+            return Ok(());
+        }
+        let tag = self.ask(name.as_ref(), NodeId::Controller(ControllerId(1)), request.clone(), at)?;
+        if self.begin.is_some() {
+            return Ok(());
+        }
+        let answer = |runner: &Self| {
+            let history = &runner.history;
+            history.track().answer(tag, history.position()).cloned()
+        };
+        let unanswered = |runner: &Self| match answer(runner) {
+            None => vec![format!("no answer to {action}")],
+            Some(_) => Vec::new(),
+        };
+        self.wait(unanswered, SET_UP_TIMEOUT, Code::NotSettled, at)?;
+        match answer(self).as_ref().and_then(refusal) {
+            Some(reason) if name.is_none() => Err(StoryError::new(Code::NotPossible, at, *action, reason)),
+            _ if matches!(request, Request::CreateTopics(_)) => self.settle(SET_UP_TIMEOUT, at),
+            _ => Ok(()),
+        }
+    }
+
+    /// What kafka-reassign-partitions prints if it rejects a plan itself, without asking the controller.
+    fn refused_by_tool(&self, admin: &AdminRequest) -> Option<Printout> {
+        let Request::AlterPartitionReassignments(plan) = &admin.request else { return None };
+        let cluster = &self.history.world().cluster;
+        // An unnamed request comes from an Admin client, which unlike the tool accepts a target broker that is down.
+        let checked = plan.partitions.iter().filter(|_| admin.name.is_some());
+        let targets = checked.flat_map(|partition| partition.replicas.iter().flatten());
+        let output = refused(cluster, targets.copied(), admin.additional)?;
+        let command = admin::command(&admin.request, &[], admin.additional && any_under_way(cluster))?;
+        Some(Printout::of(command, output))
+    }
+
+    /// What a tool prints now.
+    pub fn print(&mut self, tool: &Tool) -> Printout {
+        let named = &self.memory;
+        let answer = |name: &str| named.request(name).and_then(|request| request.tag);
+        let refused = match tool {
+            Tool::Answer(name) => named.request(name).and_then(|request| request.refused.clone()),
+            _ => None,
+        };
+        refused.unwrap_or_else(|| print(&mut self.history, tool, answer))
+    }
+
+    fn admin(&mut self, at: At) -> Result<ClientId, StoryError> {
+        if self.history.world().cluster.client_named(ADMIN).is_none() {
+            self.add_client(ADMIN, ClientKind::Admin, at)?;
+        }
+        self.client(ADMIN, at)
+    }
+
+    /// Sends a raw request; its answer will be found by its tag, and under its name.
+    fn ask(&mut self, name: Option<&String>, to: NodeId, request: Request, at: At) -> Result<u32, StoryError> {
+        let admin = self.admin(at)?;
+        let position = self.history.position();
+        let tag = position as u32;
+        self.name_request(name, Some(tag), None);
+        let request = Box::new(request);
+        self.call(admin, ClientCommand::Request { to, request, tag }, at)?;
+        Ok(tag)
+    }
+
+    fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, refused: Option<Printout>) {
+        let at = self.history.position();
+        let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, refused });
+        self.memory.requests.extend(named);
+    }
+}
+
+/// The error in a controller's answer, with Kafka's message.
+fn refusal(answer: &Answer) -> Option<String> {
+    let Answer::Response(response) = answer else {
+        return Some("the connection was lost".into());
+    };
+    // An election that is unnecessary or impossible for a partition is no error of the story.
+    let told = match &**response {
+        Response::ElectLeaders(elected) => vec![(elected.error, None)],
+        response => told(response),
+    };
+    let (error, message) = told.first().filter(|(error, _)| error.is_error())?;
+    Some(match message {
+        Some(message) => format!("{}: {message}", error.name()),
+        None => error.name().to_string(),
+    })
+}
