@@ -40,6 +40,11 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       load: async () => new (await import('../lesson/story_finder')).StoryFinder(root),
       cancel: { want: 'find-story', open: false },
     }),
+    new LazyDialog({
+      request: ({ metricsOpen }) => metricsOpen || null,
+      load: async () => new (await import('../lesson/metric_charts')).MetricCharts(root),
+      cancel: { want: 'metrics', open: false },
+    }),
   ];
 }
 

@@ -91,6 +91,7 @@ export type Intent =
   | { want: 'story'; listing: StoryListing }
   | { want: 'tab'; tab: Tab }
   | { want: 'help'; open: boolean }
+  | { want: 'metrics'; open: boolean }
   | { want: 'find-story'; open: boolean }
   | { want: 'your-cluster'; open: boolean }
   /** Opens the rule of this name beside where it was asked for; none closes it. */

@@ -133,6 +133,7 @@ export interface State {
   draftError: StoryError | null;
   tab: Tab;
   helpOpen: boolean;
+  metricsOpen: boolean;
   /** The story finder is open. */
   finding: boolean;
   /** "Your cluster" is shown in the place of the stage. */
@@ -185,6 +186,7 @@ export const initialState: State = {
   draftError: null,
   tab: 'happened',
   helpOpen: false,
+  metricsOpen: false,
   finding: false,
   clusterOpen: false,
   sharing: false,

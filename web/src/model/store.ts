@@ -309,6 +309,10 @@ export class Store {
       case 'help':
         showing.set({ helpOpen: intent.open });
         return;
+      case 'metrics':
+        if (intent.open) this.#playing.pause();
+        showing.set({ metricsOpen: intent.open });
+        return;
       case 'find-story':
         showing.set({ finding: intent.open });
         return;

@@ -17,6 +17,7 @@ export const page = {
   openCluster: 'Actions on the cluster',
   console: 'Console',
   ledger: 'Ledger',
+  metrics: 'Metrics',
   inspector: 'Inspector',
   nextStep: 'Next step',
   next: (what: string) => `Next: ${what}`,

@@ -1,0 +1,105 @@
+// The dialog that draws Kafka's metrics over the whole run, so that one sees what a dashboard would have shown.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { MetricHistory, MOST_MOMENTS, readingPositions, type Series } from '../model/metric_history';
+import type { Shown } from '../model/state';
+import type { Store } from '../model/store';
+import { TabbedDialog } from '../panel/tabbed_dialog';
+import { metricMeaning, chartWords as words } from '../text/metrics';
+import { clock } from '../text/quantity';
+import style from './metric_charts.css?inline';
+
+const tabs = ['alerts', 'all'] as const;
+type Tab = (typeof tabs)[number];
+
+const WORTH_AN_ALERT = [
+  'UnderReplicatedPartitions',
+  'UnderMinIsrPartitionCount',
+  'OfflinePartitionsCount',
+  'IsrShrinksPerSec',
+  'MaxLag',
+  'PreferredReplicaImbalanceCount',
+];
+/** Reading pauses after this many milliseconds, so that the page answers meanwhile. */
+const SLICE_MS = 30;
+
+export class MetricCharts {
+  readonly #dialog: TabbedDialog<Tab>;
+  #tab: Tab = 'alerts';
+  #store: Store | null = null;
+  /** Null while the dialog is closed. */
+  #history: MetricHistory | null = null;
+  #isComplete = false;
+
+  constructor(root: ShadowRoot) {
+    this.#dialog = new TabbedDialog(root, {
+      ...{ name: 'charts', tabs, words, style },
+      turn: (tab) => {
+        this.#tab = tab;
+        this.#dialog.draw(tab);
+      },
+      closed: () => this.#store?.send({ want: 'metrics', open: false }),
+      panel: (tab) => this.#panel(tab),
+    });
+  }
+
+  async open(store: Store): Promise<void> {
+    const history = new MetricHistory();
+    this.#store = store;
+    this.#history = history;
+    const positions = store.read((run) => readingPositions(run.timeline)) ?? [];
+    while (this.#history === history && positions.length > 0) {
+      const deadline = performance.now() + SLICE_MS;
+      do {
+        const position = positions.shift() as number;
+        store.read((run) => history.read(run, position));
+      } while (positions.length > 0 && performance.now() < deadline);
+      // Reading moved the engine away from the position on screen.
+      store.refresh();
+      this.#isComplete = positions.length === 0;
+      this.#dialog.draw(this.#tab);
+      await new Promise((resume) => setTimeout(resume));
+    }
+  }
+
+  close(): void {
+    this.#history = null;
+    this.#dialog.draw(null);
+  }
+
+  end(): void {
+    this.#history = null;
+    this.#dialog.end();
+  }
+
+  #panel(tab: Tab): TemplateResult {
+    const shown = this.#store?.state.shown;
+    if (!shown || !this.#isComplete) return html`<p role="status">${words.reading}</p>`;
+    const all = this.#history?.series ?? [];
+    const chosen = tab === 'all' ? all : WORTH_AN_ALERT.flatMap((wanted) => all.filter(({ name }) => name === wanted));
+    return html`<p class="quiet">${words.about} ${shown.timeline.moments.length > MOST_MOMENTS ? words.sampled : nothing}</p>
+      <ul>${chosen.map((series) => this.#chart(series, shown))}</ul>`;
+  }
+
+  #chart({ mbean, name, changes }: Series, { timeline: { begin, end }, time }: Shown): TemplateResult {
+    const peak = changes.reduce((most, change) => ((change.value ?? 0) > (most.value ?? 0) ? change : most));
+    const x = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
+    const bars = changes.map(({ time: from, value }, i) =>
+      value === null ? '' : `M${x(from)} 1V${1 - value / (peak.value || 1)}H${x(changes[i + 1]?.time ?? end.time)}V1`,
+    );
+    const goToPeak = () => {
+      this.#store?.send({ want: 'metrics', open: false });
+      this.#store?.send({ want: 'go', position: peak.position });
+    };
+    return html`<li>
+      <h3 title=${mbean}>${name}</h3>
+      <p class="quiet">${metricMeaning(mbean, name)}</p>
+      <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.changes(changes)}>
+        <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, x(time))} 0V1" />
+      </svg>
+      <div class="chart-axis"><span>0 s</span>
+        <button type="button" class="plain" @click=${goToPeak}>${words.peak(peak.value ?? 0, peak.time)}</button>
+        <span>${clock(end.time)} s</span></div>
+    </li>`;
+  }
+}

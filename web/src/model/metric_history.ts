@@ -1,0 +1,52 @@
+// Kafka's metrics over the course of a run, added up over the cluster as a dashboard would show them.
+
+import { nothingSeen } from '../engine/sight';
+import type { Timeline } from '../engine/timeline';
+import type { Mark } from '../engine/view';
+import type { Run } from './run';
+
+export interface Series {
+  mbean: string;
+  name: string;
+  /** The first reading and each change after it. The value is null while no process reports the metric. */
+  changes: (Mark & { value: number | null })[];
+}
+
+/** Every reading replays part of the run, so their number is bounded. */
+export const MOST_MOMENTS = 400;
+/** Readings spread over the whole run, for counters that rise while nothing else happens. */
+const EVEN_READINGS = 40;
+
+/** The positions to read the metrics at, in order. Of too many moments, those that matter most. */
+export function readingPositions({ begin, end, moments }: Timeline): number[] {
+  const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MOST_MOMENTS);
+  const stride = (end.position - begin.position) / EVEN_READINGS;
+  const even = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.position + i * stride));
+  const all = new Set([...even, ...important.map(({ position }) => position)]);
+  return [...all].filter((position) => position >= begin.position).sort((a, b) => a - b);
+}
+
+export class MetricHistory {
+  readonly #series = new Map<string, Series>();
+
+  get series(): Series[] {
+    return [...this.#series.values()];
+  }
+
+  /** Adds the reading at a position later than those before. */
+  read(run: Run, position: number): void {
+    const { time, brokers, controllers } = run.board(position, nothingSeen);
+    const processes = [...brokers, ...controllers.filter(({ active }) => active)];
+    const totals = new Map<string, number>();
+    for (const { mbean, name, value } of processes.flatMap(({ node }) => run.metrics(node))) {
+      const key = `${mbean} ${name}`;
+      const others = totals.get(key) ?? 0;
+      totals.set(key, name === 'MaxLag' ? Math.max(others, value) : others + value);
+      if (!this.#series.has(key)) this.#series.set(key, { mbean, name, changes: [] });
+    }
+    for (const [key, { changes }] of this.#series) {
+      const value = totals.get(key) ?? null;
+      if (value !== changes.at(-1)?.value) changes.push({ position, time, value });
+    }
+  }
+}
