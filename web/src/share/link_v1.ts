@@ -7,8 +7,9 @@ import type { Thing } from '../model/thing';
 import { UNPACKED } from './packed';
 
 /** Bytes of a story, and of what was done in it: `TEXT_BYTES` of the story language. */
-export const STORY = 64 * 1024;
-const NAME = 200;
+export const STORY = 1024 * 1024;
+/** Room for a topic name of 249 characters and what is put around it. */
+const NAME = 400;
 /** An hour and what comes before `begin`, in µs. */
 export const TIME = 3_600_000_000;
 const STEPS = 1_000_000;

@@ -1,12 +1,12 @@
-// A text as the part of an address after the dot: deflated, with a checksum before it, in the letters that addresses take.
-// What comes from a stranger is measured before it is unpacked and while it is.
+// Packs a text for an address: deflated, with a checksum in front, in base64url. A link is untrusted input, so its size is
+// limited both before and while it is inflated.
 
 import { hash } from './hash';
 
-/** Characters of a packed text. */
-export const PACKED = 64 * 1024;
+/** Characters of a packed text: half of the longest address that Firefox takes. */
+export const PACKED = 512 * 1024;
 /** Bytes of the text itself. */
-export const UNPACKED = 256 * 1024;
+export const UNPACKED = 4 * 1024 * 1024;
 const CHECKSUM = 4;
 
 export type Unpacked = { text: string } | { wrong: 'too-long' | 'damaged' };
@@ -14,12 +14,12 @@ export type Unpacked = { text: string } | { wrong: 'too-long' | 'damaged' };
 export async function pack(text: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
   const deflated = await collect(through(bytes, new CompressionStream('deflate-raw')), Number.POSITIVE_INFINITY);
-  return toLetters(joined([checksum(bytes), deflated as Uint8Array]));
+  return toBase64Url(joined([checksum(bytes), deflated as Uint8Array]));
 }
 
 export async function unpack(letters: string): Promise<Unpacked> {
   if (letters.length > PACKED) return { wrong: 'too-long' };
-  const packed = fromLetters(letters);
+  const packed = fromBase64Url(letters);
   if (packed === null || packed.length <= CHECKSUM) return { wrong: 'damaged' };
   try {
     const inflating = through(packed.subarray(CHECKSUM), new DecompressionStream('deflate-raw'));
@@ -39,13 +39,13 @@ function checksum(bytes: Uint8Array): Uint8Array {
 
 function through(bytes: Uint8Array, stream: GenericTransformStream): ReadableStream<Uint8Array> {
   const writer = stream.writable.getWriter();
-  // What goes wrong is told to the reader as well.
+  // The reader gets the same errors.
   void writer.write(bytes).catch(() => {});
   void writer.close().catch(() => {});
   return stream.readable;
 }
 
-/** All that comes; null, and no more is asked for, as soon as it is too much. */
+/** The whole stream, or null as soon as it exceeds `most` bytes. */
 async function collect(stream: ReadableStream<Uint8Array>, most: number): Promise<Uint8Array | null> {
   const reader = stream.getReader();
   const parts: Uint8Array[] = [];
@@ -72,14 +72,14 @@ function joined(parts: readonly Uint8Array[]): Uint8Array {
   return whole;
 }
 
-/** base64url without padding. */
-function toLetters(bytes: Uint8Array): string {
+/** Without padding. */
+function toBase64Url(bytes: Uint8Array): string {
   let binary = '';
   for (const byte of bytes) binary += String.fromCharCode(byte);
   return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '');
 }
 
-function fromLetters(letters: string): Uint8Array | null {
+function fromBase64Url(letters: string): Uint8Array | null {
   if (!/^[\w-]*$/.test(letters) || letters.length % 4 === 1) return null;
   const binary = atob(letters.replaceAll('-', '+').replaceAll('_', '/'));
   return Uint8Array.from(binary, (letter) => letter.charCodeAt(0));

@@ -128,8 +128,8 @@ describe('a link', () => {
 
   it('holds the longest story there may be', async () => {
     const random = seeded(3);
-    const words = Array.from({ length: 4000 }, () => `produce t k${random(1000)} acks=all`);
-    const linked: Linked = { ...plain, story: { text: words.join('\n').slice(0, 64 * 1024) } };
+    const words = Array.from({ length: 50_000 }, () => `produce t k${random(1000)} acks=all`);
+    const linked: Linked = { ...plain, story: { text: words.join('\n').slice(0, 1024 * 1024) } };
     const link = await writeLink(linked);
     expect(link.length).toBeLessThan(PACKED);
     expect(await readLink(link)).toEqual({ linked });
@@ -205,8 +205,8 @@ describe('what is no link of ours', () => {
     [{ ...fields, story: undefined }, 'story'],
     [{ ...fields, text: 'cluster brokers=1' }, 'story'],
     [{ ...fields, hash: undefined }, 'hash'],
-    [{ ...fields, story: undefined, hash: undefined, text: 'x'.repeat(65_537) }, 'text'],
-    [{ ...fields, done: 'x'.repeat(65_537) }, 'done'],
+    [{ ...fields, story: undefined, hash: undefined, text: 'x'.repeat(1024 * 1024 + 1) }, 'text'],
+    [{ ...fields, done: 'x'.repeat(1024 * 1024 + 1) }, 'done'],
     [{ ...fields, done: null }, 'done'],
     [{ ...fields, at: undefined }, 'at'],
     [{ ...fields, at: [] }, 'at'],
@@ -216,14 +216,14 @@ describe('what is no link of ours', () => {
     [{ ...fields, at: ['0'] }, 'at'],
     [{ ...fields, at: [0, -1] }, 'at'],
     [{ ...fields, at: [3_600_000_001] }, 'at'],
-    [{ ...fields, caption: 'x'.repeat(201) }, 'caption'],
+    [{ ...fields, caption: 'x'.repeat(401) }, 'caption'],
     [{ ...fields, selected: 'b1' }, 'selected'],
     [{ ...fields, selected: { kind: 'constructor' } }, 'selected'],
     [{ ...fields, selected: { kind: 'broker' } }, 'selected'],
     [{ ...fields, selected: { kind: 'broker', id: '1' } }, 'selected'],
     [{ ...fields, selected: { kind: 'broker', id: 1, more: 1 } }, 'selected'],
     [{ ...fields, selected: { kind: 'record', partition: 'p', broker: 1, offset: -1 } }, 'selected'],
-    [{ ...fields, selected: { kind: 'message', key: 'x'.repeat(201) } }, 'selected'],
+    [{ ...fields, selected: { kind: 'message', key: 'x'.repeat(401) } }, 'selected'],
     [{ ...fields, open: 1 }, 'open'],
     [{ ...fields, pace: 'event' }, 'pace'],
     [{ ...fields, pace: ['warp', 9] }, 'pace'],
