@@ -5,6 +5,8 @@
 //! what neither has changed. The run is always also a text: the story's lines that happened, those done by hand, and between
 //! them `run to` lines that place them. Reading that text again gives the same run, step for step.
 
+use std::sync::Arc;
+
 use simulation::history::{History, Position};
 
 use crate::effort::Effort;
@@ -15,7 +17,7 @@ use crate::language::value::print_duration;
 use crate::language::{limits, line};
 use crate::printed::{Printout, Tool};
 use crate::runner::{Caption, Done, Mark, Runner, run_within};
-use crate::story::{Story, split_recorded};
+use crate::story::{Story, split_recorded, text_lines};
 
 pub mod by_hand;
 
@@ -24,8 +26,10 @@ const STEPS_AT_ONCE: u64 = 10_000;
 
 #[derive(Clone, Debug)]
 pub struct Session {
-    /// The comment lines at the head of the text.
-    head: String,
+    /// The story as it was typed, with its comments and blank lines.
+    script: Arc<str>,
+    /// How many of its lines are commands.
+    commands: usize,
     runner: Runner,
     declared: Declared,
 }
@@ -40,8 +44,7 @@ impl Session {
         let story = Story::parse(text)?;
         let runner = run_within(&story, effort)?;
         let (script, _) = split_recorded(text);
-        let head: Vec<&str> = script.lines().take_while(|line| line.starts_with('#')).collect();
-        Ok(Session { head: head.join("\n"), runner, declared: story.declared })
+        Ok(Session { script: script.into(), commands: story.lines.len(), runner, declared: story.declared })
     }
 
     pub fn history(&self) -> &History {
@@ -140,13 +143,17 @@ impl Session {
         self.runner.mark()
     }
 
-    /// The run as a story.
+    /// The run as a story: the text as it was typed, as far as the run follows it, and then what was done by hand.
     pub fn text(&mut self) -> String {
-        let mut lines: Vec<String> = Vec::new();
-        if !self.head.is_empty() {
-            lines.push(self.head.clone());
-        }
-        lines.extend(self.runner.done.iter().map(|done| done.line.text.clone()));
+        let done = &self.runner.done;
+        let (scripted, by_hand) = done.split_at(done.partition_point(|done| !done.by_hand));
+        let kept = if scripted.len() == self.commands {
+            usize::MAX
+        } else {
+            scripted.last().map_or(0, |done| done.line.at.0 as usize)
+        };
+        let mut lines: Vec<String> = text_lines(&self.script).take(kept).map(String::from).collect();
+        lines.extend(by_hand.iter().map(|done| done.line.text.clone()));
         let end = self.runner.history.end();
         lines.extend(self.place(end));
         lines.push(String::new());

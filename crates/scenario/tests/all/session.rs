@@ -115,6 +115,19 @@ fn a_name_of_a_future_that_was_left_is_free_again() {
 }
 
 #[test]
+fn the_text_keeps_comments_and_blank_lines() {
+    let setup = "# Mine.\ncluster brokers=3   # three\n\ntopic t\n# Now it starts.\nbegin\n";
+    let typed = format!("{setup}\n# A second passes.\nrun 1s\n# The end.\n");
+    let mut session = Session::open(&typed).unwrap();
+    assert_eq!(session.text(), typed);
+    let end = session.end().position;
+    session.act(end, "crash b2").unwrap();
+    assert_eq!(session.text(), format!("{typed}crash b2\n"));
+    session.act(session.begin().position, "crash b1").unwrap();
+    assert_eq!(session.text(), format!("{setup}crash b1\n"));
+}
+
+#[test]
 fn every_story_opens_and_goes_back_to_its_begin() {
     for story in STORIES {
         let mut session = Session::open(story.text).unwrap_or_else(|error| panic!("{}: {error}", story.name));
