@@ -1,4 +1,4 @@
-//! The stories that come with the page, in the order in which it offers them.
+//! The shipped stories. The questions, titles and groups under which the page offers them are in `stories.json`.
 
 use crate::language::error::{Code, StoryError};
 use crate::language::value::quoted;
@@ -50,11 +50,15 @@ stories! {
         "a_follower_that_caught_up_joins_the_isr_again",
         "min_isr_refuses_before_the_append",
         "appended_then_stuck_below_min_isr",
+        "before_3_7_an_error_came_after_the_append",
         "produce_to_a_follower_finds_the_leader",
         "one_broker_leads_and_follows",
+        "writes_do_not_pass_through_the_controller",
         "two_producers_one_order",
         "replication_factor_one",
+        "more_copies_survive_more_and_cost_more",
         "consumer_lag_is_not_replication_lag",
+        "a_consumer_reads_from_the_follower_in_its_rack",
         "a_slow_disk_makes_a_follower_lag",
         "acks_1_record_is_lost_when_its_leader_dies",
         "old_leader_truncates_its_divergent_tail",
@@ -75,6 +79,7 @@ stories! {
         "read_committed_stops_at_the_last_stable_offset",
         "min_isr_equal_to_replication_factor_stops_writes_at_one_failure",
         "rolling_restart_with_no_headroom",
+        "metrics_follow_an_outage",
         "every_replica_down_then_back",
         "all_crashed_then_the_last_known_leader_leads",
         "power_loss_of_the_last_replica",

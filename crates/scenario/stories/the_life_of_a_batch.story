@@ -123,13 +123,14 @@ expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say end "One leader, three copies, and 46 records as they were sent." "Two elections, one crash, and nobody lost or saw anything twice. The order service waited some seconds, once."
+say fenced "Fetches that still name epoch 1 are refused." "FENCED_LEADER_EPOCH tells whoever was waiting at broker 2 that the leader has changed. It is routine: they ask broker 1 instead."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46
 expect order-service acknowledged=46 failed=0
 describe orders.placed
 run 100ms
+say end "One leader, three copies, and 46 records as they were sent." "Two elections, one crash, and nobody lost or saw anything twice. The order service waited some seconds, once."
 ---
    0.000000    -- Three copies, one leader.
    0.020000    -- Two fetches are already waiting.
@@ -208,7 +209,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	Replicati
   11.396213    -- A preferred election: broker 1 leads again, in epoch 2.
   11.396256  b3 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
   11.396260  b2 is follower of orders.placed-0 in epoch 2: leo 46, hw 46
-  11.396260    -- One leader, three copies, and 46 records as they were sent.
+  11.396260    -- Fetches that still name epoch 1 are refused.
   11.396260  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 
@@ -216,3 +217,4 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 2	Replicati
   11.396371  admin has the answer to ElectLeaders
   11.396536  b1 hears that b2 is at 46 of orders.placed-0 (knew -1)
   11.396736  b1 hears that b3 is at 46 of orders.placed-0 (knew -1)
+  11.496260    -- One leader, three copies, and 46 records as they were sent.

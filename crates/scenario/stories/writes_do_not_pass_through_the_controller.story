@@ -1,0 +1,66 @@
+# The controller names leaders and keeps the ISR. Records never pass through it, so they flow while it stands still.
+# Source: ReplicaManager.appendRecords; BrokerHeartbeatManager; ReplicationControlManager.handleBrokerFenced; KIP-631.
+cluster brokers=3
+topic orders.placed assignment=1,2,3 min.insync.replicas=2
+producer order-service
+produce orders.placed k0 from=order-service
+settle
+begin
+say start "The controller is no broker, and leads no partition." "Brokers send it heartbeats and fetch the metadata from it: who leads, and who is in sync."
+focus c1 orders.placed-0
+run 20ms
+pause c1
+say paused "The controller stands still." "A real cluster has a quorum of them, and another would take over. This one has only one."
+focus c1
+run 1s
+produce orders.placed k1 from=order-service
+run until order-service acknowledged=2
+say written "A record is committed and acknowledged without it." "The producer talks to the leader, and so do the followers. Nobody asked the controller."
+focus c1 orders.placed-0 order-service
+expect c1 state=paused
+expect orders.placed-0 leo=2 hw=2
+run 1s
+crash b1
+run 15s
+say no-election "Broker 1 crashed 15 seconds ago. Nobody has taken over." "Brokers 2 and 3 have every record, but followers do not elect a leader among themselves."
+focus c1 orders.placed-0
+expect b2.orders.placed-0 role=follower leo=2
+expect b3.orders.placed-0 role=follower leo=2
+run 20ms
+resume c1
+run until b2.orders.placed-0 role=leader
+settle
+say elected "The controller runs again, and broker 2 leads." "That is what it is needed for: changes of the leader and of the ISR."
+focus c1 orders.placed-0
+expect orders.placed-0 leader=2 hw=2
+run 20ms
+---
+   0.000000    -- The controller is no broker, and leads no partition.
+   0.020000  > pause c1
+   0.020000  c1 is paused
+   0.020000    -- The controller stands still.
+   1.020000  > produce orders.placed k1 from=order-service
+   1.025000  order-service sends 1 record of orders.placed-0 to b1
+   1.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   1.025577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   1.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
+   1.025830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
+   1.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
+   1.026126  b1 (leader) orders.placed-0: hw 1 → 2
+   1.026126  b1 answers the produce of order-service to orders.placed-0: NONE
+   1.026425  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
+   1.026425    -- A record is committed and acknowledged without it.
+   1.526033  b3 (follower) orders.placed-0: hw 1 → 2
+   1.526460  b2 (follower) orders.placed-0: hw 1 → 2
+   2.026425  > crash b1
+   2.026425  b1 crashes
+  17.026425    -- Broker 1 crashed 15 seconds ago. Nobody has taken over.
+  17.046425  > resume c1
+  17.046425  c1 goes on
+  17.046426  c1 orders.placed-0: isr 1,2,3 → 2,3
+  17.046426  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
+  17.046426  c1 fences b1
+  17.046759  b3 is follower of orders.placed-0 in epoch 1: leo 2, hw 2
+  17.046806  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
+  17.046806    -- The controller runs again, and broker 2 leads.
+  17.047120  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
