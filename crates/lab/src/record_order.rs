@@ -54,7 +54,10 @@ pub fn without_order_of_joining(kafka: &mut [Value], ours: &mut [Value]) -> u32 
         let (Some(size), Some(our_size)) = (joining(&kafka[at..=at + 1]), joining(&ours[at..=at + 1])) else {
             continue;
         };
+        // Metadata records call the list `isr`, AlterPartition requests `new_isr`.
         let field = if kafka[at]["isr"].is_array() { "isr" } else { "new_isr" };
+        // Two followers raced. The ISR in between is compared by size only; the next record has both and is compared in
+        // full.
         if size == our_size && kafka[at][field] != ours[at][field] {
             kafka[at][field] = json!(size);
             ours[at][field] = json!(our_size);

@@ -63,11 +63,15 @@ impl LeaderEpochCache {
         if requested == LeaderEpoch::UNDEFINED {
             return None;
         }
+        // The current epoch is still open: it reaches to the end of the log.
         if self.latest_epoch() == Some(requested) {
             return Some(EpochEndOffset { epoch: requested, end_offset: log_end_offset });
         }
+        // Any other epoch ends where the next higher one starts.
         let above = self.entries.partition_point(|entry| entry.epoch <= requested);
         let higher = self.entries.get(above)?;
+        // This log may never have had the requested epoch. Naming the one it does have tells the follower to drop its
+        // records of the unknown epoch, even those below the returned offset (KIP-279).
         let epoch = match above.checked_sub(1) {
             Some(below) => self.entries[below].epoch,
             None => requested,

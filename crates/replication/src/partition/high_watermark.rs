@@ -19,6 +19,7 @@ impl Partition {
         let Some(candidate) = self.high_watermark_candidate(log_end_offset, around) else {
             return false;
         };
+        // Consumers may have read up to the high watermark, so it stays where it is when a follower reports less.
         if candidate <= self.high_watermark {
             return false;
         }
@@ -30,6 +31,8 @@ impl Partition {
     fn high_watermark_candidate(&self, log_end_offset: Offset, around: &Surroundings<'_>) -> Option<Offset> {
         let leader = self.as_leader()?;
         let rules = &around.config.rules;
+        // Below min ISR nothing is committed, whatever the producer's acks. A replica that left the ISR at that point
+        // therefore still has every committed record, which makes it safe to elect from the ELR.
         if self.is_under_min_isr(leader) && rules.on(Rule::MinIsrHoldsHighWatermark) {
             return None;
         }
@@ -88,15 +91,21 @@ impl Partition {
 /// Whether the high watermark waits for this follower.
 fn counts(leader: &Leader, replica: &Replica, leader_log_end_offset: Offset, around: &Surroundings<'_>) -> bool {
     let (rules, broker) = (&around.config.rules, replica.broker);
+    // Kafka waits in each of the next three cases; they return early only when a story switches the rule off.
+    // A new leader does not know a member's offset until it fetches. Skipping it would commit on the leader alone.
     if replica.log_end_offset == Offset::UNKNOWN && !rules.on(Rule::UnknownFollowerHoldsHighWatermark) {
         return false;
     }
+    // Until the controller has accepted a shrink, it may still elect the leaving member.
     if leader.isr_state.is_leaving(broker) && !rules.on(Rule::LeavingMemberHoldsHighWatermark) {
         return false;
     }
+    // The controller may have accepted an expansion already, and may elect the new member before the leader knows.
     if leader.isr_state.is_joining(broker) && !rules.on(Rule::JoiningMemberHoldsHighWatermark) {
         return false;
     }
+    // A caught-up follower outside the ISR counts too. It must reach the high watermark to join, and under steady
+    // writes it never would if the high watermark kept running ahead.
     leader.isr_state.in_maximal_isr(broker)
         || (replica.is_caught_up(leader_log_end_offset, around.at, around.config.broker().replica_lag_time_max)
             && super::isr::eligible(replica, around).is_ok())

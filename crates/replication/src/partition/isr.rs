@@ -107,6 +107,8 @@ pub fn eligible(replica: &Replica, around: &Surroundings<'_>) -> Result<(), NotI
     if registration.in_controlled_shutdown {
         return Err(NotInSync::ShuttingDown);
     }
+    // The offset that the leader remembers came from an earlier process of that broker, which may since have lost
+    // records.
     let stale = fetched_with != BrokerEpoch::UNKNOWN && fetched_with != registration.broker_epoch;
     if stale && around.config.rules.on(Rule::ProposesCurrentIncarnation) {
         return Err(NotInSync::StaleBrokerEpoch);
@@ -234,6 +236,7 @@ impl Partition {
         let Role::Leader(leader) = &mut self.role else {
             return ProposalOutcome::Ignored;
         };
+        // Metadata replaced the ISR while this proposal was in flight, and is newer than the response.
         if leader.isr_state.sent() != Some(sent) {
             return ProposalOutcome::Ignored;
         }
@@ -249,22 +252,27 @@ impl Partition {
                 let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, around);
                 ProposalOutcome::Committed { high_watermark_rose }
             }
+            // These two prove that the controller wrote nothing, so the old ISR is safe to use again.
             OperationNotAttempted | IneligibleReplica => {
                 leader.isr_state.back_to_committed();
                 ProposalOutcome::BackToCommitted
             }
+            // Not Kafka: with this rule off, the leader takes a refusal for success.
             InvalidUpdateVersion if !around.config.rules.on(Rule::RefusedProposalStaysPending) => {
                 let isr = sent.new_isr.iter().map(|(broker, _)| *broker).collect();
                 leader.isr_state = IsrState::Committed { isr };
                 let high_watermark_rose = self.maybe_increment_high_watermark(log_end_offset, around);
                 ProposalOutcome::Committed { high_watermark_rose }
             }
+            // The controller's state differs from the leader's, perhaps because an earlier attempt succeeded and its
+            // response was lost. Either ISR may be the real one, so the leader waits for both until metadata arrives.
             UnknownTopicOrPartition
             | UnknownTopicId
             | FencedLeaderEpoch
             | InvalidUpdateVersion
             | InvalidRequest
             | NewLeaderElected => ProposalOutcome::StaysPending,
+            // Any other error may pass. Resending is safe, because the partition epoch lets a proposal apply only once.
             _ => ProposalOutcome::Resubmit(sent.clone()),
         }
     }

@@ -16,11 +16,14 @@ use crate::log::log::Log;
 /// Source: AbstractFetcherThread.getOffsetTruncationState.
 pub fn truncation_target(log: &Log, leader: EpochEndOffset) -> Offset {
     let log_end_offset = log.log_end_offset();
+    // Without an epoch to compare, the leader's offset is all there is to go by.
     if leader.epoch == LeaderEpoch::UNDEFINED {
         return leader.end_offset.min(log_end_offset);
     }
     match log.epochs.end_offset_for(leader.epoch, log_end_offset) {
+        // The same if this log has no epoch as new as the leader's.
         None => leader.end_offset.min(log_end_offset),
+        // One leader wrote the whole epoch, so the logs agree up to where the shorter copy of it ends.
         Some(mine) if mine.epoch == leader.epoch => mine.end_offset.min(leader.end_offset).min(log_end_offset),
         // This replica does not know the leader's epoch: back to the end of the one before, and ask again.
         Some(mine) => mine.end_offset.min(log_end_offset),
@@ -36,6 +39,7 @@ impl Partition {
         if target >= log.log_end_offset() && !rules.on(Rule::TruncationForgetsEmptyEpochs) {
             return;
         }
+        // The target is before the first record that is left, so nothing can be kept.
         if log.batches().next().is_some_and(|first| target < first.base_offset) {
             return self.truncate_fully_and_start_at(log, target);
         }

@@ -187,12 +187,15 @@ impl Ledger<'_> {
         let (Some(leader), epoch) = (term.leader, term.epoch) else {
             return self.cause_without_election(case, append);
         };
+        // Appended after the election: the old leader had not heard of it yet.
         if append.step > term.step {
             return Cause::DeposedLeader { appended_by: append.broker, leader, epoch };
         }
         let before = |removal: &&Removal| removal.step < term.step;
         let its_own = case.removals.iter().filter(before).rfind(|removal| removal.broker == leader);
         let elected = Some((leader, epoch));
+        // If the new leader once had the record and its disk lost it, that is the cause, however it was elected.
+        // Otherwise the election is. A clean one can lose only uncommitted records, unless a rule is off.
         match (its_own.map(|removal| removal.cause), term.election) {
             (Some(cause @ (LossCause::PowerLoss | LossCause::DiskLoss)), _) => harmed(case, cause, elected),
             (_, Election::Unclean) => Cause::UncleanElection { leader, epoch, asked: term.asked },
@@ -264,6 +267,8 @@ impl Ledger<'_> {
         }
         let after = |removal: &Removal| case.term.is_some_and(|term| removal.step > term.step);
         let survived = self.holders(case.batch).next().is_some() || case.removals.iter().any(after);
+        // If every copy was lost, only more copies would have helped. If one survived, the wrong replica was elected,
+        // which the ELR prevents when min ISR is at least 2.
         if !survived {
             return Vec::from_iter(case.refused_below());
         }

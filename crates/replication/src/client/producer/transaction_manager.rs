@@ -240,6 +240,8 @@ impl TransactionManager {
                 true => Retry::YesAndBumpEpoch,
                 false => Retry::Yes,
             },
+            // The broker has lost this producer's state, so the sequences restart in a new epoch. That is unnecessary
+            // if they just did, and premature while the broker cannot tell its log start.
             (ErrorCode::UnknownProducerId, _) => {
                 match batch.sequence_has_been_reset || log_start_offset == Offset::UNKNOWN {
                     true => Retry::Yes,
