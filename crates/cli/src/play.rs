@@ -2,10 +2,14 @@
 
 use scenario::catalog::STORIES;
 use scenario::checking::{finding_text, unexpected};
+use scenario::effort::Effort;
+use scenario::language::command::Command;
+use scenario::language::condition::{Condition, Wanted};
 use scenario::language::error::StoryError;
 use scenario::language::value::print_duration;
+use scenario::reading::unmet;
 use scenario::recording::recording;
-use scenario::runner::{Runner, run};
+use scenario::runner::{Runner, run_to_first_error};
 use scenario::story::Story;
 use simulation::invariant::Seen;
 
@@ -13,21 +17,44 @@ use crate::input::read_story;
 
 type Outcome = Result<(), String>;
 
-fn named(story: &str) -> impl Fn(StoryError) -> String {
-    move |error| format!("{story}: {error}")
+/// The story, or all its errors at once.
+fn parse(name: &str, text: &str) -> Result<Story, String> {
+    Story::parse(text)
+        .map_err(|_| Vec::from_iter(Story::mistakes(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
+}
+
+/// The error of the last line, and everything about the subject that the line asked for.
+fn failure(name: &str, error: &StoryError, runner: &Runner) -> String {
+    let Some(Command::Expect(condition) | Command::RunUntil { condition, .. }) =
+        runner.done.last().map(|done| &done.line.command)
+    else {
+        return format!("{name}: {error}");
+    };
+    // No value lies in an empty range, so every fact is reported with its value.
+    let facts = condition.subject.facts().iter().map(|fact| (fact, Wanted::Numbers(1, 0))).collect();
+    let mut facts = unmet(&Condition { facts, ..condition.clone() }, &runner.history, &runner.memory);
+    facts.retain(|fact| !fact.ends_with("=none") || fact.starts_with("leader="));
+    let state = if facts.is_empty() { "does not exist".into() } else { format!("has {}", facts.join(" ")) };
+    format!("{name}: {error}\n  at that moment {} {state}", condition.subject_text)
 }
 
 pub fn played(name: &str, text: &str) -> Result<(Story, Runner), String> {
-    let story = Story::parse(text).map_err(named(name))?;
-    let runner = run(&story).map_err(named(name))?;
+    let story = parse(name, text)?;
+    let (runner, outcome) = run_to_first_error(&story, Effort::new(None));
+    outcome.map_err(|error| failure(name, &error, &runner))?;
     Ok((story, runner))
 }
 
+/// Prints the run, also of a story that fails: what led up to the failure is what its writer needs to see.
 pub fn play(name: &str, every_step: bool) -> Outcome {
-    let (story, mut runner) = played(name, &read_story(name, &[])?)?;
+    let story = parse(name, &read_story(name, &[])?)?;
+    let (mut runner, outcome) = run_to_first_error(&story, Effort::new(None));
+    let outcome = outcome.map_err(|error| failure(name, &error, &runner));
     out!("{}", recording(&mut runner, every_step || story.traces_all()));
+    outcome?;
     let mark = runner.mark();
     outln!("{} steps, {} of model time", mark.position, print_duration(mark.time));
+    eprintln!("Invariants were not checked; `highwater check` does that.");
     Ok(())
 }
 

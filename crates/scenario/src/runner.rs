@@ -143,14 +143,25 @@ pub fn run(story: &Story) -> Result<Runner, StoryError> {
 
 /// Like `run`, but fails once the work exceeds `effort`.
 pub fn run_within(story: &Story, effort: Effort) -> Result<Runner, StoryError> {
+    let (runner, outcome) = run_to_first_error(story, effort);
+    outcome.map(|()| runner)
+}
+
+/// Also returns the run when a line fails. That line is then the last of `done`, with the steps it took.
+pub fn run_to_first_error(story: &Story, effort: Effort) -> (Runner, Result<(), StoryError>) {
     let seed = story.lines.iter().find_map(|line| match &line.command {
         Command::Cluster(cluster) => Some(cluster.seed),
         _ => None,
     });
     let mut runner = Runner::new(seed.unwrap_or(1));
     runner.effort = effort;
-    story.lines.iter().try_for_each(|line| runner.line(line, false))?;
-    Ok(runner)
+    let outcome = story.lines.iter().try_for_each(|line| {
+        let from = runner.mark();
+        runner.line(line, false).inspect_err(|_| {
+            runner.done.push(Done { line: line.clone(), from, to: runner.mark(), by_hand: false, printed: None });
+        })
+    });
+    (runner, outcome)
 }
 
 fn not_possible(operation: &Operation, why: &Ineffective, at: At) -> StoryError {

@@ -14,6 +14,7 @@ use replication::message::list_offsets::OffsetSpec;
 use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
 use super::limits;
+use super::suggest::did_you_mean;
 
 /// A place in the text: line and column, from 1.
 pub type At = (u32, u32);
@@ -178,8 +179,8 @@ impl Kind {
                 .into(),
             Kind::Thing => "a process, a topic or a partition".into(),
             Kind::Duration => "a time such as 60ms, 1.5s or 2min".into(),
-            Kind::Count { least, most: i64::MAX } => format!("a whole number from {least}"),
-            Kind::Count { least, most } => format!("a whole number from {least} to {most}"),
+            Kind::Count { least, most: i64::MAX } => format!("an integer ≥ {least}"),
+            Kind::Count { least, most } => format!("an integer from {least} to {most}"),
             Kind::Text => "a text; within quotes if it has blanks".into(),
             Kind::Headers => "headers such as source:order-service,trace:7".into(),
             Kind::Acks => "0, 1 or all".into(),
@@ -205,7 +206,7 @@ impl Kind {
 
     /// Reads an argument.
     pub fn read(self, text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
-        let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("{} is right here", self.describe()));
+        let bad = || StoryError::new(Code::BadValue, at, quoted(text), format!("expected {}", self.describe()));
         match self {
             Kind::Broker => Ok(Value::Node(broker(text, at, declared)?)),
             Kind::Server => Ok(Value::Node(server(text, at, declared)?)),
@@ -268,7 +269,8 @@ impl Kind {
             },
             Kind::Word(words) => match words.contains(&text) {
                 true => Ok(Value::Text(text.into())),
-                false => Err(bad()),
+                false => Err(did_you_mean(text, words.iter().copied())
+                    .map_or_else(bad, |expected| StoryError { expected, ..bad() })),
             },
         }
     }
@@ -296,7 +298,7 @@ fn name(text: &str, at: At) -> Result<String, StoryError> {
     match is_name(text) {
         true => Ok(text.into()),
         false => {
-            let expected = format!("{} is right here", Kind::Name.describe());
+            let expected = format!("expected {}", Kind::Name.describe());
             Err(StoryError::new(Code::BadValue, at, quoted(text), expected))
         }
     }
@@ -307,8 +309,7 @@ fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryErro
     let legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
     let head = text.split('.').next().unwrap_or_default();
     if text.is_empty() || text.len() > limits::NAME_CHARACTERS || !text.chars().all(legal) || is_server_name(head) {
-        let expected =
-            "letters, digits, dots, dashes and underscores are right here, not beginning like a broker's name";
+        let expected = "expected letters, digits, dots, dashes and underscores, not beginning like a broker's name";
         return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
     }
     if declared.topics.contains_key(text) {
@@ -350,7 +351,7 @@ pub fn node(text: &str, declared: &Declared) -> Option<NodeName> {
 pub fn partition(text: &str, at: At, declared: &Declared) -> Result<PartitionName, StoryError> {
     let parts = text.rsplit_once('-').and_then(|(topic, index)| Some((topic, whole(index)?)));
     let Some((topic, index)) = parts else {
-        let expected = format!("{} is right here", Kind::Partition.describe());
+        let expected = format!("expected {}", Kind::Partition.describe());
         return Err(StoryError::new(Code::UnknownPartition, at, quoted(text), expected));
     };
     let partitions = declared.topic(topic, at)?;
@@ -368,7 +369,7 @@ fn thing(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
     if known || partition(text, at, declared).is_ok() {
         return Ok(Value::Text(text.into()));
     }
-    let expected = format!("{} is right here", Kind::Thing.describe());
+    let expected = format!("expected {}", Kind::Thing.describe());
     Err(StoryError::new(Code::UnknownSubject, at, quoted(text), expected))
 }
 
@@ -403,7 +404,7 @@ fn links(text: &str, at: At, declared: &Declared) -> Result<LinksName, StoryErro
 
 fn count(text: &str, at: At, least: i64, most: i64) -> Result<Value, StoryError> {
     let kind = Kind::Count { least, most };
-    let expected = format!("{} is right here", kind.describe());
+    let expected = format!("expected {}", kind.describe());
     match text.parse::<i64>() {
         Ok(n) if (least..=most).contains(&n) => Ok(Value::Number(n)),
         Ok(_) => Err(StoryError::new(Code::OutOfBounds, at, text, expected)),
@@ -465,7 +466,7 @@ fn replicas(list: &str, kind: Kind, at: At, declared: &Declared) -> Result<Vec<i
     let mut replicas = Vec::new();
     for id in list.split(',') {
         let id = whole(id.trim()).and_then(|id| i32::try_from(id).ok());
-        let id = id.ok_or_else(|| bad(format!("{} is right here", kind.describe())))?;
+        let id = id.ok_or_else(|| bad(format!("expected {}", kind.describe())))?;
         if !declared.brokers().contains(&id) {
             let expected = declared.brokers_sentence();
             return Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), expected));

@@ -1,0 +1,99 @@
+//! The command line as a user runs it, and the examples of its page in the manual.
+
+use std::io::Write;
+use std::process::{Child, Command, Stdio};
+
+use scenario::catalog::STORIES;
+
+const MANUAL: &str = include_str!("../../../docs/command-line.md");
+
+fn start(arguments: &[&str]) -> Child {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_highwater"));
+    command.args(arguments).current_dir(env!("CARGO_TARGET_TMPDIR"));
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap()
+}
+
+/// The exit status, and standard output followed by standard error.
+fn finish(mut child: Child, input: &[u8]) -> (Option<i32>, String) {
+    child.stdin.take().unwrap().write_all(input).unwrap();
+    let output = child.wait_with_output().unwrap();
+    (output.status.code(), String::from_utf8([output.stdout, output.stderr].concat()).unwrap())
+}
+
+fn highwater(arguments: &[&str], input: &[u8]) -> (Option<i32>, String) {
+    finish(start(arguments), input)
+}
+
+fn fences(language: &str) -> Vec<&'static str> {
+    MANUAL.split("```").filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n')).collect()
+}
+
+#[test]
+fn five_stories_run_the_same_in_every_encoding() {
+    for story in &STORIES[..5] {
+        let clean = highwater(&["run", story.name], b"");
+        assert_eq!(clean.0, Some(0));
+        let windows = format!("\u{feff}{}\n--- \nold output\n", story.text).replace('\n', "\r\n");
+        let little: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let big: Vec<u8> = windows.encode_utf16().flat_map(u16::to_be_bytes).collect();
+        for saved in [windows.as_bytes(), &little, &big, &little[2..], &big[2..]] {
+            assert_eq!(highwater(&["run", "-"], saved), clean, "{}", story.name);
+        }
+    }
+}
+
+#[test]
+fn windows_1252_is_read_with_a_notice_and_binary_is_refused() {
+    let (status, output) = highwater(&["run", "/dev/stdin"], b"cluster brokers=1\nsay a \x93Caf\xe9 open.\x94");
+    assert!(status == Some(0) && output.contains("-- Café open.") && output.contains("Windows-1252"), "{output}");
+    let (status, output) = highwater(&["run", "-"], b"PK\x03\x04\0\0");
+    assert!(status == Some(1) && output.contains("save it as plain text"), "{output}");
+}
+
+#[test]
+fn a_closed_pipe_is_no_error() {
+    let mut child = start(&["trace", "-"]);
+    drop(child.stdout.take());
+    assert_eq!(finish(child, STORIES[0].text.as_bytes()).0, Some(0));
+}
+
+#[test]
+fn a_failed_line_shows_the_run_up_to_it_and_its_subject() {
+    // Kafka elects the first live replica of the assignment, so broker 3 never leads.
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b1\n";
+    for command in ["run", "trace"] {
+        for failing in ["run 20s\nexpect t-0 leader=3", "run until t-0 leader=3 max=20s"] {
+            let (status, output) = highwater(&[command, "-"], format!("{story}{failing}").as_bytes());
+            assert_eq!(status, Some(1));
+            for part in ["> crash b1", "fence", "t-0 has leader=2 epoch=1 partition-epoch=1 isr=2,3"] {
+                assert!(output.contains(part), "no `{part}` in {output}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_examples_of_the_manual_run() {
+    let story = fences("highwater")[0];
+    std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/failover.story"), story).unwrap();
+    let commands = Vec::from_iter(
+        fences("sh").into_iter().flat_map(str::lines).filter_map(|line| line.strip_prefix("highwater ")),
+    );
+    assert!(!commands.is_empty());
+    for command in commands {
+        let (status, output) = highwater(&Vec::from_iter(command.split(' ')), b"");
+        assert_eq!(status, Some(0), "{command}: {output}");
+    }
+    let (_, output) = highwater(&["run", "-"], story.replace("isr=2,3", "isr=1,2,3").as_bytes());
+    for line in fences("text")[0].lines() {
+        assert!(output.contains(line.trim_start_matches("failover.story").trim_end_matches('…')), "{output}");
+    }
+}
+
+#[test]
+fn the_manual_names_every_command() {
+    let (_, usage) = highwater(&["--help"], b"");
+    for command in usage.lines().filter_map(|line| line.strip_prefix("highwater ")?.split(' ').next()) {
+        assert!(MANUAL.contains(&format!("`{command}")), "docs/command-line.md lacks {command}");
+    }
+}
