@@ -1,0 +1,5 @@
+//! The command line, as `cargo install` builds it.
+
+fn main() -> std::process::ExitCode {
+    cli::main()
+}
