@@ -6,7 +6,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { must, root, script } from './command.mjs';
-import { setup, wasmTools } from './setup.mjs';
+import { keepsEngine, setup, wasmTools } from './setup.mjs';
 
 const node = process.execPath;
 /** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
@@ -70,7 +70,7 @@ export function buildPage() {
 }
 
 export function build() {
-  buildEngine();
+  if (!keepsEngine) buildEngine();
   buildPage();
 }
 

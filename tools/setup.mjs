@@ -14,15 +14,22 @@ const say = (text) => console.log(`setup: ${text}`);
 /** The folder of wasm-bindgen, wasm-bindgen-test-runner and wasm-pack. */
 export const wasmTools = join(root, 'tools/wasm/target/release');
 
+/** `HIGHWATER_ENGINE=built`: use the engine that is in web/engine, whatever has changed in the Rust sources. */
+export const keepsEngine = process.env.HIGHWATER_ENGINE === 'built';
+
 /** Makes the machine ready to build, and with `tests` also to test. */
 export function setup({ tests = false } = {}) {
   checkNode();
-  checkRust();
-  bringWasmTarget();
-  if (tests) bringRustComponents();
-  checkWasmBindgenVersions();
+  if (!keepsEngine) {
+    checkRust();
+    bringWasmTarget();
+    if (tests) bringRustComponents();
+    checkWasmBindgenVersions();
+    bringWasmTools();
+  } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
+    throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
+  }
   bringNpmPackages();
-  bringWasmTools();
   if (tests) bringBrowser();
 }
 
