@@ -280,7 +280,7 @@ fn a_producer_does_not_become_idempotent_or_cease_to_be() {
     let text = format!("{WORLD}config producer order-service request.timeout.ms=200000");
     let story = Story::parse(&text).unwrap_or_else(|error| panic!("{error}"));
     let settings = story.lines.iter().find_map(|line| match &line.command {
-        Command::Config { settings, .. } => Some(settings.clone()),
+        Command::Configure { settings, .. } => Some(settings.clone()),
         _ => None,
     });
     // The Java client raises a delivery timeout that nobody wrote to linger plus request timeout: 5 + 200000.
