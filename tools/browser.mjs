@@ -21,4 +21,24 @@ export function onPath(names) {
 export const chromium = () =>
   process.env.CHROMIUM ?? onPath(['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']);
 
+const UNUSED_FEATURES = [
+  // For each new page Chromium would render the popups of an address bar and start a spare process. That takes as much
+  // processor time as loading the playground does.
+  ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'SpareRendererForSitePerProcess'],
+  // Only the last `--disable-features` counts, so these repeat Playwright's: no traffic of the browser's own, no delayed input.
+  ...[
+    'AimEnabled',
+    'MediaRouter',
+    'NetworkTimeServiceQuerying',
+    'OptimizationHints',
+    'PreconnectToSearch',
+    'LensOverlay',
+  ],
+  ...['HttpsUpgrades', 'HttpsFirstBalancedModeAutoEnable', 'PaintHolding', 'DestroyProfileOnBrowserClose'],
+  ...['AvoidUnnecessaryBeforeUnloadCheckSync', 'AvoidCorsURLLoaderRestartOnRedirect', 'ThirdPartyStoragePartitioning'],
+];
+
+/** For Playwright's `chromium.launch`. */
+export const launchOptions = () => ({ executablePath: chromium(), args: [`--disable-features=${UNUSED_FEATURES}`] });
+
 export const chromedriver = () => process.env.CHROMEDRIVER ?? onPath(['chromedriver']);

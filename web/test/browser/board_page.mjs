@@ -3,13 +3,13 @@
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { createServer } from 'vite';
-import { chromium as browserPath } from '../../../tools/browser.mjs';
+import { launchOptions } from '../../../tools/browser.mjs';
 
 export async function openBoards() {
   const root = fileURLToPath(new URL('../../..', import.meta.url));
   const server = await createServer({ configFile: false, root, logLevel: 'error' });
   await server.listen();
-  const browser = await chromium.launch({ executablePath: browserPath() });
+  const browser = await chromium.launch(launchOptions());
   return {
     /** A page that shows a board; `errors` gathers what went wrong on it. */
     async open({ width, height, ...options }) {

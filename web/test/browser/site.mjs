@@ -3,19 +3,26 @@
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
 import { preview } from 'vite';
-import { chromium as executable } from '../../../tools/browser.mjs';
+import { launchOptions } from '../../../tools/browser.mjs';
+import { driveClock } from './clock.mjs';
+
+/** Only a test that fails waits this long; a busy machine must not. */
+const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
 
 /** Serves dist and opens a browser; `close` ends both. */
 export async function openSite() {
   const server = await preview({
-    configFile: 'web/vite.config.mjs',
+    configFile: false,
+    appType: 'mpa',
     logLevel: 'warn',
     base: '/some/where/',
-    preview: { host: '127.0.0.1', port: 4300, strictPort: false },
+    preview: { host: '127.0.0.1', port: 0 },
   });
-  const browser = await chromium.launch({ executablePath: executable() });
+  const browser = await chromium.launch(launchOptions());
+  const [address] = server.resolvedUrls.local;
   return {
-    address: server.resolvedUrls.local[0],
+    address,
+    firstStory: `${address}?story=the_life_of_a_batch`,
     browser,
     async close() {
       await browser.close();
@@ -24,9 +31,14 @@ export async function openSite() {
   };
 }
 
-/** A page that fails its test when the console has an error or a request fails. */
-export async function openPage({ browser }, options) {
+/**
+ * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`, animations move
+ * only by `playFor` and `playUntil`.
+ */
+export async function openPage({ browser }, { driven = false, ...options } = {}) {
   const page = await browser.newPage(options);
+  page.setDefaultTimeout(PATIENCE_MS);
+  if (driven) await driveClock(page);
   const problems = [];
   page.on('pageerror', (error) => problems.push(String(error)));
   page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
@@ -53,11 +65,14 @@ export async function openEmbed(site, body, { policy, ...options } = {}) {
 /** The page with its first story, ready to be played; everything in `work` must pass without an error in the console. */
 export async function withPage(site, options, work) {
   const { page, problems } = await openPage(site, options);
-  await page.goto(site.address);
-  await shown(page);
-  await work(page);
-  assert.deepEqual(problems, []);
-  await page.close();
+  try {
+    await page.goto(site.firstStory);
+    await shown(page);
+    await work(page);
+    assert.deepEqual(problems, []);
+  } finally {
+    await page.close();
+  }
 }
 
 /** What a property of the page's element is. */

@@ -66,10 +66,13 @@ for (const { about, link, position, time, outcome, selected = null, otherwise } 
   });
 }
 
-/** Time (ms) for one link, on a slow machine. Most are refused in a tenth of a millisecond. */
+/** `HIGHWATER_LINKS=100000 node --test web/test/engine/links.test.mjs` is the long run. */
+const MUTATED_LINKS = Number(process.env.HIGHWATER_LINKS ?? 20_000);
+const processorMs = () => process.cpuUsage().user / 1000;
+/** Processor time (ms) for one link, on a slow machine. Most are refused in a tenth of a millisecond. */
 const LONGEST = 15_000;
 
-test('a hundred thousand links made to do harm do none', { timeout: 600_000 }, async (t) => {
+test(`${MUTATED_LINKS} links made to do harm do none`, async (t) => {
   const chance = new Mutations(20_261_130);
   const links = golden.map(({ link }) => link).filter((link) => link.length < 1000);
   const jsons = await Promise.all(links.map(async (link) => (await share.unpack(link.slice(4))).text));
@@ -90,8 +93,8 @@ test('a hundred thousand links made to do harm do none', { timeout: 600_000 }, a
   };
 
   let slowest = '';
-  const begun = performance.now();
-  for (let i = 0; i < 100_000; i++) {
+  const begun = processorMs();
+  for (let i = 0; i < MUTATED_LINKS; i++) {
     const kind = i % 50;
     const link =
       kind < 40
@@ -99,14 +102,14 @@ test('a hundred thousand links made to do harm do none', { timeout: 600_000 }, a
         : kind < 47
           ? await packed(chance.json(chance.one(jsons), chance.one(jsons)))
           : await packed(withStory());
-    const from = performance.now();
+    const from = processorMs();
     const opened = await share.openLink(link, engine);
     if ('trouble' in opened) told[/read/.test(opened.trouble.title) ? 'unreadable' : 'refused'] += 1;
     else play(opened, i % 500 === 49 ? share.LINK_WORK : 800, told, link);
-    const took = Math.round(performance.now() - from);
+    const took = Math.round(processorMs() - from);
     if (took > told.longest) [told.longest, slowest] = [took, link];
   }
-  t.diagnostic(`${JSON.stringify(told)} in ${Math.round((performance.now() - begun) / 1000)} s`);
+  t.diagnostic(`${JSON.stringify(told)} in ${Math.round((processorMs() - begun) / 1000)} s`);
   assert.ok(told.longest < LONGEST, `${told.longest} ms: ${slowest}`);
   for (const outcome of ['refused', 'unreadable', 'broken', 'opened']) assert.ok(told[outcome] > 100, outcome);
 });

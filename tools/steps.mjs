@@ -1,0 +1,67 @@
+// Runs the steps of `npm test` side by side. Each step's output is printed in one piece when it ends, with its time.
+
+import { spawn } from 'node:child_process';
+import { root } from './command.mjs';
+
+/**
+ * @typedef {object} Step
+ * @property {string} name
+ * @property {string} command A program and its arguments, separated by blanks.
+ * @property {string} lane Steps of one lane run in the order given; lanes run side by side.
+ * @property {Step} [needs] An earlier step that must have passed.
+ *
+ * @typedef {{ name: string, passed: boolean, seconds: number }} Outcome
+ */
+
+/**
+ * @param {Step[]} steps
+ * @param {Record<string, string | undefined>} env
+ * @returns {Promise<Outcome[]>}
+ */
+export function runSteps(steps, env) {
+  /** @type {Map<Step | undefined, Promise<Outcome>>} */
+  const outcomes = new Map();
+  for (const [i, step] of steps.entries()) {
+    const before = steps.slice(0, i).findLast(({ lane }) => lane === step.lane);
+    const turn = Promise.all([outcomes.get(step.needs), outcomes.get(before)]);
+    outcomes.set(
+      step,
+      turn.then(([needed]) => (needed?.passed === false ? skip(step, needed) : runStep(step, env))),
+    );
+  }
+  return Promise.all(outcomes.values());
+}
+
+/** @param {Outcome} outcome */
+export function outcomeLine({ name, passed, seconds }) {
+  return `${passed ? 'passed' : 'failed'}: ${name} (${seconds.toFixed(1)} s)`;
+}
+
+/**
+ * @param {Step} step
+ * @param {Outcome} needed
+ */
+function skip({ name }, needed) {
+  console.log(`not run: ${name}, because this failed: ${needed.name}`);
+  return { name, passed: false, seconds: 0 };
+}
+
+/**
+ * @param {Step} step
+ * @param {Record<string, string | undefined>} env
+ * @returns {Promise<Outcome>}
+ */
+async function runStep({ name, command }, env) {
+  console.log(`started: ${name}`);
+  const started = performance.now();
+  const [program = '', ...args] = command.split(' ');
+  const child = spawn(program, args, { cwd: root, env: { ...process.env, ...env }, stdio: ['ignore', 'pipe', 'pipe'] });
+  /** @type {string[]} */
+  const output = [];
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => output.push(text));
+  child.on('error', ({ message }) => output.push(`${program} could not be started: ${message}\n`));
+  const status = await new Promise((resolve) => child.on('close', resolve));
+  const outcome = { name, passed: status === 0, seconds: (performance.now() - started) / 1000 };
+  console.log(`\n── ${outcomeLine(outcome)} ──\n${output.join('')}`);
+  return outcome;
+}

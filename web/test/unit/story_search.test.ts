@@ -1,0 +1,50 @@
+// The catalogue of stories, and finding one by what people type.
+
+import { expect, it } from 'vitest';
+import catalogue from '../../../crates/scenario/stories.json';
+import type { StoryListing } from '../../src/engine/view';
+import { storySearch } from '../../src/lesson/search';
+// @ts-expect-error: a script without types.
+import { startEngine } from '../fixtures/engine_in_node.mjs';
+
+const listings: StoryListing[] = startEngine().stories();
+const entries = catalogue.flatMap(({ group, stories }) => stories.map((entry) => ({ ...entry, group })));
+const search = storySearch(listings.map((one) => ({ ...one, ...entries.find(({ name }) => name === one.name) })));
+const names = (stories: readonly { name: string }[] | null) => stories?.map(({ name }) => name) ?? [];
+
+it('stories.json has one entry for every shipped story', () => {
+  expect(names(entries).sort()).toEqual(names(listings).sort());
+});
+
+it('every story is found by its own question', () => {
+  for (const { name, question } of entries) {
+    expect(question).toMatch(/\?$/);
+    expect(names(search(question)).slice(0, 3), question).toContain(name);
+  }
+});
+
+it.each([
+  ['duplicate', 'response_lost_record_kept'],
+  ['dupl', 'response_lost_record_kept'],
+  ['same message twice', 'response_lost_record_kept'],
+  ['lost', 'acks_1_record_is_lost_when_its_leader_dies'],
+  ['Why are my messages missing?', 'acks_1_record_is_lost_when_its_leader_dies'],
+  ['data loss', 'unclean_election_loses_committed_records'],
+  ['restart', 'rolling_restart_with_no_headroom'],
+  ['can I reboot a server', 'rolling_restart_with_no_headroom'],
+  ['ACKS = 0', 'acks_0_producer_never_knows'],
+  ['org.apache.kafka.common.errors.NotEnoughReplicasException', 'min_isr_refuses_before_the_append'],
+  ['replica.lag.time.max.ms', 'a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time'],
+  ['split-brain', 'isolated_leader_is_a_zombie_until_it_learns'],
+  ['idempotense', 'a_retry_after_a_lost_answer_is_recognised'],
+  ['fsync', 'power_loss_of_the_last_replica'],
+  ['monitoring', 'metrics_follow_an_outage'],
+  ['KIP-392', 'a_consumer_reads_from_the_follower_in_its_rack'],
+])('%j has %s among its first three', (query, name) => {
+  expect(names(search(query)).slice(0, 3)).toContain(name);
+});
+
+it('a query without a subject searches nothing, and an unknown word finds nothing', () => {
+  expect(search(' why is ? ')).toBeNull();
+  expect(search('giraffe')).toEqual([]);
+});
