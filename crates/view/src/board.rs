@@ -175,6 +175,10 @@ pub struct ReplicaView {
     pub leader_epoch: i32,
     pub membership: IsrMembership,
     pub in_elr: bool,
+    /// A reassignment that is under way adds this replica.
+    pub adding: bool,
+    /// A reassignment that is under way removes this replica when it ends.
+    pub removing: bool,
     pub preferred: bool,
     pub log_start_offset: i64,
     pub log_end_offset: i64,

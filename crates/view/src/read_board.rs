@@ -201,6 +201,8 @@ impl Reading<'_> {
             leader_epoch: held.map_or(-1, |partition| partition.leader_epoch.0),
             membership: membership(record, leading, broker),
             in_elr: record.elr.contains(&broker),
+            adding: record.adding_replicas.contains(&broker),
+            removing: record.removing_replicas.contains(&broker),
             preferred: record.preferred_leader() == Some(broker),
             log_start_offset: log.log_start_offset().0,
             log_end_offset: log.log_end_offset().0,

@@ -122,7 +122,15 @@ named: boolean,
 /**
  * The leader epoch it acts in.
  */
-leaderEpoch: number, membership: IsrMembership, inElr: boolean, preferred: boolean, logStartOffset: number, logEndOffset: number, 
+leaderEpoch: number, membership: IsrMembership, inElr: boolean, 
+/**
+ * A reassignment that is under way adds this replica.
+ */
+adding: boolean, 
+/**
+ * A reassignment that is under way removes this replica when it ends.
+ */
+removing: boolean, preferred: boolean, logStartOffset: number, logEndOffset: number, 
 /**
  * As this replica knows it; none when its process is down.
  */
