@@ -111,5 +111,5 @@ function firstPicture(id, bundle) {
 
 /** The words that come with the engine are one file. */
 function beyond(id) {
-  return /\/web\/src\/text\/(because_beyond|acted)\.ts$/.test(id) ? 'beyond' : null;
+  return /\/web\/src\/text\/(because_beyond|narration)\.ts$/.test(id) ? 'beyond' : null;
 }

@@ -3,6 +3,7 @@
 //
 // A reel holds every position around whatever happens. Of the waits between, which event pace folds, it holds a few.
 
+import { readFileSync } from 'node:fs';
 import { gzip } from 'pako';
 import { storyCards } from './cards.mjs';
 import { change, Slots } from './change.mjs';
@@ -33,6 +34,8 @@ export function* record(engine) {
   const cards = storyCards(engine);
   yield ['all.stories', packed(cards)];
   const stories = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
+  const freePlay = readFileSync(new URL('../../web/src/model/free_play.story', import.meta.url), 'utf8');
+  yield ['free_play.reel', packed(reelOf(engine, stories[0], null, freePlay, everyPosition))];
   for (const [i, listing] of stories.entries()) {
     const reel = reelOf(engine, listing, stories[i + 1] ?? null);
     yield [`${listing.name}.reel`, packed(reel)];
@@ -41,13 +44,17 @@ export function* record(engine) {
 
 const packed = (value) => gzip(JSON.stringify(value), { level: 9 });
 
-function reelOf(engine, listing, next) {
-  const session = engine.open(engine.storyText(listing.name));
+/** Free play shows its idle fetches, too. */
+const everyPosition = (_, { begin, end }) =>
+  Array.from({ length: end.position - begin.position + 1 }, (_, i) => begin.position + i);
+
+function reelOf(engine, listing, next, text = engine.storyText(listing.name), positionsOf = positions) {
+  const session = engine.open(text);
   const timeline = session.timeline(0);
   const clock = { names: times, now: timeline.begin.time };
   const slots = new Slots();
   let before = { board: null, why: null };
-  const recorded = positions(session, timeline);
+  const recorded = positionsOf(session, timeline);
   const frames = recorded.map((position, i) => {
     const board = session.board(position, wholeBoard(timeline.partitions));
     const why = Object.fromEntries(

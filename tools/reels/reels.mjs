@@ -10,9 +10,11 @@ import { record } from './record.mjs';
 export async function reels(engineFolder) {
   const module = readFileSync(join(engineFolder, 'engine_bg.wasm'));
   const here = fileURLToPath(new URL('.', import.meta.url));
-  const inputs = [...readdirSync(here), '../../crates/scenario/stories.json'].map((file) =>
-    readFileSync(join(here, file)),
-  );
+  const inputs = [
+    ...readdirSync(here),
+    '../../crates/scenario/stories.json',
+    '../../web/src/model/free_play.story',
+  ].map((file) => readFileSync(join(here, file)));
   const hash = [module, ...inputs].reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
   const folder = join(engineFolder, 'reels');
   const stamp = join(folder, '.recorded-from');

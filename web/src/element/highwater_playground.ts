@@ -12,6 +12,9 @@ const reflected = ['story', 'at', 'controls', 'theme'] as const;
 /** Where pages are made on a server there are no elements; the script may be imported there all the same. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
+/** Our own page opens in free play, unless its address asks for something. Any other element waits at the first story. */
+const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
+
 export class HighwaterPlayground extends Base {
   static readonly observedAttributes = ['story', 'at', 'controls', 'link'];
 
@@ -137,12 +140,12 @@ export class HighwaterPlayground extends Base {
     this.#wanted = true;
     this.#seen.disconnect();
     // The story is on its way while the page's own script still is.
-    const story = this.getAttribute('story') || stored.first;
+    const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || stored.first;
     const isOwn = ownStory(this) !== null;
     const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };
     const { mount } = await import('./mounted');
     if (!this.#wanted || !this.isConnected || this.#mounted !== null) return;
-    this.#mounted = mount(this, { stored, ownStory }, coming);
+    this.#mounted = mount(this, { stored, ownStory, opensFreePlay }, coming);
     for (const intent of this.#early.splice(0)) this.#mounted.send(intent);
   }
 }

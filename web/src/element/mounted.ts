@@ -3,34 +3,32 @@
 import { html, render } from 'lit/html.js';
 import type { EngineRoom } from '../engine/engine';
 import type { Stored } from '../engine/stored';
+import { FREE_PLAY, FREE_PLAY_REEL } from '../model/free_play';
 import type { Intent } from '../model/intent';
 import type { Wanted } from '../model/opening';
 import type { State } from '../model/state';
 import { initialState } from '../model/state';
 import { Store } from '../model/store';
-import { targetOf } from '../model/target';
-import type { Thing } from '../model/thing';
+import { clickerKey } from '../panel/keys';
 import { fetchPanels, onArrival, panelsStyle } from '../panel/on_demand';
 import style from '../panel/panel.css?inline';
 import { loading, playground } from '../panel/playground';
 import { sheet } from '../panel/sheet';
 import { trouble } from '../panel/trouble';
-import { BoardStage } from '../render/board_stage';
-import { onLinkDragged } from '../render/drag';
-import { frameOf } from '../scene/frame';
-import { boardText } from '../text/board';
-import { nodeName } from '../text/quantity';
 import { partMissing, type Trouble } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
 import { containKeys } from './contain_keys';
 import { type Dialogs, dialogsOf } from './dialogs';
 import { type LinkedElement, Linking } from './linking';
+import { Picturing } from './picturing';
+import { rememberDetails, wereDetailsOpen } from './remembered';
 import { type Coming, Supply } from './supply';
 import { Telling } from './telling';
 
 /** What the element has already, and this script therefore does not import. */
 export interface Handed {
   stored: Stored;
+  opensFreePlay(host: HTMLElement): boolean;
   ownStory(host: HTMLElement): string | null;
 }
 
@@ -42,13 +40,14 @@ export class Mounted {
   readonly #host: LinkedElement;
   readonly #root: ShadowRoot;
   readonly #ownStory: Handed['ownStory'];
+  readonly #opensFreePlay: Handed['opensFreePlay'];
   readonly #supply: Supply;
   readonly #linking: Linking;
   readonly #dialogs: Dialogs;
   readonly #releaseKeys: () => void;
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
-  #stage: BoardStage | null = null;
+  #picturing: Picturing | null = null;
   #early: Intent[] = [];
   readonly #telling: Telling;
   /** Counts what was loaded, so that what comes too late is let go. */
@@ -58,8 +57,9 @@ export class Mounted {
     if (this.#store !== null) this.#draw(this.#store.state);
   });
 
-  constructor(host: LinkedElement, { stored, ownStory }: Handed, coming: Coming | null) {
+  constructor(host: LinkedElement, { stored, ownStory, opensFreePlay }: Handed, coming: Coming | null) {
     this.#ownStory = ownStory;
+    this.#opensFreePlay = opensFreePlay;
     this.#host = host;
     this.#telling = new Telling(host);
     this.#linking = new Linking(host, () => this.#open());
@@ -71,6 +71,8 @@ export class Mounted {
     this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
     this.#releaseKeys = containKeys(this.#root);
     this.#reducedMotion.addEventListener('change', this.#motionChanged);
+    addEventListener('keydown', this.#pageKey);
+    if (this.#isPage && !this.#isBare && wereDetailsOpen()) this.#early.push({ want: 'details', open: true });
     const receiver = {
       engineWanted: () => void this.#bringEngine(),
       storyWanted: (name: string) => void this.#load({ name }, null),
@@ -97,6 +99,7 @@ export class Mounted {
 
   /** Kept while there is no story yet. */
   send(intent: Intent): void {
+    if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
     if (this.#store === null) this.#early.push(intent);
     else this.#store.send(intent);
   }
@@ -110,7 +113,8 @@ export class Mounted {
     this.#loads += 1;
     this.#stopListening();
     this.#reducedMotion.removeEventListener('change', this.#motionChanged);
-    this.#stage?.destroy();
+    this.#picturing?.end();
+    removeEventListener('keydown', this.#pageKey);
     this.#store?.close();
     this.#linking.end();
     this.#releaseKeys();
@@ -170,7 +174,10 @@ export class Mounted {
     // The content it was given stays until there is something to show in its place.
     if (this.#store === null) render(html`<slot></slot>`, this.#root);
     const isOwn = wanted !== null && 'text' in wanted;
-    const reel = isOwn ? null : await this.#supply.reel(wanted?.name ?? null);
+    const reel =
+      isOwn && wanted.text !== FREE_PLAY
+        ? null
+        : await this.#supply.reel(isOwn ? FREE_PLAY_REEL : (wanted?.name ?? null));
     if (load !== this.#loads) return;
     if (reel === null) {
       await this.#loadEngine(load, wanted, at);
@@ -247,8 +254,13 @@ export class Mounted {
   get #wanted(): Wanted {
     const own = this.#ownStory(this.#host);
     if (own !== null) return { text: unindented(own) };
+    if (this.#opensFreePlay(this.#host)) return { text: FREE_PLAY };
     const name = this.#host.getAttribute('story');
     return name === null || name === '' ? null : { name };
+  }
+
+  get #isPage(): boolean {
+    return this.#host.hasAttribute('fragment');
   }
 
   get #isBare(): boolean {
@@ -266,40 +278,22 @@ export class Mounted {
       for (const dialog of this.#dialogs) dialog.update(state, this.#store);
     }
     this.#telling.shows(state);
-    if (shown === null) return;
-    this.#stage ??= this.#makeStage();
-    this.#stage.update(frameOf(state, shown));
+    if (shown === null || this.#store === null) return;
+    this.#picturing ??= new Picturing(
+      this.#root.querySelector('.board') as HTMLElement,
+      this.#store,
+      () => !this.#isBare,
+    );
+    this.#picturing.draw();
   }
 
-  #makeStage(): BoardStage {
-    const place = this.#root.querySelector<HTMLElement>('.board') as HTMLElement;
-    onLinkDragged(
-      place,
-      (thing) => linkOf(this.#store?.state ?? initialState, thing),
-      ({ from, to }, by) => boardText.slowedBy(nodeName(from), nodeName(to ?? ''), by),
-      ({ from, to }, by) => {
-        if (!this.#isBare) this.send({ want: 'act', line: `slow ${from}-${to} by=${by}ms` });
-      },
-    );
-    return new BoardStage(place, {
-      select: (thing, add) => this.send({ want: 'select', thing, add }),
-      open: (partition) => this.send({ want: 'open-partition', partition }),
-      produceTo: (partition) => this.send({ want: 'produce-to', partition }),
-      menu: (thing, at) => {
-        // Without the controls there is no place to act.
-        if (this.#isBare) this.send({ want: 'select', thing });
-        else this.send({ want: 'menu', target: thing, at });
-      },
-      see: (sight) => this.#store?.see(sight),
-    });
-  }
+  /** On the full page a presenter's clicker works before anything has the focus. */
+  readonly #pageKey = (event: KeyboardEvent) => {
+    if (this.#isPage && event.target === document.body && this.#store !== null)
+      clickerKey(event, this.#store.state, (intent) => this.send(intent));
+  };
 
   readonly #motionChanged = () => this.#store?.setReducedMotion(this.#reducedMotion.matches);
-}
-
-function linkOf({ shown }: State, thing: Thing): Thing {
-  const target = shown === null ? thing : targetOf(shown.board, thing);
-  return target.kind === 'connection' ? target : thing;
 }
 
 /** As it stands in the page, without the blank lines around it, so that line numbers count what its author wrote. */

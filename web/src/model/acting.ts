@@ -8,10 +8,13 @@ import { isSameStory } from './branch';
 import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
 import type { Arrival, Futures } from './futures';
+import type { Draft } from './intent';
+import { pictureOf } from './picture';
 import type { Playing } from './playing';
 import { Run, type Written } from './run';
 import type { Showing } from './showing';
 import type { StoryHead } from './state';
+import { openedViews } from './state';
 
 export class Acting {
   readonly #showing: Showing;
@@ -24,16 +27,24 @@ export class Acting {
     this.#futures = futures;
   }
 
-  produce(): void {
-    const { shown, draft } = this.#showing.state;
+  /** One record, with the form's key, value and acks. */
+  sendRecord(name: string): void {
+    const found = this.#showing.state.shown?.board.partitions.find((partition) => partition.name === name);
+    if (found !== undefined)
+      this.produce({ topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' });
+  }
+
+  produce(instead: Partial<Draft> = {}): void {
+    const { shown, draft: entered } = this.#showing.state;
+    const draft = { ...entered, ...instead };
     if (shown === null || draft.topic === '') return;
     const error = this.act(produceLine({ ...draft, from: sender(shown.board, draft.acks) }));
     if (error !== null) {
-      this.#showing.set({ draftError: error });
+      this.#showing.set({ draftError: error, sideOpen: true, tab: 'produce' });
       return;
     }
     this.#showing.set({
-      draft: nextDraft(draft),
+      draft: { ...entered, key: nextDraft(draft).key },
       draftError: null,
       tab: 'happened',
     });
@@ -42,9 +53,16 @@ export class Acting {
 
   /** Does a line here. Gives the mistake in it, and then everything is as it was. */
   act(line: string): StoryError | null {
-    if (this.#showing.run === null || this.#showing.state.shown === null) return null;
+    const { state } = this.#showing;
+    const { shown } = state;
+    if (this.#showing.run === null || shown === null) return null;
     try {
-      const end = this.#futures.parting((run, position) => run.act(position, line));
+      const end = this.#futures.parting((run, position) =>
+        shown.live && shown.time >= shown.board.time + 1 ? run.actAt(shown, line) : run.act(position, line),
+      );
+      // A new topic comes into sight on the stage that the person is looking at.
+      if (line.startsWith('topic ') && pictureOf(state) === 'stage')
+        this.#showing.set({ picture: 'stage', openPartition: `${line.split(/\s+/)[1]}-0` });
       this.#showing.seen = end.position;
       this.#showing.retell();
       this.#showing.place(end);
@@ -98,7 +116,9 @@ export class Acting {
     if (arrival === null) return;
     const { place, story } = arrival;
     const isOther = !isSameStory(story, this.#showing.state.story);
-    const selection = isOther ? { selected: null, also: [], openPartition: null, draftError: null } : {};
+    const selection = isOther
+      ? { selected: null, also: [], openPartition: null, draftError: null, ...openedViews(this.#showing.state) }
+      : {};
     this.#showing.set({ story, ...selection, playing: null, passing: null, stopped: null, menu: null, touched: true });
     this.#showing.retell();
     this.#showing.place(place);
@@ -112,6 +132,7 @@ export class Acting {
     this.#showing.set({
       draft: { ...this.#showing.state.draft, topic: partition.topic, partition: partition.partition },
       openPartition: name,
+      sideOpen: true,
       tab: 'produce',
       menu: null,
     });

@@ -15,7 +15,9 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
     'ask',
     'open-partition',
     'lane-rows',
-    'lanes',
+    'details',
+    'picture',
+    'back',
     'draft',
     'produce-to',
     'tab',
@@ -74,8 +76,9 @@ export class Handover {
   }
 
   get due(): EngineRoom | null {
-    const { playing } = this.#showing.state;
-    return playing === null || this.#waiting.length > 0 ? this.#next : null;
+    const { playing, shown } = this.#showing.state;
+    // Free play never stands still.
+    return playing === null || shown?.live || this.#waiting.length > 0 ? this.#next : null;
   }
 
   /** The engine shows the place that the reel showed. Gives what waited for it. */
@@ -84,8 +87,8 @@ export class Handover {
     const { run } = showing;
     const { shown, story } = showing.state;
     this.#next = null;
-    if (run !== null && shown !== null && story?.name != null) {
-      run.moveTo(room.engine, room.engine.storyText(story.name));
+    if (run !== null && shown !== null) {
+      run.moveTo(room.engine, story?.name == null ? run.story : room.engine.storyText(story.name));
       showing.retell();
     }
     const waited = this.#waiting;

@@ -5,6 +5,7 @@ import type { StoryListing } from '../engine/view';
 import type { OpenConsole } from './console';
 import type { OpenLedger } from './ledger';
 import type { Pace } from './pacing';
+import type { Picture } from './picture';
 import type { Direction } from './playback';
 import type { Editing } from './state';
 import type { Target } from './target';
@@ -43,6 +44,8 @@ export type Intent =
   | { want: 'step'; by: 1 | -1 }
   | { want: 'moment'; by: 1 | -1 }
   | { want: 'next' }
+  /** To the caption before, or to the moment before. */
+  | { want: 'back' }
   | { want: 'go'; position: number; time?: number }
   /** To a time beyond the end of what has been played. */
   | { want: 'go-ahead'; time: number }
@@ -84,7 +87,11 @@ export type Intent =
   | { want: 'open-partition'; partition: string | null }
   /** The first lane of the other partitions that is in sight. */
   | { want: 'lane-rows'; first: number }
-  | { want: 'lanes'; open: boolean }
+  | { want: 'details'; open: boolean }
+  | { want: 'picture'; picture: Picture }
+  /** Starts free play from its beginning. */
+  | { want: 'free-play' }
+  | { want: 'send-record'; partition: string }
   | { want: 'draft'; change: Partial<Draft> }
   | { want: 'produce' }
   | { want: 'produce-to'; partition: string }

@@ -9,7 +9,7 @@ import { listsOf, type Opening } from './opening';
 import type { Playing } from './playing';
 import { Run } from './run';
 import type { Showing } from './showing';
-import { initialState } from './state';
+import { initialState, openedViews } from './state';
 
 /**
  * Units of work that a link may take without asking: about two seconds of a browser, ten minutes of a small cluster. Whoever
@@ -93,6 +93,8 @@ export class Links {
     const branches = this.#futures.begin(run, head);
     this.#showing.state = {
       ...initialState,
+      ...openedViews(this.#showing.state),
+      ...(linked.selected !== null && { sideOpen: true }),
       ...listsOf(room.engine),
       reducedMotion,
       ...branches,

@@ -3,13 +3,15 @@
 import { type Engine, isStoryError } from '../engine/engine';
 import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
+import { frameWords } from '../text/frame';
 import type { Trouble } from '../text/trouble';
 import { firstPlace } from './first_place';
+import { FREE_PLAY } from './free_play';
 import type { Futures } from './futures';
 import type { Playing } from './playing';
 import { Run } from './run';
 import type { Showing } from './showing';
-import { initialState, type State } from './state';
+import { initialState, openedViews, type State } from './state';
 
 export type Wanted = { name: string } | { text: string } | null;
 
@@ -47,7 +49,11 @@ export class Opening {
       this.broken({ kind: 'story-unknown', name, names: stories.map((story) => story.name) });
       return;
     }
-    if (text !== null) this.#begin(text, { name: null, title: '', summary: '' }, at);
+    if (text === FREE_PLAY) {
+      this.#begin(text, { name: null, title: frameWords.freePlay, summary: '' }, at);
+      this.#playing.play('forwards');
+      this.#showing.set({ touched: false });
+    } else if (text !== null) this.#begin(text, { name: null, title: '', summary: '' }, at);
     else if (listing !== undefined) this.#begin(this.#showing.room.engine.storyText(listing.name), listing, at);
   }
 
@@ -55,7 +61,18 @@ export class Opening {
     this.#playing.halt();
     const { stories, commands, purposes, rules, pace, idleMessages, diskLayer, reducedMotion } = this.#showing.state;
     const ledger = this.#showing.state.ledger && { ...this.#showing.state.ledger, row: null };
-    const kept = { stories, commands, purposes, rules, pace, idleMessages, diskLayer, reducedMotion, ledger };
+    const kept = {
+      ...openedViews(this.#showing.state),
+      stories,
+      commands,
+      purposes,
+      rules,
+      pace,
+      idleMessages,
+      diskLayer,
+      reducedMotion,
+      ledger,
+    };
     try {
       const run = new Run(this.#showing.room.engine, text);
       const branches = this.#futures.begin(run, head);

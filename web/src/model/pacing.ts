@@ -30,6 +30,22 @@ const DENSE_GROUPS = 100;
 /** Slow enough to see that messages flow, not to follow one. */
 const DENSE_WALL_PER_SECOND = 4_000;
 
+/** Moments at which a message that matters arrives. */
+export const ARRIVALS: ReadonlySet<string> = new Set([
+  'appended',
+  'pulled',
+  'fetched',
+  'high-watermark-moved',
+  'acknowledged',
+  'consumer-read',
+  'produce-refused',
+  'duplicate-recognised',
+  'truncated',
+]);
+/** A message takes up to so long (µs) on a healthy network, and that is shown for so long (ms). */
+const FLIGHT = 500;
+const FLIGHT_WALL = 2200;
+
 export function eventCourse(timeline: Timeline, end: Mark, groups: readonly Group[]): Course {
   const dense = denseGroups(groups);
   const captions = new Map(timeline.captions.map((caption) => [caption.position, caption]));
@@ -38,7 +54,8 @@ export function eventCourse(timeline: Timeline, end: Mark, groups: readonly Grou
     if (!dense[i]) {
       const held = holdFor(group, captions.get(group.place.position));
       const moves = group.place.time > course.place.time;
-      if (moves) travelTo(course, group.place, LEAST_WALL - held);
+      if (moves && ARRIVALS.has(group.kind)) flyTo(course, group.place);
+      else if (moves) travelTo(course, group.place, LEAST_WALL - held);
       course.hold(group, moves ? held : Math.max(held, LEAST_WALL));
     } else if (isSeenInACrowd(group) || !dense[i + 1]) {
       const span = group.place.time - course.place.time;
@@ -80,16 +97,39 @@ function travelWall(micros: number): number {
   return Math.min(1600, 300 + 350 * Math.log2(1 + micros / MILLISECOND));
 }
 
-function travelTo(course: CourseBuilder, to: Mark, least: number): void {
+/** The last stretch before an arrival is slow enough to follow the message. */
+function flyTo(course: CourseBuilder, to: Mark): void {
+  const { position, time } = course.place;
+  if (to.time - time > FLIGHT) travelTo(course, { position, time: to.time - FLIGHT }, 0, to.position - 1);
+  course.go('travel', to, Math.max(LEAST_WALL, ((to.time - course.place.time) / FLIGHT) * FLIGHT_WALL));
+}
+
+/** One round of routine: the wait for a timer, then an answer and the next request in flight. */
+export function routineCourse(from: Mark, timer: number, to: Mark): Course {
+  const course = new CourseBuilder(from);
+  course.go(
+    'travel',
+    { position: from.position, time: timer },
+    timer - from.time > FOLD_ABOVE ? FOLD_WALL : 0,
+    to.position,
+  );
+  course.go('travel', to, FLIGHT_WALL, to.position);
+  return course.build();
+}
+
+/** How long (µs) such a round takes after its timer. */
+export const ROUTINE = 2 * FLIGHT;
+
+function travelTo(course: CourseBuilder, to: Mark, least: number, most = to.position - 1): void {
   const from = course.place;
   const span = to.time - from.time;
   if (span <= FOLD_ABOVE) {
-    course.go('travel', to, Math.max(least, travelWall(span)));
+    course.go('travel', to, Math.max(least, travelWall(span)), most);
     return;
   }
   // Which position belongs to the ends of a fold only the engine knows; it finds them by the time.
   const within = (time: number): Mark => ({ position: from.position, time });
-  const most = to.position - 1;
+
   course.go('travel', within(from.time + KEPT_BEFORE_FOLD), travelWall(KEPT_BEFORE_FOLD), most);
   course.go('fold', within(to.time - KEPT_AFTER_FOLD), FOLD_WALL, most);
   course.go('travel', to, travelWall(KEPT_AFTER_FOLD), most);

@@ -2,18 +2,23 @@
 
 import type { Mark } from '../engine/view';
 import { playOnSteadily, playTo, searchOn, stoppedAt } from './beyond';
-import { type Leg, type Place, placeAt } from './course';
-import { eventSpeeds, glide, type Pace, steadyRates } from './pacing';
+import { type Leg, type Place, placeAt, wallOf } from './course';
+import { horizon, hurry } from './free_play';
+import { eventSpeeds, glide, type Pace, ROUTINE, routineCourse, steadyRates } from './pacing';
 import { type Direction, Frames, Playback } from './playback';
+import type { Run } from './run';
 import type { Showing } from './showing';
-import type { State } from './state';
-import { momentBeside, nextStop } from './telling';
+import type { Shown, State } from './state';
+import { momentBeside, nextStop, stopBefore } from './telling';
 
 /** Where motion is not wanted steady pace jumps, and no more often than this (ms). */
 const STILL = 250;
 
 /** Nothing is played and nothing is said of it. */
 const atRest: Partial<State> = { playing: null, passing: null, stopped: null };
+
+/** One press of "next" plays for at most so long (ms), however much lies between two captions. */
+const LONGEST_STEP = 7000;
 
 export class Playing {
   readonly #showing: Showing;
@@ -25,6 +30,11 @@ export class Playing {
   #searching = false;
   /** When a still picture was shown last. */
   #jumped = 0;
+  /** Factor on the speed, for this stretch of playing. */
+  #haste = 1;
+  /** Play was pressed where the run ends: if nothing more happens, the routine is shown instead of stopping again. */
+  #mustMove = false;
+  #showsRoutine = false;
 
   readonly #beyond: () => void;
 
@@ -44,8 +54,18 @@ export class Playing {
     const from = { position: shown.position, time: shown.time };
     this.#searching = false;
     this.#toEnd = direction === 'forwards' && until === undefined;
-    this.#playback.start(shown.course, from, direction, until);
+    const wall = wallOf(shown.course, from, true);
+    const isAtEnd = this.#toEnd && wall >= shown.course.length;
+    this.#mustMove = isAtEnd;
+    this.#showsRoutine = false;
+    this.#haste = until === undefined ? 1 : Math.max(1, (wallOf(shown.course, until) - wall) / LONGEST_STEP);
     this.#showing.set({ playing: direction, stopped: null, touched: true });
+    if (isAtEnd) {
+      this.#playback.stop();
+      this.#beyond();
+      return;
+    }
+    this.#playback.start(shown.course, from, direction, until);
     this.#frames.ask();
   }
 
@@ -58,6 +78,7 @@ export class Playing {
   halt(): void {
     this.#playback.stop();
     this.#searching = false;
+    this.#haste = 1;
     this.#showing.run?.forgetAhead();
   }
 
@@ -133,6 +154,11 @@ export class Playing {
     else this.go(target);
   }
 
+  back(): void {
+    const { shown } = this.#showing.state;
+    if (shown !== null) this.go(stopBefore(shown, shown));
+  }
+
   changePace(by: 1 | -1): void {
     const { pace } = this.#showing.state;
     const [all, now] = pace.kind === 'event' ? [eventSpeeds, pace.speed] : [steadyRates, pace.rate];
@@ -155,7 +181,8 @@ export class Playing {
       this.#goOn();
       return;
     }
-    this.#playback.speed = this.#showing.state.pace.kind === 'event' ? this.#showing.state.pace.speed : 1;
+    const { pace, shown, reducedMotion } = this.#showing.state;
+    this.#playback.speed = pace.kind === 'event' ? pace.speed * (shown?.live ? hurry(shown.board) : this.#haste) : 1;
     const step = this.#playback.advance(now);
     if (step === null || this.#showing.run === null) {
       if (this.#showing.state.playing !== null) this.#showing.set({ playing: null });
@@ -163,12 +190,12 @@ export class Playing {
     }
     const { place, ended } = step;
     this.#pass(place.leg);
-    if (!this.#showing.state.reducedMotion || ended || place.leg.gait === 'hold') this.#placeAt(place.time, place);
-    else if (this.#showing.state.pace.kind === 'event') this.#placeAt(place.leg.from.time, place);
+    if (!reducedMotion || ended || place.leg.gait === 'hold') this.#placeAt(place.time, place);
+    else if (pace.kind === 'event' && !shown?.live) this.#placeAt(place.leg.from.time, place);
     else if (now - this.#jumped >= STILL) {
       this.#jumped = now;
       const position = this.#showing.run.positionAt(place.time, place.least, place.most);
-      this.#showing.place({ position, time: this.#showing.timeOf(position) });
+      this.#showing.place({ position, time: shown?.live ? place.time : this.#showing.timeOf(position) });
     }
     if (!ended) this.#frames.ask();
     else this.#arrived();
@@ -208,11 +235,11 @@ export class Playing {
 
   /** One piece of the run for a frame, so that the page stays awake, until there is something to go to. */
   #goOn(): void {
-    const { shown, pace } = this.#showing.state;
+    const { shown } = this.#showing.state;
     const { run } = this.#showing;
     if (run === null || shown === null) return;
-    const found =
-      pace.kind === 'event' ? searchOn(this.#showing, run) : playOnSteadily(run, pace.rate) ? 'found' : 'nothing';
+    const found = this.#showsRoutine ? 'nothing' : this.#search(run, shown);
+    if (found === 'nothing' && this.#mustMove && this.#playRoutine(run, shown)) return;
     if (found === 'nothing') {
       this.#searching = false;
       this.#showing.set({ playing: null, passing: null, stopped: stoppedAt(run, shown) });
@@ -226,6 +253,32 @@ export class Playing {
       this.play('forwards');
     }
     this.#frames.ask();
+  }
+
+  #search(run: Run, shown: Shown): ReturnType<typeof searchOn> {
+    const { pace } = this.#showing.state;
+    if (pace.kind === 'steady') return playOnSteadily(run, pace.rate) ? 'found' : 'nothing';
+    if (!shown.live) return searchOn(this.#showing, run);
+    const missing = Math.ceil(shown.time + horizon(shown.board) - run.timeline.end.time);
+    if (missing > 0) run.playOn(missing);
+    this.#showing.visited = { position: shown.position, time: shown.time };
+    return run.timeline.end.time > shown.time ? 'found' : 'nothing';
+  }
+
+  /** Plays the next idle fetch, or else the next timer. False where nothing is scheduled. */
+  #playRoutine(run: Run, { position, time }: Mark): boolean {
+    const stopped = stoppedAt(run, { position, time });
+    const timer = stopped.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? stopped.scheduled[0];
+    if (timer === undefined || stopped.looked === null) return false;
+    const to = playTo(run, timer.time + ROUTINE);
+    this.#showing.visited = to;
+    this.#showing.retell();
+    this.#showing.set({ stopped });
+    this.#searching = false;
+    this.#showsRoutine = true;
+    this.#playback.start(routineCourse({ position, time }, timer.time, to), { position, time }, 'forwards');
+    this.#frames.ask();
+    return true;
   }
 
   /** Nothing moves any more. */

@@ -210,6 +210,20 @@ export class Run {
     return end;
   }
 
+  /** Like `act`, at a time between two steps: in slow motion the step before can lie seconds back. */
+  actAt({ position, time }: Mark, line: string): Mark {
+    const before = { session: this.#session.fork(), acts: this.#acts };
+    try {
+      const now = this.act(position, `run to ${Math.floor(time) - this.timeline.begin.time}us`);
+      return this.act(now.position, line);
+    } catch (error) {
+      if (isStoryError(error)) [this.#awake, this.#acts, before.session] = [before.session, before.acts, this.#session];
+      throw error;
+    } finally {
+      free(before.session);
+    }
+  }
+
   /** Goes back to a position, as if nothing had been done after it. */
   undoTo(position: number): void {
     this.forgetAhead();

@@ -3,16 +3,15 @@
 
 import type { EngineRoom, Question, Seen } from '../engine/engine';
 import { nothingSeen } from '../engine/sight';
-import type { Timeline } from '../engine/timeline';
 import type { Board, Ledger, Mark, MetricView, Printed, StoryListing } from '../engine/view';
-import { beyond } from '../text/beyond';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { wallOf } from './course';
 import { aimedAt } from './draft';
-import { actSince, captionAt, focusAt, hasManyRows } from './grouping';
+import { captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { ROWS } from './ledger';
+import { narrationAt } from './narration';
 import { partitionInView, questionFor } from './question';
 import type { Run } from './run';
 import { initialState, type Shown, type State } from './state';
@@ -35,6 +34,7 @@ export class Showing {
   telling: Telling | null = null;
   /** The last position of this run that was ever shown. */
   seen = 0;
+  #furthest: Mark = { position: 0, time: 0 };
   /** The last place of this run that somebody went to, however little happens there. */
   visited: Mark | null = null;
   #drawn: (Pick<Shown, 'rows' | 'lanes'> & { telling: Telling; open: string | null; first: number }) | null = null;
@@ -90,6 +90,8 @@ export class Showing {
     const seenAt = Math.max(run.within(position, time), board.time);
     const focus = focusAt(telling.timeline, position);
     const { rows, lanes } = this.#lanes(run, telling, board, focus);
+    const narration = isNew ? narrationAt(run, telling.timeline, board, focus) : before.narration;
+    if (position >= this.seen) this.#furthest = { position, time };
     const shown: Shown = {
       ...telling,
       end: telling.end.position < position ? { position, time } : telling.end,
@@ -99,7 +101,9 @@ export class Showing {
       wall: wallOf(telling.course, { position, time }),
       rows,
       lanes,
-      caption: captionOrAct(telling.timeline, position),
+      reached: wallOf(telling.course, this.#furthest),
+      narration,
+      caption: narration?.caption ?? captionAt(telling.timeline, position),
       focus,
       happened: isNew ? run.happened(position, LOG_LINES) : before.happened,
       ...(isNew
@@ -111,6 +115,10 @@ export class Showing {
       next: this.#nextKind(telling, position),
     };
     this.set({ shown });
+    // While it plays, the story of one's own act is told to a screen reader as well.
+    const told = this.state.playing === 'forwards' ? narration?.caption : undefined;
+    if (told !== undefined && !this.state.spoken.startsWith(told.headline))
+      this.set({ spoken: `${told.headline} ${told.text}` });
   }
 
   /** The same until the run is told anew, or other rows are in sight. */
@@ -210,7 +218,8 @@ export class Showing {
   }
 
   #answer(board: Board, position: number): Pick<Shown, 'question' | 'chain' | 'metrics'> {
-    const { selected, asked, openPartition } = this.state;
+    const { selected, asked, openPartition, sideOpen } = this.state;
+    if (!sideOpen) return { question: null, chain: [], metrics: [] };
     const run = this.run;
     const focus = this.telling === null ? [] : focusAt(this.telling.timeline, position);
     const open = partitionInView(board, selected, openPartition, focus);
@@ -231,10 +240,4 @@ function metricsOf(run: Run, selected: Thing | null): MetricView[] {
 
 export function isServer({ kind }: { kind: string }): boolean {
   return kind === 'broker' || kind === 'controller';
-}
-
-/** The story's caption, or one for what the person did after it. */
-function captionOrAct(timeline: Timeline, position: number): Shown['caption'] {
-  const act = actSince(timeline, position);
-  return act === null ? captionAt(timeline, position) : beyond().actedCaption(act.line);
 }

@@ -26,7 +26,9 @@ import type { Draft, Place, Tab } from './intent';
 import type { Rows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { Entered } from './menu';
+import type { Narration } from './narration';
 import type { Pace } from './pacing';
+import type { Picture } from './picture';
 import type { Direction } from './playback';
 import type { Target } from './target';
 import type { Telling } from './telling';
@@ -47,10 +49,14 @@ export interface Shown extends Telling {
   time: number;
   /** How far along the course. */
   wall: number;
+  /** The furthest that was ever shown, along the course. */
+  reached: number;
   /** The partitions that the time line shows, and how they fared. */
   rows: Rows;
   lanes: Lanes;
   caption: Pick<Caption, 'headline' | 'text'> | null;
+  /** After a person's own act; its caption is the one shown. */
+  narration: Narration | null;
   focus: string[];
   happened: Happened[];
   question: Question | null;
@@ -113,8 +119,11 @@ export interface State {
   openPartition: string | null;
   /** The first of the other partitions that is in sight in the time line. */
   firstLane: number;
-  /** Where there is little room: the lanes are shown. */
+  /** The details: lanes in the time bar, and the panels beside the picture. */
   lanesOpen: boolean;
+  sideOpen: boolean;
+  /** The one that the person chose. */
+  picture: Picture | null;
   menu: OpenMenu | null;
   /** What was put into menus' forms; it stays when a menu closes. */
   entered: Entered;
@@ -173,6 +182,8 @@ export const initialState: State = {
   openPartition: null,
   firstLane: 0,
   lanesOpen: false,
+  sideOpen: false,
+  picture: null,
   menu: null,
   entered: {},
   console: null,
@@ -197,3 +208,8 @@ export const initialState: State = {
   waiting: false,
   spoken: '',
 };
+
+/** What a person has opened stays open in the next story. The stage is not kept: a large cluster needs the board. */
+export function openedViews({ lanesOpen, sideOpen, picture }: State): Partial<State> {
+  return { lanesOpen, sideOpen, picture: picture === 'board' ? picture : null };
+}

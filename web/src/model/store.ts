@@ -3,14 +3,17 @@
 
 import type { Engine, EngineRoom, Seen } from '../engine/engine';
 import type { StoryError } from '../engine/view';
+import type { Suggestion } from '../text/suggestion';
 import type { Trouble, TroubleText } from '../text/trouble';
 import { Acting } from './acting';
+import { FREE_PLAY } from './free_play';
 import { Futures } from './futures';
 import { Handover } from './handover';
 import type { Intent } from './intent';
 import type { OpenedLink } from './linked';
 import { Links } from './links';
 import { Menus } from './menus';
+import { suggestionAt } from './narration';
 import { Opening, type Wanted } from './opening';
 import { Playing } from './playing';
 import type { Run, Tried, Written } from './run';
@@ -192,6 +195,9 @@ export class Store {
       case 'next':
         this.#next();
         return;
+      case 'back':
+        this.#playing.back();
+        return;
       case 'go':
         this.#playing.go({ position: intent.position, time: intent.time ?? showing.timeOf(intent.position) });
         return;
@@ -220,6 +226,7 @@ export class Store {
         this.#playing.setPace(intent.pace);
         return;
       case 'select':
+        if (intent.thing !== null && !intent.add) showing.set({ sideOpen: true });
         if (intent.add && intent.thing !== null) showing.selectAlso(intent.thing);
         else showing.select(sameThing(intent.thing, state.selected) && state.also.length === 0 ? null : intent.thing);
         return;
@@ -227,7 +234,7 @@ export class Store {
         showing.set({ adding: true, menu: null });
         return;
       case 'ask':
-        showing.set({ asked: intent.question, tab: 'why' });
+        showing.set({ asked: intent.question, tab: 'why', sideOpen: true });
         showing.ask();
         return;
       case 'menu':
@@ -280,8 +287,18 @@ export class Store {
         showing.set({ firstLane: intent.first });
         showing.refresh();
         return;
-      case 'lanes':
-        showing.set({ lanesOpen: intent.open });
+      case 'details':
+        showing.set({ lanesOpen: intent.open, sideOpen: intent.open });
+        showing.ask();
+        return;
+      case 'picture':
+        showing.set({ picture: intent.picture });
+        return;
+      case 'free-play':
+        this.#opening.open({ text: FREE_PLAY });
+        return;
+      case 'send-record':
+        this.#acting.sendRecord(intent.partition);
         return;
       case 'open-partition':
         showing.set({ openPartition: intent.partition });
@@ -301,7 +318,8 @@ export class Store {
         this.#opening.open({ name: intent.listing.name });
         return;
       case 'tab':
-        showing.set({ tab: intent.tab });
+        showing.set({ tab: intent.tab, sideOpen: true });
+        showing.ask();
         return;
       case 'rule':
         showing.set({ rule: intent.rule });
@@ -343,8 +361,22 @@ export class Store {
     }
   }
 
-  /** On in the story, or after its end to the next one. */
+  #follow({ does }: Suggestion): void {
+    if (does === 'stories') this.send({ want: 'find-story', open: true });
+    else if ('line' in does) this.#menus.act(does.line);
+    else {
+      this.#showing.set({ draft: { ...this.state.draft, acks: does.acks } });
+      this.#acting.sendRecord(does.partition);
+    }
+  }
+
+  /** On in the story, after its end to the next one, and in free play to what is suggested. */
   #next(): void {
+    const suggestion = this.state.shown?.live ? suggestionAt(this.state.shown) : null;
+    if (suggestion !== null) {
+      this.#follow(suggestion);
+      return;
+    }
     if (this.state.shown?.next !== 'story') {
       this.#playing.next();
       return;

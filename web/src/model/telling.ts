@@ -4,6 +4,7 @@
 import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
 import type { Course } from './course';
+import { isFreePlay, liveCourse } from './free_play';
 import { type Group, groupsOf } from './grouping';
 import { eventCourse, type Pace, steadyCourse } from './pacing';
 import type { Run } from './run';
@@ -16,6 +17,8 @@ export interface Telling {
   groups: readonly Group[];
   /** The row that was open on the board. */
   open: string | null;
+  /** Free play. */
+  live: boolean;
 }
 
 /** After the last thing that happened, this much is shown (µs). */
@@ -24,10 +27,29 @@ const TAIL = 5_000;
 /** `open` is the row that is open on the board, `visited` the last place that somebody went to. */
 export function tell(run: Run, pace: Pace, open: string | null, visited: Mark | null): Telling {
   const { timeline } = run;
+  const live = isFreePlay(timeline);
+  if (live && pace.kind === 'event') return tellLive(run, open, visited);
   const end = pace.kind === 'steady' ? timeline.end : worthShowing(run, timeline, visited);
   const groups = groupsOf(timeline, end, open);
   const course = pace.kind === 'event' ? eventCourse(timeline, end, groups) : steadyCourse(timeline, end, pace.rate);
-  return { timeline, end, course, groups, open };
+  return { timeline, end, course, groups, open, live };
+}
+
+/** Free play is told this far (µs) beyond the last thing that happens, and then told anew. */
+const LIVE_TAIL = 1_500_000;
+/** Lighter moments, such as a lost connection, do not interrupt a shortened wait. */
+const LIVE_WEIGHT = 4;
+
+function tellLive(run: Run, open: string | null, visited: Mark | null): Telling {
+  const { timeline } = run;
+  const { begin } = timeline;
+  const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= LIVE_WEIGHT);
+  const time = Math.max((groups.at(-1)?.place ?? begin).time, (visited ?? begin).time) + LIVE_TAIL;
+  const end =
+    time < timeline.end.time
+      ? { position: run.positionAt(time, begin.position, timeline.end.position), time }
+      : timeline.end;
+  return { timeline, end, course: liveCourse(begin, end, groups), groups, open, live: true };
 }
 
 /** A step may have played on to where nothing happened: that is not drawn, unless somebody went there. */
@@ -73,4 +95,13 @@ export function momentBeside({ timeline, end, groups }: Telling, { position, tim
   const before = (place: Mark) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
   return places.findLast(before) ?? timeline.begin;
+}
+
+/** Where "back" leads: to the caption before, or after a person's own act to the moment before. */
+export function stopBefore(telling: Telling, place: Mark): Mark {
+  const { captions, acts, begin } = telling.timeline;
+  const isOwn = captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
+  return isOwn
+    ? momentBeside(telling, place, -1)
+    : (captions.findLast(({ position }) => position < place.position && position >= begin.position) ?? begin);
 }

@@ -4,19 +4,20 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { closedBefore } from '../model/console';
 import type { Intent, Send } from '../model/intent';
+import { otherPicture } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page } from '../text/page';
 
 export function header(state: State, send: Send): TemplateResult {
-  const current = state.clusterOpen ? 'yourCluster' : 'stories';
+  const current = state.clusterOpen ? 'yourCluster' : state.shown?.live ? 'freePlay' : 'stories';
   const way = (name: 'freePlay' | 'stories' | 'yourCluster', intent: Intent) =>
     html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
       @click=${() => send(intent)}>${frameWords[name]}</button>`;
   return html`<div class="header" part="header">
     <h1>${page.name}</h1>
-    <div class="ways" role="group" aria-label=${frameWords.ways}>
-      ${way('freePlay', { want: 'your-cluster', open: false })}
+    <div class="ways-in" role="group" aria-label=${frameWords.ways}>
+      ${way('freePlay', state.shown?.live ? { want: 'your-cluster', open: false } : { want: 'free-play' })}
       ${way('stories', { want: 'find-story', open: true })}
       ${way('yourCluster', { want: 'your-cluster', open: true })}
     </div>
@@ -38,8 +39,10 @@ function tools(state: State, send: Send): TemplateResult {
     const { left, top, right, bottom } = toolsButton(event).getBoundingClientRect();
     send({ want: 'menu', target: { kind: 'cluster' }, at: { left, top, right, bottom } });
   };
+  const other = otherPicture(state);
   const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
   return html`${tool(page.share, { want: 'share', open: true }, 'narrow-only')}
+    ${tool(frameWords.pictures[other], { want: 'picture', picture: other }, 'narrow-only')}
     ${tool(page.produce, { want: 'tab', tab: 'produce' })}
     <button type="button" class="cluster-button" aria-haspopup="dialog" title=${page.openCluster} @click=${openClusterMenu}>${page.cluster}</button>
     ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } })}

@@ -3,8 +3,39 @@
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
 
+const CLICKER: Record<string, 'next' | 'back'> = {
+  PageDown: 'next',
+  ArrowRight: 'next',
+  ArrowDown: 'next',
+  PageUp: 'back',
+  ArrowLeft: 'back',
+  ArrowUp: 'back',
+};
+
+/** The keys of a presenter's clicker, wherever they mean nothing else. */
+export function clickerKey(event: KeyboardEvent, { clusterOpen }: State, send: Send): void {
+  const want = CLICKER[event.key];
+  if (
+    want === undefined ||
+    clusterOpen ||
+    event.defaultPrevented ||
+    event.altKey ||
+    event.ctrlKey ||
+    event.metaKey ||
+    event.shiftKey
+  )
+    return;
+  const keepsKey = `select, .side, .console, .ledger, .hw-board, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
+  if ((event.target as Element).closest(keepsKey) !== null) return;
+  event.preventDefault();
+  send({ want });
+}
+
 export function anywhereKey(event: KeyboardEvent, state: State, send: Send): void {
   if (event.defaultPrevented || event.altKey || isTyping(event.target)) return;
+  // In an embed these keys belong to the host page, which scrolls or moves its slides with them.
+  if (((event.target as Node).getRootNode() as ShadowRoot).host.hasAttribute('fragment'))
+    clickerKey(event, state, send);
   const intent = intentOf(event, state);
   if (intent === null) return;
   // This also keeps the key from the page around the element.

@@ -123,7 +123,7 @@ interface Stretch<T> {
 }
 
 /** From each state to the next; the last one holds to the end of the course. */
-function stretches<T extends Mark>(states: readonly T[], at: (mark: Mark) => number): Stretch<T>[] {
+export function stretches<T extends Mark>(states: readonly T[], at: (mark: Mark) => number): Stretch<T>[] {
   const toNext = (next: T | undefined) => (next === undefined ? 1 : at(next));
   return states
     .map((state, i) => ({ state, from: at(state), to: toNext(states[i + 1]) }))
@@ -145,7 +145,8 @@ const sameLeader = (a: Band, b: Band) => a.leader === b.leader && a.leaderEpoch 
 /** Its order says nothing. */
 const inOrder = (isr: readonly number[]) => [...isr].sort((a, b) => a - b);
 const sameIsr = (a: Band, b: Band) => brokers(inOrder(a.isr)) === brokers(inOrder(b.isr));
-const tone = ({ leader, leaderEpoch }: Band) => (leader === null ? 'nobody' : `epoch-${leaderEpoch % epochTones}`);
+export const tone = ({ leader, leaderEpoch }: Band) =>
+  leader === null ? 'nobody' : `epoch-${leaderEpoch % epochTones}`;
 
 function leaders({ bands }: Lane, { at, partition }: Drawing, send: Send): SVGTemplateResult {
   const all = merged(stretches(bands, at), sameLeader);

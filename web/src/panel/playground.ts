@@ -5,10 +5,13 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastAct } from '../model/branch';
 import type { Send, Tab } from '../model/intent';
+import { pictureOf } from '../model/picture';
 import type { State } from '../model/state';
+import { frameWords } from '../text/frame';
 import { page, storyTitle } from '../text/page';
 import { caption } from './caption';
 import { header } from './header';
+import { icon } from './icon';
 import { anywhereKey } from './keys';
 import { notKafkaNote } from './not_kafka';
 import { onDemand, panelsStyle } from './on_demand';
@@ -47,14 +50,13 @@ export function playground(state: State, bare: boolean, send: Send): TemplateRes
         ${state.waiting ? loading() : nothing}
         ${shown === null || shown.board.rulesOff.length === 0 ? nothing : notKafkaNote(shown.board.rulesOff, bare, send)}
         ${shown === null ? nothing : caption(state, send)}
-        ${bare || shown === null ? nothing : past(state.branches.length > 1 || lastAct(shown.timeline) !== undefined, state, send)}
         ${bare ? nothing : selection(state.also.length > 0 || state.adding, state, send)}
-        <div class="board" ?hidden=${shown === null}></div>
+        <div class="board" data-picture=${pictureOf(state)} ?hidden=${shown === null}></div>
         ${bare ? nothing : consolePanel(state.console !== null, state, send)}
       </div>
-      ${bare || shown === null ? nothing : side(state, send)}
+      ${bare || !state.sideOpen ? nothing : side(state, send)}
       ${bare ? nothing : ledgerPanel(state.ledger !== null, state, send)}
-      ${timeBar(state, send)}
+      ${timeBar(state, bare, send)}
     </section>
     <div class="unseen" role="status" aria-live="polite">${state.spoken}</div>
     ${definitionPopover()}
@@ -80,6 +82,7 @@ function side(state: State, send: Send): TemplateResult {
   ];
   const off = (name: Tab) => (name === tab ? '' : 'off');
   return html`<section class="side ${looks(state)}" part="side" aria-label=${page.side}>
+    <button type="button" class="plain icon-button side-close" aria-label=${frameWords.closeDetails} @click=${() => send({ want: 'details', open: false })}>${icon('close')}</button>
     <div class="tab-line">
     <div class="tabs" role="tablist" @keydown=${(event: KeyboardEvent) => tabKey(event, tabs, tab, send)}>
       ${tabs.map(
@@ -97,6 +100,7 @@ function side(state: State, send: Send): TemplateResult {
         return why(state, off(one), send);
       })}
     </div>
+    ${past(state.branches.length > 1 || lastAct(shown.timeline) !== undefined, state, send)}
     ${positions(state, off('why'))}
     ${produce(state, off('produce'), send)}
   </section>`;

@@ -1,43 +1,58 @@
 // Start, step, play, pace and the scrubber over the lanes. Its keys act while the focus is in it.
 
-import { html, type TemplateResult } from 'lit/html.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { lastAct } from '../model/branch';
 import type { Intent, Send } from '../model/intent';
 import { eventSpeeds, steadyRates } from '../model/pacing';
-import type { State } from '../model/state';
+import { otherPicture } from '../model/picture';
+import type { Direction } from '../model/playback';
+import type { Shown, State } from '../model/state';
+import { frameWords } from '../text/frame';
 import { paceName, timeWords } from '../text/page';
 import { clock } from '../text/quantity';
-import { lineWords } from '../text/time_line';
 import { primaryButton } from './caption';
 import { type Icon, icon } from './icon';
+import { passing } from './passing';
 import { timeLine } from './time_line';
 
-export function timeBar(state: State, send: Send): TemplateResult {
-  const { shown, playing } = state;
+export function timeBar(state: State, bare: boolean, send: Send): TemplateResult {
+  const { shown, lanesOpen } = state;
   if (shown === null) return html``;
+  const picture = otherPicture(state);
+  const isOpen = lanesOpen || (state.sideOpen && !bare);
+  return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
+    <div class="controls">${controls(state, shown, send)}</div>
+    ${timeLine(shown, state, send)}
+    <p class="fold-note">${passing(state)}</p>
+    <div class="time-way">${primaryButton(state, send)}</div>
+    <div class="views">
+      ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
+      ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('start')}<span>${frameWords.startOver}</span></button>` : nothing}
+      <button type="button" class="way roomy" title=${frameWords.pictureHints[picture]} @click=${() => send({ want: 'picture', picture })}>${frameWords.pictures[picture]}</button>
+      <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
+        @click=${() => send({ want: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${frameWords.details}</span></button>
+    </div>
+  </section>`;
+}
+
+/** Back and play; with the details open also single steps, playing backwards, the clock and the pace. */
+function controls(state: State, shown: Shown, send: Send): TemplateResult {
   const button = (name: Icon, label: string, intent: Intent, more = '') =>
     html`<button type="button" class="control ${more}" aria-label=${label} title=${label} @click=${() => send(intent)}>${icon(name)}</button>`;
-  return html`<section class="time-bar ${state.lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
-    <div class="controls">
-      ${button('start', timeWords.start, { want: 'start' }, 'start')}
-      ${button('stepBack', timeWords.stepBack, { want: 'step', by: -1 })}
-      ${
-        playing === 'backwards'
-          ? button('pause', timeWords.pause, { want: 'pause' }, 'backwards')
-          : button('backwards', timeWords.playBackwards, { want: 'play', direction: 'backwards' }, 'backwards')
-      }
-      ${
-        playing === 'forwards'
-          ? button('pause', timeWords.pause, { want: 'pause' }, 'play')
-          : button('play', timeWords.play, { want: 'play', direction: 'forwards' }, 'play')
-      }
-      ${button('step', timeWords.step, { want: 'step', by: 1 })}
-      ${pace(state, send)}
-      <output class="clock" aria-live="off">${clock(shown.time)} s<span class="quiet"> ${timeWords.stepNumber(shown.position - shown.timeline.begin.position)}</span></output>
-      <button type="button" class="control lanes-button" aria-expanded=${state.lanesOpen} aria-label=${state.lanesOpen ? lineWords.hide : lineWords.show} @click=${() => send({ want: 'lanes', open: !state.lanesOpen })}>${icon('lanes')}</button>
-      <div class="time-way">${primaryButton(state, send)}</div>
-    </div>
-    ${timeLine(shown, state, send)}
-  </section>`;
+  const play = (direction: Direction, name: Icon, label: string) =>
+    state.playing === direction
+      ? button('pause', timeWords.pause, { want: 'pause' }, name)
+      : button(name, label, { want: 'play', direction }, name);
+  const forwards = play('forwards', 'play', timeWords.play);
+  if (!state.lanesOpen)
+    return html`${button('stepBack', frameWords.back, { want: 'back' }, shown.live ? 'roomy' : '')}${forwards}`;
+  return html`${button('start', timeWords.start, { want: 'start' }, 'start')}
+    ${button('stepBack', timeWords.stepBack, { want: 'step', by: -1 })}
+    ${play('backwards', 'backwards', timeWords.playBackwards)}
+    ${forwards}
+    ${button('step', timeWords.step, { want: 'step', by: 1 })}
+    ${pace(state, send)}
+    <output class="clock" aria-live="off">${clock(shown.time)} s<span class="quiet"> ${timeWords.stepNumber(shown.position - shown.timeline.begin.position)}</span></output>`;
 }
 
 /** Event pace and its speeds, steady pace and its rates, in one list. */
@@ -60,11 +75,13 @@ function pace({ pace }: State, send: Send): TemplateResult {
     </select></label>`;
 }
 
-function timeKey(event: KeyboardEvent, { playing, compared }: State, send: Send): void {
+function timeKey(event: KeyboardEvent, { playing, compared, lanesOpen }: State, send: Send): void {
   const target = event.target as HTMLElement;
   if (event.ctrlKey || event.metaKey || event.altKey) return;
   // A list keeps its arrows; a button keeps its space, which is the same as a click.
   const isList = target.localName === 'select';
+  // Single steps are a detail; without the details the arrows on a button are a clicker's.
+  if (!lanesOpen && event.key.startsWith('Arrow') && target.localName === 'button') return;
   const intent = intentOfKey(event, playing !== null, compared);
   if (intent === null || isList || (event.key === ' ' && target.localName === 'button')) return;
   event.preventDefault();

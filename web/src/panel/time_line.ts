@@ -2,7 +2,8 @@
 // that lies next to it, else to the place, and drags it along. The slider is for keys and for those who do not see it.
 
 import { live } from 'lit/directives/live.js';
-import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
+import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
+import type { Mark } from '../engine/view';
 import { placeAt } from '../model/course';
 import type { Send } from '../model/intent';
 import type { Shown, State } from '../model/state';
@@ -11,6 +12,7 @@ import { clock } from '../text/quantity';
 import { legend, lineWords, readout } from '../text/time_line';
 import { type Drawing, drawingOf, lanes } from './lanes';
 import { type LineMark, shape } from './marks';
+import { pointsOf, rail, spanOf } from './rail';
 
 /** Of the slider; a course has some ten thousand ms. */
 const NOTCHES = 10_000;
@@ -20,36 +22,30 @@ const NEAR_TOUCH = 16;
 
 export function timeLine(shown: Shown, state: State, send: Send): TemplateResult {
   const drawing = drawingOf(shown, state);
-  const { course, wall } = shown;
-  const x = course.length === 0 ? 0 : wall / course.length;
-  return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, drawing, send)}
-      @pointermove=${(event: PointerEvent) => peek(event, shown, drawing)} @pointerleave=${unpeek}>
-    <div class="lanes">${lanes(shown, state, send)}</div>
-    <div class="rail" aria-hidden="true">
-      <svg width="100%" height="100%">
-        <rect class="rail-all" width="100%" y="0.875rem" height="0.25rem" rx="2" />
-        <rect class="rail-done" width="${x * 100}%" y="0.875rem" height="0.25rem" rx="2" />
-        ${[...drawing.acts, ...drawing.clients.filter(({ sign }) => sign === 'failed' || sign === 'refused')].map(railMark)}
-      </svg>
-    </div>
+  const span = state.lanesOpen ? 1 : spanOf(shown);
+  const length = shown.course.length * span;
+  const x = length === 0 ? 0 : Math.min(1, shown.wall / length);
+  return html`<div class="track ${state.lanesOpen ? 'open' : ''}" @pointerdown=${(event: PointerEvent) => press(event, shown, drawing, span, send)}
+      @pointermove=${(event: PointerEvent) => peek(event, shown, drawing, span)} @pointerleave=${unpeek}>
+    ${state.lanesOpen ? html`<div class="lanes">${lanes(shown, state, send)}</div>` : rail(shown, drawing, x)}
     <div class="over">
-      ${slider(shown, send)}
+      ${slider(shown, length, send)}
       <div class="playhead" .style=${`transform: translateX(${x * 100}%)`} aria-hidden="true"></div>
       <div class="peek" aria-hidden="true" hidden></div>
     </div>
-    <button type="button" class="legend-button" popovertarget="legend">${lineWords.legend}</button>
-    ${legendPopover()}
+    ${
+      state.lanesOpen
+        ? html`<button type="button" class="legend-button" popovertarget="legend">${lineWords.legend}</button>
+    ${legendPopover()}`
+        : nothing
+    }
   </div>`;
 }
 
-function railMark({ x, sign }: LineMark): SVGTemplateResult {
-  return svg`<svg class="mark ${sign}" x="${x * 100}%" y="1rem" overflow="visible">${shape(sign)}</svg>`;
-}
-
-function slider({ course, wall, time, caption }: Shown, send: Send): TemplateResult {
+function slider({ wall, time, caption }: Shown, length: number, send: Send): TemplateResult {
   const scrub = (event: Event) =>
-    send({ want: 'scrub', wall: (Number((event.target as HTMLInputElement).value) / NOTCHES) * course.length });
-  const at = course.length === 0 ? 0 : Math.round((wall / course.length) * NOTCHES);
+    send({ want: 'scrub', wall: (Number((event.target as HTMLInputElement).value) / NOTCHES) * length });
+  const at = length === 0 ? 0 : Math.round((wall / length) * NOTCHES);
   const spoken = [`${clock(time)} s`, caption?.headline].filter(Boolean).join(', ');
   return html`<input type="range" class="scrubber" min="0" max=${NOTCHES} step="1" .value=${live(String(at))}
     aria-label=${timeWords.scrubber} aria-valuetext=${spoken} @input=${scrub} />`;
@@ -61,7 +57,7 @@ function share(event: PointerEvent, over: Element): number {
   return width === 0 ? 0 : Math.min(1, Math.max(0, (event.clientX - left) / width));
 }
 
-function press(event: PointerEvent, shown: Shown, drawing: Drawing, send: Send): void {
+function press(event: PointerEvent, shown: Shown, drawing: Drawing, span: number, send: Send): void {
   const target = event.target as Element;
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');
@@ -70,16 +66,15 @@ function press(event: PointerEvent, shown: Shown, drawing: Drawing, send: Send):
   if (event.clientX < left - NEAR) return;
   const kind = target.closest<HTMLElement>('[data-lane]')?.dataset.lane;
   const near = event.pointerType === 'touch' ? NEAR_TOUCH : NEAR;
-  const mark = nearest(marksOf(kind, drawing), (event.clientX - left) / width, near / width);
+  const marks = kind === undefined ? pointsOf(shown, drawing) : marksOf(kind, drawing);
+  const mark = nearest(marks, share(event, over) * span, (near / width) * span);
   (over.querySelector('.scrubber') as HTMLElement).focus({ preventScroll: true });
   // The slider keeps the focus: a press on what cannot have it would take it away.
   event.preventDefault();
-  if (mark !== null) {
-    send({ want: 'go', position: mark.position, time: mark.time });
-    return;
-  }
-  const scrub = (moved: PointerEvent) => send({ want: 'scrub', wall: share(moved, over) * shown.course.length });
-  scrub(event);
+
+  const scrub = (moved: PointerEvent) => send({ want: 'scrub', wall: share(moved, over) * span * shown.course.length });
+  if (mark === null) scrub(event);
+  else send({ want: 'go', position: mark.position, time: mark.time });
   track.setPointerCapture(event.pointerId);
   const stop = () => {
     track.removeEventListener('pointermove', scrub);
@@ -91,13 +86,13 @@ function press(event: PointerEvent, shown: Shown, drawing: Drawing, send: Send):
   track.addEventListener('pointercancel', stop);
 }
 
-/** The marks of the row under the pointer; of the rail those that it shows. */
-function marksOf(kind: string | undefined, { clients, acts }: Drawing): readonly LineMark[] {
-  return kind === 'clients' ? clients : kind === 'acts' || kind === undefined ? acts : [];
+/** The marks of the row under the pointer. */
+function marksOf(kind: string, { clients, acts }: Drawing): readonly LineMark[] {
+  return kind === 'clients' ? clients : kind === 'acts' ? acts : [];
 }
 
-function nearest(marks: readonly LineMark[], x: number, within: number): LineMark | null {
-  let best: LineMark | null = null;
+function nearest(marks: readonly (Mark & { x: number })[], x: number, within: number): Mark | null {
+  let best: (typeof marks)[number] | null = null;
   for (const mark of marks) {
     const apart = Math.abs(mark.x - x);
     if (apart <= within && apart < Math.abs((best?.x ?? Number.POSITIVE_INFINITY) - x)) best = mark;
@@ -106,14 +101,14 @@ function nearest(marks: readonly LineMark[], x: number, within: number): LineMar
 }
 
 /** What was so at the place under the pointer: written by hand, because it changes with every move and nothing else does. */
-function peek(event: PointerEvent, { course }: Shown, { lane, others }: Drawing): void {
+function peek(event: PointerEvent, { course }: Shown, { lane, others }: Drawing, span: number): void {
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');
   const tip = track.querySelector<HTMLElement>('.peek');
   if (event.pointerType === 'touch' || over === null || tip === null) return;
   const row = (event.target as Element).closest<HTMLElement>('[data-lane]');
   const at = share(event, over);
-  const place = placeAt(course, at * course.length);
+  const place = placeAt(course, at * span * course.length);
   const { left } = over.getBoundingClientRect();
   tip.hidden = place === undefined || event.clientX < left;
   if (place === undefined) return;

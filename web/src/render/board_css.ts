@@ -241,12 +241,7 @@ g:hover > .hw-wire-hit { stroke: var(--hw-line); stroke-opacity: 0.7; }
 
 .hw-record[data-focused] rect, [data-focused] > .hw-sized > .hw-token-hit { stroke: var(--hw-accent); stroke-width: 3; }
 
-.hw-tip {
-  inset: 0 auto auto 0;
-  position: absolute; z-index: 1; max-inline-size: 22em; padding: 0.5em 0.75em; border: 1px solid var(--hw-quiet); border-radius: 4px;
-  background: var(--hw-paper); pointer-events: none; white-space: pre-line; font-size: 0.93em;
-}
-.hw-tip[hidden] { display: none; }
+
 
 /* Colours are those of the system by way of the tokens; drawings are not adjusted by the browser, boxes are. */
 @media (forced-colors: active) {

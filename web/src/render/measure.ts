@@ -1,6 +1,7 @@
 // Reads from the page where the table has put things. Only after the structure or the size changed.
 
 import type { Geometry, Layout, Rect, ReplicaPlace } from '../scene/geometry';
+import { scaleOf } from './nodes';
 import type { Stops } from './stops';
 import type { TableView } from './table_view';
 
@@ -21,9 +22,15 @@ export function measure(
   em: number,
 ): Geometry {
   const origin = root.getBoundingClientRect();
+  const scale = scaleOf(root);
   const rect = (element: Element): Rect => {
     const { left, top, width, height } = element.getBoundingClientRect();
-    return { x: left - origin.left, y: top - origin.top, width, height };
+    return {
+      x: (left - origin.left) / scale,
+      y: (top - origin.top) / scale,
+      width: width / scale,
+      height: height / scale,
+    };
   };
   const replicas = new Map<string, ReplicaPlace>();
   const heads = new Map<number, Rect>();
@@ -39,10 +46,10 @@ export function measure(
   return {
     layout,
     overview,
-    width: origin.width,
-    height: origin.height,
+    width: origin.width / scale,
+    height: origin.height / scale,
     em,
-    digit: ruler.getBoundingClientRect().width / 10 || 0.52 * em,
+    digit: rect(ruler).width / 10 || 0.52 * em,
     replicas,
     heads,
     nodes: new Map(

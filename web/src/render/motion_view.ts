@@ -1,11 +1,13 @@
 // The layer that moves: a token for each message on its way and an arc for each request that waits. A frame changes only
 // transforms here (and how much of an arc is left, in whole steps); nodes come and go with the position.
 
-import { type DockScene, dockLabel, remaining } from '../scene/dock';
+import { type DockScene, dockLabel } from '../scene/dock';
 import type { LabelPlace } from '../scene/label';
-import { type MotionScene, spot, type TokenScene } from '../scene/motion';
-import { dockSigns, glyphShapes, type Shape } from '../scene/sign';
-import { attribute, type Drawn, flag, Keyed, place, svg, write } from './nodes';
+import { spot } from '../scene/message';
+import type { MotionScene, TokenScene } from '../scene/motion';
+import { dockSigns, glyphShapes } from '../scene/sign';
+import { remaining } from '../scene/timer';
+import { attribute, type Drawn, flag, Keyed, place, shapeNode, svg, write } from './nodes';
 import { mean } from './things';
 
 interface Mover {
@@ -137,5 +139,3 @@ function placeLabel(label: SVGElement, { dx, dy, anchor }: LabelPlace): void {
   attribute(label, 'y', dy);
   attribute(label, 'text-anchor', anchor);
 }
-
-const shapeNode = ({ tag, look, at }: Shape): SVGElement => svg(tag, { class: `hw-${look}`, ...at });

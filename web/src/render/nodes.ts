@@ -1,6 +1,8 @@
 // The two ways in which the board touches the DOM: keyed nodes that are made once, and values written only when they
 // differ. Text from outside is only ever text content or an attribute's value.
 
+import type { Shape } from '../scene/sign';
+
 const svgSpace = 'http://www.w3.org/2000/svg';
 
 export function html<Tag extends keyof HTMLElementTagNameMap>(
@@ -121,4 +123,29 @@ export class Keyed<Scene> {
     }
     this.#order = order;
   }
+}
+
+export const shapeNode = ({ tag, look, at }: Shape): SVGElement => svg(tag, { class: `hw-${look}`, ...at });
+
+const sheets = new Map<string, CSSStyleSheet>();
+
+/** Adds a style sheet to the root that a node is in, once. */
+export function adopt(within: Node, css: string): void {
+  const owner = within.getRootNode();
+  if (!(owner instanceof Document || owner instanceof ShadowRoot))
+    throw new Error('The board needs a host in the page');
+  let sheet = sheets.get(css);
+  if (sheet === undefined) {
+    sheet = new CSSStyleSheet();
+    sheet.replaceSync(css);
+    sheets.set(css, sheet);
+  }
+  if (!owner.adoptedStyleSheets.includes(sheet)) owner.adoptedStyleSheets.push(sheet);
+}
+
+/** Screen px for one px of an element: other than 1 under a host page's `transform` or `zoom`. */
+export function scaleOf(element: HTMLElement): number {
+  const { width } = element.getBoundingClientRect();
+  // offsetWidth is rounded.
+  return Math.abs(width - element.offsetWidth) < 1 ? 1 : width / element.offsetWidth;
 }

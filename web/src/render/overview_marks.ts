@@ -2,7 +2,7 @@
 
 import type { Board } from '../engine/view';
 import { type MarkScene, markSpot } from '../scene/mark';
-import { messageLabel } from '../scene/motion';
+import { messageLabel } from '../scene/message';
 import { nameOf } from '../scene/name';
 import { boardText as text } from '../text/board';
 import { type Drawn, html, Keyed, write } from './nodes';

@@ -22,7 +22,7 @@ import { headsOf } from '../scene/table';
 import { tileRect, tilesOf } from '../scene/tile';
 import { boardText as text } from '../text/board';
 import { Finder } from './finder';
-import { attribute, type Drawn, html, Keyed } from './nodes';
+import { attribute, type Drawn, html, Keyed, scaleOf } from './nodes';
 import { overviewCss } from './overview_css';
 import { OverviewHeads } from './overview_heads';
 import { OverviewMarks } from './overview_marks';
@@ -139,8 +139,9 @@ export class OverviewView {
   meaningAt({ clientX, clientY }: { clientX: number; clientY: number }): { meaning: Meaning; at: DOMRect } | null {
     if (this.#layout === null || this.#frame === null) return null;
     const list = this.#body.getBoundingClientRect();
-    const [x, inView] = [clientX - list.left, clientY - list.top];
-    if (inView < 0 || inView > list.height || x < 0 || x > list.width) return null;
+    const scale = scaleOf(this.#body);
+    const [x, inView] = [(clientX - list.left) / scale, (clientY - list.top) / scale];
+    if (inView < 0 || clientY > list.bottom || x < 0 || clientX > list.right) return null;
     const y = inView + this.#view.top;
     const at = new DOMRect(clientX, clientY);
     const still = this.#frame.reducedMotion;

@@ -20,9 +20,12 @@ export class Stops {
     mean(element, meaning);
   }
 
+  isSelected(thing: Thing): boolean {
+    return sameThing(this.selected, thing) || this.also.some((other) => sameThing(other, thing));
+  }
+
   mark(element: HTMLElement, thing: Thing): void {
-    const isSelected = sameThing(this.selected, thing) || this.also.some((other) => sameThing(other, thing));
-    attribute(element, 'aria-selected', isSelected ? 'true' : null);
+    attribute(element, 'aria-selected', this.isSelected(thing) ? 'true' : null);
   }
 
   /** What is no longer there. */

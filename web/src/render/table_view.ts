@@ -4,7 +4,7 @@ import type { Thing } from '../model/thing';
 import { replicaKey } from '../scene/geometry';
 import type { CellScene, ClientCell, HeadCell, RowScene, TableScene } from '../scene/table';
 import { boardText as text } from '../text/board';
-import { custom, type Drawn, flag, html, Keyed, write } from './nodes';
+import { custom, type Drawn, flag, html, Keyed, scaleOf, write } from './nodes';
 import type { Stops } from './stops';
 import { mean } from './things';
 
@@ -63,7 +63,8 @@ export class TableView {
   level(): void {
     const cells = [...this.slots.values()];
     for (const { panel } of cells) panel.style.removeProperty('--role');
-    const heights = cells.map(({ role }) => role.getBoundingClientRect().height);
+    const scale = scaleOf(this.element);
+    const heights = cells.map(({ role }) => role.getBoundingClientRect().height / scale);
     const most = new Map<string, number>();
     cells.forEach(({ partition }, index) => {
       most.set(partition, Math.max(most.get(partition) ?? 0, heights[index] ?? 0));

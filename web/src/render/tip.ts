@@ -4,11 +4,20 @@ import type { Board, MessageView, ParkedView } from '../engine/view';
 import type { Thing } from '../model/thing';
 import { nameOf } from '../scene/name';
 import { boardText as text } from '../text/board';
-import { html, write } from './nodes';
+import { html, scaleOf, write } from './nodes';
 import type { Meaning } from './things';
 
 /** Fields of a message that fit a tip; the inspector has all. */
 export const tipFields = 6;
+
+export const tipCss = `
+.hw-tip {
+  inset: 0 auto auto 0;
+  position: absolute; z-index: 3; max-inline-size: 22em; padding: 0.5em 0.75em; border: 1px solid var(--hw-quiet); border-radius: 4px;
+  background: var(--hw-paper); pointer-events: none; white-space: pre-line; font-size: max(0.93em, var(--small, 0px));
+}
+.hw-tip[hidden] { display: none; }
+`;
 
 export class Tip {
   readonly element = html('div', 'hw-tip');
@@ -18,15 +27,16 @@ export class Tip {
     this.element.setAttribute('aria-hidden', 'true');
   }
 
-  show(board: Board, { thing, said }: Meaning, near: DOMRect, within: DOMRect): void {
+  show(board: Board, { thing, said }: Meaning, near: DOMRect, root: HTMLElement): void {
     const lines = said !== undefined ? [said] : thing ? linesOf(board, thing) : [];
     this.element.hidden = lines.length === 0;
+    if (lines.length === 0) return;
     write(this.element, lines.join('\n'));
     const { offsetWidth: width, offsetHeight: height } = this.element;
-    const x = Math.min(Math.max(0, near.left - within.left), Math.max(0, within.width - width));
-    const below = near.bottom - within.top + 6;
-    const y =
-      below + height > within.height && near.top - within.top > height + 6 ? near.top - within.top - height - 6 : below;
+    const [within, scale] = [root.getBoundingClientRect(), scaleOf(root)];
+    const x = Math.max(0, Math.min((near.left - within.left) / scale, root.offsetWidth - width));
+    const [above, below] = [(near.top - within.top) / scale - height - 6, (near.bottom - within.top) / scale + 6];
+    const y = below + height > root.offsetHeight && above > 0 ? above : below;
     this.element.style.transform = `translate(${Math.round(x)}px,${Math.round(y)}px)`;
   }
 

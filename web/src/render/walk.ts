@@ -66,6 +66,8 @@ export class Walk {
   #key(event: KeyboardEvent): void {
     const { focused } = this;
     if (!focused || event.altKey || event.ctrlKey || event.metaKey) return;
+    // The stage's own controls keep their keys.
+    if (focused.matches('.st-stage :is(button, input)')) return;
     if (!this.#handles(event, focused)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -88,12 +90,13 @@ export class Walk {
   }
 
   #amongRecords(key: string, focused: HTMLElement): boolean {
+    const cell = focused.closest('[role=gridcell]');
     const to = {
       ArrowLeft: focused.previousElementSibling,
       ArrowRight: focused.nextElementSibling,
-      ArrowUp: focused.closest('td'),
-      ArrowDown: focused.closest('td'),
-      Escape: focused.closest('td'),
+      ArrowUp: cell,
+      ArrowDown: cell,
+      Escape: cell,
     }[key];
     if (to === undefined) return false;
     if (to instanceof HTMLElement) to.focus({ preventScroll: true });
@@ -112,7 +115,9 @@ export class Walk {
       return true;
     }
     if (key !== 'Home' && key !== 'End') return false;
-    const all = [...this.#stops.values()].filter((element) => element.closest('.hw-replicas, .hw-heads, .hw-list'));
+    const all = [...this.#stops.values()].filter((element) =>
+      element.closest('.hw-replicas, .hw-heads, .hw-list, .st-row'),
+    );
     all.at(key === 'Home' ? 0 : -1)?.focus();
     return true;
   }

@@ -1,14 +1,15 @@
 // What waits and runs out: requests parked at their broker, the session of a broker that is not heard of, and the time that a
 // follower has left to catch up before it leaves the ISR.
 
-import type { Board, BrokerView, ParkedView, PartitionView, ReplicaView } from '../engine/view';
+import type { Board, BrokerView, ParkedView, PartitionView } from '../engine/view';
 import type { Thing } from '../model/thing';
 import { duration, boardText as text } from '../text/board';
 import { type Geometry, type Layout, middle, type Point, type ReplicaPlace, replicaKey, right } from './geometry';
 import { beside, type LabelPlace } from './label';
+import type { Ends } from './message';
 import { nameOf } from './name';
 import { type Route, round } from './route';
-import type { Ends } from './wire';
+import { lagRuns, sessionRuns } from './timer';
 
 export interface DockScene {
   key: string;
@@ -32,12 +33,6 @@ export interface DockScene {
 const leastWaited = 1_000;
 /** Half the width of an arc, px at text of 13 px. */
 export const dockHalf = 8;
-
-/** The share of the time that is left. */
-export function remaining(dock: DockScene, time: number): number {
-  const whole = dock.until - dock.since;
-  return whole <= 0 ? 0 : Math.min(1, Math.max(0, (dock.until - time) / whole));
-}
 
 export function dockLabel({ label, counts, since, until }: DockScene, time: number): string {
   const counted = counts === 'left' ? until - time : time - since;
@@ -92,21 +87,10 @@ function dockOn({ corners }: Route): Point {
   return { x: turn.x + (before.x - turn.x) * share, y: turn.y + (before.y - turn.y) * share };
 }
 
-/** A session is drawn while it matters: the broker is silent, or a third of the time is over without a heartbeat. */
-const quietShare = 1 / 3;
-/** So much of its time has passed before a follower's arc is drawn: every follower is behind for a moment. */
-const behindShare = 0.05;
-
 export const timersOf = (board: Board, geometry: Geometry): DockScene[] => [
   ...board.brokers.flatMap((broker) => sessionOf(board, broker, geometry)),
   ...board.partitions.flatMap((partition) => lagsOf(board, partition, geometry)),
 ];
-
-export function sessionRuns({ time }: Board, { state, fenced, lastHeartbeat, sessionEnds }: BrokerView): boolean {
-  if (fenced || lastHeartbeat === null || sessionEnds === null) return false;
-  if (state === 'down' || state === 'paused') return true;
-  return time - lastHeartbeat > (sessionEnds - lastHeartbeat) * quietShare;
-}
 
 function sessionOf(board: Board, broker: BrokerView, { heads, layout, overview, em }: Geometry): DockScene[] {
   const head = heads.get(broker.id);
@@ -131,11 +115,6 @@ function sessionOf(board: Board, broker: BrokerView, { heads, layout, overview, 
       kind: 'session',
     },
   ];
-}
-
-/** In the ISR, and behind for long enough that one wonders for how much longer it stays. */
-export function lagRuns({ time }: Board, { caughtUpAt, lagEnds }: ReplicaView): boolean {
-  return caughtUpAt !== null && lagEnds !== null && time - caughtUpAt > (lagEnds - caughtUpAt) * behindShare;
 }
 
 function lagsOf(board: Board, partition: PartitionView, geometry: Geometry): DockScene[] {

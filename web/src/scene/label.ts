@@ -4,8 +4,8 @@
 import type { Board } from '../engine/view';
 import type { Geometry, Point, Rect } from './geometry';
 import { lengthOf } from './length';
+import type { Ends } from './message';
 import type { Route } from './route';
-import type { Ends } from './wire';
 
 /** From the sign, px of text of 13 px: it grows with the text. `dy` is to the middle of the line. */
 export interface LabelPlace {

@@ -5,7 +5,7 @@ import { epochTones } from '../tokens/tokens';
 import { columnsOf } from './columns';
 import type { Frame } from './frame';
 import type { Point } from './geometry';
-import { type Glyph, glyphOf } from './motion';
+import { type Glyph, glyphOf } from './message';
 import { type OverviewLayout, rowY, withRow } from './overview';
 
 export interface MarkScene {

@@ -8,14 +8,23 @@ import { type DockScene, dockHalf, dockLabel, docksOf, timersOf } from './dock';
 import type { Frame } from './frame';
 import type { Geometry, Layout, Point } from './geometry';
 import { beside, dockSide, type Labelled, type LabelPlace, placeLabels, sideOf } from './label';
-import { nameOf } from './name';
-import { along, type Route, round, route } from './route';
-import { type Ends, routeOf } from './wire';
-
-export type Glyph = 'request' | 'records' | 'news' | 'done' | 'error' | 'proposal' | 'pulse' | 'question' | 'answer';
+import {
+  drawnRecords,
+  type Ends,
+  endsOf,
+  type Flight,
+  type Glyph,
+  glyphOf,
+  isAnswer,
+  messageLabel,
+  messageSaid,
+  spot,
+} from './message';
+import { type Route, route } from './route';
+import { routeOf } from './wire';
 
 /** One token. A message that serves several partitions has one in each of their rows, all of the same message. */
-export interface TokenScene {
+export interface TokenScene extends Flight {
   /** Of the token: `message key|partition`. */
   key: string;
   message: string;
@@ -27,15 +36,10 @@ export interface TokenScene {
   labelShown: boolean;
   place: LabelPlace;
   selected: boolean;
-  held: boolean;
+
   idle: boolean;
   said: string;
-  way: Route;
   ends: Ends;
-  sentAt: number;
-  deliverAt: number | null;
-  /** Answers travel from the hub to the asker. */
-  back: boolean;
 }
 
 export interface MotionScene {
@@ -43,8 +47,6 @@ export interface MotionScene {
   docks: DockScene[];
   busy: Ends[];
 }
-
-export const drawnRecords = 5;
 
 /** More labels than this at once cannot be read. */
 const labelled = 12;
@@ -142,37 +144,13 @@ function inFocus({ board, focus }: Frame, partition: string | null): boolean {
 
 const isSelected = ({ selected }: Frame, key: string): boolean => selected?.kind === 'message' && selected.key === key;
 
-/** How far a token is, 0 to 1 from its sender; the middle of the way when it stands still there. */
-export function progress(token: TokenScene, time: number, reducedMotion: boolean): number {
-  if (reducedMotion || token.held || token.deliverAt === null) return 0.5;
-  const whole = token.deliverAt - token.sentAt;
-  return whole <= 0 ? 1 : Math.min(1, Math.max(0, (time - token.sentAt) / whole));
-}
-
-export interface Spot {
-  x: number;
-  y: number;
-  /** Degrees; 0 looks right. */
-  turn: number;
-}
-
-export function spot(token: TokenScene, time: number, reducedMotion: boolean): Spot {
-  const done = progress(token, time, reducedMotion);
-  const at = along(token.way, token.back ? 1 - done : done);
-  return { x: round(at.x), y: round(at.y), turn: token.back ? at.turn + 180 : at.turn };
-}
-
-const answers = '-answer';
-
 function tokensOf(
   board: Board,
   message: MessageView,
   wayOf: (ends: Ends) => Route | null,
   layout: Layout,
 ): TokenScene[] {
-  const back = message.kind.endsWith(answers);
-  const hub = back ? message.from : message.to;
-  const asker = back ? message.to : message.from;
+  const { hub, asker } = endsOf(message);
   const inRows = message.parts.flatMap((part) => {
     const ends = { hub, asker, partition: part.partition };
     const way = wayOf(ends);
@@ -197,7 +175,7 @@ function tokenOf(
 ): TokenScene {
   const words = messageLabel(message, part, layout);
   const label = message.held ? `${words}, ${text.held}` : words;
-  const carries = message.kind === 'produce' || message.kind.endsWith(`fetch${answers}`);
+  const carries = message.kind === 'produce' || message.kind.endsWith('fetch-answer');
   return {
     key: `${message.key}|${part?.partition ?? ''}`,
     message: message.key,
@@ -210,78 +188,14 @@ function tokenOf(
     selected: false,
     held: message.held,
     idle: message.idle,
-    said: text.messageSaid(
-      message.api,
-      nameOf(board, message.from),
-      nameOf(board, message.to),
-      messageLabel(message, part, 'wide'),
-    ),
+    said: messageSaid(board, message, part),
     way: railOf(way),
     ends,
     sentAt: message.sentAt,
     deliverAt: message.deliverAt,
-    back: message.kind.endsWith(answers),
+    back: isAnswer(message),
   };
 }
 
 /** A message keeps to the rail: on the short ends it would cover what stands at them. */
 const railOf = ({ corners }: Route): Route => route(corners.slice(1, -1), 0);
-
-export function glyphOf(kind: MessageKind, part: MessagePartView | null): Glyph {
-  if (part?.error) return 'error';
-  switch (kind) {
-    case 'produce':
-      return 'records';
-    case 'produce-answer':
-      return 'done';
-    case 'fetch':
-    case 'consumer-fetch':
-    case 'metadata-fetch':
-      return 'request';
-    case 'fetch-answer':
-    case 'consumer-fetch-answer':
-      return part && part.records > 0 ? 'records' : 'news';
-    case 'alter-partition':
-    case 'registration':
-      return 'proposal';
-    case 'alter-partition-answer':
-    case 'registration-answer':
-      return 'done';
-    case 'heartbeat':
-    case 'heartbeat-answer':
-      return 'pulse';
-    case 'metadata':
-    case 'other':
-      return 'question';
-    case 'metadata-answer':
-    case 'metadata-fetch-answer':
-    case 'other-answer':
-      return 'answer';
-  }
-}
-
-/** In words; in a narrow board only what the shape of the token does not say. */
-export function messageLabel(message: MessageView, part: MessagePartView | null, layout: Layout): string {
-  if (part?.error) return part.error;
-  switch (message.kind) {
-    case 'produce':
-      return text.records(null, part?.records ?? 0);
-    case 'produce-answer':
-      return layout === 'narrow'
-        ? text.offsets(part?.baseOffset ?? null, part?.records ?? 0)
-        : text.writtenAt(part?.baseOffset ?? null, part?.records ?? 0);
-    case 'fetch':
-    case 'consumer-fetch':
-      return layout === 'narrow' ? text.at(part?.fetchOffset ?? null) : text.fetchAt(part?.fetchOffset ?? null);
-    case 'fetch-answer':
-    case 'consumer-fetch-answer':
-      if (part && part.records > 0) {
-        return layout === 'narrow'
-          ? text.offsets(part.baseOffset, part.records)
-          : text.records(part.baseOffset, part.records);
-      }
-      return part?.highWatermark == null ? text.nothingNew : text.highWatermark(part.highWatermark);
-    default:
-      return message.api;
-  }
-}

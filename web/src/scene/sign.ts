@@ -1,7 +1,7 @@
 // The signs of the board as shapes around a point: what the board draws as nodes and a picture writes as text.
 
 import type { LinkState, ParkedView } from '../engine/view';
-import { drawnRecords, type Glyph } from './motion';
+import { drawnRecords, type Glyph } from './message';
 import { round } from './route';
 import type { Whisker } from './whisker';
 

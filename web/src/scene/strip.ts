@@ -1,11 +1,12 @@
 // One log as a strip of record cells: which offsets are visible, what is solid, and where the signs stand.
 
-import type { Happened, PartitionView, RecordView, ReplicaView } from '../engine/view';
+import type { Happened, PartitionView, ReplicaView } from '../engine/view';
 import { sameThing } from '../model/thing';
 import { boardText as text } from '../text/board';
 import { epochTones, sizes } from '../tokens/tokens';
 import type { Frame } from './frame';
 import { type Geometry, type Rect, replicaKey } from './geometry';
+import { recordState } from './replica';
 import { type Whisker, whiskersOf } from './whisker';
 import { scale, visibleWindow, type Window } from './window';
 
@@ -95,7 +96,7 @@ function stripScene(
     x: at(record.offset),
     label: String(record.offset),
     tone: record.epoch % epochTones,
-    state: stateOf(record),
+    state: recordState(record),
     fresh: signs.appended !== null && record.offset >= signs.appended,
     doomed: record.diverges,
     selected: isSelected(frame, partition.name, replica.broker, record.offset),
@@ -178,11 +179,6 @@ function flagsOf(
     lastStable: held === null ? null : left(held, text.lastStable(held), below),
     end,
   };
-}
-
-function stateOf({ committed }: RecordView): RecordCell['state'] {
-  if (committed === null) return 'unknown';
-  return committed ? 'below' : 'above';
 }
 
 /** What the last step cut off, in the places where it was. */

@@ -12,11 +12,12 @@ import type {
 import { duration, boardText as text } from '../text/board';
 import { bandsOf, columnsOf } from './columns';
 import { type Detail, hasOverview, rowDetails } from './detail';
-import { lagRuns, sessionRuns } from './dock';
 import type { Frame } from './frame';
 import type { Layout } from './geometry';
 import { type Rails, railsOf } from './rails';
-import { readersOf, whiskerCount } from './whisker';
+import { brokerState, marksOf, replicaSaid, roleOf, type Star } from './replica';
+import { lagRuns, sessionRuns } from './timer';
+import { whiskerCount } from './whisker';
 
 export interface TableScene {
   controllers: ControllerCell[];
@@ -73,8 +74,6 @@ export interface RowScene {
   /** Lines below a strip, in the cell that has the most. */
   whiskers: number;
 }
-
-export type Star = 'leads' | 'believes' | 'none';
 
 export interface CellScene {
   broker: number;
@@ -161,14 +160,11 @@ function metadataNote(board: Board): string {
 }
 
 function headCell(board: Board, broker: BrokerView, focus: boolean): HeadCell {
-  const words = [stateWord(broker.state)];
-  if (broker.fenced && broker.state !== 'fenced') words.push(text.fencedByController);
-  if (broker.slowDisk > 0) words.push(text.slowDisk);
   const ends = sessionRuns(board, broker) ? broker.sessionEnds : null;
   return {
     id: broker.id,
     name: text.broker(broker.id),
-    state: words.filter(Boolean).join(', '),
+    state: brokerState(broker),
     behind: broker.state !== 'down' && broker.metadataBehind > 0 ? text.metadataBehind(broker.metadataBehind) : '',
     said: ends === null ? '' : text.sessionEnds(duration(Math.max(0, ends - board.time))),
     down: broker.state === 'down',
@@ -225,9 +221,7 @@ function cellScene(frame: Frame, partition: PartitionView, broker: BrokerView, d
   }
   const { star, role } = roleOf(replica, broker);
   const membership = text.membership[replica.membership];
-  const marks: string[] = [];
-  if (replica.preferred) marks.push(text.preferred);
-  if (replica.inElr) marks.push(text.inElr);
+  const marks = marksOf(replica);
   return {
     broker: broker.id,
     state: stateWord(broker.state),
@@ -242,46 +236,9 @@ function cellScene(frame: Frame, partition: PartitionView, broker: BrokerView, d
     timer: lagRuns(board, replica),
     whiskers: whiskerCount(frame, partition, replica),
     tile: text.tile(replica.logEndOffset, replica.behind),
-    said: text.replicaSaid({
-      partition: partition.name,
-      broker: replica.broker,
-      role,
-      epoch: replica.leaderEpoch,
-      marks: [...marks, membership],
-      logStart: replica.logStartOffset,
-      highWatermark: replica.highWatermark,
-      logEnd: replica.logEndOffset,
-      leaderKnows: replica.role === 'leader' ? knownBy(partition) : [],
-      consumers: readersOf(board, partition, replica).map(({ node, position }) => ({ node, position })),
-      divergesAt: replica.divergesAt,
-      flushed: frame.diskLayer ? replica.flushed : null,
-    }),
+    said: replicaSaid(frame, partition, replica, broker),
     records: detail === 'open' ? recordsSaid(replica) : [],
   };
-}
-
-/** What the replica believes, next to what the controller has written down. */
-function roleOf({ standing, leaderEpoch }: ReplicaView, broker: BrokerView): { star: Star; role: string } {
-  switch (standing) {
-    case 'leads':
-      return { star: 'leads', role: text.leader };
-    case 'believes-to-lead':
-      return { star: 'believes', role: text.believesToLead(leaderEpoch) };
-    case 'unaware':
-      return { star: 'none', role: text.notYetLeader };
-    case 'follows':
-      return { star: 'none', role: text.follower };
-    case 'follows-in-other-epoch':
-      return { star: 'none', role: text.followerInEpoch(leaderEpoch) };
-    case 'offline':
-      return { star: 'none', role: broker.state === 'down' ? text.logOnDisk : text.offline };
-  }
-}
-
-function knownBy(partition: PartitionView): { broker: number; offset: number }[] {
-  return partition.replicas.flatMap(({ broker, leaderKnows }) =>
-    leaderKnows === null ? [] : [{ broker, offset: leaderKnows }],
-  );
 }
 
 /** Records one can reach one by one; a longer window is read in the inspector. */
@@ -299,7 +256,8 @@ function producerCell(producer: ProducerView): ClientCell {
   if (producer.sent > 0) lines.push(text.sent(producer.sent));
   if (producer.waiting > 0) lines.push(text.waiting(producer.waiting));
   if (producer.inFlight > 0) lines.push(text.inFlight(producer.inFlight));
-  if (producer.acknowledged > 0) lines.push(text.acknowledged(producer.acknowledged));
+  // With acks=0 no broker answers; the producer only counts what it has sent.
+  if (producer.acknowledged > 0 && producer.acks !== '0') lines.push(text.acknowledged(producer.acknowledged));
   if (producer.failed > 0) lines.push(text.failed(producer.failed));
   return { node: producer.node, lines };
 }

@@ -7,6 +7,7 @@ import { duration, boardText as text } from '../text/board';
 import { sizes } from '../tokens/tokens';
 import type { Frame } from './frame';
 import type { Geometry, Rect } from './geometry';
+import { type Reader, readersOf } from './replica';
 import { scale, type Window } from './window';
 
 export interface Whisker {
@@ -31,21 +32,6 @@ export interface Whisker {
   savedBeyond: boolean;
   /** px of one em: its signs grow with the text. */
   em: number;
-}
-
-interface Reader {
-  node: string;
-  position: number | null;
-  saved: number | null;
-}
-
-/** Consumers that read from this replica. */
-export function readersOf(board: Board, { name }: PartitionView, { broker }: ReplicaView): Reader[] {
-  return board.consumers.flatMap(({ node, partitions }) =>
-    partitions
-      .filter(({ partition, readsFrom }) => partition === name && readsFrom === broker)
-      .map(({ position, saved }) => ({ node, position, saved })),
-  );
 }
 
 /** Room is kept for a follower also before the leader knows of it, so that nothing moves when it does. */

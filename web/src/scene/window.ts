@@ -25,8 +25,7 @@ export function cellWidth(partition: PartitionView, geometry: Geometry): number 
 
 export function visibleWindow(partition: PartitionView, width: number, geometry: Geometry): Window {
   const cell = cellWidth(partition, geometry);
-  const end = Math.max(0, ...partition.replicas.map((replica) => replica.logEndOffset));
-  const start = Math.min(end, ...partition.replicas.map((replica) => replica.logStartOffset));
+  const { start, end } = extentOf(partition);
   const gutter = Math.max(gutterText * geometry.em, String(start).length * geometry.digit + 0.9 * geometry.em);
   const count = Math.max(1, Math.floor((width - gutter) / cell - free));
   return { first: Math.max(start, end - count), count, gutter, cellWidth: cell };
@@ -37,4 +36,11 @@ export function scale(window: Window, strip: Rect): (offset: number) => number {
   const left = strip.x + window.gutter;
   const last = left + (window.count + free) * window.cellWidth;
   return (offset) => Math.min(last, Math.max(left, left + (offset - window.first) * window.cellWidth));
+}
+
+/** From the earliest start to the latest end of a partition's logs. */
+export function extentOf({ replicas }: PartitionView): { start: number; end: number } {
+  const end = Math.max(0, ...replicas.map((replica) => replica.logEndOffset));
+  const start = Math.min(end, ...replicas.map((replica) => replica.logStartOffset));
+  return { start, end };
 }

@@ -6,6 +6,7 @@ import { boardText as text } from '../text/board';
 import { sizes } from '../tokens/tokens';
 import { columnsOf } from './columns';
 import { bottom, type Geometry, middle, type Point, type Rect, replicaKey, right } from './geometry';
+import { type Ends, linkState } from './message';
 import { railsOf } from './rails';
 import { along, path, type Route, route } from './route';
 
@@ -18,15 +19,6 @@ export interface WireScene {
   sign: { x: number; y: number; label: string } | null;
   /** A follower's connection to the leader; others are drawn while something is on them. */
   quiet: boolean;
-}
-
-/** A connection as the person sees it: between two processes, in one partition's row or above all rows. */
-export interface Ends {
-  /** Who answers: the leader of a fetch, the broker of a client. */
-  hub: string;
-  /** Who asked. */
-  asker: string;
-  partition: string | null;
 }
 
 const corner = 0.55;
@@ -251,14 +243,4 @@ function followerEnds(board: Board): Ends[] {
       return named || !hub || !asker ? [] : [{ hub, asker, partition: partition.name }];
     }),
   );
-}
-
-/** Of the worst link between the two, either way, that carries what this line shows. */
-function linkState(board: Board, { hub, asker, partition }: Ends): LinkState | null {
-  const brokers = brokerOf(board, hub) !== null && brokerOf(board, asker) !== null;
-  const states = board.links
-    .filter(({ from, to }) => (from === hub && to === asker) || (from === asker && to === hub))
-    .filter(({ purpose }) => purpose === null || !brokers || partition === null || purpose === 'fetch')
-    .map(({ state }) => state);
-  return (['cut', 'held', 'slow'] as const).find((state) => states.includes(state)) ?? null;
 }

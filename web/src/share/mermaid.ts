@@ -1,7 +1,7 @@
 // An interval as a Mermaid sequence diagram: messages as arrows in the order in which they ended, notes for what happened where.
 
 import type { Board, Event, Happened, MessageView, Travelled } from '../engine/view';
-import { messageLabel } from '../scene/motion';
+import { messageLabel } from '../scene/message';
 import { happenedSentence } from '../text/happened';
 import { clock, nodeName } from '../text/quantity';
 import { shareWords } from '../text/share';

@@ -59,6 +59,8 @@ export const boardText = {
   membership: { in: 'in ISR', out: 'out of ISR', joining: 'joining ISR', leaving: 'leaving ISR' },
   preferred: 'preferred',
   inElr: 'ELR',
+  adding: 'being added',
+  removing: 'being removed',
   highWatermark: (offset: number) => `HW ${offset}`,
   logEnd: (offset: number) => `LEO ${offset}`,
   logEndIsHighWatermark: (offset: number) => `HW = LEO ${offset}`,

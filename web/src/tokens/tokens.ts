@@ -62,13 +62,15 @@ export const tokens = `
   --hw-hatch: light-dark(#e6e3db, #262b33);
   --hw-warning: light-dark(#8f4a00, #e3a458);
   --hw-error: light-dark(#a5281b, #f2907f);
+  --hw-good: light-dark(#1d7044, #5fce8d);
   --hw-on-epoch: light-dark(#ffffff, #12161c);
   --hw-epoch-0: light-dark(#2463ad, #79b0f2);
-  --hw-epoch-1: light-dark(#985a00, #e5a544);
-  --hw-epoch-2: light-dark(#0c6e58, #58c0a2);
-  --hw-epoch-3: light-dark(#8a3b7c, #d898cd);
+  --hw-epoch-1: light-dark(#0c6e58, #58c0a2);
+  --hw-epoch-2: light-dark(#8a3b7c, #d898cd);
+  --hw-epoch-3: light-dark(#985a00, #e5a544);
   --hw-epoch-4: light-dark(#4c5668, #aab4c5);
   --hw-epoch-5: light-dark(#a33a1d, #f0947a);
+  --card: color-mix(in srgb, var(--hw-paper), light-dark(#ffffff, #252a33) 60%);
   --hw-font: system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", "DejaVu Sans", sans-serif;
   --hw-mono: ui-monospace, SFMono-Regular, Menlo, Consolas, "DejaVu Sans Mono", monospace;
   --hw-text: max(0.8125rem, 13px);
@@ -91,6 +93,7 @@ export const tokens = `
     --hw-hatch: GrayText;
     --hw-warning: CanvasText;
     --hw-error: CanvasText;
+    --hw-good: CanvasText;
     --hw-on-epoch: Canvas;
 ${Array.from({ length: epochTones }, (_, tone) => `    --hw-epoch-${tone}: CanvasText;`).join('\n')}
   }

@@ -4,14 +4,15 @@
 import { describe, expect, it } from 'vitest';
 import type { Board } from '../../src/engine/view';
 import { layoutFor, rowDetails } from '../../src/scene/detail';
-import { remaining } from '../../src/scene/dock';
 import type { Frame } from '../../src/scene/frame';
 import { type Geometry, type Rect, replicaKey } from '../../src/scene/geometry';
-import { motionScene, progress, spot } from '../../src/scene/motion';
+import { progress, spot } from '../../src/scene/message';
+import { motionScene } from '../../src/scene/motion';
 import { nearest } from '../../src/scene/navigate';
 import { along, route } from '../../src/scene/route';
 import { type StripScene, stripScenes } from '../../src/scene/strip';
 import { tableScene } from '../../src/scene/table';
+import { remaining } from '../../src/scene/timer';
 import { wireScenes } from '../../src/scene/wire';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';

@@ -1,9 +1,10 @@
 // The board's signs as elements of a picture: strips, connections, messages, what waits. The scene says what and where, the
 // shapes are those of the board.
 
-import { type DockScene, dockLabel, remaining } from '../../scene/dock';
+import { type DockScene, dockLabel } from '../../scene/dock';
 import { type LabelPlace, labelSize } from '../../scene/label';
-import { spot, type TokenScene } from '../../scene/motion';
+import { spot } from '../../scene/message';
+import type { TokenScene } from '../../scene/motion';
 import { round } from '../../scene/route';
 import {
   dockSigns,
@@ -17,6 +18,7 @@ import {
   whiskerDot,
 } from '../../scene/sign';
 import type { Flag, RecordCell, StripScene } from '../../scene/strip';
+import { remaining } from '../../scene/timer';
 import type { Whisker } from '../../scene/whisker';
 import type { WireScene } from '../../scene/wire';
 import { sizes } from '../../tokens/tokens';

@@ -1,0 +1,24 @@
+# Free play: one partition with three copies, on a network slowed until one sees messages travel.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+# acks is a setting of the producer, so there is one for each value. With one request in flight, quick sends share a batch.
+producer producer max.in.flight.requests.per.connection=1
+producer producer-acks-1 acks=1
+producer producer-acks-0 acks=0
+produce orders value=order from=producer-acks-0
+produce orders value=order from=producer-acks-1
+produce orders value=order count=4
+consume orders-0
+settle
+run 6s
+slow producer by=100ms
+slow producer-acks-1 by=80ms
+slow producer-acks-0 by=100ms
+slow consumer by=80ms
+slow b1-b2 by=170ms
+slow b1-b3 by=190ms
+slow b2-b3 by=180ms
+run 1030ms
+begin
+say free-play "Kafka keeps three copies of this log." "Send a record and watch it travel. Then crash the leader."
+run 3s

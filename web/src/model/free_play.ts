@@ -1,0 +1,59 @@
+// Free play is a story text like any other, so it is shared, edited and undone like any other. What differs is its pace: time
+// goes on for ever in slow motion, and only long waits are shortened.
+
+import type { Timeline } from '../engine/timeline';
+import type { Board, Mark } from '../engine/view';
+import { type Course, CourseBuilder } from './course';
+import text from './free_play.story?raw';
+import type { Group } from './grouping';
+import { ARRIVALS } from './pacing';
+
+export const FREE_PLAY: string = text;
+/** The name of its reel. */
+export const FREE_PLAY_REEL = 'free_play';
+/** On the stage they are one producer with a choice of acks. */
+export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
+
+/** Known by its caption, which survives links and changed settings. */
+export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';
+
+/** ms on the screen for 1 µs of the cluster: ten times slower than life. */
+const SLOW_MOTION = 0.01;
+/** µs. A longer wait is shortened, except for its start and for the flight of the message that ends it. */
+const LONG_WAIT = 700_000;
+const BEFORE_FOLD = 120_000;
+const FLIGHT = 100_000;
+/** ms between the answer to an acks=1 record and its first copy: time enough to crash the leader. */
+const TIME_TO_LOSE = 2400;
+
+export function liveCourse(begin: Mark, end: Mark, groups: readonly Group[]): Course {
+  const course = new CourseBuilder(begin);
+  const travel = (to: Mark, least = 0, most?: number) =>
+    course.go('travel', to, Math.max(least, (to.time - course.place.time) * SLOW_MOTION), most);
+  groups.forEach(({ place, kind }, index) => {
+    const { position, time } = course.place;
+    const wait = place.time - time;
+    if (wait > LONG_WAIT) {
+      travel({ position, time: time + BEFORE_FOLD }, 0, place.position - 1);
+      const until = place.time - (ARRIVALS.has(kind) ? FLIGHT : 1);
+      course.go('fold', { position, time: until }, Math.min(3600, 600 + wait / 3000), place.position - 1);
+    }
+    travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? TIME_TO_LOSE : 0);
+  });
+  travel(end);
+  return course.build();
+}
+
+/**
+ * How much faster than its course free play runs. A broker takes a producer's next request only after it has answered the one
+ * before, so records that are sent in quick succession would otherwise queue for a whole round of replication.
+ */
+export function hurry({ producers, partitions }: Board): number {
+  const isQueued = producers.some(({ waiting, inFlight }) => waiting > 0 && inFlight > 0);
+  return isQueued && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
+}
+
+/** How far (µs) free play is computed ahead: past a broker's session, and with a broken connection past a follower's lag time. */
+export function horizon({ links }: Board): number {
+  return links.every(({ state }) => state === 'slow') ? 12_000_000 : 50_000_000;
+}

@@ -1,0 +1,93 @@
+// The brokers of the stage with their replicas. To a screen reader they are a table whose cells say everything in words.
+
+import { repeat } from 'lit/directives/repeat.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Thing } from '../../model/thing';
+import type { Rect } from '../../scene/geometry';
+import { round } from '../../scene/route';
+import type { PanelScene } from '../../scene/stage/replica';
+import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
+import { boardText } from '../../text/board';
+import { stageText as text } from '../../text/stage';
+import { box, type Drawing, means } from './parts';
+
+export function rows({ headings, rows, more }: StageScene, drawing: Drawing): TemplateResult {
+  return html`<div role="grid" aria-label=${text.stage}>
+    <div role="row"><span role="columnheader" class="unseen">${boardText.brokers}</span>
+      ${repeat(
+        headings,
+        ({ partition }) => partition.name,
+        (one) => heading(one, one === headings.at(-1) ? more : null, drawing),
+      )}
+    </div>
+    ${repeat(
+      rows,
+      ({ broker }) => broker.id,
+      (one) => row(one, drawing),
+    )}
+  </div>`;
+}
+
+function heading(
+  { partition, rect, facts, warns }: HeadingScene,
+  more: StageScene['more'],
+  { stops, send }: Drawing,
+): TemplateResult {
+  const { name, topic } = partition;
+  return html`<div class="st-heading" role="columnheader" .style=${box(rect)}>
+    <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} ${means({ thing: { kind: 'partition', name } }, stops, `partition|${name}`)}><span>${topic}</span>-${partition.partition}</span>
+    <span class="st-isr" ?data-warns=${warns}>${facts}</span>
+    ${more === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(more.next)} @click=${() => send({ want: 'open-partition', partition: more.next })}>${text.morePartitions(more.count)}<span class="unseen"> ${text.showPartition(more.next)}</span></button>`}
+  </div>`;
+}
+
+function row(
+  { broker, card, name, panels, replicas, state, rack, verb, lit }: RowScene,
+  drawing: Drawing,
+): TemplateResult {
+  const { stops, send } = drawing;
+  const thing: Thing = { kind: 'broker', id: broker.id };
+  const empty = (column: number, words: string) =>
+    html`<div class="st-empty" role="gridcell" .style=${box(panels[column] as Rect, card)}>${words}</div>`;
+  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${lit} .style=${box(card)}>
+    <div class="st-broker" role="rowheader" aria-selected=${stops.isSelected(thing) || nothing} .style=${box(name, card)}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} ${means({ thing }, stops, `broker|${broker.id}`)}>
+        <span class="st-name">${boardText.broker(broker.id)}</span>
+        <span class="st-state" title=${state}><span class="quiet">${rack}</span> ${state}</span>
+      </span>
+      ${verb === null ? nothing : html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], broker.id)} @click=${() => send({ want: 'act', line: `${verb} ${broker.node}` })}>${text.verbs[verb]}</button>`}
+    </div>
+    ${repeat(
+      replicas,
+      (one, column) => one?.partition.name ?? column,
+      (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card, drawing)),
+    )}
+    ${replicas.length === 0 ? empty(0, text.noTopic) : nothing}
+  </div>`;
+}
+
+function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResult {
+  const { partition, replica, grid, panel } = scene;
+  const of = { partition: partition.name, broker: replica.broker };
+  const thing: Thing = { kind: 'replica', ...of };
+  const at = (x: number) => `translate:${round(x - panel.x)}px`;
+  const sizes = `--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
+  const record = ({ offset, tone, state, doomed, said }: PanelScene['records'][number]) => {
+    const thing: Thing = { kind: 'record', ...of, offset };
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${at(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
+  };
+  return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
+    data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}
+    .style=${`${box(panel, card)};${sizes}`} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
+    <span class="unseen">${scene.said}</span>
+    <div>${repeat(scene.records, ({ offset }) => offset, record)}</div>
+    <div aria-hidden="true">
+      <span class="st-role" ?data-warns=${scene.warns}><b>${scene.role}</b>${scene.marks}</span>
+      ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" .style=${at(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth)}>${offset}</span>`)}
+      ${replica.role === 'leader' ? html`<span class="st-next" .style=${at(grid.x(replica.logEndOffset))}></span>` : nothing}
+      ${scene.stable === null ? nothing : html`<span class="st-stable" .style=${at(scene.stable)}></span>`}
+      ${scene.flag === null ? nothing : html`<span class="st-flag" .style=${at(scene.flag)}></span>`}
+      ${scene.notes.map(({ words, x, ends, warns }) => html`<span class="st-note" ?data-ends=${ends} ?data-warns=${warns} .style=${at(x)}>${words}</span>`)}
+    </div>
+  </div>`;
+}

@@ -1,0 +1,58 @@
+// The columns of one partition's offsets. All its replicas share them, so a copy stands straight below its original.
+
+import type { PartitionView } from '../../engine/view';
+import { stageText } from '../../text/stage';
+import { type Rect, right } from '../geometry';
+import { lengthOf } from '../length';
+import { extentOf } from '../window';
+import { smallText } from './layout';
+
+/** px. */
+export interface Grid {
+  /** The first offset in sight. */
+  first: number;
+  cellWidth: number;
+  cellHeight: number;
+  /** Size of the offsets' text. */
+  text: number;
+  /** From the top of a panel to its cells. */
+  top: number;
+  /** There is room for a line of words below the cells. */
+  hasNotes: boolean;
+  /** Of a "fetch 42" label. */
+  labelWidth: number;
+  /** Right of every log and label: where arrows pass rows that they do not concern. */
+  lane: number;
+  /** The left edge of an offset's column, kept within the panel. */
+  x(offset: number): number;
+}
+
+export function gridOf(partition: PartitionView, panel: Rect, em: number): Grid {
+  const { start, end } = extentOf(partition);
+  const hasNotes = panel.height >= 5.6 * em;
+  const [above, below] = hasNotes ? [2.05 * em, 1.45 * em] : [1.65 * em, 0.3 * em];
+  const free = panel.height - above - below;
+  const cellHeight = Math.round(Math.min(free, 4.2 * em, Math.max(3.25 * em, panel.width / 10)));
+  const text = Math.max(smallText(em), cellHeight * 0.34);
+  const cellWidth = Math.round(Math.max(cellHeight, lengthOf(String(end), text, { mono: true }) + em));
+  const labelWidth = lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + 1.2 * em;
+
+  const left = panel.x + 0.65 * em;
+  const reserved = labelWidth + (panel.width > 34 * em ? 6 : 1.5) * em;
+  const count = Math.max(1, Math.floor((right(panel) - left - reserved) / cellWidth));
+  // A long row moves on by several cells at once, so that most records land in a picture that stands still.
+  const stride = Math.max(1, Math.floor(count / 3));
+  const first = start + Math.max(0, Math.ceil((end - start - count) / stride) * stride);
+  const x = (column: number) => left + Math.min(count, Math.max(0, column - first)) * cellWidth;
+  return {
+    first,
+    cellWidth,
+    cellHeight,
+    text,
+    top: above + (free - cellHeight) * 0.6,
+    hasNotes,
+    labelWidth,
+    lane: Math.min(right(panel) - 0.4 * em, x(end) + labelWidth + 2.2 * em),
+    x,
+  };
+}

@@ -1,0 +1,143 @@
+// Where the parts of the stage stand. Everything is computed from the size of the stage, so drawing measures nothing and is
+// not disturbed by a host page that scales it. Sizes are in em of the stage's text unless they say px.
+
+import { MOST_PARTITIONS } from '../../model/picture';
+import type { Rect } from '../geometry';
+
+/** The place that the stage has, in px. */
+export interface Room {
+  width: number;
+  height: number;
+  /** The reader's size of text. */
+  text: number;
+}
+
+/** What has to fit. */
+export interface Cast {
+  brokers: number;
+  partitions: number;
+  hasConsumers: boolean;
+  /** Brokers have buttons. */
+  canAct: boolean;
+  /** Free play: the send button needs a place at every width. */
+  live: boolean;
+}
+
+/** Wide: clients stand beside the brokers. Medium: below them. Narrow: a broker's name stands above its log, too. */
+export type Shape = 'wide' | 'medium' | 'narrow';
+
+export interface RowPlace {
+  card: Rect;
+  name: Rect;
+  /** One for each partition on the stage. */
+  panels: Rect[];
+}
+
+export interface StageLayout {
+  shape: Shape;
+  /** px. */
+  em: number;
+  width: number;
+  height: number;
+  /** Rows are so low that a broker's button stands beside its name. */
+  flat: boolean;
+  headings: Rect[];
+  rows: RowPlace[];
+  /** Around all rows. */
+  body: Rect;
+}
+
+/** px. */
+export const LEAST_TEXT = 14;
+
+/** The width at which text has the reader's size; on a wider stage it grows. */
+const USUAL_WIDTH = 76;
+const LEAST_WIDTH = 21;
+const LEAST_PANEL = 17.5;
+const HEADING = 2.1;
+const NAME_LINE = 3.3;
+export const PRODUCERS_WIDTH = 12.4;
+export const CLIENTS_HEIGHT = 3.2;
+
+const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
+
+function footOf(shape: Shape, { live, canAct }: Cast): number {
+  if (shape === 'wide') return 0;
+  if (!live || !canAct) return CLIENTS_HEIGHT + 1.2;
+  return CLIENTS_HEIGHT + (shape === 'narrow' ? 6.9 : 3.4);
+}
+
+const nameLineOf = (shape: Shape, { canAct }: Cast): number => (shape !== 'narrow' ? 0 : canAct ? NAME_LINE : 1.8);
+
+/** px, with `row` em for the log of each broker. */
+function heightFor(width: number, em: number, cast: Cast, row: number): number {
+  const shape = shapeOf(width / em);
+  return (HEADING + cast.brokers * (row + nameLineOf(shape, cast)) + footOf(shape, cast)) * em;
+}
+
+const LEAST_ROW = 4.5;
+
+/** The heights (px) that the stage needs and that it likes. They depend on the width alone, so they cannot feed back. */
+export function heightsFor({ width, text }: Room, cast: Cast): { least: number; liked: number } {
+  const em = Math.max(LEAST_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / LEAST_WIDTH));
+  return {
+    least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW)),
+    liked: Math.ceil(heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : 8.4)),
+  };
+}
+
+/** As large as the reader wants or the room invites, but never so large that a log leaves the room. */
+function emFor({ width, height, text }: Room, cast: Cast): number {
+  let em = Math.floor(Math.min(Math.max(text, Math.min(width / USUAL_WIDTH, height / 32)), width / LEAST_WIDTH));
+  while (em > LEAST_TEXT && heightFor(width, em, cast, LEAST_ROW + 1.5) > height) em -= 1;
+  return Math.max(LEAST_TEXT, em);
+}
+
+export function stageLayout(room: Room, cast: Cast): StageLayout {
+  const { width } = room;
+  const height = Math.max(room.height, heightsFor(room, cast).least);
+  const em = emFor(room, cast);
+  const shape = shapeOf(width / em);
+  const left = shape === 'wide' ? PRODUCERS_WIDTH * em : 0;
+  const right = shape === 'wide' && cast.hasConsumers ? 7.6 * em : 0;
+  const body = {
+    x: left,
+    y: HEADING * em,
+    width: width - left - right,
+    height: height - (HEADING + footOf(shape, cast)) * em,
+  };
+
+  const share = body.height / Math.max(1, cast.brokers);
+  const flat = shape !== 'narrow' && share < 6.4 * em;
+  const isTight = flat || shape === 'narrow';
+  const gap = (isTight ? 0.4 : 0.8) * em;
+  const inset = (isTight ? 0.2 : 0.4) * em;
+  const rowHeight = Math.min(share - gap + gap / Math.max(1, cast.brokers), 17 * em);
+  const nameWidth = shape === 'narrow' ? inset : (cast.canAct ? (flat ? 15.5 : 10.2) : 9) * em;
+  const nameHeight = Math.max(inset, nameLineOf(shape, cast) * em);
+
+  const logs = body.width - nameWidth;
+  const count = Math.max(1, Math.min(cast.partitions, MOST_PARTITIONS, Math.floor(logs / (LEAST_PANEL * em))));
+  const headings = Array.from({ length: count }, (_, column) => ({
+    x: left + nameWidth + (column * logs) / count,
+    y: 0,
+    width: logs / count - inset,
+    height: body.y,
+  }));
+  const rows = Array.from({ length: cast.brokers }, (_, index): RowPlace => {
+    const card = { ...body, y: body.y + index * (rowHeight + gap), height: rowHeight };
+    return {
+      card,
+      name: shape === 'narrow' ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
+      panels: headings.map((heading) => ({
+        ...heading,
+        y: card.y + nameHeight,
+        height: rowHeight - nameHeight - inset,
+      })),
+    };
+  });
+  return { shape, em, width, height, flat, headings, rows, body };
+}
+
+/** px of the stage's smaller text. */
+export const smallText = (em: number): number => Math.max(LEAST_TEXT, 0.88 * em);

@@ -1,0 +1,161 @@
+// One replica's panel on the stage: its role, its records, its flag, and the few words that say what is special about them.
+
+import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
+import { boardText } from '../../text/board';
+import { stageText as text } from '../../text/stage';
+import { epochTones } from '../../tokens/tokens';
+import type { Frame } from '../frame';
+import type { Rect } from '../geometry';
+import { lengthOf } from '../length';
+import { type RecordState, recordState, replicaSaid, roleOf } from '../replica';
+import type { Grid } from './grid';
+import { smallText } from './layout';
+import type { Subjects } from './subjects';
+
+/** A replica and where it stands. */
+export interface Placed {
+  partition: PartitionView;
+  replica: ReplicaView;
+  broker: BrokerView;
+  row: number;
+  panel: Rect;
+  grid: Grid;
+}
+
+export interface RecordScene {
+  offset: number;
+  tone: number;
+  state: RecordState;
+  doomed: boolean;
+  said: string;
+}
+
+/** Words below the cells, which end or begin at `x`. */
+export interface Note {
+  words: string;
+  x: number;
+  ends: boolean;
+  warns: boolean;
+}
+
+export interface PanelScene extends Placed {
+  tone: number;
+  role: string;
+  marks: string;
+  warns: boolean;
+  lit: boolean;
+  records: RecordScene[];
+  /** Offsets that were truncated a moment ago. */
+  cut: number[];
+  /** Where the high watermark and the last stable offset stand, if they are in sight. */
+  flag: number | null;
+  stable: number | null;
+  notes: Note[];
+  said: string;
+}
+
+/** Truncated records stay in the picture for so long (µs), or until others take their place. */
+const CUT_SHOWN = 250_000;
+
+export function panelScene(frame: Frame, placed: Placed, subjects: Subjects, em: number): PanelScene {
+  const { partition, replica, broker, grid: window } = placed;
+  const { highWatermark, lastStableOffset } = replica;
+  const inSight = (offset: number | null) => (offset !== null && offset >= window.first ? window.x(offset) : null);
+  const records = replica.records.filter(({ offset }) => offset >= window.first);
+  const flag = inSight(highWatermark);
+  const stable = inSight(lastStableOffset) === flag ? null : inSight(lastStableOffset);
+  const cut = cutOffsets(frame, placed).filter((offset) => offset >= window.first);
+  const tail = tailNote(frame, placed, records, cut);
+  const note = stable === null ? logNote(frame, placed, flag, em) : noteAt(placed, [text.lastStable], stable, em);
+  // Two notes share the line only where the first ends before the second begins.
+  const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
+  const marks = [...marksOf(frame, replica, subjects), ...(window.hasNotes ? [] : notes.map(({ words }) => words))];
+  return {
+    ...placed,
+    tone: Math.max(0, replica.leaderEpoch) % epochTones,
+    role: roleWords(replica, broker),
+    marks: marks.map((mark) => ` · ${mark}`).join(''),
+    warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
+    lit: replica.role === 'follower' && subjects.lights('followers'),
+    records: records.map((record) => ({
+      offset: record.offset,
+      tone: record.epoch % epochTones,
+      state: recordState(record),
+      doomed: record.diverges,
+      said: boardText.recordSaid(record),
+    })),
+    cut,
+    flag,
+    stable,
+    notes: window.hasNotes ? notes : [],
+    said: replicaSaid(frame, partition, replica, broker),
+  };
+}
+
+function roleWords(replica: ReplicaView, broker: BrokerView): string {
+  if (replica.standing === 'leads') return text.leader;
+  if (replica.standing === 'offline' && replica.named) return text.stillNamed;
+  return roleOf(replica, broker).role;
+}
+
+function marksOf({ diskLayer }: Frame, replica: ReplicaView, subjects: Subjects): string[] {
+  return [
+    replica.adding && boardText.adding,
+    replica.removing && boardText.removing,
+    replica.inElr ? text.eligible : !replica.named && text.membership[replica.membership],
+    replica.standing === 'leads' && subjects.mentions('epoch') && boardText.epoch(replica.leaderEpoch),
+    replica.preferred && subjects.mentions('preferred') && boardText.preferred,
+    (diskLayer || subjects.mentions('disk')) && boardText.flushed(replica.flushed),
+  ].filter((mark) => typeof mark === 'string');
+}
+
+/** The longest wording that fits left of `x`; otherwise the shortest, right of it. */
+function noteAt({ panel }: Placed, wordings: readonly string[], x: number, em: number): Note {
+  const fitting = wordings.find((words) => lengthOf(words, smallText(em)) * 1.04 + 0.5 * em < x - panel.x);
+  return { words: fitting ?? wordings.at(-1) ?? '', x, ends: fitting !== undefined, warns: false };
+}
+
+function logNote({ live }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
+  const { replica, grid: window } = placed;
+  const { logEndOffset, highWatermark, leaderKnows } = replica;
+  const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
+  if (logEndOffset < window.first) return atLeft(text.endsOutOfSight(logEndOffset));
+  if (replica.role === 'leader' && highWatermark !== null) {
+    if (flag === null) return atLeft(text.flagOutOfSight(highWatermark));
+    return noteAt(placed, window.hasNotes ? text.flag : [text.flagAt(highWatermark)], flag, em);
+  }
+  if (live || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
+  return noteAt(placed, [text.leaderKnows(leaderKnows)], window.x(leaderKnows), em);
+}
+
+/** What is in danger at the end of a log. */
+function tailNote(
+  { lost }: Frame,
+  { partition, replica, grid }: Placed,
+  records: readonly RecordView[],
+  cut: readonly number[],
+): Note | null {
+  const note = (words: string, offset: number) => ({ words, x: grid.x(offset), ends: false, warns: true });
+  const isRecord = (one: RecordView) => (other: Pick<RecordView, 'producer' | 'n'>) =>
+    one.producer === other.producer && one.n === other.n;
+  if (cut[0] !== undefined) return note(text.truncated, cut[0]);
+  const doomed = records.find(({ diverges }) => diverges);
+  if (doomed !== undefined) return note(lost.some(isRecord(doomed)) ? text.lost : text.diverges, doomed.offset);
+  if (replica.role !== 'offline') return null;
+  const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
+  const alone = records.find((record) => !elsewhere.some(isRecord(record)));
+  return alone === undefined ? null : note(text.onlyHere, alone.offset);
+}
+
+function cutOffsets({ board, happened }: Frame, { partition, replica, grid, panel }: Placed): number[] {
+  const last = happened.findLast(
+    ({ event }) =>
+      (event.kind === 'truncated' || event.kind === 'copied' || event.kind === 'appended') &&
+      event.partition === partition.name &&
+      event.broker === replica.broker,
+  );
+  if (last?.event.kind !== 'truncated' || board.time - last.time > CUT_SHOWN) return [];
+  const { from, to } = last.event;
+  const room = Math.floor((panel.x + panel.width - grid.x(to)) / grid.cellWidth);
+  return Array.from({ length: Math.min(from - to, room) }, (_, index) => to + index);
+}

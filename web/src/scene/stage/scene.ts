@@ -1,0 +1,182 @@
+// The stage as data: brokers are rows, partitions are columns, offsets run to the right.
+
+import type { BrokerView, PartitionView } from '../../engine/view';
+import { MOST_BROKERS, MOST_PARTITIONS } from '../../model/picture';
+import { boardText } from '../../text/board';
+import { nodeName } from '../../text/quantity';
+import { stageText as text } from '../../text/stage';
+import { columnsOf } from '../columns';
+import type { Frame } from '../frame';
+import type { Rect } from '../geometry';
+import { lengthOf } from '../length';
+import { brokerState } from '../replica';
+import { type ClientsScene, clientsScene } from './clients';
+import { gridOf } from './grid';
+import { type Cast, type Room, type RowPlace, type StageLayout, smallText, stageLayout } from './layout';
+import { type PanelScene, panelScene } from './replica';
+import { type Subjects, subjectsOf } from './subjects';
+import { type ArrowScene, arrowsOf, type MoverScene, moversOf, type WaitScene, waitsOf } from './traffic';
+
+export interface HeadingScene {
+  partition: PartitionView;
+  rect: Rect;
+  facts: string;
+  warns: boolean;
+}
+
+export interface RowScene extends RowPlace {
+  broker: BrokerView;
+  /** What is wrong with it, in words. */
+  state: string;
+  rack: string;
+  verb: keyof typeof text.verbs | null;
+  lit: boolean;
+  /** One for each column; null where the broker has no replica of that partition. */
+  replicas: (PanelScene | null)[];
+}
+
+export interface StageScene extends ClientsScene {
+  layout: StageLayout;
+  headings: HeadingScene[];
+  /** Partitions that have no room, and the one that a click brings in. */
+  more: { count: number; next: string } | null;
+  rows: RowScene[];
+  arrows: ArrowScene[];
+  movers: MoverScene[];
+  waits: WaitScene[];
+  /** Which signs the headline speaks of. */
+  lit: string[];
+}
+
+/** A large cluster's board has only the partitions that were asked for; the time line names all. */
+function allPartitions({ board, partitions }: Frame): readonly string[] {
+  return board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
+}
+
+/** Up to `count` neighbouring partitions, among them the one that the person or the caption has turned to. */
+export function partitionsOnStage(frame: Frame, count = MOST_PARTITIONS): string[] {
+  const all = allPartitions(frame);
+  const wanted =
+    [frame.openPartition, ...frame.focus].map((name) => all.indexOf(name ?? '')).find((index) => index >= 0) ?? 0;
+  const first = Math.max(0, Math.min(wanted - (wanted % count), all.length - count));
+  return all.slice(first, first + count);
+}
+
+const viewsOf = ({ board }: Frame, names: readonly string[]) =>
+  board.partitions.filter(({ name }) => names.includes(name));
+
+/** All brokers; of a large cluster those that hold what is on the stage. */
+function brokersOnStage(frame: Frame): { brokers: BrokerView[]; partitions: number } {
+  const all = columnsOf(frame.board);
+  if (all.length <= MOST_BROKERS) return { brokers: all, partitions: frame.board.partitionCount };
+  const holders = viewsOf(frame, partitionsOnStage(frame, 1)).flatMap(({ replicas }) =>
+    replicas.map(({ broker }) => broker),
+  );
+  return { brokers: holders.length === 0 ? all : all.filter(({ id }) => holders.includes(id)), partitions: 1 };
+}
+
+export function castOf(frame: Frame): Cast {
+  const { brokers, partitions } = brokersOnStage(frame);
+  return {
+    brokers: brokers.length,
+    partitions,
+    hasConsumers: frame.board.consumers.length > 0,
+    canAct: frame.canAct,
+    live: frame.live,
+  };
+}
+
+export function stageScene(frame: Frame, room: Room): StageScene {
+  const layout = stageLayout(room, castOf(frame));
+  const subjects = subjectsOf(frame);
+  const names = partitionsOnStage(frame, layout.headings.length);
+  const partitions = viewsOf(frame, names);
+  const rows = brokersOnStage(frame).brokers.map((broker, row): RowScene => {
+    const place = layout.rows[row] as RowPlace;
+    const replicas = partitions.map((partition, column) => {
+      const replica = partition.replicas.find((one) => one.broker === broker.id);
+      const panel = place.panels[column] as Rect;
+      if (replica === undefined) return null;
+      return panelScene(
+        frame,
+        { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout.em) },
+        subjects,
+        layout.em,
+      );
+    });
+    return { ...place, ...brokerWords(frame, broker, subjects), broker, replicas };
+  });
+  const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
+  const clients = clientsScene(
+    frame,
+    layout,
+    subjects,
+    Math.max(
+      0,
+      rows.findIndex(({ replicas }) => replicas[0]?.replica.named),
+    ),
+  );
+  const setting = {
+    frame,
+    layout,
+    panels,
+    clients,
+    cards: new Map(rows.map(({ broker, card }) => [broker.node, card])),
+  };
+  const arrows = arrowsOf(setting);
+  const all = allPartitions(frame);
+  const next = all[(all.indexOf(names.at(-1) ?? '') + 1) % all.length];
+  const more = next === undefined || all.length === names.length ? null : { count: all.length - names.length, next };
+  return {
+    ...clients,
+    layout,
+    headings: partitions.map((partition, column) =>
+      headingOf(partition, layout.headings[column] as Rect, layout.em, more !== null),
+    ),
+    more,
+    rows,
+    arrows,
+    movers: moversOf(setting, arrows),
+    waits: waitsOf(setting),
+    lit: (['fetch', 'flag', 'isr'] as const).filter(subjects.lights),
+  };
+}
+
+function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: boolean): HeadingScene {
+  const members = partition.isr.toSorted((a, b) => a - b);
+  const warning =
+    partition.leader === null
+      ? boardText.noLeader
+      : partition.underMinIsr
+        ? text.needed(partition.effectiveMinInsyncReplicas)
+        : '';
+  const [long = '', short = ''] = [text.isr(members), boardText.isr(members)].map((words) =>
+    warning === '' ? words : `${words} · ${warning}`,
+  );
+  const room = rect.width - (hasMore ? 5.5 : 2) * em - lengthOf(partition.name, smallText(em), { mono: true });
+  return { partition, rect, facts: lengthOf(long, smallText(em)) < room ? long : short, warns: warning !== '' };
+}
+
+function brokerWords(
+  { board, live, canAct }: Frame,
+  broker: BrokerView,
+  subjects: Subjects,
+): Pick<RowScene, 'state' | 'rack' | 'verb' | 'lit'> {
+  // Arrows show the connections between brokers; the others are put into words.
+  const links = (['cut', 'held', 'slow'] as const).flatMap((state) => {
+    const ends = board.links
+      .filter((link) => link.state === state)
+      .flatMap(({ from, to }) => (from === broker.node ? to : to === broker.node ? from : []));
+    const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
+    return others.length === 0 || (live && state === 'slow')
+      ? []
+      : `${text.links[state]} ${others.map(nodeName).join(', ')}`;
+  });
+  const verb = broker.state === 'down' ? 'start' : broker.state === 'paused' ? 'resume' : 'crash';
+  return {
+    state: broker.state === 'down' ? text.down : [brokerState(broker), ...links].filter(Boolean).join(', '),
+    rack: broker.rack !== null && subjects.mentions('rack') ? boardText.rack(broker.rack) : '',
+    verb: canAct ? verb : null,
+    lit: subjects.names(broker.node, boardText.broker(broker.id)),
+  };
+}

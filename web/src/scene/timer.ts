@@ -1,0 +1,26 @@
+// Time that runs out, in any picture: when it is worth a ring, and how much of the ring is left.
+
+import type { Board, BrokerView, ReplicaView } from '../engine/view';
+
+/** The share of the time that is left. */
+export function remaining({ since, until }: { since: number; until: number }, time: number): number {
+  const whole = until - since;
+  return whole <= 0 ? 0 : Math.min(1, Math.max(0, (until - time) / whole));
+}
+
+/** A session is drawn while it matters: the broker is silent, or a third of the time is over without a heartbeat. */
+const quietShare = 1 / 3;
+
+/** So much of its time has passed before a follower's arc is drawn: every follower is behind for a moment. */
+const behindShare = 0.05;
+
+export function sessionRuns({ time }: Board, { state, fenced, lastHeartbeat, sessionEnds }: BrokerView): boolean {
+  if (fenced || lastHeartbeat === null || sessionEnds === null) return false;
+  if (state === 'down' || state === 'paused') return true;
+  return time - lastHeartbeat > (sessionEnds - lastHeartbeat) * quietShare;
+}
+
+/** In the ISR, and behind for long enough that one wonders for how much longer it stays. */
+export function lagRuns({ time }: Board, { caughtUpAt, lagEnds }: ReplicaView): boolean {
+  return caughtUpAt !== null && lagEnds !== null && time - caughtUpAt > (lagEnds - caughtUpAt) * behindShare;
+}
