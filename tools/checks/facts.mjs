@@ -35,14 +35,14 @@ const allowed = {
   'web/src/panel/produce.ts': [['draft.acks === acks', chosen]],
   'web/src/render/tile_paint.ts': [['a.elr === b.elr', 'whether a tile has to be painted anew']],
   'web/src/render/tip.ts': [['offset === thing.offset', found]],
-  'web/src/scene/dock.ts': [
+  'web/src/scene/timer.ts': [
     [
       '(sessionEnds - lastHeartbeat) * quietShare',
       'from when on an arc is drawn, by the share of its time that is over',
     ],
     ['(lagEnds - caughtUpAt) * behindShare', 'from when on an arc is drawn, by the share of its time that is over'],
-    ['text.lagEnds(replica.broker', 'a count-down ends at nothing'],
   ],
+  'web/src/scene/dock.ts': [['text.lagEnds(replica.broker', 'a count-down ends at nothing']],
   'web/src/scene/mark.ts': [['assigned.indexOf(id)', drawn]],
   'web/src/scene/rails.ts': [['Math.max(1, partition.assigned.length - 1)', drawn]],
   'web/src/scene/strip.ts': [
@@ -51,7 +51,13 @@ const allowed = {
     ['lastStableOffset !== highWatermark', 'two signs in one place have one label'],
     ['replica.logEndOffset === replica.logStartOffset', 'there is no cell to draw'],
   ],
-  'web/src/scene/whisker.ts': [['readsFrom === broker', found]],
+  'web/src/render/stage/clients.ts': [['acks === frame.acks', chosen]],
+  'web/src/scene/stage/replica.ts': [
+    ['inSight(lastStableOffset) === flag', 'two signs in one place have one label'],
+    ['leaderKnows === logEndOffset', 'two numbers that are the same are said once'],
+  ],
+  'web/src/scene/stage/traffic.ts': [['offset === base', found]],
+  'web/src/scene/replica.ts': [['readsFrom === broker', found]],
   'web/src/scene/window.ts': [
     ['const longest = Math.max(', drawn],
     ['const end = Math.max(', drawn],

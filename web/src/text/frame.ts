@@ -14,7 +14,7 @@ export const frameWords = {
   startOver: 'Start over',
   undo: 'Undo',
   back: 'Back',
-  slowed: 'slow motion, slowed network',
+  slowed: 'slowed network in slow motion',
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   tryThis: (what: string) => `Try: ${what}`,
   settled: 'The cluster has come to rest. Play shows its routine going on.',

@@ -164,7 +164,7 @@ function returned(replica: ReplicaView, leader: ReplicaView, facts: Facts): Capt
   const name = `Broker ${replica.broker}`;
   if (replica.role === 'offline')
     return say(`${name} is back.`, 'It registers with the controller, once its old session has ended.');
-  if (replica === leader) return elected(leader, facts);
+  if (replica.named) return elected(leader, facts);
   if (leader.role === 'offline') return leaderDown(leader, facts);
   if (replica.divergesAt !== null)
     return say(

@@ -35,8 +35,8 @@ export const stageText = {
   fetch: (offset: number) => `fetch ${offset}`,
   fetchesWait: (count: number) => (count === 1 ? '1 fetch waits' : `${count} fetches wait`),
   session: 'session ends in',
-  lag: 'out of sync in',
-  seconds: (micros: number) => `${Math.max(0, Math.ceil(micros / 1e6))} s`,
+  lagTime: 'out of sync in',
+  seconds: (micros: number) => `${micros > 0 ? Math.ceil(micros / 1e6) : 0} s`,
 
   controller: 'controller',
   producer: 'producer',

@@ -62,7 +62,7 @@ export const tokens = `
   --hw-hatch: light-dark(#e6e3db, #262b33);
   --hw-warning: light-dark(#8f4a00, #e3a458);
   --hw-error: light-dark(#a5281b, #f2907f);
-  --hw-good: light-dark(#1d7044, #5fce8d);
+  --good: light-dark(#1d7044, #5fce8d);
   --hw-on-epoch: light-dark(#ffffff, #12161c);
   --hw-epoch-0: light-dark(#2463ad, #79b0f2);
   --hw-epoch-1: light-dark(#0c6e58, #58c0a2);
@@ -93,7 +93,7 @@ export const tokens = `
     --hw-hatch: GrayText;
     --hw-warning: CanvasText;
     --hw-error: CanvasText;
-    --hw-good: CanvasText;
+    --good: CanvasText;
     --hw-on-epoch: Canvas;
 ${Array.from({ length: epochTones }, (_, tone) => `    --hw-epoch-${tone}: CanvasText;`).join('\n')}
   }

@@ -81,6 +81,7 @@ const at = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 describe('while only the reel is there', () => {
   it('the story plays to its end and back without asking for the engine', () => {
     const { store, wanted } = opened();
+    store.send({ want: 'details', open: true });
     expect(store.state.shown?.chain).toHaveLength(1);
     store.send({ want: 'end' });
     const end = at(store);

@@ -43,6 +43,7 @@ describe('opening', () => {
     const { store } = opened();
     expect(at(store)).toBe(0);
     expect(store.state.playing).toBeNull();
+    store.send({ want: 'details', open: true });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
     expect(store.state.shown?.chain).toHaveLength(1);
   });
@@ -246,8 +247,9 @@ describe('playing', () => {
     store.setReducedMotion(true);
     store.send({ want: 'play', direction: 'forwards' });
     pass(() => at(store) === 6);
+    // Half a millisecond before an arrival its message is seen on the way.
     const times = new Set(states.flatMap(({ shown }) => (shown === null ? [] : [shown.time])));
-    expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 4_000, 5_000, 6_000]);
+    expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 3_500, 4_000, 5_000, 5_500, 6_000]);
   });
 });
 

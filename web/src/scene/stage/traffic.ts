@@ -348,7 +348,7 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
   const [since, until] = isSession ? [broker.lastHeartbeat, broker.sessionEnds] : [replica.caughtUpAt, replica.lagEnds];
   const isShown = isSession ? panels.find((panel) => panel.broker === broker) === at : lagRuns(board, replica);
   if (!isShown || since === null || until === null) return [];
-  const words = isSession ? text.session : text.lag;
+  const words = isSession ? text.session : text.lagTime;
   const cell = cellOf(at, replica.logEndOffset);
   const x = (replica.named && replica.role === 'offline' ? cell.x : grid.lane) + 1.7 * em;
   const hasRoom = fitting('00 s', x + em, at, em);
