@@ -23,9 +23,9 @@ say given-up "After 5 s the producer gives up. k1 is there." "TimeoutException: 
 expect order-service error=TimeoutException
 expect orders.placed-0 leo=2 hw=2
 expect order-service producer-epoch=1
-say new-epoch "It begins epoch 1." "Number 1 may be taken or free. Rather than guess, the producer leaves it, and counts from 0 in a new epoch."
 heal b1>order-service
 run 200ms
+say new-epoch "It begins epoch 1." "Number 1 may be taken or free. Rather than guess, the producer leaves it, and counts from 0 in a new epoch."
 produce orders.placed k2 from=order-service
 run until order-service acknowledged=2 max=20s
 say goes-on "k2 is number 0 of epoch 1." "Broker 1 takes it as a beginning: a new epoch starts at 0. From now on it refuses whatever comes as epoch 0."
@@ -58,9 +58,9 @@ run 20ms
    5.020000  order-service begins epoch 1 of producer 0
    5.020000  order-service is told: 1 record to orders.placed-0 failed, TimeoutException
    5.020000    -- After 5 s the producer gives up. k1 is there.
-   5.020000    -- It begins epoch 1.
    5.020000  > heal b1>order-service
    5.020000  b1>order-service is whole
+   5.220000    -- It begins epoch 1.
    5.220000  > produce orders.placed k2 from=order-service
    5.220000  order-service sends 1 record of orders.placed-0 to b1
    5.220374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0

@@ -39,8 +39,8 @@ say still-once "Broker 2 knew the retry, too." "One copy, at offset 2: nobody as
 expect orders.placed-0@2 key=k2 sequence=2 epoch=0
 expect orders.placed-0 leo=3 hw=3
 expect order-service sent=3 acknowledged=3 failed=0 producer-epoch=0
-say end "Sent twice, stored once." "A second send() of the application would be a new number, and a new record: nobody could tell it from new work."
 run 20ms
+say end "Sent twice, stored once." "A second send() of the application would be a new number, and a new record: nobody could tell it from new work."
 ---
    0.000000    -- The order service is idempotent, as by default.
    0.020000  > produce orders.placed k1 from=order-service
@@ -92,4 +92,4 @@ run 20ms
   10.245561  b2 answers the produce of order-service to orders.placed-0: NONE
   10.245778  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
   10.245778    -- Broker 2 knew the retry, too.
-  10.245778    -- Sent twice, stored once.
+  10.265778    -- Sent twice, stored once.
