@@ -21,9 +21,9 @@ const accent = colour('accent', '#1c5ba8', '#79b0f2');
 const error = colour('error', '#a5281b', '#f2907f');
 const epochs = [
   colour('epoch-0', '#2463ad', '#79b0f2'),
-  colour('epoch-1', '#985a00', '#e5a544'),
-  colour('epoch-2', '#0c6e58', '#58c0a2'),
-  colour('epoch-3', '#8a3b7c', '#d898cd'),
+  colour('epoch-1', '#0c6e58', '#58c0a2'),
+  colour('epoch-2', '#8a3b7c', '#d898cd'),
+  colour('epoch-3', '#985a00', '#e5a544'),
   colour('epoch-4', '#4c5668', '#aab4c5'),
   colour('epoch-5', '#a33a1d', '#f0947a'),
 ];

@@ -2,9 +2,11 @@
 // writes links is loaded on demand.
 
 import type { Engine, EngineRoom } from '../engine/engine';
+import { lastAct } from '../model/branch';
 import type { OpenedLink } from '../model/linked';
-import type { State } from '../model/state';
+import { initialState, type State } from '../model/state';
 import type { Store } from '../model/store';
+import { frameWords } from '../text/frame';
 import { partMissing, type TroubleText } from '../text/trouble';
 import { PageHistory } from './page_history';
 
@@ -25,9 +27,9 @@ export class Linking {
   readonly #history: PageHistory;
   /** The element is opening what its address or attributes say. That makes no new entry in the history. */
   isOpening = false;
-  /** The name of the story last shown, or its title if it has none. */
-  #story: string | null = null;
-  #trouble: State['trouble'] = null;
+  #drawn = initialState;
+  /** The position of the user's last action in what was drawn. */
+  #lastAct: number | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `navigated` is called when the address asks for something else. */
@@ -57,17 +59,29 @@ export class Linking {
     return 'trouble' in opened || opened.head.name !== story ? null : { room, opened };
   }
 
-  /** Something may have changed on screen. */
-  shows({ playing, touched, shown, story, trouble }: State, store: Store): void {
-    if (trouble !== this.#trouble && trouble?.kind === 'engine-stopped') void this.#writeFault(store, trouble);
-    this.#trouble = trouble;
-    clearTimeout(this.#timer);
-    if (story !== null && (story.name ?? story.title) !== this.#story) {
-      this.#story = story.name ?? story.title;
-      if (!this.isOpening) this.#history.pushStory(story.name);
+  /** Called with every state that is drawn. */
+  shows(state: State, store: Store): void {
+    const before = this.#drawn;
+    const { playing, touched, shown, story, trouble } = state;
+    this.#drawn = state;
+    if (trouble !== before.trouble && trouble?.kind === 'engine-stopped') void this.#writeFault(store, trouble);
+    if (!this.#host.hasAttribute('fragment') || this.isOpening || shown === null) {
+      clearTimeout(this.#timer);
+      return;
     }
-    if (!this.#host.hasAttribute('fragment') || !touched || playing !== null || shown === null) return;
-    this.#timer = setTimeout(() => void this.#write(store), REST);
+    const isStartedOver = before.touched && !touched;
+    if (story?.title !== before.story?.title || isStartedOver) this.#history.pushStory(story?.name ?? null);
+
+    // Free play never rests, so while playing the address follows the user's actions and what is said of them.
+    const act = lastAct(shown.timeline);
+    const isNews = act?.position !== this.#lastAct || shown.caption?.headline !== before.shown?.caption?.headline;
+    this.#lastAct = act?.position;
+    if (playing !== null && !isNews) return;
+    clearTimeout(this.#timer);
+    // Free play that was only watched keeps the plain address, which opens it alive.
+    const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;
+    if (touched && (act !== undefined || (playing === null && !isOnlyWatched)))
+      this.#timer = setTimeout(() => void this.#write(store), REST);
   }
 
   /** Puts a link into the address, without an entry of its own in the history. */
@@ -76,10 +90,10 @@ export class Linking {
   }
 
   async #write(store: Store): Promise<void> {
+    const { branch } = store.state;
     const share = await import('../share/make').catch(() => null);
-    const { shown } = store.state;
     const link = await share?.makeLink(store);
-    if (link && store.state.shown === shown) this.keep(link);
+    if (link && store.state.branch === branch) this.keep(link);
   }
 
   /** Makes the link that reproduces a crash of the engine. */

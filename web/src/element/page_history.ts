@@ -34,11 +34,11 @@ export class PageHistory {
   }
 
   replaceLink(link: string): void {
-    if (link !== location.hash) this.#write('replaceState', new URL(link, location.href));
+    this.#write('replaceState', new URL(link, location.href));
   }
 
   #write(method: 'pushState' | 'replaceState', address: URL): void {
-    if (!this.#host.hasAttribute('fragment')) return;
+    if (!this.#host.hasAttribute('fragment') || address.href === location.href) return;
     try {
       history[method](history.state, '', address);
       this.#address = address;

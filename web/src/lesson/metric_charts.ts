@@ -1,7 +1,7 @@
 // The dialog that draws Kafka's metrics over the whole run, so that one sees what a dashboard would have shown.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { MetricHistory, MOST_MOMENTS, readingPositions, type Series } from '../model/metric_history';
+import { MetricHistory, MOST_MOMENTS, readingTimes, type Series } from '../model/metric_history';
 import type { Shown } from '../model/state';
 import type { Store } from '../model/store';
 import { TabbedDialog } from '../panel/tabbed_dialog';
@@ -47,16 +47,16 @@ export class MetricCharts {
     const history = new MetricHistory();
     this.#store = store;
     this.#history = history;
-    const positions = store.read((run) => readingPositions(run.timeline)) ?? [];
-    while (this.#history === history && positions.length > 0) {
+    const times = store.read(readingTimes) ?? [];
+    while (this.#history === history && times.length > 0) {
       const deadline = performance.now() + SLICE_MS;
       do {
-        const position = positions.shift() as number;
-        store.read((run) => history.read(run, position));
-      } while (positions.length > 0 && performance.now() < deadline);
+        const time = times.shift() as number;
+        store.read((run) => history.read(run, time));
+      } while (times.length > 0 && performance.now() < deadline);
       // Reading moved the engine away from the position on screen.
       store.refresh();
-      this.#isComplete = positions.length === 0;
+      this.#isComplete = times.length === 0;
       this.#dialog.draw(this.#tab);
       await new Promise((resume) => setTimeout(resume));
     }

@@ -1,7 +1,6 @@
 // Kafka's metrics over the course of a run, added up over the cluster as a dashboard would show them.
 
 import { nothingSeen } from '../engine/sight';
-import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import type { Run } from './run';
 
@@ -13,17 +12,19 @@ export interface Series {
 }
 
 /** Every reading replays part of the run, so their number is bounded. */
-export const MOST_MOMENTS = 400;
+export const MOST_MOMENTS = 200;
+/** Brokers hear of the controller's decisions a little later, so each moment is read again after so many µs. */
+const AFTERWARDS = 5_000;
 /** Readings spread over the whole run, for counters that rise while nothing else happens. */
 const EVEN_READINGS = 40;
 
-/** The positions to read the metrics at, in order. Of too many moments, those that matter most. */
-export function readingPositions({ begin, end, moments }: Timeline): number[] {
+/** The times (µs) to read the metrics at, in order. Of too many moments, those that matter most. */
+export function readingTimes({ timeline: { begin, end, moments } }: Run): number[] {
   const important = moments.toSorted((a, b) => b.weight - a.weight).slice(0, MOST_MOMENTS);
-  const stride = (end.position - begin.position) / EVEN_READINGS;
-  const even = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.position + i * stride));
-  const all = new Set([...even, ...important.map(({ position }) => position)]);
-  return [...all].filter((position) => position >= begin.position).sort((a, b) => a - b);
+  const stride = (end.time - begin.time) / EVEN_READINGS;
+  const even = Array.from({ length: EVEN_READINGS + 1 }, (_, i) => Math.round(begin.time + i * stride));
+  const all = new Set([...even, ...important.flatMap(({ time }) => [time, time + AFTERWARDS])]);
+  return [...all].filter((time) => time >= begin.time).sort((a, b) => a - b);
 }
 
 export class MetricHistory {
@@ -33,9 +34,9 @@ export class MetricHistory {
     return [...this.#series.values()];
   }
 
-  /** Adds the reading at a position later than those before. */
-  read(run: Run, position: number): void {
-    const { time, brokers, controllers } = run.board(position, nothingSeen);
+  /** Adds the reading at a time later than those before. */
+  read(run: Run, at: number): void {
+    const { position, time, brokers, controllers } = run.board(run.positionOf(at), nothingSeen);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];
     const totals = new Map<string, number>();
     for (const { mbean, name, value } of processes.flatMap(({ node }) => run.metrics(node))) {

@@ -1,7 +1,9 @@
 // From a fragment to the story it names, with what there is to say about it.
 
 import type { Engine } from '../engine/engine';
+import { FREE_PLAY } from '../model/free_play';
 import type { Linked, OpenedLink } from '../model/linked';
+import { frameWords } from '../text/frame';
 import { linkNews, linkTrouble } from '../text/share';
 import type { TroubleText } from '../text/trouble';
 import { type LinkWrong, readLink } from './link';
@@ -25,7 +27,8 @@ export async function storyAsItIs(fragment: string): Promise<string | null> {
 function found(linked: Linked, engine: Engine): OpenedLink | { trouble: TroubleText } {
   const { story } = linked;
   if ('text' in story) {
-    return opened(linked, { text: story.text, head: { name: null, title: '', summary: '' } }, true, engine);
+    const title = story.text === FREE_PLAY ? frameWords.freePlay : '';
+    return opened(linked, { text: story.text, head: { name: null, title, summary: '' } }, true, engine);
   }
   const listing = engine.stories().find(({ name }) => name === story.name);
   if (listing === undefined) return { trouble: linkTrouble.storyUnknown(story.name) };

@@ -117,22 +117,24 @@ export interface HelpRow {
 export const helpWords = {
   title: 'Help',
   intro:
-    "Rows are partitions, columns are brokers. Each cell is one copy of the partition's log, a box per record: filled boxes are committed, outlined ones are not. The flag is the high watermark, the end of the strip is the log end offset. The thin lines under the leader's log say how far it knows each follower and reader to be.",
+    "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. On the board rows are partitions, and the thin lines under the leader's log say how far it knows each follower and consumer to be.",
   conformance: 'How far this is Kafka: compared with a real cluster, story by story',
   everywhere: 'Anywhere in the playground',
-  onBoard: 'On the board',
+  onBoard: 'On the stage and the board',
   inTimeBar: 'In the time bar',
   terms: 'Terms',
 } as const;
 
 export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly HelpRow[]> = {
   everywhere: [
+    { keys: ['PageDown', '→'], does: 'the next step of the story (on the full page)' },
+    { keys: ['PageUp', '←'], does: 'the step before (on the full page)' },
     { keys: [','], does: 'one step back' },
     { keys: ['.'], does: 'one step on' },
-    { keys: ['Ctrl Z'], does: 'to just before your last act; what it brought is kept' },
-    { keys: ['Ctrl Shift Z'], does: 'what was undone, once more' },
+    { keys: ['Ctrl Z'], does: 'undo your last action; its run is kept as a branch' },
+    { keys: ['Ctrl Shift Z'], does: 'redo' },
     { keys: ['?'], does: 'this help' },
-    { keys: ['Esc'], does: 'close what is open, give up the selection' },
+    { keys: ['Esc'], does: 'close what is open, clear the selection' },
   ],
   onBoard: [
     { keys: ['←', '→', '↑', '↓'], does: 'to the thing beside' },
@@ -148,7 +150,7 @@ export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly H
     { keys: ['Drag'], does: 'a connection aside: the further, the longer its messages take' },
     {
       keys: ['Shift F10'],
-      does: 'what can be done, of anything: the same as the second button of a pointer, or a long press',
+      does: 'the menu of anything, like a right click or a long press',
     },
   ],
   inTimeBar: [

@@ -63,12 +63,14 @@ it('what a reel answers is said without the words that come with the engine', as
 }, 60_000);
 
 it('a reel shows what the engine shows, at every position that it has and at every time that event pace does not fold', async () => {
-  for (const [i, listing] of engine.stories().entries()) {
+  const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
+  const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
+  for (const [i, listing] of listings.entries()) {
     const { name } = listing;
     const reel = await reelOf(name);
     const [shown, played] = [new RecordedSession(reel), engine.open(engine.storyText(name))];
     check(reel.listing, listing, name);
-    check(reel.next, engine.stories()[i + 1] ?? null, name);
+    check(reel.next, listings[i + 1] ?? null, name);
     const timeline = played.timeline(0);
     check(shown.timeline(), timeline, name);
     check(allLanes(shown, timeline), allLanes(played, timeline), name);
