@@ -1,6 +1,6 @@
 //! From text to commands, line by line, checking names as it goes.
 
-use super::command::Line;
+use super::command::{Group, Line};
 use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
 use super::limits;
@@ -26,7 +26,9 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
         let expected = "a story begins with a line such as cluster brokers=3";
         return Err(StoryError::new(Code::NoCluster, at, spec.name, expected));
     }
-    let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared };
+    let may_be_refused = matches!(spec.group, Group::SetUp | Group::Administration)
+        && arguments.iter().any(|word| word.key.as_deref() == Some("as"));
+    let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused };
     read(&mut args, number, &arguments).map_err(|error| match second_word_meant(&words) {
         // `run untill …` was taken for `run` with a wrong time.
         Some(meant) if error.code == Code::BadValue && error.column == words[1].column => {
@@ -106,7 +108,7 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
         if is_given && arg.need != Need::Many {
             return Err(StoryError::new(Code::KeyTwice, (number, word.column), arg.name, "give it once"));
         }
-        let value = arg.kind.read(&word.text, at, args.declared)?;
+        let value = args.read(arg.kind, &word.text, at)?;
         args.values.push((arg.name, value, at));
     }
     let missing = spec
@@ -140,6 +142,7 @@ fn extra(args: &mut Args<'_>, key: &str, word: &Token, at: At, text_at: At) -> R
     }
     let known = match spec.extra {
         Extra::Facts | Extra::Plan => true,
+        Extra::Settings(_) if args.may_be_refused => true,
         Extra::Settings(registries) => registries.iter().any(|settings| settings.iter().any(|s| s.name == key)),
         Extra::Nothing => false,
     };

@@ -8,6 +8,7 @@ use super::command::{Command, Group, Lab};
 use super::condition::Condition;
 use super::declared::Declared;
 use super::error::StoryError;
+use super::refusable;
 use super::value::{At, Kind, LinksName, NodeName, PartitionName, Value};
 
 /// What a menu entry belongs to.
@@ -128,9 +129,19 @@ pub struct Args<'a> {
     /// `key=value`s beyond the command's own: key, value, place of each.
     pub extra: Vec<(String, String, At, At)>,
     pub declared: &'a mut Declared,
+    /// It is a controller request with `as=`: the controller judges its names and settings.
+    pub may_be_refused: bool,
 }
 
 impl Args<'_> {
+    /// Reads one argument of this line.
+    pub fn read(&self, kind: Kind, text: &str, at: At) -> Result<Value, StoryError> {
+        match self.may_be_refused {
+            true => refusable::read(kind, text, at, self.declared),
+            false => kind.read(text, at, self.declared),
+        }
+    }
+
     /// Takes an argument with its place. It may be missing only if the registry says so.
     pub fn take(&mut self, name: &str) -> Option<(Value, At)> {
         let place = self.values.iter().position(|(given, ..)| *given == name)?;

@@ -9,8 +9,9 @@ use crate::language::command::{Group, Lab};
 use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, repeated, required};
 use crate::language::value::{Kind, PartitionName};
 
-pub static COMMANDS: &[Spec] = &[ELECT, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
+pub static COMMANDS: &[Spec] = &[ELECT, ELECT_EACH, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
 
+const ELECTION: Arg = required("election", Kind::Word(&["preferred", "unclean"]), "");
 const REPLICAS: Arg = required("replicas", Kind::Replicas, "where it shall be, the preferred leader first");
 const ADDITIONAL: Arg =
     optional("additional", Kind::Bool, "false refuses it while another reassignment is under way; true when left out");
@@ -23,10 +24,7 @@ const FACTOR_CHANGE: Arg = optional(
 const ELECT: Spec = Spec {
     name: "elect",
     group: Group::Administration,
-    words: &[
-        required("election", Kind::Word(&["preferred", "unclean"]), ""),
-        optional("partition", Kind::Partition, "every partition when left out"),
-    ],
+    words: &[ELECTION, optional("partition", Kind::Partition, "every partition when left out")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
     help: "kafka-leader-election.",
@@ -36,12 +34,23 @@ const ELECT: Spec = Spec {
     build: elect,
 };
 
+const ELECT_EACH: Spec = Spec {
+    name: "elect each",
+    words: &[ELECTION, repeated("partition", Kind::Partition, "")],
+    help: "kafka-leader-election --path-to-json-file: several partitions in one request.",
+    example: "elect each preferred orders-0 orders-1",
+    menu: &[],
+    lab: Lab::Refuses("the lab writes no file of partitions; use one elect line for each"),
+    ..ELECT
+};
+
 fn elect(args: &mut Args<'_>) -> Built {
     let election = match given(args.text("election")).as_str() {
         "unclean" => ElectionType::Unclean,
         _ => ElectionType::Preferred,
     };
-    let partitions = args.partition("partition").map(|name| vec![named(name)]);
+    let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named)));
+    let partitions = (!partitions.is_empty()).then_some(partitions);
     ask_controller(args, "electing leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
 }
 

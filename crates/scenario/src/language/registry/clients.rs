@@ -6,12 +6,12 @@ use replication::message::application::StartPosition;
 use super::arguments::{OF_PARTITION, RECORD_COUNT, RECORD_FIRST, apply_settings, given, records, resolve_producer};
 use crate::language::command::{Command, Group, Implicit, Lab, Produce};
 use crate::language::declared::Client;
-use crate::language::error::{Code, StoryError};
+use crate::language::error::{Code, StoryError, choices};
 use crate::language::limits;
 use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
-use crate::language::value::{Kind, Value};
+use crate::language::value::{Kind, NodeName, Value};
 
-pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, RATE, CONSUME, COMMIT];
+pub static COMMANDS: &[Spec] = &[PRODUCER, CONSOLE_PRODUCER, CONSUMER, PRODUCE, RATE, CONSUME, COMMIT, CLOSE];
 
 const PRODUCER: Spec = Spec {
     name: "producer",
@@ -270,4 +270,26 @@ fn sender(args: &mut Args<'_>) -> Result<(Implicit, Box<ProducerConfig>), StoryE
     let config = resolve_producer(config, written, args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
     Ok((Implicit { name, new: true }, config))
+}
+
+const CLOSE: Spec = Spec {
+    name: "close",
+    group: Group::Clients,
+    words: &[required("client", Kind::Name, "a producer or a consumer")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "The application calls close(): a consumer ends at once, a producer when all its records have an answer.",
+    example: "close reporting",
+    menu: &[],
+    lab: Lab::Refuses("the lab's clients run until the story ends"),
+    build: close,
+};
+
+fn close(args: &mut Args<'_>) -> Built {
+    let name = given(args.text("client"));
+    if !args.declared.clients.contains_key(&name) {
+        let expected = format!("clients are {}", choices(args.declared.clients.keys()));
+        return Err(StoryError::new(Code::UnknownClient, args.at, name, expected));
+    }
+    Ok(Command::Stop(vec![NodeName::Client(name)]))
 }

@@ -46,7 +46,9 @@ fn topic(args: &mut Args<'_>) -> Built {
         }
         _ => {
             let factor = match replication_factor {
-                Some((Value::Number(factor), at)) if !args.declared.brokers().contains(&(factor as i32)) => {
+                Some((Value::Number(factor), at))
+                    if !args.may_be_refused && !args.declared.brokers().contains(&(factor as i32)) =>
+                {
                     let expected = format!("there are {} brokers", args.declared.brokers().count());
                     return Err(StoryError::new(Code::OutOfBounds, at, factor.to_string(), expected));
                 }
@@ -66,8 +68,7 @@ fn topic(args: &mut Args<'_>) -> Built {
         }
         Placement::Automatic { partitions, .. } => *partitions,
     };
-    check_partition_limit(args, count)?;
-    args.declared.topics.insert(name.clone(), count);
+    declare_partitions(args, &name, count)?;
     let topics = vec![CreatableTopic { name: name.into(), placement, configs }];
     ask_controller(args, "creating the topic", Request::CreateTopics(CreateTopicsRequest { topics }))
 }
@@ -93,15 +94,23 @@ const CREATE_PARTITIONS: Spec = Spec {
 
 fn create_partitions(args: &mut Args<'_>) -> Built {
     let (topic, count) = (given(args.text("topic")), given(args.number("count")) as i32);
-    let known = args.declared.topic(&topic, args.at)?;
-    check_partition_limit(args, (count - known).max(0))?;
-    args.declared.topics.insert(topic.clone(), count.max(known));
+    if args.declared.topics.contains_key(&topic) {
+        declare_partitions(args, &topic, count)?;
+    }
     let assignments = match args.take("assignment") {
         Some((Value::Assignment(assignment), _)) => Some(assignment.iter().map(|ids| broker_ids(ids)).collect()),
         _ => None,
     };
     let request = CreatePartitionsRequest { topic: topic.into(), count, assignments };
     ask_controller(args, "adding partitions", Request::CreatePartitions(request))
+}
+
+/// The request may be refused, so partitions that were declared before stay declared.
+fn declare_partitions(args: &mut Args<'_>, topic: &str, count: i32) -> Result<(), StoryError> {
+    let known = args.declared.topics.get(topic).copied().unwrap_or(0);
+    check_partition_limit(args, (count - known).max(0))?;
+    args.declared.topics.insert(topic.into(), count.max(known));
+    Ok(())
 }
 
 /// Fails if `more` partitions would exceed the limit of all topics together.

@@ -1,0 +1,39 @@
+//! Arguments of a controller request that has a name (`as=`).
+//!
+//! Such a line may be refused, so it may name a topic, partition, broker or setting that does not exist. Kafka's error is then
+//! its answer. The form of each argument and the limits of a story are still checked.
+
+use super::declared::Declared;
+use super::error::StoryError;
+use super::limits;
+use super::value::{At, Kind, NodeName, PartitionName, Value};
+
+pub fn read(kind: Kind, text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+    kind.read(text, at, declared).or_else(|error| unchecked(kind, text, declared).ok_or(error))
+}
+
+fn unchecked(kind: Kind, text: &str, declared: &Declared) -> Option<Value> {
+    let ids = |list: &str| list.split(',').map(|id| id.parse().ok()).collect::<Option<Vec<i32>>>();
+    Some(match kind {
+        Kind::Topic => Value::Text(text.into()),
+        // Only names that the controller refuses too: the others would become topics that a story cannot have.
+        Kind::NewTopic if declared.topics.contains_key(text) || has_illegal_character(text) => Value::Text(text.into()),
+        Kind::Broker => Value::Node(NodeName::Broker(text.strip_prefix('b')?.parse().ok()?)),
+        Kind::Partition => {
+            let (topic, partition) = text.rsplit_once('-')?;
+            Value::Partition(PartitionName { topic: topic.into(), partition: partition.parse().ok()? })
+        }
+        Kind::Replicas => Value::Replicas(ids(text)?),
+        Kind::Assignment if text.split('/').count() as i64 <= limits::PARTITIONS => {
+            Value::Assignment(text.split('/').map(ids).collect::<Option<_>>()?)
+        }
+        // Any replication factor that Kafka's protocol can carry.
+        Kind::Count { most: limits::BROKERS, .. } => Value::Number(text.parse::<i16>().ok()?.into()),
+        Kind::Count { .. } if text == "0" => Value::Number(0),
+        _ => return None,
+    })
+}
+
+fn has_illegal_character(topic: &str) -> bool {
+    !topic.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'))
+}
