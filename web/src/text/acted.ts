@@ -92,23 +92,36 @@ const captions: Record<string, (who: string, rest: readonly string[]) => Caption
     headline: `Messages on ${who} wait at the receiver's door.`,
     text: 'Let one through at a time and watch what each changes.',
   }),
-  elect: (who, rest) =>
-    who === 'unclean'
+  elect: (_, rest) =>
+    rest.includes('unclean')
       ? {
           headline: 'You asked for an unclean election.',
           text: 'A replica outside the ISR may be chosen. Records that it does not have are lost, committed or not.',
         }
       : {
           headline: 'You asked for the preferred leader.',
-          text: `The first replica of the assignment leads${rest[1] === undefined ? '' : ` ${rest[1]}`} again, if it is in the ISR and alive.`,
+          text: `The first replica of the assignment leads${/^[^=]+-\d+$/.test(rest[1] ?? '') ? ` ${rest[1]}` : ''} again, if it is in the ISR and alive.`,
         },
   reassign: (who, [, where = '']) =>
     who === 'cancel'
       ? { headline: 'You took the move back.', text: 'Added replicas go; the partition keeps those it had before.' }
       : {
-          headline: `You asked for other replicas of ${who}.`,
-          text: `It is to have ${where.replace('=', ' ')}. Added ones copy the log first; removed ones go when those are in the ISR.`,
+          headline: who === 'plan' ? 'You asked for a reassignment.' : `You asked for other replicas of ${who}.`,
+          text: `${who === 'plan' ? '' : `It is to have ${where.replace('=', ' ')}. `}Added replicas copy the log first; removed ones go when those are in the ISR.`,
         },
+  topic: (who) => ({
+    headline: `You asked for a new topic, ${who}.`,
+    text: 'If the controller accepts it, brokers learn of it from the metadata log and followers begin to fetch.',
+  }),
+  'console-producer': () => ({
+    headline: 'You started a console producer.',
+    text: 'It waits for more records before it sends a batch: linger.ms, one second unless you set it.',
+  }),
+  consume: (who) => ({
+    headline: `Your consumer reads ${who}.`,
+    text: 'It gets records only up to the high watermark.',
+  }),
+  close: (who) => ({ headline: `You closed ${who}.`, text: 'The logs stay as they are.' }),
   rule: (who, [, state = '']) =>
     state === 'off'
       ? {

@@ -41,5 +41,5 @@ function keyWords(key: string, many: boolean): string[] {
 /** As it is when it is one plain word, else in quotes. */
 export function quoted(text: string): string {
   if (/^[\w.:/+,>-]+$/.test(text)) return text;
-  return `"${text.replace(/["\\]/g, '\\$&')}"`;
+  return `"${text.replace(/["\\]/g, '\\$&').replaceAll('\t', '\\t')}"`;
 }
