@@ -6,11 +6,13 @@ import { posix } from 'node:path';
 import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
-const crates = order('replication < simulation < scenario < explorer < view < {bindings lab} < real_kafka < cli < highwater');
+const crates = order(
+  'replication < simulation < scenario < explorer < view < {bindings lab} < real_kafka < cli < highwater',
+);
 const replication = order(
   'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',
 );
-const web = order('{engine tokens} < text < model < scene < render < panel < {lesson share edit} < element');
+const web = order('{engine tokens} < text < model < scene < render < panel < {lesson share edit terminal} < element');
 
 report([...betweenCrates(), ...insideReplication(), ...insideWeb()]);
 

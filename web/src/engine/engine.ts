@@ -93,9 +93,9 @@ export interface Session {
   metrics(process: string): MetricView[];
   /**
    * What a story line that prints, such as `describe`, would print there; of an empty line what administrators have run so
-   * far. Throws a `StoryError` when the line does not print.
+   * far. Throws a `StoryError` when the line does not print. A long output keeps only its last lines, unless `inFull`.
    */
-  print(line: string): Printed[];
+  print(line: string, inFull?: boolean): Printed[];
   /**
    * One story line done at a position by hand; what lay ahead is gone, and the run goes on from there. Gives the new end, or
    * throws a `StoryError`.

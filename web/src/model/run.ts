@@ -161,6 +161,12 @@ export class Run {
     }
   }
 
+  /** With all its lines. Throws a `StoryError` when the line is wrong. */
+  printInFull(position: number, line: string): Printed[] {
+    this.#session.board(position, nothingSeen);
+    return this.#session.print(line, true);
+  }
+
   lanes(edges: Float64Array, perMark: number, full: readonly number[], others: readonly number[]): Lanes {
     return this.#session.lanes(edges, perMark, Uint32Array.from(full), Uint32Array.from(others));
   }
