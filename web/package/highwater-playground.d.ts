@@ -29,6 +29,7 @@ export interface HighwaterPlaygroundEventMap extends HTMLElementEventMap {
 
 export class HighwaterPlayground extends HTMLElement {
   story: string | null;
+  src: string | null;
   at: string | null;
   controls: string | null;
   theme: string | null;
@@ -68,3 +69,21 @@ declare global {
     'highwater-playground': HighwaterPlayground;
   }
 }
+
+/** The attributes, for the templates of frameworks. */
+export interface HighwaterAttributes {
+  story?: string | undefined;
+  src?: string | undefined;
+  at?: string | undefined;
+  controls?: 'minimal' | undefined;
+  theme?: 'light' | 'dark' | undefined;
+  link?: string | undefined;
+  fragment?: boolean | '' | undefined;
+}
+
+/** A listener for each event, under the name that a framework gives it. */
+export type HighwaterListeners<Prefix extends string> = {
+  [Name in 'ready' | 'position' | 'trouble' as `${Prefix}${Name}`]?: (
+    event: HighwaterPlaygroundEventMap[`highwater-${Name}`],
+  ) => void;
+};

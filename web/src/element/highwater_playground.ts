@@ -4,10 +4,9 @@
 import { stored } from '../engine/stored';
 import type { Intent } from '../model/intent';
 import type { Mounted } from './mounted';
-import { ownStory } from './own_story';
 
-/** Attributes that are properties as well. */
-const reflected = ['story', 'at', 'controls', 'theme'] as const;
+/** Attributes that the page's address can set. */
+const inAddress = ['story', 'at', 'controls', 'theme'] as const;
 
 /** Where pages are made on a server there are no elements; the script may be imported there all the same. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
@@ -16,9 +15,10 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
 
 export class HighwaterPlayground extends Base {
-  static readonly observedAttributes = ['story', 'at', 'controls', 'link'];
+  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link'];
 
   declare story: string | null;
+  declare src: string | null;
   declare at: string | null;
   declare controls: string | null;
   declare theme: string | null;
@@ -127,7 +127,7 @@ export class HighwaterPlayground extends Base {
   /** The element that is the page takes what the page's address says for its attributes: a plain frame can choose a story. */
   #readAddress(): void {
     const said = new URLSearchParams(location.search);
-    for (const name of reflected) {
+    for (const name of inAddress) {
       const value = said.get(name);
       if (value !== null && !this.hasAttribute(name)) this.setAttribute(name, value);
     }
@@ -141,16 +141,17 @@ export class HighwaterPlayground extends Base {
     this.#seen.disconnect();
     // The story is on its way while the page's own script still is.
     const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || stored.first;
-    const isOwn = ownStory(this) !== null;
+    const isOwn = this.matches('[src], :has(pre, script)');
     const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };
     const { mount } = await import('./mounted');
     if (!this.#wanted || !this.isConnected || this.#mounted !== null) return;
-    this.#mounted = mount(this, { stored, ownStory, opensFreePlay }, coming);
+    this.#mounted = mount(this, { stored, opensFreePlay }, coming);
     for (const intent of this.#early.splice(0)) this.#mounted.send(intent);
   }
 }
 
-for (const name of reflected) {
+// Attributes that are properties as well.
+for (const name of [...inAddress, 'src']) {
   Object.defineProperty(HighwaterPlayground.prototype, name, {
     enumerable: true,
     configurable: true,

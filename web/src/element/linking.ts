@@ -6,6 +6,7 @@ import { lastAct } from '../model/branch';
 import type { OpenedLink } from '../model/linked';
 import { initialState, type State } from '../model/state';
 import type { Store } from '../model/store';
+import { pageAddress } from '../share/address';
 import { frameWords } from '../text/frame';
 import { partMissing, type TroubleText } from '../text/trouble';
 import { PageHistory } from './page_history';
@@ -98,8 +99,8 @@ export class Linking {
 
   /** Makes the link that reproduces a crash of the engine. */
   async #writeFault(store: Store, trouble: State['trouble']): Promise<void> {
-    const [share, address] = await Promise.all([import('../share/make'), import('../share/address')]).catch(() => []);
+    const share = await import('../share/make').catch(() => null);
     const link = await share?.makeFaultLink(store);
-    if (link && address && store.state.trouble === trouble) store.faultLink = address.pageAddress(this.#host) + link;
+    if (link && store.state.trouble === trouble) store.faultLink = pageAddress(this.#host) + link;
   }
 }

@@ -9,27 +9,29 @@ import type { Wanted } from '../model/opening';
 import type { State } from '../model/state';
 import { initialState } from '../model/state';
 import { Store } from '../model/store';
+import { fallback } from '../panel/fallback';
 import { clickerKey } from '../panel/keys';
 import { fetchPanels, onArrival, panelsStyle } from '../panel/on_demand';
 import style from '../panel/panel.css?inline';
 import { loading, playground } from '../panel/playground';
 import { sheet } from '../panel/sheet';
 import { trouble } from '../panel/trouble';
-import { partMissing, type Trouble } from '../text/trouble';
+import { partMissing, type Trouble, troubleText } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
 import { containKeys } from './contain_keys';
 import { type Dialogs, dialogsOf } from './dialogs';
 import { type LinkedElement, Linking } from './linking';
+import { canOpenInFull, openInFull } from './open_in_full';
 import { Picturing } from './picturing';
 import { rememberDetails, wereDetailsOpen } from './remembered';
 import { type Coming, Supply } from './supply';
 import { Telling } from './telling';
+import { Written } from './written';
 
 /** What the element has already, and this script therefore does not import. */
 export interface Handed {
   stored: Stored;
   opensFreePlay(host: HTMLElement): boolean;
-  ownStory(host: HTMLElement): string | null;
 }
 
 export function mount(host: LinkedElement, handed: Handed, coming: Coming | null): Mounted {
@@ -39,7 +41,7 @@ export function mount(host: LinkedElement, handed: Handed, coming: Coming | null
 export class Mounted {
   readonly #host: LinkedElement;
   readonly #root: ShadowRoot;
-  readonly #ownStory: Handed['ownStory'];
+  readonly #written: Written;
   readonly #opensFreePlay: Handed['opensFreePlay'];
   readonly #supply: Supply;
   readonly #linking: Linking;
@@ -54,11 +56,11 @@ export class Mounted {
   #loads = 0;
   readonly #stopListening = onArrival(() => {
     this.#dress();
-    if (this.#store !== null) this.#draw(this.#store.state);
+    this.#redraw();
   });
 
-  constructor(host: LinkedElement, { stored, ownStory, opensFreePlay }: Handed, coming: Coming | null) {
-    this.#ownStory = ownStory;
+  constructor(host: LinkedElement, { stored, opensFreePlay }: Handed, coming: Coming | null) {
+    this.#written = new Written(host, () => this.#open());
     this.#opensFreePlay = opensFreePlay;
     this.#host = host;
     this.#telling = new Telling(host);
@@ -71,6 +73,7 @@ export class Mounted {
     this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
     this.#releaseKeys = containKeys(this.#root);
     this.#reducedMotion.addEventListener('change', this.#motionChanged);
+    host.addEventListener('fullscreenchange', this.#redraw);
     addEventListener('keydown', this.#pageKey);
     if (this.#isPage && !this.#isBare && wereDetailsOpen()) this.#early.push({ want: 'details', open: true });
     const receiver = {
@@ -105,7 +108,7 @@ export class Mounted {
   }
 
   attributeChanged(name: string): void {
-    if (name === 'controls') this.#draw(this.#store?.state ?? initialState);
+    if (name === 'controls') this.#redraw();
     else this.#open();
   }
 
@@ -114,6 +117,8 @@ export class Mounted {
     this.#stopListening();
     this.#reducedMotion.removeEventListener('change', this.#motionChanged);
     this.#picturing?.end();
+    this.#written.end();
+    this.#host.removeEventListener('fullscreenchange', this.#redraw);
     removeEventListener('keydown', this.#pageKey);
     this.#store?.close();
     this.#linking.end();
@@ -125,8 +130,19 @@ export class Mounted {
   #open(): void {
     this.#linking.isOpening = true;
     const { link } = this.#host;
-    if (link === null) void this.#load(this.#wanted, this.#host.getAttribute('at'));
+    if (link === null) void this.#loadWritten();
     else void this.#loadLink(link);
+  }
+
+  async #loadWritten(): Promise<void> {
+    this.#loads += 1;
+    const load = this.#loads;
+    // The content it was given stays until there is something to show in its place.
+    if (this.#store === null) render(html`<slot></slot>`, this.#root);
+    const wanted = this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#written.story();
+    if (load !== this.#loads) return;
+    if (wanted !== null && 'problem' in wanted) this.#fallBack({ kind: 'story-broken', message: wanted.problem });
+    else await this.#load(wanted, this.#host.getAttribute('at'));
   }
 
   /** A link is played again, which only the engine can; a moment of a shipped story as it is may be on its reel. */
@@ -171,8 +187,6 @@ export class Mounted {
   async #load(wanted: Wanted, at: string | null): Promise<void> {
     this.#loads += 1;
     const load = this.#loads;
-    // The content it was given stays until there is something to show in its place.
-    if (this.#store === null) render(html`<slot></slot>`, this.#root);
     const isOwn = wanted !== null && 'text' in wanted;
     const reel =
       isOwn && wanted.text !== FREE_PLAY
@@ -222,7 +236,9 @@ export class Mounted {
 
   #ready(): void {
     this.#linking.isOpening = false;
-    if (this.#store?.state.shown != null) this.#telling.ready();
+    const { shown, trouble } = this.#store?.state ?? initialState;
+    if (shown !== null) this.#telling.ready();
+    else if (trouble !== null && !this.#isPage && troubleText(trouble).way === 'first-story') this.#fallBack(trouble);
     for (const intent of this.#early.splice(0)) this.send(intent);
   }
 
@@ -238,6 +254,18 @@ export class Mounted {
     if (!worn.includes(sheet(style))) worn.push(sheet(style));
   }
 
+  /** The writer's story cannot be played, and no other takes its place. */
+  #fallBack(what: Trouble): void {
+    if (what !== this.#store?.state.trouble) this.#telling.trouble(what);
+    const { title, text } = troubleText(what);
+    console.warn(`${title} ${text}`, this.#host);
+    this.#picturing?.end();
+    this.#picturing = null;
+    this.#store?.close();
+    this.#store = null;
+    render(fallback(what), this.#root);
+  }
+
   /** Nothing can be shown: what happened, and another try. */
   #refuse(what: Trouble): void {
     this.#telling.trouble(what);
@@ -250,26 +278,22 @@ export class Mounted {
     );
   }
 
-  /** A story written into the element, or one by its name. */
-  get #wanted(): Wanted {
-    const own = this.#ownStory(this.#host);
-    if (own !== null) return { text: unindented(own) };
-    if (this.#opensFreePlay(this.#host)) return { text: FREE_PLAY };
-    const name = this.#host.getAttribute('story');
-    return name === null || name === '' ? null : { name };
-  }
-
   get #isPage(): boolean {
     return this.#host.hasAttribute('fragment');
   }
 
   get #isBare(): boolean {
-    return this.#host.getAttribute('controls') === 'minimal';
+    return this.#host.getAttribute('controls') === 'minimal' && document.fullscreenElement !== this.#host;
   }
 
   #draw(state: State): void {
     render(
-      playground(state, this.#isBare, (intent) => this.send(intent)),
+      playground(
+        state,
+        this.#isBare,
+        (intent) => this.send(intent),
+        canOpenInFull(this.#host) ? this.#openInFull : null,
+      ),
       this.#root,
     );
     const { shown } = state;
@@ -287,6 +311,14 @@ export class Mounted {
     this.#picturing.draw();
   }
 
+  readonly #redraw = () => {
+    if (this.#store !== null) this.#draw(this.#store.state);
+  };
+
+  readonly #openInFull = () => {
+    if (this.#store !== null) void openInFull(this.#host, this.#store);
+  };
+
   /** On the full page a presenter's clicker works before anything has the focus. */
   readonly #pageKey = (event: KeyboardEvent) => {
     if (this.#isPage && event.target === document.body && this.#store !== null)
@@ -294,17 +326,6 @@ export class Mounted {
   };
 
   readonly #motionChanged = () => this.#store?.setReducedMotion(this.#reducedMotion.matches);
-}
-
-/** As it stands in the page, without the blank lines around it, so that line numbers count what its author wrote. */
-function unindented(text: string): string {
-  const lines = text
-    .replace(/^\s*\n/, '')
-    .trimEnd()
-    .split('\n');
-  const indents = lines.filter((line) => line.trim() !== '').map((line) => line.length - line.trimStart().length);
-  const common = Math.min(...indents);
-  return Number.isFinite(common) ? lines.map((line) => line.slice(common)).join('\n') : '';
 }
 
 /** After what the browser still has to do for the picture. */

@@ -14,8 +14,11 @@ export type Stored = typeof stored;
 async function fetchStored(file: string): Promise<string | null> {
   if (!/^\w+\.\w+$/.test(file)) return null;
   try {
+    // In a variable, so that an embedder's bundler does not try to resolve it.
+    const script = import.meta.url;
+    if (script.startsWith('file:')) return null;
     // Gzipped whatever the server does.
-    const answer = await fetch(new URL(/* @vite-ignore */ `./stories/${file}`, import.meta.url));
+    const answer = await fetch(new URL(`./stories/${file}`, script));
     if (!answer.ok || answer.body === null) return null;
     return await new Response(answer.body.pipeThrough(new DecompressionStream('gzip'))).text();
   } catch {

@@ -1,8 +1,10 @@
 // What one sees, the keys, the terms.
 
 import { ref } from 'lit/directives/ref.js';
-import { html, type TemplateResult } from 'lit/html.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { beside, hasPageBeside } from '../engine/beside';
 import type { Send } from '../model/intent';
+import { embeddedWords } from '../text/embedded';
 import { glossary } from '../text/glossary';
 import { type HelpRow, helpKeys, helpWords, page } from '../text/page';
 import { icon } from './icon';
@@ -30,7 +32,7 @@ function content(send: Send): TemplateResult {
     </div>
     <p>${page.whatItIs}</p>
     <p>${helpWords.intro}</p>
-    <p><a href=${new URL('./conformance.html', import.meta.url).href} target="_blank" rel="noopener">${helpWords.conformance}</a></p>
+    ${hasPageBeside ? [pageLink('conformance.html', helpWords.conformance), pageLink('gallery.html', embeddedWords.gallery)] : nothing}
     <h3>${helpWords.everywhere}</h3>
     ${keys(helpKeys.everywhere)}
     <h3>${helpWords.onBoard}</h3>
@@ -46,4 +48,8 @@ function keys(rows: readonly HelpRow[]): TemplateResult {
   return html`<dl class="keys">
     ${rows.map(({ keys, does }) => html`<dt>${keys.map((key) => html`<kbd>${key}</kbd> `)}</dt><dd>${does}</dd>`)}
   </dl>`;
+}
+
+function pageLink(file: string, text: string): TemplateResult {
+  return html`<p><a href=${beside(file)} target="_blank" rel="noopener">${text}</a></p>`;
 }

@@ -32,7 +32,7 @@ const past = onDemand('past');
 const rulePopover = onDemand('rulePopover');
 const selection = onDemand('selection');
 
-export function playground(state: State, bare: boolean, send: Send): TemplateResult {
+export function playground(state: State, bare: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
   const { shown } = state;
   return html`<section class="playground ${bare ? 'bare' : ''}" aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => anywhereKey(event, state, send)}>
       ${bare ? nothing : header(state, send)}
@@ -56,7 +56,7 @@ export function playground(state: State, bare: boolean, send: Send): TemplateRes
       </div>
       ${bare || !state.sideOpen ? nothing : side(state, send)}
       ${bare ? nothing : ledgerPanel(state.ledger !== null, state, send)}
-      ${timeBar(state, bare, send)}
+      ${timeBar(state, bare, send, openInFull)}
     </section>
     <div class="unseen" role="status" aria-live="polite">${state.spoken}</div>
     ${definitionPopover()}

@@ -7,6 +7,7 @@ import { eventSpeeds, steadyRates } from '../model/pacing';
 import { otherPicture } from '../model/picture';
 import type { Direction } from '../model/playback';
 import type { Shown, State } from '../model/state';
+import { embeddedWords } from '../text/embedded';
 import { frameWords } from '../text/frame';
 import { paceName, timeWords } from '../text/page';
 import { clock } from '../text/quantity';
@@ -15,7 +16,7 @@ import { type Icon, icon } from './icon';
 import { passing } from './passing';
 import { timeLine } from './time_line';
 
-export function timeBar(state: State, bare: boolean, send: Send): TemplateResult {
+export function timeBar(state: State, bare: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
   const { shown, lanesOpen } = state;
   if (shown === null) return html``;
   const picture = otherPicture(state);
@@ -31,6 +32,7 @@ export function timeBar(state: State, bare: boolean, send: Send): TemplateResult
       <button type="button" class="way roomy" title=${frameWords.pictureHints[picture]} @click=${() => send({ want: 'picture', picture })}>${frameWords.pictures[picture]}</button>
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
         @click=${() => send({ want: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${frameWords.details}</span></button>
+      ${openInFull === null ? nothing : html`<button type="button" class="way" aria-label=${embeddedWords.openInFull} title=${embeddedWords.openInFull} @click=${openInFull}>${icon('full')}<span>${embeddedWords.openInFull}</span></button>`}
     </div>
   </section>`;
 }

@@ -1,8 +1,11 @@
-// Where links lead, and where the script of an embed is: beside this file, wherever it was loaded from.
+// Where links lead, and how an address names a moment.
+
+import { beside } from '../engine/beside';
+import type { Shown } from '../model/state';
 
 /** The page that opens a link: this one if it is the playground's own, else the one beside the script. */
 export function pageAddress(host: HTMLElement): string {
-  if (!host.hasAttribute('fragment')) return new URL('./', import.meta.url).href;
+  if (!host.hasAttribute('fragment')) return beside('./');
   const address = new URL(location.href);
   address.hash = '';
   // What the address says for the element's attributes, the link says better.
@@ -10,6 +13,8 @@ export function pageAddress(host: HTMLElement): string {
   return address.href;
 }
 
-export function scriptAddress(): string {
-  return new URL(/* @vite-ignore */ './highwater-playground.js', import.meta.url).href;
+/** The moment on screen as a value of `at`. */
+export function placeOf({ timeline, position, time }: Shown): string {
+  const caption = timeline.captions.find((caption) => caption.position === position);
+  return caption?.id ?? `${Math.floor(time) - timeline.begin.time}us`;
 }

@@ -4,9 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Store } from '../model/store';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { shareWords as words } from '../text/share';
-import { pageAddress, scriptAddress } from './address';
+import { pageAddress } from './address';
+import { checkbox } from './checkbox';
 import style from './dialog.css?inline';
-import { embedMarkup } from './embed';
+import { embedCode, folderOf } from './embed';
+import { type EmbedChoices, embedForm, rememberedChoices } from './embed_form';
 import { Subject } from './subject';
 
 const tabs = ['link', 'embed', 'story', 'picture', 'text', 'diagram'] as const;
@@ -14,7 +16,7 @@ type Tab = (typeof tabs)[number];
 
 interface Chosen {
   tab: Tab;
-  bare: boolean;
+  embed: EmbedChoices;
   dark: boolean;
   idle: boolean;
   /** µs of the run. */
@@ -32,7 +34,7 @@ export class ShareDialog {
   #store: Store | null = null;
   #subject: Subject | null = null;
   #link: string | null = null;
-  #chosen: Chosen = { tab: 'link', bare: true, dark: false, idle: false, from: 0, to: 0, said: '' };
+  #chosen: Chosen = { tab: 'link', embed: rememberedChoices(), dark: false, idle: false, from: 0, to: 0, said: '' };
   /** The markup and what it was made of: an interval is told once. */
   #content = { of: '', text: '' };
 
@@ -107,20 +109,21 @@ export class ShareDialog {
   }
 
   #missing(text: string): string | null {
-    const { tab } = this.#chosen;
-    if ((tab === 'link' || tab === 'embed') && this.#link === '') return words.tooLong;
+    const { tab, embed } = this.#chosen;
+    const needsLink = tab === 'link' || (tab === 'embed' && embed.format !== 'markdown');
+    if (needsLink && this.#link === '') return words.tooLong;
     return (tab === 'text' || tab === 'diagram') && text === '' ? words.nothing : null;
   }
 
   #text(): string {
-    const { tab, bare, dark, idle, from, to } = this.#chosen;
-    const of = JSON.stringify([tab, bare, dark, idle, from, to, this.#link]);
+    const { tab, embed, dark, idle, from, to } = this.#chosen;
+    const of = JSON.stringify([tab, embed, dark, idle, from, to, this.#link]);
     if (this.#content.of !== of) this.#content = { of, text: this.#made() };
     return this.#content.text;
   }
 
   #made(): string {
-    const { tab, bare, dark, idle, from, to } = this.#chosen;
+    const { tab, embed, dark, idle, from, to } = this.#chosen;
     const subject = this.#subject;
     if (subject === null) return '';
     const page = pageAddress(this.#host);
@@ -128,9 +131,13 @@ export class ShareDialog {
       case 'link':
         return this.#link ? page + this.#link : '';
       case 'embed':
-        if (!this.#link) return '';
-        return embedMarkup({
-          ...{ script: scriptAddress(), page, link: this.#link, bare },
+        if (this.#link === null) return '';
+        return embedCode(embed.format, {
+          ...embed,
+          folder: folderOf(embed.folder),
+          link: this.#link,
+          story: subject.story,
+          at: subject.at,
           picture: subject.picture('light'),
           words: subject.words,
         });
@@ -146,25 +153,25 @@ export class ShareDialog {
   }
 
   #preview(text: string): TemplateResult | typeof nothing {
-    const { tab, bare } = this.#chosen;
+    const { tab, embed } = this.#chosen;
     if (tab === 'picture') return html`<div class="share-preview">${picture(text)}</div>`;
     if (tab !== 'embed' || !this.#link) return nothing;
     return html`<div class="share-preview embed" role="group" aria-label=${words.preview}>
-      <highwater-playground link=${this.#link} controls=${bare ? 'minimal' : nothing}></highwater-playground>
+      <highwater-playground link=${this.#link} controls=${embed.bare ? 'minimal' : nothing}></highwater-playground>
     </div>`;
   }
 
   #choices(): TemplateResult | typeof nothing {
-    const { tab, bare, dark, idle } = this.#chosen;
+    const { tab, embed, dark, idle } = this.#chosen;
     switch (tab) {
       case 'embed':
-        return html`<div class="share-choices">${check(words.bare, bare, () => this.#choose({ bare: !bare }))}</div>`;
+        return embedForm(embed, (choices) => this.#choose({ embed: choices }));
       case 'picture':
-        return html`<div class="share-choices">${check(words.dark, dark, () => this.#choose({ dark: !dark }))}</div>`;
+        return html`<div class="share-choices">${checkbox(words.dark, dark, () => this.#choose({ dark: !dark }))}</div>`;
       case 'text':
         return html`<div class="share-choices">${this.#interval()}</div>`;
       case 'diagram':
-        return html`<div class="share-choices">${this.#interval()}${check(words.idle, idle, () => this.#choose({ idle: !idle }))}</div>`;
+        return html`<div class="share-choices">${this.#interval()}${checkbox(words.idle, idle, () => this.#choose({ idle: !idle }))}</div>`;
       default:
         return nothing;
     }
@@ -219,10 +226,6 @@ export class ShareDialog {
 
 function selectAll(event: Event): void {
   (event.target as HTMLTextAreaElement).select();
-}
-
-function check(name: string, is: boolean, toggle: () => void): TemplateResult {
-  return html`<label class="share-check"><input type="checkbox" .checked=${is} @change=${toggle} /> ${name}</label>`;
 }
 
 /** Parsed as the file will be: what is not well formed would show here. */

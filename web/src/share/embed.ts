@@ -1,32 +1,92 @@
-// The markup of an embed: the script, and the element with what stands in its place until it is looked at, in print, and
-// where there is no script: the picture of the moment, its words, and a link to play it.
+// The code of an embed, in the forms that pages are written in. Each has the picture of the moment as its fallback.
 
 import { shareWords } from '../text/share';
-import { escaped, plain } from './picture/markup';
+import { escaped } from './picture/markup';
+
+export const embedFormats = ['html', 'mdx', 'markdown', 'iframe'] as const;
+export type EmbedFormat = (typeof embedFormats)[number];
 
 export interface Embed {
-  /** Address of the script. */
-  script: string;
+  /** Where the site serves the package's files; it ends with a slash. */
+  folder: string;
+  /** False where the site loads the script in every page already. */
+  withScript: boolean;
+  bare: boolean;
   /** The fragment that leads to the moment. */
   link: string;
-  /** The page that opens it. */
-  page: string;
-  bare: boolean;
+  /** The run as story text, and the moment in it. */
+  story: string;
+  at: string;
+  /** An SVG of the moment, and a sentence or two about it. */
   picture: string;
-  /** Beside the picture: what is so at this moment, a sentence or two. */
   words: string;
 }
 
-export function embedMarkup({ script, link, page, bare, picture, words }: Embed): string {
+export function embedCode(format: EmbedFormat, embed: Embed): string {
+  const { folder, withScript, bare, link, story, at, picture, words } = embed;
   const controls = bare ? ' controls="minimal"' : '';
-  // As wide as the text it stands in. By an attribute: a strict content security policy takes no style from a page.
-  const shrinking = picture.replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role');
-  return [
-    `<script type="module" src="${escaped(script)}"></script>`,
-    `<highwater-playground link="${escaped(link)}"${controls}>`,
-    shrinking,
-    `<p>${escaped(plain(words))} <a href="${escaped(page + link)}">${escaped(shareWords.playIt)}</a></p>`,
-    '</highwater-playground>',
-    '',
-  ].join('\n');
+  const element = `<highwater-playground link="${escaped(link)}"${controls}>`;
+  // React runs a script that it renders only if the script is `async`.
+  const script = withScript
+    ? [`<script type="module" async src="${escaped(folder)}highwater-playground.js"></script>`, '']
+    : [];
+  const image = `<img alt="${inert(words)}" src="${dataUrl(picture)}" />`;
+  const lines = {
+    // The div makes it a block for Markdown converters that do not know the tag.
+    html: [
+      ...script,
+      '<div>',
+      element,
+      // As wide as the text around it. By an attribute, because a strict content security policy refuses inline style.
+      withoutBraces(picture).replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role'),
+      `<p>${inert(words)} <a href="${escaped(`${folder}index.html${link}`)}">${shareWords.playIt}</a></p>`,
+      '</highwater-playground>',
+      '</div>',
+    ],
+    mdx: [...script, element, `  ${image}`, '</highwater-playground>'],
+    // Jekyll reads Markdown inside a tag only with `markdown="1"`.
+    markdown: [
+      ...script,
+      [
+        `<highwater-playground at="${inert(at)}"${controls} markdown="1">`,
+        fenced(story),
+        image,
+        '</highwater-playground>',
+      ].join('\n\n'),
+    ],
+    iframe: [
+      `<iframe src="${escaped(`${folder}index.html${bare ? '?controls=minimal' : ''}${link}`)}" title="${inert(words)}" width="100%" height="640" loading="lazy"></iframe>`,
+      `<noscript>${image}</noscript>`,
+    ],
+  };
+  return `${lines[format].join('\n')}\n`;
+}
+
+/** The folder that somebody means by what they typed or pasted, which may be the address of a file in it. */
+export function folderOf(typed: string): string {
+  const address = typed.replace(/^[\s"'“‘]+|[\s"'”’]+$/g, '').replaceAll('\\', '/');
+  const folder = address.replace(/[?#].*/, '').replace(/[^/]*\.(js|html)$/i, '');
+  const withScheme = /^[\w-]+(\.[\w-]+)*\.[a-z]{2,}(\/|$)/i.test(folder) ? `https://${folder}` : folder;
+  return withScheme.endsWith('/') ? withScheme : `${withScheme || '.'}/`;
+}
+
+function fenced(story: string): string {
+  let fence = '```';
+  while (story.includes(fence)) fence += '`';
+  return `${fence}highwater\n${story.trim()}\n${fence}`;
+}
+
+function inert(text: string): string {
+  return withoutBraces(escaped(text));
+}
+
+/** Braces begin an expression in MDX and in the templates of Jekyll and Hugo. */
+function withoutBraces(markup: string): string {
+  return markup.replaceAll('{', '&#123;');
+}
+
+/** Base64 has no character that Markdown or a template would read. */
+function dataUrl(svg: string): string {
+  const bytes = Array.from(new TextEncoder().encode(svg), (byte) => String.fromCharCode(byte));
+  return `data:image/svg+xml;base64,${btoa(bytes.join(''))}`;
 }

@@ -8,6 +8,7 @@ import { frameOf } from '../scene/frame';
 import { happenedSentence } from '../text/happened';
 import { storyTitle } from '../text/page';
 import { shareWords } from '../text/share';
+import { placeOf } from './address';
 import { textOf } from './as_text';
 import { type Interval, intervalOf } from './interval';
 import { makeLink } from './make';
@@ -48,6 +49,10 @@ export class Subject {
   static of(store: Store): Subject | null {
     const { state } = store;
     return state.shown === null ? null : new Subject(store, state, state.shown);
+  }
+
+  get at(): string {
+    return placeOf(this.#shown);
   }
 
   picture(theme: Theme): string {

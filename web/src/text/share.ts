@@ -93,8 +93,7 @@ export const shareWords = {
   },
   about: {
     link: 'Opens this story at this moment, with everything you did in it. It holds the story and your acts, not what came of them: whoever opens it plays the run again. Nothing is stored anywhere but in the link.',
-    embed:
-      'For any page of a documentation or a blog. Where there is no script, in print, and until somebody looks at it, the picture and the sentence stand there; then the playground opens at this moment.',
+    embed: 'Plays from this moment in your own page. Until it has loaded, readers see its picture.',
     story:
       'The whole run as a story: the lines that happened and what you did. It can be edited, kept in a file, and played by the command line.',
     picture: 'This moment as an SVG that needs nothing beside it.',
@@ -130,7 +129,6 @@ export const shareWords = {
         .replace(/^-|-$/g, '') || 'highwater'
     }.svg`,
   preview: 'What it looks like',
-  bare: 'With the time bar only',
   dark: 'On dark paper',
   from: 'From',
   to: 'To',
@@ -147,4 +145,16 @@ export const shareWords = {
   nothing: 'Nothing happened between these times.',
   ownStory: 'A story of my own',
   length: (letters: number) => `${letters} letters`,
+} as const;
+
+export const embedFormWords = {
+  format: 'Format',
+  formats: { html: 'HTML', mdx: 'MDX', markdown: 'Markdown fence', iframe: 'iframe' },
+  folder: 'Where does your site serve the files?',
+  copyFiles: 'To put them into a site: npx highwater-playground copy FOLDER',
+  otherOrigin:
+    'A page on another site can load them only if this server allows it (CORS). An iframe needs no such permission.',
+  onlyLocal: 'This address works only on your computer. Your readers need one on your site, such as /highwater/.',
+  bare: 'With the time bar only',
+  withScript: 'With the script tag',
 } as const;

@@ -234,7 +234,7 @@ test('a story can be written into the element', async () => {
   await page.close();
 });
 
-test('a broken story shows where and what is wrong, and the way to another one', async () => {
+test('a broken story shows where and what is wrong, and plays once it is mended', async () => {
   const { page, problems } = await openEmbed(
     site,
     `<highwater-playground><script type="text/x-highwater">
@@ -245,7 +245,10 @@ test('a broken story shows where and what is wrong, and the way to another one',
   const alert = page.getByRole('alert');
   await alert.waitFor();
   assert.match(await alert.textContent(), /line 2, column \d+: .*b9/);
-  await page.getByRole('button', { name: 'Play the first story' }).click();
+  assert.equal(await page.getByRole('button').count(), 0, 'no other story is offered in its place');
+  await page.locator('highwater-playground script').evaluate((script) => {
+    script.textContent = script.textContent.replace('b9', 'b1');
+  });
   await shown(page);
   assert.deepEqual(problems, []);
   await page.close();

@@ -1,9 +1,9 @@
 // What the package says of the element is what the element is: its types, its manifest and its README agree with the code.
 
 import { beforeAll, describe, expect, it, vi } from 'vitest';
+import readme from '../../../docs/embedding.md?raw';
 import * as manifestFile from '../../package/custom-elements.json';
 import type { HighwaterTrouble, HighwaterPlayground as Published } from '../../package/highwater-playground';
-import readme from '../../package/README.md?raw';
 import type { HighwaterPlayground as Actual } from '../../src/element/highwater_playground';
 import type { Trouble } from '../../src/text/trouble';
 import { tokens } from '../../src/tokens/tokens';

@@ -6,7 +6,7 @@ import { nothingSeen } from '../../src/engine/sight';
 import type { MessageView, Travelled } from '../../src/engine/view';
 import { Run } from '../../src/model/run';
 import { textOf } from '../../src/share/as_text';
-import { embedMarkup } from '../../src/share/embed';
+import { embedCode } from '../../src/share/embed';
 import { type Interval, intervalOf } from '../../src/share/interval';
 import { mermaid } from '../../src/share/mermaid';
 import { oneOfTwo } from '../fixtures/boards';
@@ -145,18 +145,20 @@ describe('hostile words', () => {
   });
 
   it.each(hostile)('%j stays text in the markup of an embed', (words) => {
-    const markup = embedMarkup({
-      ...{
-        script: 'https://example.org/highwater-playground.js',
-        page: 'https://example.org/',
-        link: '#v1.abc',
-        bare: true,
-      },
-      ...{ picture: '<svg width="9" height="9" role="img"/>', words },
+    const markup = embedCode('html', {
+      folder: 'https://example.org/',
+      withScript: true,
+      bare: true,
+      link: '#v1.abc',
+      story: '',
+      at: '0us',
+      picture: '<svg width="9" height="9" role="img"/>',
+      words,
     });
     expect(markup.match(/<[a-z/][^\s>]*/g)).toEqual([
       '<script',
       '</script',
+      '<div',
       '<highwater-playground',
       '<svg',
       '<p',
@@ -164,6 +166,7 @@ describe('hostile words', () => {
       '</a',
       '</p',
       '</highwater-playground',
+      '</div',
     ]);
   });
 });

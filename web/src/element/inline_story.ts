@@ -1,0 +1,104 @@
+// Reads the story that is written inside the element: a script, or whatever a site generator made of a Markdown fence.
+// Generators agree on little but `<pre>`, and several drop the name of a language they do not know, so this goes by structure.
+
+/** What a DOM node has in common with a node of the HTML parser that `check` uses. */
+export interface MarkupNode {
+  readonly nodeType: number;
+  readonly nodeValue?: string | null;
+  readonly tagName?: string;
+  readonly attributes?: Iterable<{ name: string; value: string }>;
+  readonly childNodes?: Iterable<this>;
+}
+
+const TEXT_NODE = 3;
+const LINE_TAGS = ['div', 'li', 'p', 'tr'];
+const NOT_CODE_TAGS = ['button', 'style', 'svg'];
+/** A fence that the generator passed through as text. */
+const UNCONVERTED_FENCE = /^[ \t]*(```+|~~~+) *highwater\b.*\n([\s\S]*?)^[ \t]*\1/im;
+
+/** The story, without its common indentation, and the node that holds it. Null if the element holds no story. */
+export function inlineStory<Node extends MarkupNode>(host: Node): { text: string; node: Node } | null {
+  const all = descendants(host);
+  const marked = all.find(isStoryScript) ?? all.find(isMarkedAsStory);
+  if (marked !== undefined) return firstCodeBlock([marked, ...descendants(marked)]) ?? read(marked);
+  const fenced = UNCONVERTED_FENCE.exec(plainText(host))?.[2];
+  if (fenced !== undefined) return { text: unindented(fenced), node: host };
+  // Beside the name of a shipped story, other code is fallback content, such as a diagram in text.
+  return attribute(host, 'story') ? null : firstCodeBlock(all);
+}
+
+/** Without the blank lines around it, so that line numbers count what its author wrote. */
+export function unindented(text: string): string {
+  const lines = text
+    .replace(/^\s*\n/, '')
+    .trimEnd()
+    .split(/\r?\n/);
+  const indents = lines.map((line) => line.search(/\S/)).filter((indent) => indent >= 0);
+  const common = indents.reduce((least, indent) => Math.min(least, indent), text.length);
+  return lines.map((line) => line.slice(common)).join('\n');
+}
+
+/** Line numbers may have a `<pre>` of their own before the code; it reads as empty. */
+function firstCodeBlock<Node extends MarkupNode>(nodes: Node[]) {
+  const blocks = nodes.filter((node) => tag(node) === 'pre').map(read);
+  return blocks.find(({ text }) => text !== '') ?? blocks[0] ?? null;
+}
+
+function read<Node extends MarkupNode>(node: Node) {
+  // reveal.js repeats the `<code>` for each step of its line highlighting.
+  const code = children(node).find((child) => tag(child) === 'code');
+  return { text: unindented(codeText(code ?? node)), node };
+}
+
+/** A line ends at a newline, at a `<br>`, or with its block. Line numbers and copy buttons are left out. */
+function codeText(block: MarkupNode): string {
+  const parts: string[] = [];
+  const atLineStart = () => parts.at(-1)?.endsWith('\n') ?? true;
+  // No line of a story begins with a number.
+  const isLineNumber = (node: MarkupNode) => atLineStart() && /^\s*\d[\d\s]*$/.test(plainText(node));
+  const visit = (node: MarkupNode): void => {
+    if (node.nodeType === TEXT_NODE && node.nodeValue) parts.push(node.nodeValue);
+    else if (tag(node) === 'br') parts.push('\n');
+    else if (!NOT_CODE_TAGS.includes(tag(node)) && !isLineNumber(node)) {
+      children(node).forEach(visit);
+      if (LINE_TAGS.includes(tag(node)) && !atLineStart()) parts.push('\n');
+    }
+  };
+  visit(block);
+  return parts.join('');
+}
+
+function isStoryScript(node: MarkupNode): boolean {
+  if (tag(node) !== 'script') return false;
+  const type = attribute(node, 'type').trim().toLowerCase();
+  // The instant navigation of Material for MkDocs replaces scripts by copies without a type.
+  return type === 'text/x-highwater' || (type === '' && /^[ \t]*cluster +\w/im.test(plainText(node)));
+}
+
+function isMarkedAsStory(node: MarkupNode): boolean {
+  const names = ['class', 'data-language', 'data-lang'].flatMap((name) =>
+    attribute(node, name).toLowerCase().split(/\s+/),
+  );
+  if (names.includes('language-highwater') || names.includes('highlight-highwater')) return true;
+  return ['pre', 'code'].includes(tag(node)) && names.includes('highwater');
+}
+
+function tag(node: MarkupNode): string {
+  return node.tagName?.toLowerCase() ?? '';
+}
+
+function attribute(node: MarkupNode, wanted: string): string {
+  return [...(node.attributes ?? [])].find(({ name }) => name === wanted)?.value ?? '';
+}
+
+function children<Node extends MarkupNode>(node: Node): Node[] {
+  return [...(node.childNodes ?? [])];
+}
+
+function descendants<Node extends MarkupNode>(node: Node): Node[] {
+  return children(node).flatMap((child) => [child, ...descendants(child)]);
+}
+
+function plainText(node: MarkupNode): string {
+  return node.nodeType === TEXT_NODE ? (node.nodeValue ?? '') : children(node).map(plainText).join('');
+}

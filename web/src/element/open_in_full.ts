@@ -1,0 +1,34 @@
+// "Open in full": from an embed to the playground's own page, at the same moment.
+
+import { hasPageBeside } from '../engine/beside';
+import type { Store } from '../model/store';
+import { pageAddress, placeOf } from '../share/address';
+
+export function canOpenInFull(host: HTMLElement): boolean {
+  if (host.hasAttribute('fragment')) return host.hasAttribute('controls') || window !== window.top;
+  return hasPageBeside || (document.fullscreenEnabled && document.fullscreenElement !== host);
+}
+
+/** Where there is no such page, or no link to this run, the element fills the screen instead. */
+export async function openInFull(host: HTMLElement, store: Store): Promise<void> {
+  store.send({ want: 'pause' });
+  const address = hasPageBeside || host.hasAttribute('fragment') ? await addressOf(host, store) : null;
+  if (address !== null) window.open(address, '_blank', 'noopener');
+  else if (document.fullscreenEnabled) await host.requestFullscreen();
+}
+
+async function addressOf(host: HTMLElement, store: Store): Promise<string | null> {
+  const address = new URL(pageAddress(host));
+  const { story, shown } = store.state;
+  // Only the engine can make a link. Without it, the run is a shipped story as recorded, which its name identifies.
+  if (store.digest === null) {
+    if (story?.name && shown !== null) {
+      address.searchParams.set('story', story.name);
+      address.searchParams.set('at', placeOf(shown));
+    }
+    return address.href;
+  }
+  const share = await import('../share/make').catch(() => null);
+  const link = await share?.makeLink(store);
+  return link ? address.href + link : null;
+}

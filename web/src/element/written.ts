@@ -1,0 +1,53 @@
+// The story that the page's writer chose: by `src`, by the element's content, or by `story`, in that order.
+
+import type { Wanted } from '../model/opening';
+import { inlineStory } from './inline_story';
+import { fetchStory } from './story_file';
+
+export class Written {
+  readonly #host: HTMLElement;
+  readonly #observer: MutationObserver;
+  #text: string | undefined;
+
+  /** `changed` is called when the content is another story: frameworks reuse an element from one page to the next. */
+  constructor(host: HTMLElement, changed: () => void) {
+    this.#host = host;
+    reclaimContent(host);
+    this.#text = inlineStory<Node>(host)?.text;
+    this.#observer = new MutationObserver(() => {
+      const text = inlineStory<Node>(host)?.text;
+      // Highlighters and theme switches rebuild the code without changing it.
+      if (text === this.#text) return;
+      this.#text = text;
+      changed();
+    });
+    this.#observer.observe(host, { childList: true, characterData: true, subtree: true });
+  }
+
+  async story(): Promise<Wanted | { problem: string }> {
+    const src = this.#host.getAttribute('src');
+    if (src) return fetchStory(src);
+    const own = inlineStory<Node>(this.#host);
+    if (own !== null) return { text: own.text };
+    const name = this.#host.getAttribute('story');
+    return name ? { name } : null;
+  }
+
+  end(): void {
+    this.#observer.disconnect();
+  }
+}
+
+/**
+ * Some Markdown converters take an unknown tag for inline text and write `<p><highwater-playground></p> code
+ * <p></highwater-playground></p>`. Browsers close the element with the first paragraph, which leaves the code outside it and an
+ * empty paragraph after the code. This moves the code back in, with the picture that may follow it.
+ */
+function reclaimContent(host: HTMLElement): void {
+  if (!host.matches('p > :last-child:not([story], [link], [src])') || host.innerHTML.trim() !== '') return;
+  const code = host.parentElement?.nextElementSibling;
+  if (!code?.matches(':is(pre, script, :has(pre)):not(highwater-playground, :has(highwater-playground))')) return;
+  const next = code.nextElementSibling;
+  const content = next?.querySelector('img') ? [code, next] : [code];
+  if (content.at(-1)?.nextElementSibling?.matches('p:empty')) host.append(...content);
+}

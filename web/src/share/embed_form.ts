@@ -1,0 +1,68 @@
+// The choices of Share → Embed. The browser remembers them, because a writer embeds into the same site again and again.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { beside, hasPageBeside, isLocal } from '../engine/beside';
+import { embedFormWords as words } from '../text/share';
+import { checkbox } from './checkbox';
+import { type EmbedFormat, embedFormats, folderOf } from './embed';
+
+export interface EmbedChoices {
+  format: EmbedFormat;
+  /** As typed. */
+  folder: string;
+  withScript: boolean;
+  bare: boolean;
+}
+
+const KEY = 'highwater-embed';
+
+export function rememberedChoices(): EmbedChoices {
+  const { format, folder, withScript, bare } = stored();
+  // An address on the writer's own computer would work for no reader.
+  const usualFolder = hasPageBeside && !isLocal(beside('./')) ? beside('./') : '/highwater/';
+  return {
+    format: embedFormats.find((known) => known === format) ?? 'html',
+    folder: typeof folder === 'string' ? folder : usualFolder,
+    withScript: withScript !== false,
+    bare: bare !== false,
+  };
+}
+
+function stored(): Record<string, unknown> {
+  try {
+    return JSON.parse(localStorage.getItem(KEY) ?? '{}') ?? {};
+  } catch {
+    return {};
+  }
+}
+
+export function embedForm(choices: EmbedChoices, changed: (choices: EmbedChoices) => void): TemplateResult {
+  const { format, folder, withScript, bare } = choices;
+  const choose = (change: Partial<EmbedChoices>) => {
+    changed({ ...choices, ...change });
+    try {
+      localStorage.setItem(KEY, JSON.stringify({ ...stored(), ...change }));
+    } catch {
+      // Sandboxed frames have no storage. The choice then lasts as long as the page.
+    }
+  };
+  return html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>
+      ${embedFormats.map(
+        (one) => html`<label class="share-check">
+          <input type="radio" name="format" .checked=${one === format} @change=${() => choose({ format: one })} /> ${words.formats[one]}</label>`,
+      )}
+    </div>
+    <label class="share-folder">${words.folder}
+      <input type="text" spellcheck="false" autocapitalize="off" aria-describedby="folder-hint" .value=${folder}
+        @input=${(event: Event) => choose({ folder: (event.target as HTMLInputElement).value })} /></label>
+    <p class="share-about" id="folder-hint">${hint(folderOf(folder), format)}</p>
+    <div class="share-choices">
+      ${checkbox(words.bare, bare, () => choose({ bare: !bare }))}
+      ${format === 'iframe' ? nothing : checkbox(words.withScript, withScript, () => choose({ withScript: !withScript }))}
+    </div>`;
+}
+
+function hint(folder: string, format: EmbedFormat): string {
+  if (isLocal(folder)) return words.onlyLocal;
+  return folder.includes('//') && format !== 'iframe' ? words.otherOrigin : words.copyFiles;
+}
