@@ -2,8 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { gunzipSync } from 'node:zlib';
 import { defineConfig } from 'vite';
 import { reels } from '../tools/reels/reels.mjs';
+import { galleryFiles } from './gallery/files.ts';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
 
@@ -44,7 +46,10 @@ function filesBesideTheScript() {
       for (const [fileName, from] of Object.entries(beside)) {
         this.emitFile({ type: 'asset', fileName, source: readFileSync(`${top}${from}`) });
       }
-      for (const [file, source] of await reels(`${top}web/engine/`)) {
+      const stories = new Map(await reels(`${top}web/engine/`));
+      const gallery = galleryFiles(JSON.parse(gunzipSync(stories.get('all.stories'))));
+      for (const [fileName, source] of Object.entries(gallery)) this.emitFile({ type: 'asset', fileName, source });
+      for (const [file, source] of stories) {
         this.emitFile({ type: 'asset', fileName: `stories/${file}`, source });
       }
     },

@@ -1,0 +1,47 @@
+// Makes the gallery when the page is built: static HTML with one element for each shipped story.
+
+import { readFileSync } from 'node:fs';
+import type { ListedStory } from '../src/engine/story_card';
+import { escaped } from '../src/share/picture/markup.ts';
+import { tokens } from '../src/tokens/tokens.ts';
+
+/** File names and their texts. */
+export function galleryFiles(stories: ListedStory[]): Record<string, string> {
+  const read = (file: string) => readFileSync(new URL(file, import.meta.url), 'utf8');
+  const groupOf = ({ group }: ListedStory) => group ?? 'More stories';
+  const groups = [...new Set(stories.map(groupOf))].map((group) => ({
+    id: group.toLowerCase().replace(/\W+/g, '-'),
+    heading: escaped(group),
+    entries: stories.filter((story) => groupOf(story) === group).map(entry),
+  }));
+  const parts: Record<string, string[]> = {
+    script: [copyable('<script type="module" src="/highwater/highwater-playground.js"></script>')],
+    groups: groups.map(({ id, heading }) => `<a href="#${id}">${heading}</a>`),
+    stories: groups.flatMap(({ id, heading, entries }) => [`<h2 id="${id}">${heading}</h2>`, ...entries]),
+  };
+  return {
+    'gallery.html': read('gallery.html').replace(/<!-- (\w+) -->/g, (_, part) => parts[part]?.join('\n') ?? ''),
+    'gallery.css':
+      tokens.replace(/:host(\(.*?\))?/g, (_, filter) => (filter ? `:root:is${filter}` : ':root')) + read('gallery.css'),
+    'gallery.js': read('gallery.js'),
+  };
+}
+
+/** The code that is offered for copying is the code that plays beside it. */
+function entry({ name, title, question = title, summary, minutes, picture = '' }: ListedStory): string {
+  const fallback = summary.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  const code = `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n</highwater-playground>`;
+  return `<article id="${name}">
+<div>
+<h3><a href="#${name}">${escaped(question)}</a></h3>
+<p>${escaped(title)}${minutes === undefined ? '' : ` · ${minutes} min`}<br><code>${name}</code></p>
+${picture}
+${copyable(code)}
+</div>
+${code}
+</article>`;
+}
+
+function copyable(code: string): string {
+  return `<div class="code"><pre>${code.split('\n').map(escaped).join('\n')}</pre><button type="button" aria-live="polite">Copy code</button></div>`;
+}
