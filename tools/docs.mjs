@@ -1,18 +1,16 @@
-// `npm run test:docs` packs the element and tries the package in MkDocs, Sphinx, VitePress, mdBook and plain pages. It is not
-// part of `npm test` because the tools have to be installed first, once, into a cache folder outside of the repository.
+// `npm run test:docs` tries the packed element in site generators, bundlers and the type checkers of frameworks. It is not part
+// of `npm test`, because those have to be installed first. `npm run test:docs -- hugo quarto` runs the tests with these names.
 
 import { build } from './build.mjs';
 import { run, Stop, script } from './command.mjs';
-import { packElement } from './package.mjs';
 import { setup } from './setup.mjs';
 
-await script(async () => {
+await script(() => {
   setup({ tests: true });
-  const { install } = await import('../web/test/docs/tools.mjs');
-  install();
   build();
-  const packed = packElement();
-  const tests = ['--test', '--test-reporter=spec', 'web/test/docs/docs.test.mjs'];
-  if (!run(process.execPath, tests, { HIGHWATER_PACKED: packed }))
+  const names = process.argv.slice(2).map((name) => `--test-name-pattern=${name}`);
+  const files = ['generators', 'frameworks'].map((name) => `web/test/docs/${name}.test.mjs`);
+  if (!run(process.execPath, ['--test', '--test-reporter=spec', '--test-concurrency=1', ...names, ...files])) {
     throw new Stop('The package does not work in every tool.');
+  }
 });

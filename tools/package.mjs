@@ -1,6 +1,7 @@
+// @ts-check
 // `npm run package` makes the npm package of the element in dist-package and packs it. Nothing is published.
 
-import { copyFileSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { build } from './build.mjs';
@@ -9,34 +10,55 @@ import { setup } from './setup.mjs';
 
 const folder = join(root, 'dist-package');
 
-/** From what was built last. Gives the packed file. */
-export function packElement() {
+/** The repository's manifest, which serves installs from git, without its development parts and with paths from the package. */
+const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8').replaceAll('dist-package/', ''));
+for (const key of ['private', 'engines', 'files', 'scripts', 'dependencies', 'devDependencies']) delete manifest[key];
+
+export const packedName = `${manifest.name}-${manifest.version}.tgz`;
+
+/** Fills dist-package from the last build. Everything in dist goes in, so whatever the page loads or links to is there. */
+export function assemblePackage() {
   rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder);
-  cpSync(join(root, 'dist'), folder, { recursive: true });
-  for (const file of readdirSync(join(root, 'web/package'))) {
-    copyFileSync(join(root, 'web/package', file), join(folder, file));
+  const sources = {
+    dist: '.',
+    'web/package': '.',
+    LICENSE: 'LICENSE',
+    'docs/embedding.md': 'README.md',
+    'docs/stories.md': 'stories.md',
+  };
+  for (const [from, to] of Object.entries(sources)) cpSync(join(root, from), join(folder, to), { recursive: true });
+  writeFileSync(join(folder, 'package.json'), `${JSON.stringify(manifest, null, 2)}\n`);
+  for (const config of ['web/one_file.config.mjs', 'web/cli.config.mjs']) {
+    must(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--config', config, '--logLevel', 'warn']);
   }
-  copyFileSync(join(root, 'LICENSE'), join(folder, 'LICENSE'));
-  const { version, license } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-  const { name, ...rest } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-  writeFileSync(join(folder, 'package.json'), `${JSON.stringify({ name, version, license, ...rest }, null, 2)}\n`);
-  must(process.execPath, [
-    ...['node_modules/vite/bin/vite.js', 'build'],
-    ...['--config', 'web/one_file.config.mjs', '--logLevel', 'warn'],
-  ]);
-  const packed = output('npm', ['pack', './dist-package', '--pack-destination', folder, '--json']);
-  if (packed === undefined) throw new Stop('npm pack failed.');
-  const [{ filename, size, unpackedSize, entryCount }] = JSON.parse(packed);
-  const mb = (bytes) => `${(bytes / 1e6).toFixed(2)} MB`;
-  console.log(`${filename}: ${entryCount} files, ${mb(size)} packed, ${mb(unpackedSize)} unpacked`);
-  return join(folder, filename);
+  chmodSync(join(folder, manifest.bin[manifest.name]), 0o755);
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+/** Returns the path of the packed file. */
+export function packElement() {
+  assemblePackage();
+  const packed = output('npm', ['pack', './dist-package', '--pack-destination', folder, '--json']);
+  if (packed === undefined) throw new Stop('npm pack failed.');
+  const [{ size, unpackedSize, entryCount }] = JSON.parse(packed);
+  /** @param {number} bytes */
+  const mb = (bytes) => `${(bytes / 1e6).toFixed(2)} MB`;
+  console.log(`${packedName}: ${entryCount} files, ${mb(size)} packed, ${mb(unpackedSize)} unpacked`);
+  return join(folder, packedName);
+}
+
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
     setup();
     build();
-    packElement();
+    const packed = packElement();
+    console.log(`
+The package is ${packed}
+It needs no Rust. In the folder of your site:
+
+  npm install "${packed}"
+  npx highwater-playground copy static/highwater
+  npx highwater-playground check "docs/**/*.md"
+
+docs/embedding.md has the folder and the script tag for each site generator.`);
   });
 }

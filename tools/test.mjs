@@ -29,6 +29,8 @@ const steps = [
   { part: 'wasm', name: 'The shipped engine in Node', command: nodeTests('web/test/engine'), built: true },
   { part: 'web', name: 'Web format and lint', command: 'biome check --error-on-warnings', quick: true },
   { part: 'web', name: 'Web types', command: 'tsc --project web', quick: true, built: true },
+  { part: 'web', name: 'Package types', command: 'tsc --project web/cli', quick: true, built: true },
+  { part: 'web', name: 'The installed package', command: nodeTests('web/test/package'), built: true },
   { part: 'web', name: 'Web unit tests', command: 'vitest run --config web/vite.config.mjs', built: true },
   { part: 'browser', name: 'The built page in Chromium', command: nodeTests('web/test/browser'), built: true },
   { part: 'repo', name: 'Rooms use only rooms before them', command: 'node tools/checks/rooms.mjs', quick: true },

@@ -1,98 +1,57 @@
-// Small sites, each built by one documentation tool around the packed element, and a server that serves one of them.
+// @ts-check
+// Builds one generator's test site. A site is kept, and built again only when its sources change.
 
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { extname, join } from 'node:path';
-import { must, programs, vitepressModules } from './tools.mjs';
+import { join } from 'node:path';
+import { pagesOf, story } from './pages.mjs';
+import { install, shell, unlessDone } from './tools.mjs';
 
-const here = import.meta.dirname ?? new URL('.', import.meta.url).pathname;
+const sites = join(import.meta.dirname, 'sites');
 
 /**
- * By tool: where its static files are, and how it builds. Gives the folder of the built site. `second` is how the second
- * page is called there.
+ * The names and texts of a site's configuration files.
+ * @param {string} name
  */
-export const tools = {
-  'plain HTML': { source: 'html', files: '.', second: 'second.html', build: (folder) => folder },
-  MkDocs: {
-    source: 'mkdocs',
-    files: 'docs',
-    second: 'second/',
-    build(folder) {
-      // The theme's announcement of another product is not ours to check.
-      must(programs.mkdocs, ['build', '--strict', '--quiet'], folder, { NO_MKDOCS_2_WARNING: 'true' });
-      return join(folder, 'site');
-    },
-  },
-  Sphinx: {
-    source: 'sphinx',
-    files: '_static',
-    second: 'second.html',
-    build(folder) {
-      must(programs.sphinx, ['-q', '-W', '.', '_site'], folder);
-      return join(folder, '_site');
-    },
-  },
-  VitePress: {
-    source: 'vitepress',
-    files: 'public',
-    second: 'second.html',
-    build(folder) {
-      symlinkSync(vitepressModules, join(folder, 'node_modules'));
-      must(programs.vitepress, ['build'], folder);
-      return join(folder, '.vitepress/dist');
-    },
-  },
-  mdBook: {
-    source: 'mdbook',
-    files: 'src',
-    second: 'second.html',
-    build(folder) {
-      must(programs.mdbook, ['build'], folder);
-      return join(folder, 'book');
-    },
-  },
-};
-
-/** Builds a site with the packed element in its static files. */
-export function buildSite(tool, packed) {
-  const { source, files, build } = tools[tool];
-  const folder = mkdtempSync(join(tmpdir(), 'highwater-docs-'));
-  cpSync(join(here, source), folder, { recursive: true });
-  const place = join(folder, files);
-  mkdirSync(place, { recursive: true });
-  must('tar', ['-xzf', packed, '-C', place], folder);
-  cpSync(join(place, 'package'), join(place, 'highwater'), { recursive: true });
-  rmSync(join(place, 'package'), { recursive: true });
-  return { folder: build(folder), remove: () => rmSync(folder, { recursive: true, force: true }) };
+export function configurationOf(name) {
+  return readdirSync(join(sites, name), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => `${entry.name}\n${readFileSync(join(entry.parentPath, entry.name), 'utf8')}`)
+    .join('\n');
 }
 
-const types = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript',
-  '.mjs': 'text/javascript',
-  '.css': 'text/css',
-  '.json': 'application/json',
-  '.svg': 'image/svg+xml',
-  '.xml': 'application/xml',
-  '.wasm': 'application/wasm',
-};
+/**
+ * Returns the folders of the site's pages and of its output.
+ * @param {string} name
+ * @param {import('./generators.mjs').Generator} generator
+ * @param {{ files: string, pasted: string }} input The folder that `copy` wrote, and code from Share → Embed.
+ */
+export function buildSite(name, generator, { files, pasted }) {
+  const tool = install(generator.tool);
+  // Node looks for packages in the folders above a site. Quarto ignores resources below a hidden folder such as the cache.
+  const needsPackages = existsSync(join(tool, 'package.json'));
+  const site = needsPackages ? join(tool, `site-${name}`) : join(tmpdir(), `highwater-site-${name}`);
+  const pages = pagesOf(generator, pasted);
+  const input = [readFileSync(`${tool}.installed`, 'utf8'), generator.build, configurationOf(name), pages];
 
-/** Serves a folder on loopback. */
-export async function serve(folder, { port = 0, headers = {}, wasm = types['.wasm'] } = {}) {
-  const server = createServer((request, answer) => {
-    const path = decodeURIComponent(new URL(request.url, 'http://localhost').pathname);
-    const candidates = [path, `${path}/index.html`, `${path}.html`].map((one) => join(folder, one));
-    const file = candidates.find((one) => statSync(one, { throwIfNoEntry: false })?.isFile());
-    if (file === undefined) {
-      // Browsers ask for a picture of the site that most sites do not have.
-      answer.writeHead(path === '/favicon.ico' ? 204 : 404).end();
-      return;
-    }
-    const type = { ...types, '.wasm': wasm }[extname(file)] ?? 'application/octet-stream';
-    answer.writeHead(200, { 'content-type': type, ...headers });
-    answer.end(readFileSync(file));
+  /** @type {(folder: string, file: string, text: string) => void} */
+  const write = (folder, file, text) => {
+    mkdirSync(join(site, folder), { recursive: true });
+    writeFileSync(join(site, folder, file), text);
+  };
+  const served = join(site, generator.output, generator.served ?? 'highwater');
+  unlessDone(join(site, '.built-from'), JSON.stringify(input), () => {
+    rmSync(site, { recursive: true, force: true });
+    cpSync(join(sites, name), site, { recursive: true });
+    cpSync(files, join(site, generator.assets, 'highwater'), { recursive: true });
+    for (const [file, text] of Object.entries(pages)) write(generator.pages, file, text);
+    write(generator.stories ?? generator.pages, 'payments.story', story);
+    if (needsPackages) cpSync(join(tool, 'package.json'), join(site, 'package.json'));
+    shell(generator.build, site, generator.tool);
+    // The generator has to publish every file unchanged. Only then may a later run replace them in its output.
+    shell(`diff -rq "${files}" "${served}"`, site);
   });
-  await new Promise((resolve) => server.listen(port, '127.0.0.1', resolve));
-  return { address: `http://127.0.0.1:${server.address().port}/`, close: () => server.close() };
+  rmSync(served, { recursive: true });
+  cpSync(files, served, { recursive: true });
+  return { pages: join(site, generator.pages), output: join(site, generator.output) };
 }

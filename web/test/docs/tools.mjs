@@ -1,78 +1,70 @@
-// The documentation tools that the test builds sites with, installed once into a cache folder outside of the repository.
+// @ts-check
+// The programs that build the test sites, installed once into a cache folder outside the repository.
 
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
+import npmPackages from './npm_packages.json' with { type: 'json' };
 
-const here = import.meta.dirname ?? new URL('.', import.meta.url).pathname;
+/** @typedef {keyof typeof npmPackages | 'python' | 'conda' | 'jekyll'} Tool */
+
 const cache =
   process.env.HIGHWATER_DOCS_CACHE ?? join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'highwater-docs');
-const vitepress = '1.6.4';
-const mdbook = '0.5.4';
+const conda = join(cache, 'conda');
+/** Node is here for Astro, which needs a newer one than this project does. */
+const condaPackages = 'hugo=0.162.1 mdbook=0.5.2 quarto=1.9.38 nodejs=26.10.0';
 
-/** Where the programs are that were installed. */
-export const programs = {
-  mkdocs: join(cache, 'python/bin/mkdocs'),
-  sphinx: join(cache, 'python/bin/sphinx-build'),
-  vitepress: join(cache, `vitepress-${vitepress}/node_modules/.bin/vitepress`),
-  mdbook: join(cache, `mdbook-${mdbook}/bin/mdbook`),
-};
-
-/** Where VitePress looks for itself and for Vue. */
-export const vitepressModules = join(cache, `vitepress-${vitepress}/node_modules`);
-
-export function must(program, args, folder, env = {}) {
-  const { status, error, stdout, stderr } = spawnSync(program, args, {
-    cwd: folder,
-    encoding: 'utf8',
-    env: { ...process.env, ...env },
-  });
-  if (status !== 0)
-    throw new Error(`${program} ${args.join(' ')} failed: ${error?.message ?? ''}\n${stdout ?? ''}\n${stderr ?? ''}`);
+/**
+ * Runs a shell command and returns what it printed. Throws with that if it fails.
+ * @param {string} command
+ * @param {string} cwd
+ * @param {Tool} [tool] Its programs come first on the PATH.
+ */
+export function shell(command, cwd, tool) {
+  const folders = tool ? [join(cache, tool, 'bin'), join(cache, tool, 'node_modules/.bin')] : [];
+  const env = { ...process.env, PATH: [...folders, process.env.PATH].join(delimiter), ASTRO_TELEMETRY_DISABLED: '1' };
+  const whole = tool === 'conda' || tool === 'astro' ? `micromamba run -p "${conda}" ${command}` : command;
+  const { status, stdout, stderr } = spawnSync(whole, { cwd, env, shell: true, encoding: 'utf8' });
+  if (status !== 0) throw new Error(`${whole} failed:\n${stdout}\n${stderr}`);
+  return stdout;
 }
 
-/** Installs what is not there yet, and says what it does. */
-export function install() {
-  mkdirSync(cache, { recursive: true });
-  console.log(`Documentation tools are kept in ${cache}.`);
-  installPython();
-  if (!existsSync(programs.vitepress)) {
-    const folder = join(cache, `vitepress-${vitepress}`);
-    timed(`installing VitePress ${vitepress} by npm`, () => {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, dependencies: { vitepress } }));
-      must('npm', ['install', '--no-fund', '--no-audit', '--silent'], folder);
-    });
-  }
-  if (!existsSync(programs.mdbook)) {
-    timed(`building mdBook ${mdbook} by cargo (one to three minutes)`, () =>
-      must(
-        'cargo',
-        [
-          ...['install', 'mdbook', '--version', mdbook, '--locked', '--no-default-features', '--quiet'],
-          ...['--root', join(cache, `mdbook-${mdbook}`)],
-        ],
-        cache,
-      ),
-    );
-  }
-}
-
-function installPython() {
-  const wanted = join(here, 'requirements.txt');
-  const stamp = join(cache, 'python/requirements.txt');
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === readFileSync(wanted, 'utf8')) return;
-  timed('installing MkDocs, Material, Sphinx, furo and MyST into a Python environment', () => {
-    must('python3', ['-m', 'venv', join(cache, 'python')], cache);
-    must(join(cache, 'python/bin/pip'), ['install', '--quiet', '--disable-pip-version-check', '-r', wanted], cache);
-    copyFileSync(wanted, stamp);
-  });
-}
-
-function timed(what, work) {
-  console.log(`${what} …`);
-  const begin = performance.now();
+/**
+ * Does the work unless the stamp file says that it was done for the same input.
+ * @type {(stamp: string, input: string, work: () => void) => void}
+ */
+export function unlessDone(stamp, input, work) {
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === input) return;
   work();
-  console.log(`… took ${((performance.now() - begin) / 1000).toFixed(0)} s`);
+  writeFileSync(stamp, input);
+}
+
+/**
+ * Installs a tool if it is missing, and returns its folder.
+ * @param {Tool} tool
+ * @returns {string}
+ */
+export function install(tool) {
+  if (tool === 'astro') install('conda');
+  const folder = join(cache, tool);
+  const command = installCommand(tool);
+  mkdirSync(cache, { recursive: true });
+  unlessDone(`${folder}.installed`, command, () => {
+    console.log(`Installing ${tool} into ${folder} …`);
+    shell(command, cache, tool === 'astro' ? tool : undefined);
+  });
+  return folder;
+}
+
+/** @param {Tool} tool */
+function installCommand(tool) {
+  if (tool === 'conda') return `micromamba create -y -q -p "${conda}" -c conda-forge ${condaPackages}`;
+  if (tool === 'jekyll') return 'jekyll --version || apt-get install -y -qq --no-install-recommends jekyll';
+  if (tool === 'python') {
+    const packages = readFileSync(join(import.meta.dirname, 'requirements.txt'), 'utf8').replaceAll(/\s+/g, ' ');
+    return `python3 -m venv python && python/bin/pip install --quiet ${packages}`;
+  }
+  const packages = Object.entries(npmPackages[tool]).map(([name, version]) => `${name}@${version}`);
+  return `npm install --prefix ${tool} --save-exact --no-fund --no-audit ${packages.join(' ')}`;
 }

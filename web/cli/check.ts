@@ -1,0 +1,168 @@
+// `highwater-playground/check`: runs the stories of a documentation with the packaged engine.
+
+import { relative } from 'node:path';
+import type { CheckOptions, CheckResult, Problem } from '../package/check';
+import { isStoryError } from '../src/engine/engine';
+import { openLink } from '../src/share/open';
+import { restartEngine, startEngine } from './engine';
+import { type Example, examplesIn, type WrittenStory } from './examples';
+import { filesOf, storyFileOf } from './files';
+import { firstDifference, recordingEdit, separatorOf } from './recorded_output';
+import { type Edit, SourceFile } from './source_file';
+
+export async function check(
+  patterns: string | readonly string[],
+  { update = false, cwd = process.cwd() }: CheckOptions = {},
+): Promise<CheckResult> {
+  const all = [patterns].flat();
+  const excluded = new Set(all.flatMap((pattern) => (pattern.startsWith('!') ? filesOf(pattern.slice(1), cwd) : [])));
+  const paths = all
+    .filter((pattern) => !pattern.startsWith('!'))
+    .flatMap((pattern) => {
+      const found = filesOf(pattern, cwd);
+      if (found.length === 0) throw new Error(`No file matches ${pattern} in ${cwd}.`);
+      return found.filter((path) => !excluded.has(path));
+    });
+  const checker = new Checker(cwd, update);
+  for (const path of new Set(paths)) {
+    if (/\.story$/i.test(path)) checker.storyFile(path);
+    else await checker.page(path);
+  }
+  return checker.finish();
+}
+
+class Checker {
+  readonly #engine = startEngine();
+  readonly #result: CheckResult = { files: 0, stories: 0, problems: [], skipped: [], updated: [] };
+  /** By path, the text of each story file that runs; null for one that does not. Many pages may name the same file. */
+  readonly #storyFiles = new Map<string, string | null>();
+  readonly #edits = new Map<SourceFile, Edit[]>();
+
+  constructor(
+    readonly cwd: string,
+    readonly update: boolean,
+  ) {}
+
+  async page(path: string): Promise<void> {
+    const file = this.#read(path);
+    for (const example of examplesIn(file)) {
+      try {
+        await this.#example(file, example);
+      } catch (error) {
+        this.#fail(file, example.line, messageOf(error));
+      }
+    }
+  }
+
+  storyFile(path: string): string | null {
+    if (!this.#storyFiles.has(path)) {
+      const file = this.#read(path);
+      this.#storyFiles.set(path, this.#run(file, { text: file.text, line: 0 }, this.update));
+    }
+    return this.#storyFiles.get(path) ?? null;
+  }
+
+  finish(): CheckResult {
+    for (const [file, edits] of this.#edits) file.write(edits);
+    return { ...this.#result, updated: [...this.#edits.keys()].map(({ path }) => relative(this.cwd, path)) };
+  }
+
+  /** Follows the element: `link` wins over `src`, that over the content, and that over `story`. */
+  async #example(file: SourceFile, { line, attributes, story }: Example): Promise<void> {
+    const { link, src, at, story: name } = attributes;
+    const isBound = [':link', ':src', ':story'].some((bound) => bound in attributes);
+    if (isBound || /\{|^(\w+:)?\/\//.test(src || name || '') || link?.includes('{')) {
+      this.#result.skipped.push(this.#problem(file, line, 'not checked: the story is remote or computed'));
+      return;
+    }
+    let text: string | null = null;
+    if (link) await this.#link(link);
+    else if (src) {
+      const path = storyFileOf(src, file.path);
+      if (path === undefined) throw new Error(`src="${src}": no such file beside the page, in static/ or in public/`);
+      text = this.storyFile(path);
+    } else if (story !== null) text = this.#run(file, story, false);
+    else if (name) {
+      this.#result.stories += 1;
+      text = this.#engine.storyText(name);
+    }
+    if (text !== null && at) this.#place(text, at);
+  }
+
+  async #link(link: string): Promise<void> {
+    this.#result.stories += 1;
+    const opened = await openLink(link, this.#engine);
+    if ('trouble' in opened) throw new Error(`${opened.trouble.title} ${opened.trouble.text}`);
+    this.#engine.open(opened.text, opened.linked.byHand).free();
+  }
+
+  #place(text: string, at: string): void {
+    if (/^\d+(\.\d+)?(µs|us|ms|s)$|\{/.test(at)) return;
+    const session = this.#engine.open(text);
+    const ids = session.timeline(0).captions.map(({ id }) => id);
+    session.free();
+    if (!ids.includes(at)) throw new Error(`found at="${at}"; expected ${[...ids, 'a time such as 3.2s'].join(', ')}`);
+  }
+
+  /** Returns the story's text if it runs. With `record`, a story without a `---` line gets one. */
+  #run(file: SourceFile, story: WrittenStory, record: boolean): string | null {
+    this.#result.stories += 1;
+    let errors: unknown[];
+    try {
+      errors = this.#engine.mistakes(story.text);
+      if (errors.length === 0) {
+        const output = this.#engine.checkStory(story.text);
+        if (record || separatorOf(story) >= 0) this.#compare(file, story, output);
+        return story.text;
+      }
+    } catch (error) {
+      errors = [error];
+    }
+    for (const error of errors) {
+      const { line, column } = isStoryError(error) ? error : { line: 1, column: 1 };
+      const index = story.line + line - 1;
+      const indent = file.lines[index]?.indexOf(story.text.split('\n')[line - 1] ?? '') ?? 0;
+      this.#fail(file, index, messageOf(error), column + Math.max(0, indent));
+    }
+    return null;
+  }
+
+  #compare(file: SourceFile, story: WrittenStory, output: string): void {
+    const difference = firstDifference(story, output);
+    if (difference === null) return;
+    const { line, found, expected } = difference;
+    if (!this.update) {
+      this.#fail(
+        file,
+        line,
+        `the recorded output differs: found ${found}; expected ${expected} (--update rewrites it)`,
+      );
+      return;
+    }
+    const edit = recordingEdit(file, story, output);
+    if (!file.isUtf8) this.#fail(file, line, 'cannot write the output; save the file as UTF-8');
+    else if (edit === null) this.#fail(file, line, 'cannot write the output into generated HTML; update its source');
+    else this.#edits.set(file, [...(this.#edits.get(file) ?? []), edit]);
+  }
+
+  #read(path: string): SourceFile {
+    this.#result.files += 1;
+    return new SourceFile(path);
+  }
+
+  #fail(file: SourceFile, index: number, message: string, column?: number): void {
+    this.#result.problems.push(this.#problem(file, index, message, column));
+  }
+
+  #problem({ path }: SourceFile, index: number, message: string, column = 1): Problem {
+    return { file: relative(this.cwd, path), line: index + 1, column, message };
+  }
+}
+
+/** Without the place in the story, because the place in the file is reported. Restarts the engine after a panic. */
+function messageOf(error: unknown): string {
+  if (isStoryError(error)) return error.message.replace(/^line \d+, column \d+: /, '');
+  if (!(error instanceof WebAssembly.RuntimeError)) return error instanceof Error ? error.message : String(error);
+  restartEngine();
+  return 'the engine stopped on a mistake of ours while it ran this story';
+}

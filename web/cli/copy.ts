@@ -1,0 +1,22 @@
+// `highwater-playground copy`: puts the files that a site serves into one of its folders.
+
+import { cpSync, existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { beside } from '../src/engine/beside';
+
+/** Generators would make a page of the README, and a site has no use for the types, this command or the one-file form. */
+const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(md|d\.ts|inline\.js|tgz)$/;
+
+export function copy(folder: string): void {
+  const from = fileURLToPath(beside('..'));
+  const names = readdirSync(from).filter((name) => !NOT_SERVED.test(name));
+  const isOurs = existsSync(join(folder, 'highwater-playground.wasm'));
+  const taken = names.find((name) => existsSync(join(folder, name)));
+  if (taken !== undefined && !isOurs) {
+    throw new Error(
+      `${join(folder, taken)} would be overwritten. Name a folder of its own, such as ${join(folder, 'highwater')}.`,
+    );
+  }
+  for (const name of names) cpSync(join(from, name), join(folder, name), { recursive: true });
+}

@@ -1,0 +1,18 @@
+// The packaged engine, in Node.
+
+import { readFileSync } from 'node:fs';
+import * as glue from '../engine/engine.js';
+import { beside } from '../src/engine/beside';
+import type { Engine } from '../src/engine/engine';
+
+export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
+
+export function startEngine(): CheckingEngine {
+  glue.initSync({ module: readFileSync(new URL(beside('../highwater-playground.wasm'))) });
+  return glue as unknown as CheckingEngine;
+}
+
+/** A panic leaves the instance unusable. */
+export function restartEngine(): void {
+  glue.__wbg_reset_state();
+}

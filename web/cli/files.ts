@@ -1,0 +1,46 @@
+// Which files a pattern means, and which file an attribute `src` means.
+
+import { existsSync, statSync } from 'node:fs';
+import { dirname, join, relative, resolve, sep } from 'node:path';
+import { unescape as unescapeUrl } from 'node:querystring';
+import { globSync } from 'tinyglobby';
+
+const PAGES = '**/*.{story,md,markdown,mdx,qmd,html,htm,adoc,rst}';
+const options = { absolute: true, ignore: ['**/node_modules/**'] };
+
+/** A pattern is a file, a folder or a glob. */
+export function filesOf(pattern: string, cwd: string): string[] {
+  const path = resolve(cwd, pattern);
+  if (isFile(path)) return [path];
+  const found = existsSync(path)
+    ? globSync(PAGES, { ...options, cwd: path, caseSensitiveMatch: false })
+    : globSync(pattern.replaceAll(sep, '/'), { ...options, cwd });
+  return found.map((file) => resolve(file)).sort();
+}
+
+/** Looks beside the page first, then in the folders whose files the generators publish as they are. */
+export function storyFileOf(src: string, page: string): string | undefined {
+  const name = unescapeUrl(src.replace(/[?#].*/, ''));
+  const folder = dirname(page);
+  const above = ancestors(folder);
+  const isAbsolute = name.startsWith('/');
+  // `docs/guide/page.md` may be published in `guide/` or in `docs/guide/`.
+  const published = isAbsolute ? [name] : above.map((top) => join(relative(top, folder), name));
+  return [
+    ...(isAbsolute ? above : [folder]).map((top) => join(top, name)),
+    // The address of `page.md` may be `page/`.
+    join(page, name),
+    ...above.flatMap((top) => published.flatMap((path) => [join(top, 'static', path), join(top, 'public', path)])),
+    ...(name.includes('_attachments/')
+      ? above.map((top) => join(top, name.replace(/.*_attachments/, 'attachments')))
+      : []),
+  ].find(isFile);
+}
+
+function isFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile();
+}
+
+function ancestors(folder: string): string[] {
+  return dirname(folder) === folder ? [folder] : [folder, ...ancestors(dirname(folder))];
+}

@@ -1,0 +1,60 @@
+#!/usr/bin/env node
+// The command `highwater-playground`.
+
+import { parseArgs } from 'node:util';
+import { version } from '../../package.json';
+import { check } from './check';
+import { copy } from './copy';
+
+const HELP = `Usage:
+  highwater-playground check [--update] PATTERN...
+      Runs the stories in files, folders or globs such as "docs/**/*.md". "!PATTERN" leaves files out.
+      --update writes the recorded output of .story files, and of stories in pages that have a line ---.
+  highwater-playground copy FOLDER
+      Copies the files that a site serves into FOLDER, such as static/highwater.
+
+Exit status: 0 if all is well, 1 if a story fails or none is found, 2 if the command cannot run.`;
+
+async function main(): Promise<number> {
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      update: { type: 'boolean', short: 'u', default: false },
+      help: { type: 'boolean', short: 'h' },
+      version: { type: 'boolean', short: 'v' },
+    },
+  });
+  const [command, first, ...more] = positionals;
+  if (values.version) console.log(version);
+  else if (values.help || command === 'help') console.log(HELP);
+  else if (command === 'check' && first !== undefined) return report([first, ...more], values.update);
+  else if (command === 'copy' && first !== undefined && more.length === 0) {
+    copy(first);
+    console.log(
+      `Copied the playground to ${first}. Load highwater-playground.js from there with <script type="module">.`,
+    );
+  } else throw new Error(`Expected "check PATTERN..." or "copy FOLDER", found "${positionals.join(' ')}".\n\n${HELP}`);
+  return 0;
+}
+
+async function report(patterns: string[], update: boolean): Promise<number> {
+  const { files, stories, problems, skipped, updated } = await check(patterns, { update });
+  const count = (n: number, one: string, many = `${one}s`) => `${n} ${n === 1 ? one : many}`;
+  for (const { file, line, column, message } of [...skipped, ...problems])
+    console.log(`${file}:${line}:${column}: ${message}`);
+  for (const file of updated) console.log(`${file}: updated`);
+  console.log(`${count(stories, 'story', 'stories')} in ${count(files, 'file')}, ${count(problems.length, 'problem')}`);
+  if (problems.length > 0) return 1;
+  if (stories === 0) {
+    console.log('Expected a ```highwater fence, a <highwater-playground> or a .story file.');
+    return 1;
+  }
+  if (update && updated.length === 0)
+    console.log('Nothing to update. To record a story in a page, end it with a line ---.');
+  return 0;
+}
+
+process.exitCode = await main().catch((error: Error) => {
+  console.error(error.message);
+  return 2;
+});

@@ -1,0 +1,40 @@
+// A file that `check` reads, and that `--update` writes back with its byte order mark and line ends.
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { decode } from '../src/element/story_file';
+
+/** Replaces `count` lines from line `from`, counted from 0. */
+export interface Edit {
+  from: number;
+  count: number;
+  lines: string[];
+}
+
+export class SourceFile {
+  /** With `\n` as its only line end. */
+  readonly text: string;
+  readonly lines: string[];
+  readonly isUtf8: boolean;
+  readonly #lineEnds: string[];
+  readonly #byteOrderMark: string;
+
+  constructor(readonly path: string) {
+    const bytes = readFileSync(path);
+    const { text, encoding } = decode(bytes);
+    this.isUtf8 = encoding === 'utf-8';
+    this.#byteOrderMark = bytes.toString('utf8', 0, 3) === '\ufeff' ? '\ufeff' : '';
+    this.#lineEnds = text.match(/\r\n?|\n/g) ?? [];
+    this.lines = text.split(/\r\n?|\n/);
+    this.text = this.lines.join('\n');
+  }
+
+  write(edits: Edit[]): void {
+    const usual = this.#lineEnds[0] ?? '\n';
+    const written = this.lines.map((line, i) => line + (this.#lineEnds[i] ?? ''));
+    for (const { from, count, lines } of edits) {
+      written.fill('', from, from + count);
+      written[from] = lines.join(usual) + (this.#lineEnds[from + count - 1] ?? usual);
+    }
+    writeFileSync(this.path, this.#byteOrderMark + written.join(''));
+  }
+}

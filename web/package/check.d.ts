@@ -1,0 +1,36 @@
+// Types of `highwater-playground/check`.
+
+export interface CheckOptions {
+  /** Write the recorded output instead of comparing it. */
+  update?: boolean;
+  /** What patterns and reported paths are relative to. The working directory by default. */
+  cwd?: string;
+}
+
+export interface Problem {
+  file: string;
+  /** From 1. */
+  line: number;
+  /** From 1. */
+  column: number;
+  /** What was found, and what was expected. */
+  message: string;
+}
+
+export interface CheckResult {
+  /** How many files were read. */
+  files: number;
+  /** How many stories were checked. */
+  stories: number;
+  problems: Problem[];
+  /** Elements that could not be checked, because their story is remote or computed. */
+  skipped: Problem[];
+  /** The files that `update` changed. */
+  updated: string[];
+}
+
+/**
+ * Runs the stories in files, folders or globs; a pattern that begins with `!` leaves files out.
+ * Rejects if a pattern matches no file.
+ */
+export function check(patterns: string | readonly string[], options?: CheckOptions): Promise<CheckResult>;

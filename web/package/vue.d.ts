@@ -1,0 +1,18 @@
+// The element in the templates of Vue: `import type {} from 'highwater-playground/vue'`.
+
+import type { HTMLAttributes, PublicProps } from 'vue';
+import type { HighwaterAttributes, HighwaterPlayground, HighwaterPlaygroundEventMap } from './highwater-playground.js';
+
+type Listeners = {
+  [Name in 'ready' | 'position' | 'trouble' as `onHighwater${Capitalize<Name>}`]?: (
+    event: HighwaterPlaygroundEventMap[`highwater-${Name}`],
+  ) => void;
+};
+
+declare module 'vue' {
+  interface GlobalComponents {
+    'highwater-playground': new () => HighwaterPlayground & {
+      $props: HTMLAttributes & PublicProps & HighwaterAttributes & Listeners;
+    };
+  }
+}

@@ -1,0 +1,157 @@
+// @ts-check
+// The site generators that the package is tried in. Each has its configuration in the folder of its name under sites/.
+
+import { asciidoc, markdown, mdx, vue, withFrontMatter } from './pages.mjs';
+
+/**
+ * @typedef {object} Generator
+ * @property {import('./pages.mjs').Dialect} dialect
+ * @property {import('./tools.mjs').Tool} tool What has to be installed.
+ * @property {string} build A shell command.
+ * @property {string} pages The folder of the pages.
+ * @property {string} assets The folder that gets `highwater/`.
+ * @property {string} output The folder of the built site.
+ * @property {string} [served] Where `highwater/` is in the built site, if not at its top.
+ * @property {string} [stories] The folder of payments.story, if the generator does not publish it from beside the page.
+ * @property {string} [src]
+ * @property {string} [home] The name of the first page.
+ * @property {string} [numbered] What follows the backticks of a fence with line numbers.
+ * @property {(page: string) => string} [target] How a link names a page, if not by its source file.
+ * @property {string[]} [dark] What to click for the dark theme. Without it, the site follows the system.
+ * @property {boolean} [clientSide] It changes pages without loading a new document.
+ * @property {number} [port]
+ */
+
+/** @type {Record<string, Generator>} */
+export const generators = {
+  mkdocs: {
+    dialect: markdown,
+    tool: 'python',
+    build: 'NO_MKDOCS_2_WARNING=true mkdocs build --strict --quiet',
+    pages: 'docs',
+    assets: 'docs',
+    output: 'site',
+    port: 4380,
+    numbered: 'highwater linenums="1"',
+    dark: ['label[title=Dark]'],
+    clientSide: true,
+  },
+  sphinx: {
+    dialect: markdown,
+    tool: 'python',
+    build: 'sphinx-build -q -W . _site',
+    pages: '.',
+    assets: '_static',
+    output: '_site',
+    served: '_static/highwater',
+    numbered: '{code-block} highwater\n:linenos:\n',
+    dark: ['.theme-toggle'],
+  },
+  vitepress: {
+    dialect: vue,
+    tool: 'vitepress',
+    build: 'vitepress build',
+    pages: '.',
+    assets: 'public',
+    stories: 'public',
+    output: '.vitepress/dist',
+    numbered: 'highwater:line-numbers',
+    dark: ['.VPSwitchAppearance'],
+    clientSide: true,
+  },
+  mdbook: {
+    dialect: markdown,
+    tool: 'conda',
+    build: 'mdbook build',
+    pages: 'src',
+    assets: 'src',
+    output: 'book',
+    dark: ['#mdbook-theme-toggle', '#mdbook-theme-navy'],
+  },
+  docusaurus: {
+    dialect: mdx,
+    tool: 'docusaurus',
+    build: 'docusaurus build',
+    pages: 'docs',
+    assets: 'static',
+    stories: 'static',
+    output: 'build',
+    numbered: 'highwater showLineNumbers',
+    dark: ['[class*=colorModeToggle] button'],
+    clientSide: true,
+  },
+  starlight: {
+    dialect: mdx,
+    tool: 'astro',
+    build: 'astro build',
+    target: (page) => `/${page}/`,
+    pages: 'src/content/docs',
+    assets: 'public',
+    stories: 'public',
+    output: 'dist',
+  },
+  astro: {
+    dialect: withFrontMatter('layout: ../Page.astro'),
+    tool: 'astro',
+    build: 'astro build',
+    pages: 'src/pages',
+    assets: 'public',
+    stories: 'public',
+    output: 'dist',
+    target: (page) => `/${page}/`,
+    clientSide: true,
+  },
+  quarto: {
+    dialect: { ...withFrontMatter(), extension: 'qmd' },
+    tool: 'conda',
+    build: 'quarto render --quiet',
+    pages: '.',
+    assets: '.',
+    output: '_site',
+    numbered: '{.highwater code-line-numbers="true"}',
+    dark: ['.quarto-color-scheme-toggle'],
+  },
+  hugo: {
+    dialect: withFrontMatter(),
+    tool: 'conda',
+    build: 'hugo',
+    target: (page) => `/${page}/`,
+    pages: 'content',
+    assets: 'static',
+    output: 'public',
+    home: '_index',
+    numbered: 'highwater {linenos=table}',
+  },
+  jekyll: {
+    dialect: withFrontMatter('layout: page'),
+    tool: 'jekyll',
+    build: 'jekyll build --quiet',
+    pages: '.',
+    assets: '.',
+    output: '_site',
+    target: (page) => `${page}.html`,
+  },
+  antora: {
+    dialect: asciidoc,
+    tool: 'antora',
+    pages: 'modules/ROOT/pages',
+    assets: 'supplemental-ui',
+    // Antora reads its pages from a repository with at least one commit.
+    build:
+      'git init -q && git -c user.name=test -c user.email=test@example.org commit -qm site --allow-empty && antora playbook.yml',
+    output: 'build/site',
+    served: '_/highwater',
+    stories: 'modules/ROOT/attachments',
+    src: '_attachments/payments.story',
+  },
+  reveal: {
+    dialect: markdown,
+    tool: 'reveal',
+    build: 'cp -R ../node_modules/reveal.js/dist reveal',
+    pages: '.',
+    assets: '.',
+    output: '.',
+    numbered: 'highwater [1-2|3]',
+    clientSide: true,
+  },
+};

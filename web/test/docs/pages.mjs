@@ -1,0 +1,104 @@
+// @ts-check
+// The pages of every test site, as a writer would type them. All Markdown generators get the same Markdown.
+
+import { readFileSync } from 'node:fs';
+
+export const story = readFileSync(new URL('payments.story', import.meta.url), 'utf8').trimEnd();
+
+/**
+ * @typedef {object} Dialect
+ * @property {string} extension
+ * @property {(title: string) => string} head
+ * @property {(markup: string) => string} raw How HTML is passed through.
+ * @property {(info: string) => string} fence The story as a code block.
+ * @property {string} script The story in a script element.
+ * @property {(text: string, target: string) => string} link
+ */
+
+/** @type {Dialect} */
+export const markdown = {
+  extension: 'md',
+  head: (title) => `# ${title}`,
+  raw: (markup) => markup,
+  fence: (info) => `\`\`\`${info}\n${story}\n\`\`\``,
+  script: `<script type="text/x-highwater">\n${story}\n</script>`,
+  link: (text, target) => `[${text}](${target})`,
+};
+
+/** @type {(...lines: string[]) => Dialect} */
+export const withFrontMatter = (...lines) => ({
+  ...markdown,
+  head: (title) => ['---', `title: ${title}`, ...lines, '---'].join('\n'),
+});
+
+/** @type {Dialect} */
+export const mdx = {
+  ...withFrontMatter(),
+  extension: 'mdx',
+  script: `<script type="text/x-highwater">{\`\n${story}\n\`}</script>`,
+};
+
+/** Vue compiles a page's scripts as its own code, so a `<pre>` takes the script's place. */
+export const vue = {
+  ...markdown,
+  script: `<pre class="language-highwater">\n${story.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}\n</pre>`,
+};
+
+/** @type {Dialect} */
+export const asciidoc = {
+  extension: 'adoc',
+  head: (title) => `= ${title}`,
+  raw: (markup) => `++++\n${markup}\n++++`,
+  fence: (info) => `[source,${info}]\n----\n${story}\n----`,
+  script: `++++\n${markdown.script}\n++++`,
+  link: (text, target) => `xref:${target}[${text}]`,
+};
+
+/**
+ * The ids of the elements on the second page.
+ * @param {import('./generators.mjs').Generator} generator
+ */
+export const formsOf = ({ numbered }) => ['fence', ...(numbered ? ['numbered'] : []), 'script', 'src'];
+
+/**
+ * File names and texts.
+ * @param {import('./generators.mjs').Generator} generator
+ * @param {string} pasted Code from Share → Embed.
+ */
+export function pagesOf(generator, pasted) {
+  const { dialect, numbered = '', src = 'payments.story', home = 'index' } = generator;
+  const { extension, head, raw, fence, script, link } = dialect;
+  const target = generator.target ?? ((page) => `${page}.${extension}`);
+  /** @type {(attributes: string, content: string) => string} */
+  const element = (attributes, content) =>
+    [raw(`<highwater-playground ${attributes} controls="minimal">`), content, raw('</highwater-playground>')].join(
+      '\n\n',
+    );
+  /** @param {string} attributes */
+  const withFallback = (attributes) =>
+    raw(`<highwater-playground ${attributes} controls="minimal">\nWhat is seen before.\n</highwater-playground>`);
+  /** @type {Record<string, string>} */
+  const examples = {
+    fence: element('id="fence"', fence('highwater')),
+    numbered: element('id="numbered"', fence(numbered)),
+    script: element('id="script"', script),
+    src: withFallback(`id="src" src="${src}"`),
+  };
+  const pages = {
+    [home]: [
+      head('First page'),
+      `${link('To the examples', target('second'))} ${link('To the pasted code', target('pasted'))}`,
+      withFallback('id="shipped" story="acks_0_1_and_all_wait_for_different_things"'),
+    ],
+    second: [
+      head('Second page'),
+      formsOf(generator)
+        .map((form) => examples[form])
+        .join('\n\nNext example.\n\n'),
+    ],
+    pasted: [head('Pasted'), raw(pasted)],
+  };
+  return Object.fromEntries(
+    Object.entries(pages).map(([name, blocks]) => [`${name}.${extension}`, `${blocks.join('\n\n')}\n`]),
+  );
+}

@@ -1,5 +1,0 @@
-project = "Documentation"
-extensions = ["myst_parser"]
-html_theme = "furo"
-html_static_path = ["_static"]
-html_js_files = [("highwater/highwater-playground.js", {"type": "module"})]

@@ -1,0 +1,166 @@
+// @ts-check
+// The package as a writer gets it: its files, `check` and `copy`, and the examples of its README.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { fromMarkdown } from 'mdast-util-from-markdown';
+import { generators } from '../docs/generators.mjs';
+import { installPackage } from '../docs/installed.mjs';
+import { story } from '../docs/pages.mjs';
+import { configurationOf } from '../docs/sites.mjs';
+import { shell } from '../docs/tools.mjs';
+
+const project = installPackage();
+const installed = join(project, 'node_modules/highwater-playground');
+const readme = readFileSync(join(installed, 'README.md'), 'utf8');
+/** @type {typeof import('../../package/check')} */
+const { check } = await import(pathToFileURL(join(installed, 'cli/check.js')).href);
+
+/** @param {Record<string, string | Buffer>} files */
+function folderWith(files, folder = mkdtempSync(join(project, 'case-'))) {
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+
+/** @type {(cwd: string, ...args: string[]) => { status: number | null, stdout: string, stderr: string }} */
+const command = (cwd, ...args) =>
+  spawnSync(join(project, 'node_modules/.bin/highwater-playground'), args, { cwd, encoding: 'utf8' });
+/** @param {string} text */
+const fence = (text, info = 'highwater') => `\`\`\`${info}\n${text}\n\`\`\``;
+/** @param {string} content */
+const element = (content, attributes = '') =>
+  `<highwater-playground ${attributes}>\n\n${content}\n\n</highwater-playground>\n`;
+/** @type {(prefix: string, text: string) => string} */
+const indented = (prefix, text) => text.replace(/^/gm, prefix);
+// One record was produced, so the high watermark cannot be 2.
+const wrong = story.replace('hw=1', 'hw=2');
+
+/** @type {Record<string, (text: string) => string>} */
+const forms = {
+  'file.story': (text) => `${text}\n`,
+  'element.md': (text) => `# Title 🙂\n\nA <title> and \`<script>\` in prose.\n\n${element(fence(text))}`,
+  'tight.md': (text) => `<highwater-playground>\n${fence(text)}\n</highwater-playground>`,
+  'unnamed.md': (text) => element(fence(text, '')),
+  'list.md': (text) => `1. Item\n\n${indented('   ', fence(text, 'Highwater title="x"'))}\n`,
+  'quote.md': (text) => indented('> ', fence(text)),
+  'admonition.md': (text) => `!!! note\n\n${indented('    ', `~~~highwater\n${text}\n~~~`)}\n`,
+  'myst.md': (text) => `\`\`\`\`{note}\n${fence(text, '{code-block} highwater\n:linenos:\n')}\n\`\`\`\`\n`,
+  'windows.md': (text) => `\ufeff${element(fence(text))}`.replaceAll('\n', '\r\n'),
+  'quarto.qmd': (text) => fence(text, '{.highwater}'),
+  'script.mdx': (text) => element(`<script type="text/x-highwater">{\`\n${text}\`}</script>`),
+  'script.html': (text) => element(`<SCRIPT type='text/x-highwater'>\n${indented('\t', text)}\n</SCRIPT>`),
+  'pre.html': (text) => element(`<pre><code>${text.replace('<', '&lt;')}</code></pre>`),
+  'listing.adoc': (text) => `= Title\n\n[source,highwater]\n----\n${text}\n----\n`,
+  'directive.rst': (text) => `.. code-block:: highwater\n   :linenos:\n\n${indented('   ', text)}\n\nMore.\n`,
+};
+
+for (const [file, form] of Object.entries(forms)) {
+  test(`${file}: a good story passes, and a failed expectation is reported at its line`, async () => {
+    const good = await check('.', { cwd: folderWith({ [file]: form(story) }) });
+    assert.deepEqual([good.stories, good.problems], [1, []]);
+    const { problems } = await check('*', { cwd: folderWith({ [file]: form(wrong) }) });
+    const lines = form(wrong).split('\n');
+    const line = lines.findIndex((text) => text.includes('hw=2')) + 1;
+    const column = (lines[line - 1] ?? '').indexOf('expect') + 1;
+    assert.deepEqual(problems, [{ file, line, column, message: 'found payments-0 hw=1; expected payments-0 hw=2' }]);
+  });
+
+  test(`${file}: stale output fails, and an update changes nothing but the output`, async () => {
+    // The Rust command line recorded this story's output.
+    const shipped = readFileSync('crates/scenario/stories/replication_factor_one.story', 'utf8').trimEnd();
+    const cwd = folderWith({ [file]: form(shipped.replace(/\n---\n[\s\S]*/, '\n---\nstale\nlines')) });
+    assert.match((await check(file, { cwd })).problems[0]?.message ?? '', /expected "stale"/);
+    assert.deepEqual((await check(file, { cwd, update: true })).updated, [file]);
+    assert.equal(readFileSync(join(cwd, file), 'utf8'), form(shipped));
+    assert.deepEqual((await check(file, { cwd })).problems, []);
+  });
+}
+
+test('quoted, commented and excluded examples are not run', async () => {
+  const page = [
+    `\`\`\`\`markdown\n${element(fence(wrong))}\`\`\`\``,
+    `<!--\n${fence(wrong)}\n-->`,
+    `{/*\n${fence(wrong)}\n*/}`,
+    '`<highwater-playground story="none">`',
+    fence(wrong, 'highwater nocheck'),
+    element(fence(wrong), 'data-nocheck'),
+    element('', 'src={computed}'),
+    'Lag < 5, and a<b is no tag.',
+    fence(story),
+  ];
+  const cwd = folderWith({ 'a.md': page.join('\n\n'), 'drafts/b.story': wrong, 'node_modules/c.story': wrong });
+  const { stories, problems, skipped } = await check(['.', '!drafts'], { cwd });
+  assert.deepEqual([stories, problems, skipped.length], [1, [], 1]);
+});
+
+test('attributes that lead nowhere fail, and a story file is run once', async () => {
+  const good = ['src="a%20b.story" at="two"', 'src="/c.story" at="3ms"', 'story="replication_factor_one"'];
+  const bad = ['src="none.story"', 'story="none"', 'src="a b.story" at="three"', 'link="#v1.cut"'];
+  const cwd = folderWith({
+    'docs/page.mdx': [...good, ...bad].map((attributes) => `<highwater-playground ${attributes} />`).join('\n'),
+    'docs/a b.story': story,
+    'static/c.story': Buffer.from(`\ufeff${story}`, 'utf16le'),
+  });
+  const { files, problems } = await check('docs', { cwd });
+  assert.deepEqual([files, problems.map(({ line }) => line)], [3, [4, 5, 6, 7]]);
+});
+
+test('a broken invariant fails unless the story expects it', async () => {
+  const folder = 'crates/scenario/stories';
+  const texts = readdirSync(folder).map((file) => readFileSync(join(folder, file), 'utf8').split('\n---\n')[0] ?? '');
+  const expecting = texts.find((text) => text.includes('\nexpect finding I')) ?? '';
+  const cwd = folderWith({ 'a.story': expecting, 'b.story': expecting.replace(/^expect finding.*/gm, '') });
+  const { problems } = await check('.', { cwd });
+  assert.deepEqual(
+    problems.map(({ file, message }) => [file, message.includes('add: expect finding')]),
+    [['b.story', true]],
+  );
+});
+
+test('a check that finds nothing does not pass', () => {
+  const cwd = folderWith({ 'a.md': '# No story' });
+  assert.deepEqual([command(cwd, 'check', 'a.md').status, command(cwd, 'check', '*.mdx').status], [1, 2]);
+});
+
+test('copy brings every file of the built page, and overwrites no other site', () => {
+  const cwd = folderWith({ 'index.html': 'mine' });
+  assert.match(command(cwd, 'copy', '.').stderr, /index.html would be overwritten/);
+  assert.equal(readFileSync(join(cwd, 'index.html'), 'utf8'), 'mine');
+  assert.deepEqual([command(cwd, 'copy', 'a/b').status, command(cwd, 'copy', 'a/b').status], [0, 0]);
+  const all = { recursive: true };
+  assert.deepEqual(readdirSync(join(cwd, 'a/b'), all).sort(), [...readdirSync('dist', all), 'LICENSE'].sort());
+});
+
+test('the examples of the README run', () => {
+  const blocks = fromMarkdown(readme).children.filter((node) => node.type === 'code');
+  /** @param {string} language */
+  const examples = (language) => blocks.flatMap(({ lang, value }) => (lang === language ? value : [])).join('\n\n');
+  const files = { 'docs/payments.md': examples('markdown'), 'docs/more.html': examples('html') };
+  folderWith({ ...files, 'docs/payments.story': story, 'example.js': examples('js') }, project);
+  const commands = [...examples('sh').split(/\n+/), ...(examples('yaml').match(/(?<=- run: ).*/g) ?? [])];
+  for (const line of new Set(commands)) shell(line, project);
+  assert.equal(shell('node example.js 2>&1', project), '4 stories checked\n');
+  assert.ok(readFileSync(join(project, 'docs/payments.story'), 'utf8').startsWith(`${story}\n---\n `));
+  assert.equal(readFileSync(join(project, 'docs/payments.md'), 'utf8'), examples('markdown'));
+
+  folderWith({ 'docs/payments.md': examples('markdown').replace('hw=1', 'hw=2') }, project);
+  const { status, stdout } = command(project, 'check', 'docs/**/*.md');
+  assert.deepEqual([status, stdout], [1, `${examples('text')}\n`]);
+});
+
+test('the README sets each generator up as its test site does', () => {
+  for (const [name, { assets }] of Object.entries(generators)) {
+    const row = readme.split('\n').find((line) => line.toLowerCase().startsWith(`| ${name}`));
+    const [, , copy, script = ''] = row?.split('|') ?? [];
+    assert.equal(copy, ` \`copy ${join(assets, 'highwater')}\` `);
+    for (const [, code = ''] of script.matchAll(/`(.+?)`/g))
+      assert.ok(configurationOf(name).includes(code), `${name}: ${code}`);
+  }
+});
