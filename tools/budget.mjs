@@ -1,23 +1,84 @@
-// `npm run budget` prints how the page and the engine stand to their targets; with `--check` it compares the bytes of
-// the last build to web/budget.json. A new kind of figure is a file in tools/budget that exports `lines`, and one line
-// in `sources`. They are loaded once the npm packages, which some of them use, are there.
+// `npm run budget` measures engine and page against their targets; docs/performance.md has the method.
+// A section is a file in tools/budget that exports `figures`. It is imported only once the npm packages are installed.
 
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { table } from './budget/report.mjs';
 import { build } from './build.mjs';
-import { Stop, script } from './command.mjs';
+import { root, Stop, script } from './command.mjs';
 import { setup } from './setup.mjs';
 
-const sources = ['bytes', 'page', 'frames', 'scrub', 'engine', 'shipped'];
+/** @typedef {{ folder: string, isOurs: boolean }} Build A checkout in which `npm run build` has run. */
+
+const sections = ['bytes', 'engine', 'start', 'actions', 'frames', 'opening', 'memory'];
+/** These come out the same every time, so one round is enough. */
+const repeatable = ['bytes', 'memory'];
+
+const usage = `npm run budget -- [SECTION…] [--against FOLDER] [--rounds N] [--no-build]
+npm run budget -- --check
+
+SECTION           ${sections.join(', ')}; all by default
+--against FOLDER  also measure another checkout, which must be built, and print ratios
+--rounds N        how often each build is measured; 3 by default
+--no-build        measure dist as it is
+--check           compare the bytes of the last build with web/budget.json`;
 
 await script(async () => {
-  if (process.argv.includes('--check')) return check();
-  setup({ tests: true });
-  build();
-  for (const name of sources) {
-    const { lines } = await import(`./budget/${name}.mjs`);
-    for (const { what, now, target } of await lines())
-      console.log(`${what.padEnd(62)} ${now.padStart(12)}   ${target}`);
+  const { values, positionals } = commandLine();
+  if (values.help) return console.log(usage);
+  if (values.check) return check();
+  const rounds = Number(values.rounds);
+  if (!Number.isInteger(rounds) || rounds < 1) throw new Stop(`--rounds ${values.rounds}: expected an integer ≥ 1`);
+  const unknown = positionals.find((name) => !sections.includes(name));
+  if (unknown !== undefined) throw new Stop(`There is no section "${unknown}".\n\n${usage}`);
+  // npm runs scripts in the top folder, and names the folder in which it was called.
+  const other = values.against === undefined ? null : built(resolve(process.env.INIT_CWD ?? '.', values.against));
+  if (!values['no-build']) {
+    setup({ tests: true });
+    build();
+  }
+  for (const name of positionals.length > 0 ? positionals : sections) {
+    await measure(name, repeatable.includes(name) ? 1 : rounds, other);
   }
 });
+
+function commandLine() {
+  try {
+    return parseArgs({
+      allowPositionals: true,
+      options: {
+        against: { type: 'string' },
+        rounds: { type: 'string', default: '3' },
+        'no-build': { type: 'boolean' },
+        check: { type: 'boolean' },
+        help: { type: 'boolean' },
+      },
+    });
+  } catch (error) {
+    throw new Stop(`${error instanceof Error ? error.message : error}\n\n${usage}`);
+  }
+}
+
+/** @param {string} folder */
+function built(folder) {
+  const missing = ['dist/index.html', 'web/engine/engine.js'].find((file) => !existsSync(join(folder, file)));
+  if (missing !== undefined) throw new Stop(`${folder} has no ${missing}. Run \`npm run build\` there first.`);
+  return folder;
+}
+
+/** @param {string} name @param {number} rounds @param {string | null} other */
+async function measure(name, rounds, other) {
+  const { figures } = await import(`./budget/${name}.mjs`);
+  const builds = [{ folder: built(root), isOurs: true }, ...(other === null ? [] : [{ folder: other, isOurs: false }])];
+  /** @type {Record<'ours' | 'theirs', import('./budget/report.mjs').Figure[][]>} */
+  const { ours, theirs } = { ours: [], theirs: [] };
+  for (let round = 0; round < rounds; round++) {
+    // They take turns to go first, so that a machine that speeds up or slows down favours neither.
+    for (const one of builds.reverse()) (one.isOurs ? ours : theirs).push(await figures(one));
+  }
+  console.log(`${table(name.toUpperCase(), ours, theirs).join('\n')}\n`);
+}
 
 async function check() {
   const bytes = await import('./budget/bytes.mjs');

@@ -14,8 +14,6 @@ import { join } from 'node:path';
 import { output, root } from '../command.mjs';
 
 const budgetFile = join(root, 'web/budget.json');
-const dist = (file) => readFileSync(join(root, 'dist', file));
-const kib = (bytes) => `${(bytes / 1024).toFixed(1)} KiB`;
 
 /** The reel that an element asks for by itself. */
 const firstStory = 'the_life_of_a_batch';
@@ -25,25 +23,29 @@ export const budget = () => JSON.parse(readFileSync(budgetFile, 'utf8'));
 /** Exact bytes are promised for one compiler: another one makes another module. */
 const compiler = () => output('rustc', ['--version']).split(' ')[1];
 
-export async function measure() {
+export async function measure(folder = root) {
+  const dist = (file) => readFileSync(join(folder, 'dist', file));
   const { gzip } = await import('pako');
   const size = (files) => ({ gzip: files.reduce((sum, file) => sum + gzip(dist(file), { level: 9 }).length, 0) });
-  const first = [...importedAtOnce('highwater-playground.js'), ...importedAtOnce('highwater-playground.mounted.js')];
-  const reels = readdirSync(join(root, 'dist/stories')).filter((file) => file.endsWith('.reel'));
+  const first = [
+    ...importedAtOnce(dist, 'highwater-playground.js'),
+    ...importedAtOnce(dist, 'highwater-playground.mounted.js'),
+  ];
+  const reels = readdirSync(join(folder, 'dist/stories')).filter((file) => file.endsWith('.reel'));
   const bytesOf = (reel) => dist(`stories/${reel}`).length;
-  const shipped = readdirSync(join(root, 'dist')).filter((file) => /\.(js|css|wasm)$/.test(file));
+  const shipped = readdirSync(join(folder, 'dist')).filter((file) => /\.(js|css|wasm|xz)$/.test(file));
   return {
     rustc: compiler(),
     first_picture: {
       gzip: size(first).gzip + bytesOf(`${firstStory}.reel`),
     },
-    idle: size(importedAtOnce('highwater-playground.js')),
+    idle: size(importedAtOnce(dist, 'highwater-playground.js')),
     largest_reel: { gzip: Math.max(...reels.map(bytesOf)) },
     on_demand: Object.fromEntries(shipped.filter((file) => !first.includes(file)).map((file) => [file, size([file])])),
   };
 }
 
-function importedAtOnce(file, seen = new Set()) {
+function importedAtOnce(dist, file, seen = new Set()) {
   if (seen.has(file)) return [];
   seen.add(file);
   const imports = [
@@ -51,20 +53,18 @@ function importedAtOnce(file, seen = new Set()) {
       .toString()
       .matchAll(/\b(?:from|import)\s*["']\.\/([^"']+)["']/g),
   ];
-  return [file, ...imports.flatMap(([, next]) => importedAtOnce(next, seen))];
+  return [file, ...imports.flatMap(([, next]) => importedAtOnce(dist, next, seen))];
 }
 
-export async function lines() {
-  const { first_picture, idle, largest_reel, on_demand } = await measure();
+/** @param {import('../budget.mjs').Build} build */
+export async function figures({ folder }) {
+  const { first_picture, idle, largest_reel, on_demand } = await measure(folder);
+  const figure = (what, { gzip }, target = '') => ({ what, value: gzip / 1024, unit: 'KiB', target });
   return [
-    { what: 'bytes to the first playable picture, gzip', now: kib(first_picture.gzip), target: '≤ 150 KiB' },
-    { what: 'bytes, element not yet looked at, gzip', now: kib(idle.gzip), target: '≤ 5 KiB' },
-    { what: "largest story's reel, gzip", now: kib(largest_reel.gzip), target: '≤ 30 KiB' },
-    ...Object.entries(on_demand).map(([file, { gzip }]) => ({
-      what: `on demand: ${file}, gzip`,
-      now: kib(gzip),
-      target: '',
-    })),
+    figure('to the first picture', first_picture, '≤ 150 KiB'),
+    figure('element out of sight', idle, '≤ 5 KiB'),
+    figure("largest story's reel", largest_reel, '≤ 30 KiB'),
+    ...Object.entries(on_demand).map(([file, size]) => figure(`on demand: ${file}`, size)),
   ];
 }
 

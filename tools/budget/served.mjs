@@ -5,7 +5,6 @@ import { readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { root } from '../command.mjs';
 
 const types = {
   '.html': 'text/html; charset=utf-8',
@@ -17,12 +16,12 @@ const isolating = {
   'cross-origin-embedder-policy': 'require-corp',
 };
 
-/** `pages` are further pages by their path. */
-export async function serveBuilt(pages = {}) {
+/** @param {string} folder A built checkout. @param {Map<string, string>} pages Further pages, by path. */
+export async function serveBuilt(folder, pages) {
   const answers = new Map();
   const answerTo = (path) => {
-    const file = join(root, 'dist', path);
-    const page = pages[path];
+    const file = join(folder, 'dist', path);
+    const page = pages.get(path);
     if (page === undefined && !statSync(file, { throwIfNoEntry: false })?.isFile()) return undefined;
     const type = types[page === undefined ? extname(path) : '.html'] ?? 'application/octet-stream';
     const body = page === undefined ? readFileSync(file) : Buffer.from(page);
