@@ -18,4 +18,6 @@ pub enum Input<'a> {
     Stop,
     /// The other side closed the connection, or died; what was in flight is gone.
     Disconnected(Connection),
+    /// The other machine has accepted a new connection, though its process has not read from it yet.
+    Connected(Connection),
 }

@@ -19,6 +19,7 @@ use replication::log::disk::Disk;
 use replication::message::{Body, Connection, Envelope, Request, Response};
 use replication::node::Node;
 use replication::outbox::{Delay, Effect, Outbox};
+use replication::quorum::image::MetadataImage;
 
 use crate::act::{Act, Direction};
 use crate::chooser::{Chooser, Question, Topic};
@@ -82,6 +83,8 @@ pub struct Cluster {
     pub feeds: Map<u64, Feeding>,
     /// Records handed to each client so far.
     pub(crate) sent: Map<ClientId, u32>,
+    /// What the controller knew when it last ended. Its metadata log still says the same while it is down.
+    pub(crate) last_metadata: Option<Arc<MetadataImage>>,
     next_seq: u64,
     /// How many times each question was asked.
     asked: Map<Topic, u32>,
@@ -152,6 +155,7 @@ impl Cluster {
             rules: Rules::default(),
             feeds: Map::new(),
             sent: Map::new(),
+            last_metadata: None,
             next_seq: 0,
             asked: Map::new(),
         }
@@ -276,6 +280,13 @@ impl Cluster {
             let slot = Arc::make_mut(slot);
             slot.waiting.push_back(Waiting::InSocket(id, direction));
             link.lane_mut(direction).in_socket = true;
+            // The kernel of a paused process still accepts connections.
+            if direction == Direction::Request
+                && link.completes_handshake()
+                && self.slots.get(&connection.from).is_some_and(|slot| !slot.paused)
+            {
+                self.run(connection.from, Input::Connected(connection), doing);
+            }
             return Happening::InSocket { connection, direction };
         }
         let lane = link.lane_mut(direction);
@@ -518,7 +529,9 @@ impl Cluster {
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;
         };
-        slot.process = None;
+        if let Some(Node::Controller(controller)) = slot.process.take().as_deref() {
+            self.last_metadata = Some(controller.shared_image());
+        }
         slot.paused = false;
         slot.overdue.clear();
         slot.waiting.clear();

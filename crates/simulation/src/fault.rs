@@ -272,8 +272,10 @@ impl Cluster {
         if runs {
             self.die(id, End::DiskLost, doing);
         }
-        let before = std::mem::take(&mut self.known(id)?.disk);
-        doing.watch.harmed(&self.moment(), broker, &before, &Disk::default());
+        let before = self.known(id)?.disk.clone();
+        let after = before.replacement();
+        doing.watch.harmed(&self.moment(), broker, &before, &after);
+        self.known(id)?.disk = Arc::new(after);
         Ok(())
     }
 

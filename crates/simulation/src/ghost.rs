@@ -79,6 +79,8 @@ pub struct BatchGhost {
     pub sent_to: Option<BrokerId>,
     /// Of one sent with acks=0: the broker that read it last and wrote nothing, which it tells nobody.
     pub turned_away: Option<TurnedAway>,
+    /// A raw request with the numbers of an earlier batch: the leader answered for that one and wrote nothing.
+    pub is_raw_copy: bool,
     pub told: Option<Told>,
     /// Where a leader appended it first.
     pub append: Option<Append>,

@@ -207,8 +207,17 @@ impl Cluster {
         self.slots.get(&NodeId::Broker(broker))?.disk.log(partition)
     }
 
-    /// The newest metadata: the controller's.
+    /// What the metadata log says, whether or not the controller is up. `None` before there was a controller.
     pub fn metadata(&self) -> Option<&MetadataImage> {
+        self.running_controllers_image().or(self.last_metadata.as_deref())
+    }
+
+    /// Paused or not.
+    pub fn controller_is_up(&self) -> bool {
+        self.running_controllers_image().is_some()
+    }
+
+    fn running_controllers_image(&self) -> Option<&MetadataImage> {
         let controllers = self.slots.iter().filter(|(id, _)| matches!(id, NodeId::Controller(_)));
         controllers.filter_map(|(_, slot)| slot.node()).find_map(image_of)
     }

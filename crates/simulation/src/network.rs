@@ -188,6 +188,13 @@ impl Link {
         self.one_at_a_time && self.unanswered.iter().any(|request| request.delivered)
     }
 
+    /// The next request is the first of a client's new connection, and the way back is open.
+    pub(crate) fn completes_handshake(&self) -> bool {
+        let first = self.requests.parcels.front().map(|parcel| &parcel.content);
+        !self.responses.condition.cut
+            && matches!(first, Some(Content::Message(Envelope { body: Body::Request(Request::ApiVersions(_)), .. })))
+    }
+
     /// When the head of this lane arrives, if nothing keeps it.
     pub fn head_arrives_at(&self, direction: Direction) -> Option<SimTime> {
         let lane = self.lane(direction);

@@ -277,7 +277,7 @@ impl Watching<'_> {
                             let topic = image_of(node).map(|image| image.topic_config(partition.topic));
                             asked() || topic.is_some_and(|topic| topic.unclean_leader_election)
                         };
-                        let election = how_elected(&old, new.leader, consent);
+                        let election = how_elected(&old, &new, consent);
                         let asked = election == Election::Unclean && asked();
                         self.ghosts.registered(moment, *partition, new, election, asked);
                     }
@@ -304,6 +304,11 @@ impl Watching<'_> {
     /// What a broker sends away, and what it keeps silent about.
     fn broker_did(&mut self, broker: BrokerId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]) {
         for effect in effects {
+            if let (Effect::Explain(Why::DuplicateBatch { partition, .. }), Input::Message(request)) = (effect, input)
+                && let Some(ghost) = self.ghosts.raw_batch(request, *partition)
+            {
+                ghost.is_raw_copy = true;
+            }
             if let Effect::Send(envelope) = effect
                 && let Body::Response(Response::Fetch(fetch)) = &envelope.body
             {
@@ -438,9 +443,8 @@ fn asks_for_unclean_election(input: &Input<'_>) -> bool {
 
 /// Whether the controller could be sure that the new leader has everything committed, and if not, whether somebody wanted it
 /// to elect all the same.
-fn how_elected(old: &PartitionRegistration, leader: Option<BrokerId>, consent: impl Fn() -> bool) -> Election {
-    match leader {
-        Some(leader) if old.isr.contains(&leader) || old.elr.contains(&leader) => Election::Clean,
+fn how_elected(old: &PartitionRegistration, new: &PartitionRegistration, consent: impl Fn() -> bool) -> Election {
+    match new.leader.filter(|_| old.elects_uncleanly(new)) {
         Some(leader) if old.last_known_elr.contains(&leader) => Election::LastKnownLeader,
         Some(_) if consent() => Election::Unclean,
         Some(_) => Election::WithoutConsent,
@@ -494,6 +498,7 @@ impl Sender {
             attempts: 0,
             sent_to: None,
             turned_away: None,
+            is_raw_copy: false,
             told: None,
             append: None,
             copies: Vec::new(),
@@ -516,6 +521,13 @@ impl Ghosts {
         let between = traffic.entry((envelope.sender(), envelope.receiver())).or_default();
         between.batches += 1;
         between.bytes += bytes as u64;
+    }
+
+    /// The batch that a raw Produce request carries for a partition.
+    fn raw_batch(&mut self, request: &Envelope, partition: TopicPartition) -> Option<&mut BatchGhost> {
+        let batches = self.raw.get(&(request.sender().client()?, request.correlation))?;
+        let (_, first) = *batches.iter().find(|(of, _)| *of == partition)?;
+        self.batch_mut(first)
     }
 
     fn batch_mut(&mut self, first: RecordId) -> Option<&mut BatchGhost> {

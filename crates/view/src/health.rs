@@ -68,6 +68,7 @@ mod tests {
             adding_replicas: brokers(adding),
             isr: brokers(isr),
             elr: Vec::new(),
+            in_lost_directory: Vec::new(),
             last_known_elr: Vec::new(),
             leader: isr.first().copied().map(BrokerId),
             leader_epoch: LeaderEpoch(0),

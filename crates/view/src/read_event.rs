@@ -398,7 +398,10 @@ pub fn first_error(response: &Response) -> ErrorCode {
         Response::ListOffsets(list) => list.partitions.iter().map(|part| part.error).collect(),
         Response::OffsetForLeaderEpoch(epochs) => epochs.partitions.iter().map(|part| part.error).collect(),
         Response::Metadata(metadata) => metadata.topics.iter().map(|topic| topic.error).collect(),
-        Response::AlterPartition(alter) => vec![alter.error],
+        Response::AlterPartition(alter) => {
+            std::iter::once(alter.error).chain(alter.partitions.iter().map(|part| part.error)).collect()
+        }
+        Response::AssignReplicasToDirs(assigned) => vec![assigned.error],
         Response::BrokerRegistration(registration) => vec![registration.error],
         Response::BrokerHeartbeat(heartbeat) => vec![heartbeat.error],
         Response::CreateTopics(created) => created.topics.iter().map(|topic| topic.error).collect(),

@@ -413,6 +413,11 @@ impl Fields<'_> {
                     self.add("leaderEpoch", part.leader_epoch);
                 }
             }
+            Request::AssignReplicasToDirs(assign) => {
+                self.add("brokerId", assign.broker.0);
+                self.add("brokerEpoch", assign.broker_epoch.0);
+                self.add("partitions", assign.partitions.len());
+            }
             Request::AllocateProducerIds(allocate) => {
                 self.add("brokerId", allocate.broker.0);
                 self.add("brokerEpoch", allocate.broker_epoch.0);
@@ -533,6 +538,7 @@ impl Fields<'_> {
                     self.add("producerEpoch", producer.epoch);
                 }
             }
+            Response::AssignReplicasToDirs(assigned) => self.add("errorCode", assigned.error.name()),
             Response::AllocateProducerIds(given) => {
                 self.add("errorCode", given.error.name());
                 if let Some(block) = given.block {

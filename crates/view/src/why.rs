@@ -296,6 +296,8 @@ pub enum Because {
     ProposalPending {
         partition: String,
         leader: i32,
+        /// The error that it was answered with, if the leader now waits for metadata instead.
+        refused: Option<String>,
     },
     /// The leader has another ISR than the controller has on record.
     LeaderHasOtherIsr {
@@ -666,6 +668,16 @@ pub enum Because {
         broker: i32,
         ends_in: Option<i64>,
     },
+    /// It could lead, and nothing has set off an election yet. The preferred-leader check does then, if there is one.
+    AwaitsElection {
+        broker: i32,
+        ends_in: Option<i64>,
+    },
+    /// The process ends at its start: `replica.fetch.wait.max.ms` is above this setting.
+    CannotStart {
+        broker: i32,
+        setting: String,
+    },
     /// Whether the topic lets a replica lead that may lack records, and when the controller tries again.
     UncleanElection {
         allowed: bool,
@@ -783,6 +795,7 @@ pub enum Unelected {
     ShuttingDown,
     Leaving,
     UncleanShutdown,
+    DirectoryLost,
     NotInIsr,
     InElrButIsrNotEmpty,
     LastKnownButElrNotEmpty,

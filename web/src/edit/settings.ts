@@ -167,7 +167,7 @@ export class Settings {
     if (kind === 'choice')
       return html`<select id=${id} @change=${(event: Event) => enter(entered(event))}>
         ${differ ? html`<option value="" .selected=${value === ''}></option>` : nothing}
-        ${choices.map((choice) => html`<option .selected=${choice === value}>${choice}</option>`)}
+        ${[...new Set([...choices, value])].map((choice) => html`<option .selected=${choice === value}>${choice}</option>`)}
       </select>`;
     return html`<input id=${id} .value=${live(value)} placeholder=${initial} spellcheck="false" autocapitalize="off"
       inputmode=${kind === 'number' ? 'numeric' : 'text'} enterkeyhint="done" ?readonly=${fixed}

@@ -43,6 +43,8 @@ export function becauseSentence(because: Because): string {
     case 'isr-needs-controller':
       return `Nobody leaves or joins the ISR of ${because.partition} before the controller hears of it from broker ${because.leader}, the leader.`;
     case 'proposal-pending':
+      if (because.refused !== null)
+        return `The controller answered the ISR that broker ${because.leader} proposed for ${because.partition} with ${because.refused}. Broker ${because.leader} now waits for metadata to say what holds. Until then it counts the larger set.`;
       return `Broker ${because.leader}, the leader, has asked the controller for a new ISR of ${because.partition} and waits for the answer. Until then it counts the larger set.`;
     case 'acts-in-epoch':
       return because.epoch < 0
@@ -98,7 +100,7 @@ export function becauseSentence(because: Because): string {
         ? `unclean.leader.election.enable=true: ${because.endsIn === null ? 'a replica that may lack records can be elected' : `in ${duration(because.endsIn)} the controller elects a replica that may lack records, if one is active`}.`
         : 'unclean.leader.election.enable=false: a replica that may lack committed records is not elected, unless somebody asks for it by hand.';
     case 'session-ends':
-      return `If no heartbeat of broker ${because.broker} comes, its session ends in ${duration(because.endsIn)}. The controller looks every ${duration(because.every)}, fences it then and takes it out of every ISR.`;
+      return `If no heartbeat of broker ${because.broker} comes, its session ends in ${duration(because.endsIn)}. The controller looks every ${duration(because.every)}, fences it then and takes it out of its ISRs.`;
     case 'next-heartbeat':
       return `Broker ${because.broker} sends its next heartbeat in ${duration(because.endsIn)}.`;
     case 'old-session':
@@ -137,7 +139,7 @@ function countedAs(broker: number, because: CountedAs): string {
 
 function noLeader({ partition, isr, elr, lastKnown }: Of<'no-leader'>): string {
   if (isr.length + elr.length > 0)
-    return `Nobody leads ${partition}. ISR: ${brokers(isr)}. ELR: ${brokers(elr)}. One of these has to come back.`;
+    return `Nobody leads ${partition}. ISR: ${brokers(isr)}. ELR: ${brokers(elr)}. The next leader has to be one of these.`;
   return lastKnown === null
     ? `Nobody leads ${partition}: ISR and ELR are empty, and no last leader is known.`
     : `Nobody leads ${partition}: ISR and ELR are empty. Broker ${lastKnown} led last and may lead again.`;
@@ -147,9 +149,11 @@ const notElected: Record<Unelected, (broker: number) => string> = {
   'not-registered': (broker) => `Broker ${broker} may not lead: it is not registered with the controller.`,
   fenced: (broker) => `Broker ${broker} may not lead while it is fenced.`,
   'shutting-down': (broker) => `Broker ${broker} may not lead: it is shutting down, and gives leaderships away.`,
-  leaving: (broker) => `Broker ${broker} may not lead: a reassignment takes it out of the assignment.`,
+  leaving: (broker) => `Broker ${broker} may not lead: it is being fenced, or stops.`,
   'unclean-shutdown': (broker) =>
     `Broker ${broker} may not lead: it did not end cleanly, so its disk may lack records that it had acknowledged.`,
+  'directory-lost': (broker) =>
+    `Broker ${broker} may not lead: its replica is on record in a directory of the disk that it lost, until it reports the new one.`,
   'not-in-isr': (broker) =>
     `Broker ${broker} may not lead: it is not in the ISR, so it may lack committed records. Only an unclean election would choose it.`,
   'in-elr-but-isr-not-empty': (broker) =>

@@ -119,6 +119,10 @@ export function beyondSentence(because: Beyond): string {
       return elected(because);
     case 'still-acts':
       return `Broker ${because.broker} still believes that it leads ${because.partition}, in epoch ${because.epoch}. It goes on until it hears otherwise.`;
+    case 'awaits-election':
+      return `Broker ${because.broker} may lead by now, but the controller has held no election since. It holds one ${because.endsIn === null ? '' : `with its preferred-leader check in ${duration(because.endsIn)}, `}when somebody asks for one, or when a broker is unfenced.`;
+    case 'cannot-start':
+      return `Broker ${because.broker} is down, and ends again at each start: replica.fetch.wait.max.ms must not be above ${because.setting}.`;
     case 'broker-not-registered':
       return `Broker ${because.broker} is not registered with the controller.`;
     case 'broker-is-unfenced':

@@ -115,7 +115,7 @@ export const glossary: readonly Entry[] = [
   },
   {
     term: 'fenced',
-    definition: 'A broker from which the controller hears no heartbeats: it may not lead and is in no ISR.',
+    definition: 'A broker from which the controller hears no heartbeats: it may not lead or join an ISR.',
   },
   {
     term: 'metadata',
@@ -129,7 +129,7 @@ export const glossary: readonly Entry[] = [
   {
     term: 'lag',
     definition:
-      "How far behind. A consumer lags behind the high watermark, a follower behind the leader's log end: two different things.",
+      "How far behind. A consumer lags behind the high watermark (with read_committed, the last stable offset), a follower behind the leader's log end: two different things.",
   },
   {
     term: 'truncated',

@@ -53,11 +53,18 @@ export const stateMeaning: Record<ProcessState, string> = {
   down: 'The process is gone. What is on its disk is what it will start from.',
 };
 
+function whyNoSession(board: Board, broker: BrokerView): string {
+  if (broker.brokerEpoch < 0) return 'It is not registered with the controller.';
+  return board.controllers.some(({ active }) => active)
+    ? 'It is registered, and fenced. Its next heartbeat begins a new session.'
+    : 'It is registered, but the controller is down: no session runs, and nobody is fenced.';
+}
+
 export function inspectBroker(board: Board, broker: BrokerView): Inspection {
   const { id, state } = broker;
   const session =
     broker.sessionEnds === null
-      ? fact('broker.session.timeout.ms', 'no session', 'It is not registered with the controller.')
+      ? fact('broker.session.timeout.ms', 'no session', whyNoSession(board, broker))
       : fact(
           'broker.session.timeout.ms',
           broker.sessionEnds > board.time ? `ends in ${duration(broker.sessionEnds - board.time)}` : 'ended',
@@ -133,7 +140,7 @@ export function inspectController(controller: ControllerView): Inspection {
     notes: [
       active
         ? 'It is the active controller. It leads no partition by that: leaders of partitions are brokers, and records never pass through it.'
-        : 'It is not the active controller: it follows the metadata log and would take over.',
+        : 'It is down, and there is no other. Leaders go on serving, but no leader, ISR or topic changes until it is started again.',
     ],
     facts: [
       fact('state', state, controllerState[state]),
@@ -454,7 +461,7 @@ export function inspectConsumer(consumer: ConsumerView): Inspection {
         fact(
           'records-lag',
           lag ?? 'not known',
-          'The high watermark of its last answer minus its position: not replication lag.',
+          `The ${consumer.isolation === 'read_committed' ? 'last stable offset' : 'high watermark'} of its last answer minus its position: not replication lag.`,
         ),
       ],
     })),

@@ -31,7 +31,7 @@ const meanings: Record<string, Record<string, string>> = {
     ReassigningPartitions: 'Led here, with replicas being added or removed.',
     IsrShrinksPerSec: 'How often a leader here took a member out of an ISR.',
     IsrExpandsPerSec: 'How often a leader here let a replica back into an ISR.',
-    FailedIsrUpdatesPerSec: 'Changes of an ISR that the controller refused or answered too late.',
+    FailedIsrUpdatesPerSec: 'Changes of an ISR that the controller refused, or that could not be sent.',
     ProducerIdCount: 'Producer ids whose sequence numbers are remembered here.',
   },
   'kafka.server:type=ReplicaFetcherManager,clientId=Replica': {
@@ -39,13 +39,13 @@ const meanings: Record<string, Record<string, string>> = {
     FailedPartitionsCount: 'Partitions that a follower here has given up fetching after an error.',
   },
   'kafka.server:type=DelayedOperationPurgatory,delayedOperation=Produce': {
-    PurgatorySize: 'Produces parked here until the ISR has their records.',
+    PurgatorySize: 'Produces parked here until the ISR has their records, each counted once per partition.',
   },
   'kafka.server:type=DelayedOperationPurgatory,delayedOperation=Fetch': {
-    PurgatorySize: 'Fetches parked here until there is something to give.',
+    PurgatorySize: 'Fetches parked here until there is something to give, each counted once per partition.',
   },
   'kafka.server:type=DelayedProduceMetrics': {
-    ExpiresPerSec: 'Produces whose time ran out before the ISR had their records.',
+    ExpiresPerSec: 'Produces whose time ran out before the ISR had their records, once per partition.',
   },
   'kafka.server:type=DelayedFetchMetrics,fetcherType=follower': {
     ExpiresPerSec: "Followers' fetches that waited out their time: nothing came. Normal at rest.",
@@ -57,12 +57,13 @@ const meanings: Record<string, Record<string, string>> = {
     OfflinePartitionsCount: 'Partitions without a leader: neither written nor read.',
     PreferredReplicaImbalanceCount: 'Partitions not led by the first replica of their assignment.',
     ActiveBrokerCount: 'Registered brokers that are not fenced.',
-    FencedBrokerCount: 'Registered brokers that are fenced: they lead nothing and are in no ISR.',
+    FencedBrokerCount: 'Registered brokers that are fenced: they lead nothing and join no ISR.',
     GlobalTopicCount: 'Topics of the cluster.',
     GlobalPartitionCount: 'Partitions of the cluster.',
   },
   'kafka.controller:type=ControllerStats': {
-    UncleanLeaderElectionsPerSec: 'Leaders chosen from outside the ISR and the ELR: committed records may be lost.',
+    UncleanLeaderElectionsPerSec:
+      'Leaders chosen from outside the ISR and the ELR: committed records may be lost. A second one before the partition has recovered is not counted.',
     ElectionFromEligibleLeaderReplicasPerSec: 'Leaders chosen from the ELR, because the ISR had nobody to lead.',
   },
 };

@@ -84,7 +84,7 @@ const timers: Record<string, TimerWords> = {
   'fetch-backoff': { name: 'end of replica.fetch.backoff.ms', does: 'The follower fetches the partition again.' },
   'fetch-timeout': {
     name: 'check for an overdue fetch',
-    does: 'It would be given up after replica.socket.timeout.ms.',
+    does: 'It would be given up after request.timeout.ms.',
   },
   'high-watermark-checkpoint': {
     name: 'checkpoint of the high watermarks',
@@ -94,7 +94,7 @@ const timers: Record<string, TimerWords> = {
     name: 'checkpoint of the recovery points',
     does: 'They are written to disk: log.flush.offset.checkpoint.interval.ms.',
   },
-  'request-timeout': { name: 'check for an overdue request', does: 'It would be given up after request.timeout.ms.' },
+  'request-timeout': { name: 'check for an overdue request', does: 'It would be given up, and its connection closed.' },
   'metadata-fetch-retry': { name: 'fetch of the metadata log', does: 'It is tried again after a lost connection.' },
   'fence-stale-broker': {
     name: 'check of the broker sessions',
@@ -121,6 +121,19 @@ const timers: Record<string, TimerWords> = {
     name: 'check for producers to forget',
     does: 'Those that have not written for producer.id.expiration.ms go: producer.id.expiration.check.interval.ms.',
   },
+  'log-start-checkpoint': {
+    name: 'checkpoint of the log start offsets',
+    does: 'They are written to disk: log.flush.start.offset.checkpoint.interval.ms.',
+  },
+  'directory-assignment': {
+    name: 'report of a new disk',
+    does: 'The broker tells the controller which replicas it has made anew, unless that is known by now.',
+  },
+  rebootstrap: {
+    name: 'check for overdue metadata',
+    does: 'The client would start again from its bootstrap brokers: metadata.recovery.rebootstrap.trigger.ms.',
+  },
+  'admin-retry': { name: 'retry of an admin call', does: 'It is sent again until default.api.timeout.ms is over.' },
   feed: { name: 'next record', does: 'The application hands it to its producer.' },
   message: { name: 'message', does: 'It arrives.' },
   late: { name: 'call that waited', does: 'The process gets it now that it runs again.' },

@@ -9,6 +9,7 @@
 
 use std::sync::Arc;
 
+use super::iso_duration;
 use super::rule::Rules;
 use super::time::Millis;
 
@@ -178,6 +179,8 @@ pub enum AutoOffsetReset {
     Earliest,
     /// To the end, as the consumer may see it.
     Latest,
+    /// To the first record that is at most this old (KIP-1106).
+    ByDuration(Millis),
     /// Nowhere: the application is told.
     None,
 }
@@ -188,13 +191,14 @@ impl Value for AutoOffsetReset {
             "earliest" => Some(AutoOffsetReset::Earliest),
             "latest" => Some(AutoOffsetReset::Latest),
             "none" => Some(AutoOffsetReset::None),
-            _ => None,
+            _ => iso_duration::parse(text.strip_prefix("by_duration:")?).map(AutoOffsetReset::ByDuration),
         }
     }
     fn print(&self) -> String {
         match self {
             AutoOffsetReset::Earliest => "earliest".into(),
             AutoOffsetReset::Latest => "latest".into(),
+            AutoOffsetReset::ByDuration(age) => format!("by_duration:{}", iso_duration::print(*age)),
             AutoOffsetReset::None => "none".into(),
         }
     }
@@ -247,6 +251,9 @@ macro_rules! settings {
 
 const MS: Kind = Kind::Millis { least: 1, most: i64::MAX };
 const MS_OR_ZERO: Kind = Kind::Millis { least: 0, most: i64::MAX };
+/// Times that Kafka declares as INT.
+const INT_MS: Kind = Kind::Millis { least: 1, most: i32::MAX as i64 };
+const INT_MS_OR_ZERO: Kind = Kind::Millis { least: 0, most: i32::MAX as i64 };
 const COUNT: Kind = Kind::Int { least: 1, most: i32::MAX as i64 };
 const COUNT_OR_ZERO: Kind = Kind::Int { least: 0, most: i32::MAX as i64 };
 
@@ -254,30 +261,31 @@ settings! {
     /// Static configuration of a broker process.
     BrokerConfig {
         rack: Option<String> = "" "broker.rack" Kind::Text, "Rack of this broker; used for placement and by rack-aware consumers.";
-        heartbeat_interval: Millis = "2000" "broker.heartbeat.interval.ms" MS, "Time between heartbeats from a broker to the controller.";
-        session_timeout: Millis = "9000" "broker.session.timeout.ms" MS, "A broker not heard of for this long is fenced.";
-        initial_registration_timeout: Millis = "60000" "initial.broker.registration.timeout.ms" MS, "A broker that could not register for this long ends.";
+        heartbeat_interval: Millis = "2000" "broker.heartbeat.interval.ms" INT_MS, "Time between heartbeats from a broker to the controller, and how long each waits for its answer.";
+        session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker not heard of for this long is fenced.";
+        initial_registration_timeout: Millis = "60000" "initial.broker.registration.timeout.ms" INT_MS, "A broker that could not register for this long ends.";
         replica_lag_time_max: Millis = "30000" "replica.lag.time.max.ms" MS, "A follower that has not caught up for this long leaves the ISR.";
-        replica_fetch_wait_max: Millis = "500" "replica.fetch.wait.max.ms" MS_OR_ZERO, "Longest time a follower's Fetch is parked at the leader.";
+        replica_fetch_wait_max: Millis = "500" "replica.fetch.wait.max.ms" INT_MS_OR_ZERO, "Longest time a follower's Fetch is parked at the leader.";
         replica_fetch_min_bytes: i32 = "1" "replica.fetch.min.bytes" COUNT_OR_ZERO, "Bytes that answer a parked Fetch of a follower early.";
         replica_fetch_max_bytes: i32 = "1048576" "replica.fetch.max.bytes" COUNT_OR_ZERO, "Bytes per partition in one answer to a follower; the first batch always goes.";
         replica_fetch_response_max_bytes: i32 = "10485760" "replica.fetch.response.max.bytes" COUNT_OR_ZERO, "Bytes in one answer to a follower; the first batch always goes.";
-        replica_fetch_backoff: Millis = "1000" "replica.fetch.backoff.ms" MS_OR_ZERO, "How long a partition is left out of fetching after an error.";
-        replica_socket_timeout: Millis = "30000" "replica.socket.timeout.ms" MS, "A follower gives up on an unanswered Fetch after this long.";
+        replica_fetch_backoff: Millis = "1000" "replica.fetch.backoff.ms" INT_MS_OR_ZERO, "How long a partition is left out of fetching after an error.";
+        replica_socket_timeout: Millis = "30000" "replica.socket.timeout.ms" INT_MS, "Bounds only how long a follower takes to connect; must be at least replica.fetch.wait.max.ms.";
         replica_selector: Option<String> = "" "replica.selector.class" Kind::Text, "With RackAwareReplicaSelector a leader sends consumers to an in-sync replica in their own rack.";
         high_watermark_checkpoint_interval: Millis = "5000" "replica.high.watermark.checkpoint.interval.ms" MS, "Time between writes of the high watermark to disk.";
-        flush_offset_checkpoint_interval: Millis = "60000" "log.flush.offset.checkpoint.interval.ms" MS_OR_ZERO, "Time between writes of the recovery point to disk.";
+        flush_offset_checkpoint_interval: Millis = "60000" "log.flush.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the recovery point to disk.";
+        start_offset_checkpoint_interval: Millis = "60000" "log.flush.start.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the log start offset to disk; a crash brings back what was deleted since.";
         initial_task_delay: Millis = "30000" "log.initial.task.delay.ms" MS_OR_ZERO, "First run of the background log tasks after start.";
-        producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" MS, "A producer whose newest record is this old is forgotten, unless a transaction of its is open.";
-        producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" MS, "Time between looks for producers to forget.";
-        request_timeout: Millis = "30000" "request.timeout.ms" MS, "A broker gives up on an unanswered request to the controller after this long.";
+        producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" INT_MS, "A producer whose newest record is this old is forgotten, unless a transaction of its is open.";
+        producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" INT_MS, "Time between looks for producers to forget.";
+        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS, "A follower gives up on an unanswered Fetch after this long.";
     }
 }
 
 settings! {
     /// Static configuration of a controller process.
     ControllerConfig {
-        session_timeout: Millis = "9000" "broker.session.timeout.ms" MS, "A broker not heard of for this long is fenced.";
+        session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker not heard of for this long is fenced.";
         auto_leader_rebalance: bool = "true" "auto.leader.rebalance.enable" Kind::Bool, "Whether the controller moves leadership back to preferred replicas by itself.";
         leader_imbalance_check_interval: i64 = "300" "leader.imbalance.check.interval.seconds" COUNT, "Time between checks for partitions not led by their preferred replica, in seconds.";
         unclean_election_interval: Millis = "300000" "unclean.leader.election.interval.ms" MS, "Time between passes that elect uncleanly where the topic allows it.";
@@ -308,8 +316,8 @@ settings! {
         max_in_flight: i32 = "5" "max.in.flight.requests.per.connection" COUNT, "Unanswered requests allowed per broker.";
         max_request_size: i32 = "1048576" "max.request.size" COUNT_OR_ZERO, "Largest request, in bytes.";
         max_block: Millis = "60000" "max.block.ms" MS_OR_ZERO, "How long send() may wait for metadata.";
-        request_timeout: Millis = "30000" "request.timeout.ms" MS_OR_ZERO, "How long an answer is waited for; the broker parks acks=all no longer than this.";
-        delivery_timeout: Millis = "120000" "delivery.timeout.ms" MS_OR_ZERO, "Longest time from send() to success or failure, retries included.";
+        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS_OR_ZERO, "How long an answer is waited for; the broker parks acks=all no longer than this.";
+        delivery_timeout: Millis = "120000" "delivery.timeout.ms" INT_MS_OR_ZERO, "Longest time from send() to success or failure, retries included.";
         retries: i32 = "2147483647" "retries" COUNT_OR_ZERO, "Times a failed batch is sent again, within delivery.timeout.ms.";
         retry_backoff: Millis = "100" "retry.backoff.ms" MS_OR_ZERO, "Wait before the first retry; doubles up to retry.backoff.max.ms.";
         retry_backoff_max: Millis = "1000" "retry.backoff.max.ms" MS_OR_ZERO, "Longest wait between retries.";
@@ -328,20 +336,41 @@ settings! {
     ConsumerConfig {
         isolation: Isolation = "read_uncommitted" "isolation.level" Kind::Isolation, "Whether reading stops at the high watermark or at the last stable offset.";
         fetch_min_bytes: i32 = "1" "fetch.min.bytes" COUNT_OR_ZERO, "Bytes that answer a parked Fetch early.";
-        fetch_max_wait: Millis = "500" "fetch.max.wait.ms" MS_OR_ZERO, "Longest time a Fetch is parked at the broker.";
+        fetch_max_wait: Millis = "500" "fetch.max.wait.ms" INT_MS_OR_ZERO, "Longest time a Fetch is parked at the broker.";
         fetch_max_bytes: i32 = "52428800" "fetch.max.bytes" COUNT_OR_ZERO, "Bytes in one answer; the first batch always comes.";
         max_partition_fetch_bytes: i32 = "1048576" "max.partition.fetch.bytes" COUNT_OR_ZERO, "Bytes per partition in one answer; the first batch always comes.";
-        request_timeout: Millis = "30000" "request.timeout.ms" MS_OR_ZERO, "How long an answer is waited for.";
+        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS_OR_ZERO, "How long an answer is waited for.";
         retry_backoff: Millis = "100" "retry.backoff.ms" MS_OR_ZERO, "Wait before the first retry; doubles up to retry.backoff.max.ms.";
         retry_backoff_max: Millis = "1000" "retry.backoff.max.ms" MS_OR_ZERO, "Longest wait between retries.";
         metadata_max_age: Millis = "300000" "metadata.max.age.ms" MS_OR_ZERO, "Metadata older than this is asked for again.";
-        auto_offset_reset: AutoOffsetReset = "latest" "auto.offset.reset" Kind::OffsetReset, "Where reading goes on when the position does not exist.";
+        auto_offset_reset: AutoOffsetReset = "latest" "auto.offset.reset" Kind::OffsetReset, "Where reading goes on when the position does not exist: earliest, latest, none, or by_duration:PT1H for the records of the last hour.";
         rack: Option<String> = "" "client.rack" Kind::Text, "Rack of this consumer; a broker may point it to a replica there.";
         metadata_recovery_rebootstrap_trigger: Millis = "300000" "metadata.recovery.rebootstrap.trigger.ms" MS_OR_ZERO, "Without metadata for this long the client starts again from its bootstrap brokers.";
         connection_setup_timeout: Millis = "10000" "socket.connection.setup.timeout.ms" MS_OR_ZERO, "How long opening a connection may take; doubles up to socket.connection.setup.timeout.max.ms.";
         connection_setup_timeout_max: Millis = "30000" "socket.connection.setup.timeout.max.ms" MS_OR_ZERO, "Longest time that opening a connection may take.";
         reconnect_backoff: Millis = "50" "reconnect.backoff.ms" MS_OR_ZERO, "Wait before connecting again to a broker; doubles up to reconnect.backoff.max.ms.";
         reconnect_backoff_max: Millis = "1000" "reconnect.backoff.max.ms" MS_OR_ZERO, "Longest wait between connection attempts.";
+    }
+}
+
+/// What a broker calls the cluster-wide default of a topic setting. Source: ServerTopicConfigSynonyms.
+pub fn broker_setting_name(topic_setting: &str) -> &str {
+    match topic_setting {
+        "max.message.bytes" => "message.max.bytes",
+        "flush.messages" => "log.flush.interval.messages",
+        same => same,
+    }
+}
+
+impl BrokerConfig {
+    /// The setting that must be at least `replica.fetch.wait.max.ms` and is not. A broker does not start then.
+    /// Source: KafkaConfig.validateValues.
+    pub fn exceeded_by_fetch_wait(&self) -> Option<(&'static str, Millis)> {
+        let limits = [
+            ("replica.socket.timeout.ms", self.replica_socket_timeout),
+            ("replica.lag.time.max.ms", self.replica_lag_time_max),
+        ];
+        limits.into_iter().find(|(_, limit)| self.replica_fetch_wait_max > *limit)
     }
 }
 

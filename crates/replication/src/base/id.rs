@@ -101,3 +101,7 @@ impl fmt::Display for ControllerId {
         write!(f, "c{}", self.0)
     }
 }
+
+/// `directory.id` of a broker's log directory. Kafka draws one when it formats a disk; here a broker's disks are numbered from 0.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct DirectoryId(pub u32);

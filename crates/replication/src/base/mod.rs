@@ -6,6 +6,7 @@ pub mod config;
 pub mod epoch;
 pub mod error_code;
 pub mod id;
+mod iso_duration;
 pub mod map;
 pub mod metric;
 pub mod offset;

@@ -25,7 +25,7 @@ pub enum Timer {
     // A broker as follower.
     /// A partition may be fetched again after an error. `replica.fetch.backoff.ms`.
     FetchBackoff(BrokerId),
-    /// Look whether the request of the fetcher for this source is overdue. `replica.socket.timeout.ms`; not taken back when
+    /// Look whether the request of the fetcher for this source is overdue. `request.timeout.ms`; not taken back when
     /// the answer comes.
     FetchTimeout(BrokerId),
     // A broker's disk.
@@ -70,6 +70,14 @@ pub enum Timer {
     ProducerIdExpiration,
     /// A parked DeleteRecords runs out of time.
     DelayedDeleteRecords(CorrelationKey),
+    /// `log.flush.start.offset.checkpoint.interval.ms`.
+    LogStartOffsetCheckpoint,
+    /// A broker on a new disk tells the controller where its replicas are.
+    DirectoryAssignment,
+    /// A client has asked for metadata in vain for `metadata.recovery.rebootstrap.trigger.ms`.
+    Rebootstrap,
+    /// An admin client sends the call with this tag again, or gives it up.
+    AdminRetry(u32),
 }
 
 /// A parked request, by its place in the broker's purgatory.

@@ -132,6 +132,8 @@ pub enum Why {
         /// Whom the connection was lost to, if that is how it failed.
         disconnected_from: Option<BrokerId>,
     },
+    /// A batch that the broker found too large is sent again in parts. Source: Sender.completeBatch.
+    BatchSplit { partition: TopicPartition, attempts: u32, correlation: CorrelationId },
     /// A send() waits for metadata of its topic. Source: KafkaProducer.waitOnMetadata.
     SendWaitsForMetadata { topic: Arc<str>, until: SimTime },
     /// A consumer does not read a partition at present. Source: AbstractFetch.prepareFetchRequests.
@@ -190,6 +192,8 @@ pub enum NotElected {
     Leaving,
     /// It restarted without an orderly shutdown, so it may have lost records.
     UncleanShutdown,
+    /// Its replica is assigned to a directory on a disk that the broker no longer has.
+    DirectoryLost,
     /// Active, but neither in the ISR nor in the ELR.
     NotInIsr,
     /// In the ELR, which counts only while the ISR is empty.

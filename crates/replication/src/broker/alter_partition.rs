@@ -8,7 +8,7 @@
 
 use std::sync::Arc;
 
-use super::lifecycle::RECONNECT;
+use super::lifecycle::{RECONNECT, SOCKET_TIMEOUT};
 use super::{Broker, Context, surroundings};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{CorrelationId, TopicPartition};
@@ -21,13 +21,13 @@ use crate::partition::isr::ProposalOutcome;
 
 /// After a refusal of the whole request. Source: AlterPartitionManager.
 const RETRY: Millis = Millis(50);
-/// `controller.socket.timeout.ms`.
-const SOCKET_TIMEOUT: Millis = Millis(30_000);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct AlterPartitionQueue {
     /// Not answered yet, sent or not.
     pub queued: Map<TopicPartition, ProposedIsr>,
+    /// The error code of the last answer for each partition. No rule reads it; it explains why a leader waits.
+    pub last_answer: Map<TopicPartition, ErrorCode>,
     in_flight: Option<InFlight>,
 }
 
@@ -67,7 +67,7 @@ impl Broker {
             }
         }
         let period = Millis(context.config.broker().replica_lag_time_max.0 / 2);
-        context.out.set_timer(Timer::IsrExpiration, period);
+        context.repeat(Timer::IsrExpiration, period);
     }
 
     /// Queues a proposal and sends it if nothing is on its way. With an earlier one of the partition still queued it is not
@@ -77,6 +77,7 @@ impl Broker {
         if self.alter_partition.queued.contains_key(&id) {
             if let Some(partition) = self.partitions.get_mut(&id) {
                 Arc::make_mut(partition).proposal_not_attempted();
+                self.meters.failed_isr_updates += 1;
             }
             return;
         }
@@ -153,6 +154,7 @@ impl Broker {
             // What the answer leaves out stays queued and goes out again.
             if let Some(result) = of_partition(proposal.partition) {
                 self.alter_partition.queued.remove(&proposal.partition);
+                self.alter_partition.last_answer.insert(proposal.partition, result.error);
                 self.proposal_answered(context, proposal, result);
             }
         }
@@ -180,9 +182,11 @@ impl Broker {
             ProposalOutcome::Resubmit(proposal) => {
                 self.alter_partition.queued.insert(id, proposal);
             }
-            ProposalOutcome::Ignored | ProposalOutcome::BackToCommitted | ProposalOutcome::StaysPending => {}
+            // Metadata has overtaken the answer, which then counts neither as a change nor as a failure.
+            ProposalOutcome::Ignored => return,
+            ProposalOutcome::BackToCommitted | ProposalOutcome::StaysPending => {}
         }
-        // Source: Partition.handleAlterPartitionError; of an answer nobody waits for only an error counts.
+        // Source: Partition.handleAlterPartitionError, handleAlterPartitionUpdate.
         self.meters.failed_isr_updates += 1;
     }
 }

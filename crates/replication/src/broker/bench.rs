@@ -599,6 +599,7 @@ fn fetched(response: Response) -> Vec<FetchedPartition> {
 
 pub fn registered(broker: i32, epoch: i64, fenced: bool, in_controlled_shutdown: bool) -> MetadataRecord {
     MetadataRecord::RegisterBroker {
+        directory: Default::default(),
         broker: BrokerId(broker),
         incarnation: IncarnationId(1),
         broker_epoch: BrokerEpoch(epoch),
@@ -623,6 +624,7 @@ pub fn registration(
     MetadataRecord::Partition {
         partition: id(partition),
         registration: PartitionRegistration {
+            in_lost_directory: Vec::new(),
             replicas: brokers(replicas),
             removing_replicas: Vec::new(),
             adding_replicas: Vec::new(),

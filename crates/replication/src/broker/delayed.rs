@@ -12,7 +12,7 @@ use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::base::timer::{CorrelationKey, Timer};
-use crate::message::fetch::{FetchPartition, FetchRequest, Reader};
+use crate::message::fetch::{FetchPartition, FetchRequest, FetchedPartition, Reader};
 use crate::message::produce::{ProduceResponse, ProducedPartition};
 use crate::message::transaction::{WriteTxnMarkersResponse, WrittenTxnMarker};
 use crate::message::{Connection, Response};
@@ -60,6 +60,8 @@ pub struct ParkedFetch {
     pub since: SimTime,
     pub until: SimTime,
     pub request: FetchRequest,
+    /// Errors for partitions that the broker did not know when the fetch came; `request` is without them.
+    pub unknown: Vec<FetchedPartition>,
 }
 
 /// A kind of request that can be parked.
@@ -120,6 +122,11 @@ impl<T: Parked> Purgatory<T> {
         self.watchers.get(&partition)?.get(n).copied()
     }
 
+    /// Each request counts once per partition. Source: DelayedOperationPurgatory.watched.
+    pub(super) fn size(&self) -> i64 {
+        self.watchers.values().map(|keys| keys.len() as i64).sum()
+    }
+
     pub fn is_watched(&self, partition: TopicPartition) -> bool {
         self.watcher(partition, 0).is_some()
     }
@@ -172,13 +179,19 @@ impl Reply {
 }
 
 impl Broker {
-    /// The high watermark rose, or the role changed: everything that waits on this partition is looked at again.
+    /// The high or the low watermark rose: everything that waits on this partition is looked at again.
     /// Source: DelayedOperations.checkAndCompleteAll.
     pub(super) fn complete_delayed_requests(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
+        self.complete_produces_and_fetches(context, partition);
+        self.complete_delayed_deletes(context, partition);
+    }
+
+    /// All that is looked at when the broker stops leading: a DeleteRecords is not told, and runs into its time-out.
+    /// Source: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader.
+    pub(super) fn complete_produces_and_fetches(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
         self.note_high_watermark(context, partition);
         self.complete_delayed_produces(context, partition);
         self.complete_delayed_fetches(context, partition);
-        self.complete_delayed_deletes(context, partition);
     }
 
     /// Transactions whose markers are committed hold nothing back any more. Source: UnifiedLog.updateHighWatermarkMetadata.
@@ -273,7 +286,8 @@ impl Broker {
 
     /// Its time is over: what is still pending is answered REQUEST_TIMED_OUT. Source: DelayedProduce.onExpiration.
     pub(super) fn expire_produce(&mut self, context: &mut Context<'_>, key: u64) {
-        self.meters.produce_expires += u32::from(self.produces.get(key).is_some());
+        let partitions = self.produces.get(key).into_iter().flat_map(|produce| &produce.partitions);
+        self.meters.produce_expires += partitions.filter(|waiting| waiting.pending).count() as u32;
         self.complete_produce(context, key);
     }
 
@@ -321,7 +335,7 @@ impl Broker {
                 None => return true,
             }
         }
-        bytes >= i64::from(request.min_bytes)
+        bytes >= i64::from(request.effective_min_bytes())
     }
 
     /// Bytes that this partition would add to the answer; `None` when the fetch has to be answered at once: it would fail, its
@@ -343,14 +357,14 @@ impl Broker {
         if asked.fetch_offset >= end {
             return Some(0);
         }
-        let enough = i64::from(asked.partition_max_bytes.min(request.min_bytes));
+        let enough = i64::from(asked.partition_max_bytes.min(request.effective_min_bytes()));
         Some(log.readable_bytes(asked.fetch_offset, end, enough))
     }
 
     /// Reads once more, without effect on the partitions, and answers. Source: DelayedFetch.onComplete.
     fn complete_fetch(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(fetch) = self.fetches.take(key) else { return };
-        let response = self.read_again(context, &fetch.request);
+        let response = self.read_again(context, &fetch);
         answer(context, fetch.requester, Response::Fetch(response));
     }
 }

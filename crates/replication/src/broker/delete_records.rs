@@ -95,7 +95,6 @@ impl Broker {
         id: TopicPartition,
         offset: Offset,
     ) -> Result<(Offset, Offset), ErrorCode> {
-        self.check_known(id)?;
         let partition = self.hosted(id)?;
         if partition.as_leader().is_none() {
             return Err(ErrorCode::NotLeaderOrFollower);
@@ -124,31 +123,38 @@ impl Broker {
         Some(followers.map(|replica| replica.log_start_offset).fold(own, Offset::min))
     }
 
-    /// A follower has told its log start offset, or the role has changed. Source: DelayedDeleteRecords.tryComplete.
+    /// The low watermark, if a DeleteRecords waits for it. Only a fetch that raises it wakes the request; that it rises because
+    /// a replica's broker is fenced goes unnoticed. Source: Partition.updateFollowerFetchState.
+    pub(super) fn awaited_low_watermark(&self, context: &Context<'_>, id: TopicPartition) -> Option<Offset> {
+        self.deletes.is_watched(id).then(|| self.low_watermark(context, id))?
+    }
+
     pub(super) fn complete_delayed_deletes(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         let mut n = 0;
         while let Some(key) = self.deletes.watcher(id, n) {
-            let low_watermark = self.low_watermark(context, id);
-            let Some(delete) = self.deletes.get_mut(key) else {
-                return;
-            };
-            for waiting in delete.partitions.iter_mut().filter(|waiting| waiting.answer.partition == id) {
-                let (error, low_watermark) = match low_watermark {
-                    None => (ErrorCode::NotLeaderOrFollower, Offset::UNKNOWN),
-                    Some(low) if low >= waiting.required_offset => (ErrorCode::None, low),
-                    Some(low) => (ErrorCode::RequestTimedOut, low),
-                };
-                if waiting.pending {
-                    waiting.pending = error == ErrorCode::RequestTimedOut;
-                    waiting.answer = DeletedRecords { error, low_watermark, ..waiting.answer };
-                }
-            }
+            let waiting = self.deletes.get(key).into_iter().flat_map(|delete| &delete.partitions);
+            let partitions = waiting.map(|waiting| self.examine_delete(context, *waiting)).collect();
+            let Some(delete) = self.deletes.get_mut(key) else { return };
+            delete.partitions = partitions;
             if delete.partitions.iter().any(|waiting| waiting.pending) {
                 n += 1;
             } else {
                 self.complete_delete(context, key);
             }
         }
+    }
+
+    /// A partition that still waits keeps the low watermark it was parked with. Source: DelayedDeleteRecords.tryComplete.
+    fn examine_delete(&self, context: &Context<'_>, waiting: ParkedDeletePartition) -> ParkedDeletePartition {
+        let partition = waiting.answer.partition;
+        let (error, low_watermark) = match self.low_watermark(context, partition) {
+            _ if !waiting.pending => return waiting,
+            Some(low) if low < waiting.required_offset => return waiting,
+            Some(low) => (ErrorCode::None, low),
+            None if self.partitions.contains_key(&partition) => (ErrorCode::NotLeaderOrFollower, Offset::UNKNOWN),
+            None => (ErrorCode::UnknownTopicOrPartition, Offset::UNKNOWN),
+        };
+        ParkedDeletePartition { pending: false, answer: DeletedRecords { partition, error, low_watermark }, ..waiting }
     }
 
     /// Its time is over: what is still pending is answered REQUEST_TIMED_OUT. Source: DelayedDeleteRecords.onComplete.
@@ -169,8 +175,7 @@ impl Broker {
             return;
         };
         if let Some(log) = context.disk.logs.get_mut(&id) {
-            Arc::make_mut(log).maybe_increment_log_start_offset(below.min(high_watermark));
+            Arc::make_mut(log).delete_segments_below(below.min(high_watermark));
         }
-        self.complete_delayed_deletes(context, id);
     }
 }

@@ -5,6 +5,7 @@
 //!
 //! Source: KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages, readFromLog.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::delayed::{ParkedFetch, Requester};
@@ -27,7 +28,8 @@ impl Broker {
         correlation: CorrelationId,
         request: &FetchRequest,
     ) {
-        let mut limit = ReadLimit::of(request);
+        let (request, unknown) = self.split_off_unknown(request);
+        let mut limit = ReadLimit::of(&request);
         let mut at_once = request.max_wait <= Millis(0) || request.partitions.is_empty();
         let mut bytes = 0;
         let mut partitions = Vec::with_capacity(request.partitions.len());
@@ -42,8 +44,9 @@ impl Broker {
             }
             partitions.push(self.fetched(asked, read));
         }
-        if at_once || bytes >= i64::from(request.min_bytes) {
-            self.leave_out_what_was_told(request, &mut partitions);
+        if at_once || bytes >= i64::from(request.effective_min_bytes()) {
+            partitions.extend(unknown);
+            self.leave_out_what_was_told(&request, &mut partitions);
             let response = Response::Fetch(FetchResponse { partitions });
             return context.out.reply(connection, correlation, response);
         }
@@ -51,9 +54,22 @@ impl Broker {
             requester: Requester { connection, correlation, lost: false },
             since: context.at,
             until: context.at + request.max_wait,
-            request: request.clone(),
+            request: request.into_owned(),
+            unknown,
         };
         self.park_fetch(context, parked);
+    }
+
+    /// What is to be read, and the errors for partitions missing from this broker's metadata. These errors do not hurry the
+    /// answer: they go out with it. Source: KafkaApis.handleFetchRequest (`interesting`, `erroneous`).
+    fn split_off_unknown<'a>(&self, request: &'a FetchRequest) -> (Cow<'a, FetchRequest>, Vec<FetchedPartition>) {
+        let refuse = |asked: &FetchPartition| Some(self.fetched(asked, Err(self.check_known(asked.partition).err()?)));
+        let unknown: Vec<FetchedPartition> = request.partitions.iter().filter_map(refuse).collect();
+        let mut request = Cow::Borrowed(request);
+        if !unknown.is_empty() {
+            request.to_mut().partitions.retain(|asked| self.check_known(asked.partition).is_ok());
+        }
+        (request, unknown)
     }
 
     /// Reads one partition, then does what a follower's fetch does to its leader: first the read, then the effect.
@@ -80,7 +96,6 @@ impl Broker {
         reader: &Reader,
         limit: ReadLimit,
     ) -> Result<LogReadInfo, ErrorCode> {
-        self.check_known(asked.partition)?;
         let partition = self.hosted(asked.partition)?;
         let log = context.disk.log(asked.partition).ok_or(ErrorCode::KafkaStorageError)?;
         let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
@@ -96,6 +111,7 @@ impl Broker {
         asked: &FetchPartition,
         leader_log_end_offset: Offset,
     ) -> Result<(), ErrorCode> {
+        let low_watermark = self.awaited_low_watermark(context, asked.partition);
         let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
         let hosted = self.partitions.get_mut(&asked.partition).ok_or(ErrorCode::NotLeaderOrFollower)?;
         let partition = Arc::make_mut(hosted);
@@ -104,11 +120,8 @@ impl Broker {
         if let Some(proposal) = effect.proposal {
             self.submit_alter_partition(context, proposal);
         }
-        if effect.high_watermark_rose {
+        if effect.high_watermark_rose || self.awaited_low_watermark(context, asked.partition) > low_watermark {
             self.complete_delayed_requests(context, asked.partition);
-        } else {
-            // It may have told a higher log start offset.
-            self.complete_delayed_deletes(context, asked.partition);
         }
         Ok(())
     }
@@ -137,7 +150,8 @@ impl Broker {
     }
 
     /// The answer to a parked fetch. Source: DelayedFetch.onComplete.
-    pub(super) fn read_again(&mut self, context: &Context<'_>, request: &FetchRequest) -> FetchResponse {
+    pub(super) fn read_again(&mut self, context: &Context<'_>, parked: &ParkedFetch) -> FetchResponse {
+        let request = &parked.request;
         let mut limit = ReadLimit::of(request);
         let read = |asked| {
             let read = self.read_partition(context, asked, &request.reader, limit);
@@ -147,6 +161,7 @@ impl Broker {
             self.fetched(asked, read)
         };
         let mut partitions: Vec<FetchedPartition> = request.partitions.iter().map(read).collect();
+        partitions.extend_from_slice(&parked.unknown);
         self.leave_out_what_was_told(request, &mut partitions);
         FetchResponse { partitions }
     }

@@ -25,8 +25,8 @@ pub struct Fetcher {
     pub out_of_range: Vec<TopicPartition>,
     /// What the last Fetch asked for; kept to see whether the answer still fits.
     requested: Vec<Requested>,
-    /// When the timer for delayed partitions runs out.
-    pub(super) backoff_timer: Option<SimTime>,
+    /// Set while the thread sleeps because no partition was ready. Only a new partition wakes it earlier.
+    pub sleeps_until: Option<SimTime>,
     /// Whether the timer for an overdue answer is running.
     pub(super) timeout_timer: bool,
 }
@@ -45,6 +45,8 @@ pub struct FetchState {
     pub reported_lag: i64,
     /// Left out until then, after an error.
     pub delayed_until: Option<SimTime>,
+    /// It was delayed and has made no progress since. A truncation then starts the delay again.
+    pub was_delayed: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -123,6 +125,7 @@ impl Fetcher {
             && !state.is_delayed(at)
         {
             state.delayed_until = Some(until);
+            state.was_delayed = true;
             self.move_to_end(partition);
         }
     }
@@ -157,10 +160,5 @@ impl Fetcher {
         let same_epoch =
             requested.current_leader_epoch == state.current_leader_epoch || !rules.on(Rule::AnswerIsForPresentEpoch);
         same_offset && same_epoch && !state.is_delayed(at)
-    }
-
-    /// When the next delayed partition may be asked for again.
-    pub(super) fn next_ready(&self) -> Option<SimTime> {
-        self.partitions.iter().filter_map(|(_, state)| state.delayed_until).min()
     }
 }

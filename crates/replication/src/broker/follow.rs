@@ -52,8 +52,11 @@ impl Broker {
             lag: None,
             reported_lag: 0,
             delayed_until: None,
+            was_delayed: false,
         };
-        self.fetchers.entry(source).or_default().partitions.push((partition, state));
+        let fetcher = self.fetchers.entry(source).or_default();
+        fetcher.partitions.push((partition, state));
+        fetcher.sleeps_until = None;
     }
 
     /// A log without any leader epoch cannot be compared with the leader's, so it is cut to what is known to be committed; all
@@ -95,7 +98,7 @@ impl Broker {
             if fetcher.timeout_timer {
                 context.out.cancel_timer(Timer::FetchTimeout(source));
             }
-            if fetcher.backoff_timer.is_some() {
+            if fetcher.sleeps_until.is_some() {
                 context.out.cancel_timer(Timer::FetchBackoff(source));
             }
             false
@@ -115,7 +118,7 @@ impl Broker {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
-        if fetcher.awaited.is_some() {
+        if fetcher.awaited.is_some() || fetcher.sleeps_until.is_some() {
             return;
         }
         if let Some(&partition) = fetcher.out_of_range.first() {
@@ -130,7 +133,7 @@ impl Broker {
         let begins_session = !fetcher.in_session;
         let requested = fetcher.request(context.at).len();
         if requested == 0 {
-            return wait_for_delayed(context, source, fetcher);
+            return sleep(context, source, fetcher);
         }
         let mut partitions = Vec::with_capacity(requested);
         for (partition, state) in fetcher.partitions.iter().filter(|(_, state)| state.delayed_until.is_none()) {
@@ -169,26 +172,27 @@ impl Broker {
         fetcher.awaited = Some(Awaited { correlation, since: context.at, question });
         if !fetcher.timeout_timer {
             fetcher.timeout_timer = true;
-            let patience = context.config.broker().replica_socket_timeout;
+            let patience = context.config.broker().request_timeout;
             context.out.set_timer(Timer::FetchTimeout(source), patience);
         }
     }
 
     pub(super) fn fetch_backoff_over(&mut self, context: &mut Context<'_>, source: BrokerId) {
         if let Some(fetcher) = self.fetchers.get_mut(&source) {
-            fetcher.backoff_timer = None;
+            fetcher.sleeps_until = None;
             self.run_fetcher(context, source);
         }
     }
 
-    /// The timer is set once and looks at what is awaited when it fires.
+    /// The timer is set once and looks at what is awaited when it fires. The limit is `request.timeout.ms`;
+    /// `replica.socket.timeout.ms` only bounds connecting. Source: BrokerBlockingSender.sendRequest.
     pub(super) fn check_fetch_timeout(&mut self, context: &mut Context<'_>, source: BrokerId) {
         let Some(fetcher) = self.fetchers.get_mut(&source) else {
             return;
         };
         fetcher.timeout_timer = false;
         let Some(awaited) = fetcher.awaited else { return };
-        let overdue_at = awaited.since + context.config.broker().replica_socket_timeout;
+        let overdue_at = awaited.since + context.config.broker().request_timeout;
         if overdue_at > context.at {
             fetcher.timeout_timer = true;
             let left = Delay::Exactly(overdue_at.since(context.at));
@@ -282,7 +286,13 @@ impl Broker {
         self.truncate(context, id, |partition, log| {
             partition.truncate_to(log, target, expired_until, rules);
         });
-        self.reset_fetch_state(context, source, id, None);
+        if let Some(state) = self.reset_fetch_state(context, source, id)
+            && state.was_delayed
+        {
+            // The new fetch state inherits the old one's delay and counts it from now.
+            // Source: AbstractFetcherThread.updateFetchOffsetAndMaybeMarkTruncationComplete.
+            state.delayed_until = Some(context.at + context.config.broker().replica_fetch_backoff);
+        }
     }
 
     /// Cuts a log and writes the recovery points, as a log never is flushed further than it reaches.
@@ -299,14 +309,25 @@ impl Broker {
     }
 
     /// Fetching goes on from the log as it is now.
-    fn reset_fetch_state(&mut self, context: &Context<'_>, source: BrokerId, id: TopicPartition, lag: Option<i64>) {
-        let state = self.fetchers.get_mut(&source).and_then(|fetcher| fetcher.state_mut(id));
-        let (Some(state), Some(log)) = (state, context.disk.log(id)) else {
-            return;
-        };
+    fn reset_fetch_state(
+        &mut self,
+        context: &Context<'_>,
+        source: BrokerId,
+        id: TopicPartition,
+    ) -> Option<&mut FetchState> {
+        let state = self.fetchers.get_mut(&source)?.state_mut(id)?;
+        let log = context.disk.log(id)?;
         state.fetch_offset = log.log_end_offset();
         state.last_fetched_epoch = log.latest_epoch();
-        state.lag = lag.or(state.lag);
+        Some(state)
+    }
+
+    /// After an offset out of range the fetch state is new, without an inherited delay.
+    fn resume_in_range(&mut self, context: &Context<'_>, source: BrokerId, id: TopicPartition, lag: i64) {
+        if let Some(state) = self.reset_fetch_state(context, source, id) {
+            state.lag = Some(lag);
+            state.was_delayed = false;
+        }
     }
 
     fn ask_leader_offset(&mut self, context: &mut Context<'_>, source: BrokerId, question: Question, spec: OffsetSpec) {
@@ -355,7 +376,7 @@ impl Broker {
                     self.truncate(context, id, |partition, log| {
                         partition.truncate_to(log, answer.offset, expired_until, rules)
                     });
-                    self.reset_fetch_state(context, source, id, Some(0));
+                    self.resume_in_range(context, source, id, 0);
                 }
                 (ErrorCode::None, Question::LeaderEnd { .. }) => {
                     let question = Question::LeaderStart { partition: id, leader_epoch, leader_end: answer.offset };
@@ -368,7 +389,7 @@ impl Broker {
                         });
                     }
                     let lag = leader_end.0 - answer.offset.max(end).0;
-                    self.reset_fetch_state(context, source, id, Some(lag));
+                    self.resume_in_range(context, source, id, lag);
                 }
                 (ErrorCode::FencedLeaderEpoch, _) => {
                     fetcher.remove(id);
@@ -393,13 +414,13 @@ fn connection(local: BrokerId, source: BrokerId) -> Connection {
     Connection { from: NodeId::Broker(local), to: NodeId::Broker(source), purpose: Purpose::Fetch }
 }
 
-/// All partitions are left out for now: look again when the first may be asked for.
-fn wait_for_delayed(context: &mut Context<'_>, source: BrokerId, fetcher: &mut Fetcher) {
-    let Some(ready) = fetcher.next_ready() else { return };
-    if fetcher.backoff_timer.is_none_or(|timer| ready < timer) {
-        fetcher.backoff_timer = Some(ready);
-        let delay = Delay::Exactly(ready.since(context.at));
-        context.out.set_timer(Timer::FetchBackoff(source), delay);
+/// No partition is ready: the thread sleeps a whole back-off from now, even if one becomes ready sooner.
+/// Source: AbstractFetcherThread.maybeFetch.
+fn sleep(context: &mut Context<'_>, source: BrokerId, fetcher: &mut Fetcher) {
+    if !fetcher.partitions.is_empty() {
+        let backoff = context.config.broker().replica_fetch_backoff;
+        fetcher.sleeps_until = Some(context.at + backoff);
+        context.out.set_timer(Timer::FetchBackoff(source), backoff);
     }
 }
 
@@ -462,6 +483,7 @@ fn process_partition(
         state.fetch_offset = log.log_end_offset();
         state.last_fetched_epoch = log.latest_epoch();
         state.lag = Some(state.reported_lag);
+        state.was_delayed = false;
         fetcher.move_to_end(id);
     }
     if changed { Reaction::HighWatermarkChanged } else { Reaction::Nothing }

@@ -27,6 +27,8 @@ const FIRST_SHUTDOWN_HEARTBEAT: Millis = Millis(50);
 const CONTROLLED_SHUTDOWN_TIMEOUT: Millis = Millis(300_000);
 /// A broker that lost its connection to the controller tries again after this. Source: NodeToControllerRequestThread.
 pub const RECONNECT: Millis = Millis(100);
+/// `controller.socket.timeout.ms`: the longest wait for any answer of the controller.
+pub(super) const SOCKET_TIMEOUT: Millis = Millis(30_000);
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum BrokerState {
@@ -59,7 +61,7 @@ pub struct Lifecycle {
 struct InFlight {
     /// `None` while the connection is lost and the request waits to be sent again.
     correlation: Option<CorrelationId>,
-    /// When it was first sent; it is given up after half a session.
+    /// When it was first sent; it is given up after one heartbeat interval.
     since: SimTime,
 }
 
@@ -97,12 +99,14 @@ impl Broker {
                 incarnation: self.lifecycle.incarnation,
                 rack: context.config.broker().rack.as_deref().map(Into::into),
                 previous_broker_epoch: self.lifecycle.previous_broker_epoch,
+                directory: context.disk.directory,
             }),
         };
         let correlation = self.send_to_controller(context, Purpose::Heartbeat, request);
         let since = self.lifecycle.in_flight.map_or(context.at, |in_flight| in_flight.since);
         self.lifecycle.in_flight = Some(InFlight { correlation: Some(correlation), since });
-        let patience = Millis(context.config.broker().session_timeout.0 / 2);
+        // Source: BrokerServer.startup, which gives the heartbeat channel this time-out; observed on 4.3.1.
+        let patience = context.config.broker().heartbeat_interval.min(SOCKET_TIMEOUT);
         context.out.set_timer(Timer::RequestTimeout(correlation), patience);
     }
 
@@ -127,7 +131,7 @@ impl Broker {
             return;
         }
         if response.error.is_error() {
-            return self.schedule_heartbeat(context, context.config.broker().heartbeat_interval);
+            return self.schedule_after_failure(context);
         }
         self.lifecycle.broker_epoch = Some(response.broker_epoch);
         context.out.cancel_timer(Timer::InitialRegistration);
@@ -145,7 +149,7 @@ impl Broker {
         }
         let interval = context.config.broker().heartbeat_interval;
         if response.error != ErrorCode::None {
-            return self.schedule_heartbeat(context, interval);
+            return self.schedule_after_failure(context);
         }
         match self.lifecycle.state {
             BrokerState::Starting => {
@@ -186,6 +190,12 @@ impl Broker {
         awaited
     }
 
+    /// Never at once, even if a stop was asked for meanwhile. Source: BrokerLifecycleManager.scheduleNextCommunicationAfterFailure.
+    fn schedule_after_failure(&mut self, context: &mut Context<'_>) {
+        self.lifecycle.next_at_once = false;
+        self.schedule_heartbeat(context, context.config.broker().heartbeat_interval);
+    }
+
     fn schedule_heartbeat(&mut self, context: &mut Context<'_>, delay: Millis) {
         if std::mem::take(&mut self.lifecycle.next_at_once) {
             context.out.cancel_timer(Timer::BrokerHeartbeat);
@@ -194,7 +204,7 @@ impl Broker {
         context.out.set_timer(Timer::BrokerHeartbeat, Delay::from(delay));
     }
 
-    /// The same request goes out again over a new connection; after half a session it is given up, and a new one follows at the
+    /// The same request goes out again over a new connection; after one heartbeat interval it is given up, and a new one follows at the
     /// usual interval. Source: NodeToControllerRequestThread.handleResponse.
     pub(super) fn lifecycle_disconnected(&mut self, context: &mut Context<'_>) {
         let Some(in_flight) = &mut self.lifecycle.in_flight else {
@@ -205,9 +215,9 @@ impl Broker {
         };
         context.out.cancel_timer(Timer::RequestTimeout(correlation));
         let config = context.config.broker();
-        if context.at.since(in_flight.since) >= Millis(config.session_timeout.0 / 2).micros() {
+        if context.at.since(in_flight.since) >= config.heartbeat_interval.micros() {
             self.lifecycle.in_flight = None;
-            return self.schedule_heartbeat(context, config.heartbeat_interval);
+            return self.schedule_after_failure(context);
         }
         context.out.set_timer(Timer::BrokerHeartbeat, RECONNECT);
     }

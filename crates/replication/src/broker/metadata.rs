@@ -176,7 +176,8 @@ impl Broker {
         if self.partitions.remove(&id).is_some() {
             self.remove_fetcher(id);
             context.disk.logs.remove(&id);
-            self.complete_delayed_requests(context, id);
+            super::storage::write_log_checkpoints(context.disk);
+            self.complete_produces_and_fetches(context, id);
         }
     }
 
@@ -237,11 +238,11 @@ impl Broker {
             }
         }
         for (id, _) in &start {
-            self.complete_delayed_requests(context, *id);
+            self.complete_produces_and_fetches(context, *id);
         }
         for id in stop {
             self.remove_fetcher(id);
-            self.complete_delayed_requests(context, id);
+            self.complete_produces_and_fetches(context, id);
         }
     }
 

@@ -18,9 +18,9 @@ pub struct Meters {
     /// Shrinks of an ISR that the controller confirmed by its answer; not those it made itself, nor those that metadata told first.
     pub isr_shrinks: u32,
     pub isr_expands: u32,
-    /// Answers to AlterPartition that were errors or came too late.
+    /// Answers to AlterPartition that were errors, and proposals not attempted. Not answers that metadata overtook.
     pub failed_isr_updates: u32,
-    /// Produces that waited for the high watermark until their time was over.
+    /// Partitions of produces that waited for the high watermark until their time was over.
     pub produce_expires: u32,
     /// Fetches of followers that were parked until their time was over.
     pub follower_fetch_expires: u32,
@@ -75,8 +75,8 @@ impl Broker {
             (REPLICA_MANAGER, "ProducerIdCount", producers),
             (FETCHER_MANAGER, "MaxLag", max_lag),
             (FETCHER_MANAGER, "FailedPartitionsCount", self.failed_partitions.len() as i64),
-            (PRODUCE_PURGATORY, "PurgatorySize", self.produces.iter().count() as i64),
-            (FETCH_PURGATORY, "PurgatorySize", self.fetches.iter().count() as i64),
+            (PRODUCE_PURGATORY, "PurgatorySize", self.produces.size()),
+            (FETCH_PURGATORY, "PurgatorySize", self.fetches.size()),
             (PRODUCE_EXPIRES, "ExpiresPerSec", i64::from(meters.produce_expires)),
             (FOLLOWER_EXPIRES, "ExpiresPerSec", i64::from(meters.follower_fetch_expires)),
             (CONSUMER_EXPIRES, "ExpiresPerSec", i64::from(meters.consumer_fetch_expires)),

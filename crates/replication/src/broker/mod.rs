@@ -13,6 +13,7 @@
 //! | `fetcher.rs`, `follow.rs` | ReplicaFetcherManager, AbstractFetcherThread, ReplicaFetcherThread |
 //! | `alter_partition.rs` | AlterPartitionManager |
 //! | `storage.rs` | LogManager, ReplicaManager.checkpointHighWatermarks |
+//! | `directory.rs` | AssignmentsManager |
 //! | `why.rs`, `reach.rs` | none: they serve observers |
 
 pub mod alter_partition;
@@ -20,6 +21,7 @@ pub mod alter_partition;
 mod bench;
 pub mod delayed;
 pub mod delete_records;
+mod directory;
 mod fetch;
 pub mod fetcher;
 mod follow;
@@ -46,7 +48,7 @@ use crate::base::id::IncarnationId;
 use crate::base::id::{BrokerId, ControllerId, CorrelationId, NodeId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::set::Set;
-use crate::base::time::SimTime;
+use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::input::Input;
 use crate::log::disk::Disk;
@@ -102,6 +104,13 @@ impl Context<'_> {
     fn producers_expired_until(&self) -> i64 {
         self.at.as_millis().saturating_sub(self.config.broker().producer_id_expiration.0)
     }
+
+    /// Schedules the next run of a periodic task; with a period of 0 there is none. Source: KafkaScheduler.schedule.
+    fn repeat(&mut self, timer: Timer, period: Millis) {
+        if period > Millis(0) {
+            self.out.set_timer(timer, period);
+        }
+    }
 }
 
 impl Broker {
@@ -134,6 +143,10 @@ impl Broker {
             next_correlation: u64::from(incarnation.0) << 32,
         };
         let mut context = Context { disk, at, config, out };
+        if config.broker().exceeded_by_fetch_wait().is_some() {
+            broker.shut_down(&mut context);
+            return broker;
+        }
         context.out.set_timer(Timer::InitialRegistration, config.broker().initial_registration_timeout);
         broker.send_lifecycle_request(&mut context);
         broker.fetch_metadata(&mut context);
@@ -155,7 +168,7 @@ impl Broker {
             Input::Disconnected(connection) => self.handle_disconnect(context, connection),
             Input::Stop => self.begin_controlled_shutdown(context),
             Input::Retention(partition, below) => self.delete_old_records(context, partition, below),
-            Input::Command(_) => {}
+            Input::Command(_) | Input::Connected(_) => {}
         }
     }
 
@@ -225,6 +238,8 @@ impl Broker {
             Timer::FetchTimeout(source) => self.check_fetch_timeout(context, source),
             Timer::HighWatermarkCheckpoint => self.checkpoint_high_watermarks(context),
             Timer::RecoveryPointCheckpoint => self.checkpoint_recovery_points(context),
+            Timer::LogStartOffsetCheckpoint => self.checkpoint_log_start_offsets(context),
+            Timer::DirectoryAssignment => self.assign_directories(context),
             Timer::ProducerIdExpiration => self.remove_expired_producers(context),
             Timer::MetadataFetchRetry => self.fetch_metadata(context),
             Timer::RequestTimeout(correlation) => self.request_timed_out(context, correlation),
@@ -293,7 +308,8 @@ impl Broker {
         self.lifecycle.broker_epoch.unwrap_or(BrokerEpoch::UNKNOWN)
     }
 
-    /// Whether the broker's metadata knows a partition. Source: KafkaApis, MetadataCache.contains.
+    /// Whether the broker's metadata knows a partition. For Produce and Fetch only, which name topics by id; the other requests
+    /// name them by name and never get UNKNOWN_TOPIC_ID. Source: KafkaApis, MetadataCache.contains.
     fn check_known(&self, partition: TopicPartition) -> Result<(), ErrorCode> {
         let image = &self.metadata.image;
         if image.partitions.contains_key(&partition) {

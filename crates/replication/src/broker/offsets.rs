@@ -76,7 +76,6 @@ impl Broker {
         context: &'a Context<'_>,
         partition: TopicPartition,
     ) -> Result<(&'a Partition, &'a Log), ErrorCode> {
-        self.check_known(partition)?;
         let hosted = self.hosted(partition)?;
         let log = context.disk.log(partition).ok_or(ErrorCode::KafkaStorageError)?;
         Ok((hosted, log))

@@ -9,6 +9,7 @@
 //!
 //! Source: TransactionCoordinator.handleInitProducerId, RPCProducerIdManager; KIP-730.
 
+use super::lifecycle::SOCKET_TIMEOUT;
 use super::{Broker, Context};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{CorrelationId, ProducerIdAndEpoch};
@@ -102,8 +103,8 @@ impl Broker {
         let correlation = self.send_to_controller(context, Purpose::Forwarding, request);
         self.producer_ids.awaited = Some(correlation);
         self.producer_ids.backoff_until = None;
-        let patience = context.config.broker().request_timeout;
-        context.out.set_timer(Timer::RequestTimeout(correlation), patience);
+
+        context.out.set_timer(Timer::RequestTimeout(correlation), SOCKET_TIMEOUT);
     }
 
     pub(super) fn handle_allocate_producer_ids_response(

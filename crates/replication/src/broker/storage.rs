@@ -41,6 +41,8 @@ impl Broker {
         self.checkpoint_high_watermarks(context);
         let delay = context.config.broker().initial_task_delay;
         context.out.set_timer(Timer::RecoveryPointCheckpoint, delay);
+        context.out.set_timer(Timer::LogStartOffsetCheckpoint, delay);
+        self.schedule_directory_assignment(context);
         let interval = context.config.broker().producer_id_expiration_check_interval;
         context.out.set_timer(Timer::ProducerIdExpiration, interval);
     }
@@ -71,13 +73,16 @@ impl Broker {
         }
     }
 
-    /// Both run with the same default interval; one timer serves them. Source: LogManager.checkpointLogRecoveryOffsets,
-    /// checkpointLogStartOffsets.
+    /// Source: LogManager.checkpointLogRecoveryOffsets.
     pub(super) fn checkpoint_recovery_points(&mut self, context: &mut Context<'_>) {
         write_recovery_points(context.disk);
+        context.repeat(Timer::RecoveryPointCheckpoint, context.config.broker().flush_offset_checkpoint_interval);
+    }
+
+    /// Until this has run, a crash undoes a DeleteRecords. Source: LogManager.checkpointLogStartOffsets.
+    pub(super) fn checkpoint_log_start_offsets(&mut self, context: &mut Context<'_>) {
         write_log_starts(context.disk);
-        let interval = context.config.broker().flush_offset_checkpoint_interval;
-        context.out.set_timer(Timer::RecoveryPointCheckpoint, interval);
+        context.repeat(Timer::LogStartOffsetCheckpoint, context.config.broker().start_offset_checkpoint_interval);
     }
 
     /// Logs that were never opened are left as they are. Source: ReplicaManager.shutdown, LogManager.shutdown.
@@ -89,10 +94,15 @@ impl Broker {
         for log in disk.logs.values_mut() {
             Arc::make_mut(log).close();
         }
-        write_recovery_points(disk);
-        write_log_starts(disk);
+        write_log_checkpoints(disk);
         disk.clean_shutdown = Some(self.broker_epoch());
     }
+}
+
+/// At a clean stop, and whenever a log is deleted. Source: LogManager.shutdown, asyncDelete.
+pub(super) fn write_log_checkpoints(disk: &mut Disk) {
+    write_recovery_points(disk);
+    write_log_starts(disk);
 }
 
 pub(super) fn write_recovery_points(disk: &mut Disk) {
@@ -100,6 +110,6 @@ pub(super) fn write_recovery_points(disk: &mut Disk) {
 }
 
 fn write_log_starts(disk: &mut Disk) {
-    let raised = disk.logs.iter().filter(|(_, log)| log.log_start_offset() > Offset::ZERO);
+    let raised = disk.logs.iter().filter(|(_, log)| log.log_start_offset() > log.segment_base_offset());
     disk.log_start_offset_checkpoint = raised.map(|(id, log)| (*id, log.log_start_offset())).collect();
 }

@@ -27,7 +27,10 @@ impl Broker {
             let batch = RecordBatch::end_transaction(marker.producer, marker.marker, context.at.as_millis());
             let origin = AppendOrigin::Coordinator { transaction_version: marker.transaction_version };
             for partition in &marker.partitions {
-                let result = self.append(context, *partition, &batch, origin, Acks::All);
+                let result = match self.partitions.contains_key(partition) {
+                    true => self.append(context, *partition, &batch, origin, Acks::All),
+                    false => Err(ErrorCode::UnknownTopicOrPartition),
+                };
                 if let Ok(appended) = &result {
                     appends.push((*partition, appended.high_watermark_rose));
                 }

@@ -1,10 +1,9 @@
-//! Raw requests: one request to one broker or controller, one answer, no retry.
+//! The client of administrators and of raw requests. It opens no connection beforehand and keeps no metadata.
 //!
-//! What an admin tool or a test speaks when it wants to see exactly what one process answers. It opens no connection
-//! beforehand, keeps no metadata and tries nothing twice; a lost connection, or no answer within the default
-//! `request.timeout.ms`, is reported as such.
+//! A raw request shows exactly what one process answers, so it is never repeated: a lost connection, or no answer within
+//! `request.timeout.ms`, is reported as such. An admin call is sent again in both cases, until `default.api.timeout.ms` is over.
 //!
-//! Source: NetworkClient.handleTimedOutRequests for the time-out.
+//! Source: NetworkClient.handleTimedOutRequests, KafkaAdminClient.Call.fail.
 
 use crate::base::config::{Acks, NodeConfig};
 use crate::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
@@ -14,10 +13,44 @@ use crate::base::timer::Timer;
 use crate::input::Input;
 use crate::message::application::{Answer, Command, Completion};
 use crate::message::{Body, Connection, Purpose, Request};
-use crate::outbox::Outbox;
+use crate::outbox::{Delay, Outbox};
 
 /// `request.timeout.ms` of an admin client. Source: AdminClientConfig.
 const REQUEST_TIMEOUT: Millis = Millis(30_000);
+/// `default.api.timeout.ms`.
+pub const API_TIMEOUT: Millis = Millis(60_000);
+/// `retry.backoff.ms` and `retry.backoff.max.ms`.
+const RETRY_BACKOFF: Millis = Millis(100);
+const RETRY_BACKOFF_MAX: Millis = Millis(1_000);
+
+/// An admin call that has not ended.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Call {
+    to: NodeId,
+    request: Request,
+    deadline: SimTime,
+    backoff: Millis,
+}
+
+impl Call {
+    /// A wait, cut short at the deadline.
+    fn bounded(&self, wait: Millis, at: SimTime) -> Delay {
+        Delay::Exactly(wait.micros().min(self.deadline.since(at)))
+    }
+}
+
+fn is_admin_call(request: &Request) -> bool {
+    matches!(
+        request,
+        Request::CreateTopics(_)
+            | Request::CreatePartitions(_)
+            | Request::ElectLeaders(_)
+            | Request::AlterConfigs(_)
+            | Request::AlterPartitionReassignments(_)
+            | Request::ListPartitionReassignments(_)
+            | Request::UnregisterBroker(_)
+    )
+}
 
 /// A request whose answer has not come.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -33,6 +66,8 @@ pub struct Admin {
     id: ClientId,
     next_correlation: u64,
     open: Map<CorrelationId, OpenRequest>,
+    /// By tag.
+    calls: Map<u32, Call>,
 }
 
 impl Admin {
@@ -44,7 +79,7 @@ impl Admin {
         _config: &NodeConfig,
         _out: &mut Outbox,
     ) -> Self {
-        Admin { id, next_correlation: 0, open: Map::new() }
+        Admin { id, next_correlation: 0, open: Map::new(), calls: Map::new() }
     }
 
     /// Requests whose answer has not come, in the order sent.
@@ -54,12 +89,30 @@ impl Admin {
 
     pub fn handle(&mut self, at: SimTime, _config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         match input {
-            Input::Command(Command::Request { to, request, tag }) => self.send(*to, request, *tag, at, out),
+            Input::Command(Command::Request { to, request, tag }) => {
+                if is_admin_call(request) {
+                    let call = Call {
+                        to: *to,
+                        request: (**request).clone(),
+                        deadline: at + API_TIMEOUT,
+                        backoff: RETRY_BACKOFF,
+                    };
+                    self.calls.insert(*tag, call);
+                }
+                self.send(*to, request, *tag, at, out);
+            }
+            Input::Timer(Timer::AdminRetry(tag)) => {
+                match self.calls.get(&tag).filter(|call| at < call.deadline).cloned() {
+                    Some(call) => self.send(call.to, &call.request, tag, at, out),
+                    None => self.fail(tag, at, out),
+                }
+            }
             Input::Message(envelope) => {
                 if let Body::Response(response) = &envelope.body
                     && let Some(open) = self.open.remove(&envelope.correlation)
                 {
                     out.cancel_timer(Timer::RequestTimeout(envelope.correlation));
+                    self.calls.remove(&open.tag);
                     let answer = Answer::Response(Box::new(response.clone()));
                     out.complete(Completion::Answered { tag: open.tag, answer });
                 }
@@ -68,10 +121,10 @@ impl Admin {
                 if let Some(open) = self.open.get(&correlation) {
                     let connection = self.connection_to(open.to);
                     out.disconnect(connection);
-                    self.lose(connection, out);
+                    self.lose(connection, at, out);
                 }
             }
-            Input::Disconnected(connection) => self.lose(connection, out),
+            Input::Disconnected(connection) => self.lose(connection, at, out),
             Input::Stop => out.exit(),
             _ => {}
         }
@@ -87,21 +140,35 @@ impl Admin {
             out.complete(Completion::Answered { tag, answer });
             return;
         }
-        out.set_timer(Timer::RequestTimeout(correlation), REQUEST_TIMEOUT);
+        let timeout = match (self.calls.get(&tag), request) {
+            (Some(call), _) => call.bounded(REQUEST_TIMEOUT, at),
+            // The answer that its own time-out gives is waited for.
+            (None, Request::DeleteRecords(delete)) => Millis(delete.timeout.0.saturating_add(REQUEST_TIMEOUT.0)).into(),
+            (None, _) => REQUEST_TIMEOUT.into(),
+        };
+        out.set_timer(Timer::RequestTimeout(correlation), timeout);
         self.open.insert(correlation, OpenRequest { to, tag, sent_at: at });
     }
 
     /// Everything open on this connection ends without an answer, oldest first.
-    fn lose(&mut self, connection: Connection, out: &mut Outbox) {
-        self.open.retain(|correlation, open| {
-            if open.to != connection.to {
-                return true;
-            }
-            out.cancel_timer(Timer::RequestTimeout(*correlation));
-            let answer = Answer::Disconnected;
-            out.complete(Completion::Answered { tag: open.tag, answer });
-            false
-        });
+    fn lose(&mut self, connection: Connection, at: SimTime, out: &mut Outbox) {
+        let lost = self.open.iter().filter(|(_, open)| open.to == connection.to);
+        for (correlation, tag) in lost.map(|(correlation, open)| (*correlation, open.tag)).collect::<Vec<_>>() {
+            self.open.remove(&correlation);
+            out.cancel_timer(Timer::RequestTimeout(correlation));
+            self.fail(tag, at, out);
+        }
+    }
+
+    /// An attempt got no answer: a call with time left backs off, anything else ends.
+    fn fail(&mut self, tag: u32, at: SimTime, out: &mut Outbox) {
+        if let Some(call) = self.calls.get_mut(&tag).filter(|call| at < call.deadline) {
+            out.set_timer(Timer::AdminRetry(tag), call.bounded(call.backoff, at));
+            call.backoff = Millis(call.backoff.0 * 2).min(RETRY_BACKOFF_MAX);
+        } else {
+            self.calls.remove(&tag);
+            out.complete(Completion::Answered { tag, answer: Answer::Disconnected });
+        }
     }
 
     fn connection_to(&self, to: NodeId) -> Connection {

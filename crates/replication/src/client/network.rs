@@ -6,8 +6,8 @@
 //! again; metadata goes before anything else, to the least loaded broker.
 //!
 //! Differs: where Kafka scans brokers from a random start, the lowest id wins among equals, because a run must be
-//! repeatable. TCP's own handshake takes no time; `socket.connection.setup.timeout.ms` covers ApiVersions too, which
-//! tells a paused broker from an unreachable one no better than Kafka's does. Idle connections are not closed.
+//! repeatable. TCP's own handshake is no message: a connection counts as accepted when ApiVersions is answered, or lies in
+//! the socket of a paused broker. Idle connections are not closed.
 //!
 //! Source: NetworkClient, ClusterConnectionStates, InFlightRequests; KIP-899, KIP-1102.
 
@@ -18,7 +18,7 @@ use super::metadata::Metadata;
 use super::settings::ClientSettings;
 use crate::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
 use crate::base::map::Map;
-use crate::base::time::SimTime;
+use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::NodeNotReady;
 use crate::message::api_versions::ApiVersionsRequest;
@@ -31,8 +31,10 @@ pub enum ConnectionState {
     Disconnected,
     /// Lost; `Timer::Reconnect` is running.
     BackingOff,
-    /// ApiVersions is on its way.
+    /// Not accepted yet; bounded by `socket.connection.setup.timeout.ms`.
     Connecting,
+    /// Accepted, and ApiVersions is unanswered; bounded by `request.timeout.ms`.
+    CheckingApiVersions,
     Ready,
 }
 
@@ -70,8 +72,8 @@ pub struct NetworkClient<A> {
     pub metadata: Metadata,
     connections: Map<BrokerId, BrokerConnection<A>>,
     next_correlation: u64,
-    /// Since when metadata has been asked for without success; see `metadata.recovery.rebootstrap.trigger.ms`.
-    metadata_attempt_since: Option<SimTime>,
+    /// Metadata has been asked for without success so far; `Timer::Rebootstrap` is running.
+    awaits_metadata: bool,
 }
 
 /// The application's request that a response answers.
@@ -99,7 +101,7 @@ enum LeastLoaded {
 
 impl<A> NetworkClient<A> {
     pub fn new(id: ClientId, metadata: Metadata) -> Self {
-        NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, metadata_attempt_since: None }
+        NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false }
     }
 
     pub fn connections(&self) -> &Map<BrokerId, BrokerConnection<A>> {
@@ -141,7 +143,7 @@ impl<A> NetworkClient<A> {
         match connection.state {
             ConnectionState::Disconnected => Err(NodeNotReady::NotConnected),
             ConnectionState::BackingOff => Err(NodeNotReady::ReconnectBackoff),
-            ConnectionState::Connecting => Err(NodeNotReady::Connecting),
+            ConnectionState::Connecting | ConnectionState::CheckingApiVersions => Err(NodeNotReady::Connecting),
             ConnectionState::Ready if connection.in_flight.len() as i64 >= i64::from(settings.max_in_flight) => {
                 Err(NodeNotReady::InFlightLimit)
             }
@@ -234,10 +236,10 @@ impl<A> NetworkClient<A> {
         if !self.metadata.update_due() {
             return;
         }
-        let since = *self.metadata_attempt_since.get_or_insert(at);
-        let starved = at.since(since) > settings.rebootstrap_trigger.micros();
-        if starved || (matches!(self.least_loaded(settings), LeastLoaded::None) && !self.any_ready()) {
-            self.rebootstrap(at);
+        if matches!(self.least_loaded(settings), LeastLoaded::None) && !self.any_ready() {
+            self.rebootstrap(settings, out);
+        } else if !self.awaits_metadata {
+            self.start_rebootstrap_timer(settings, out);
         }
         match self.least_loaded(settings) {
             LeastLoaded::Ready(broker) => {
@@ -250,11 +252,17 @@ impl<A> NetworkClient<A> {
     }
 
     /// Source: NetworkClient.rebootstrap; KIP-899, KIP-1102.
-    fn rebootstrap(&mut self, at: SimTime) {
-        self.metadata_attempt_since = Some(at);
+    fn rebootstrap(&mut self, settings: &ClientSettings, out: &mut Outbox) {
+        self.start_rebootstrap_timer(settings, out);
         if !self.metadata.snapshot().is_bootstrap {
             self.metadata.rebootstrap();
         }
+    }
+
+    /// It fires when more than the trigger time has passed. Source: DefaultMetadataUpdater.needsRebootstrap.
+    fn start_rebootstrap_timer(&mut self, settings: &ClientSettings, out: &mut Outbox) {
+        self.awaits_metadata = true;
+        out.set_timer(Timer::Rebootstrap, Millis(settings.rebootstrap_trigger.0.saturating_add(1)));
     }
 
     /// The broker that a request for any broker would go to, once it takes one; it is connected to if that is what is missing.
@@ -277,7 +285,10 @@ impl<A> NetworkClient<A> {
     }
 
     fn any_connecting(&self) -> bool {
-        self.known().any(|(_, connection)| connection.is_some_and(|c| c.state == ConnectionState::Connecting))
+        self.known().any(|(_, connection)| {
+            connection
+                .is_some_and(|c| matches!(c.state, ConnectionState::Connecting | ConnectionState::CheckingApiVersions))
+        })
     }
 
     fn any_ready(&self) -> bool {
@@ -329,8 +340,9 @@ impl<A> NetworkClient<A> {
                     Response::Metadata(metadata) => self.metadata.accept(metadata, at, settings, out),
                     _ => self.metadata.failed(at),
                 }
-                if !self.metadata.snapshot().is_bootstrap {
-                    self.metadata_attempt_since = None;
+                if matches!(response, Response::Metadata(metadata) if !metadata.brokers.is_empty()) {
+                    self.awaits_metadata = false;
+                    out.cancel_timer(Timer::Rebootstrap);
                 }
                 None
             }
@@ -338,8 +350,48 @@ impl<A> NetworkClient<A> {
         }
     }
 
+    /// Handles the timers of connections and metadata, and gives the requests that were lost by it.
+    pub fn timer_fired(
+        &mut self,
+        timer: Timer,
+        at: SimTime,
+        settings: &ClientSettings,
+        out: &mut Outbox,
+    ) -> Vec<Lost<A>> {
+        let mut lost = Vec::new();
+        match timer {
+            Timer::MetadataRefresh => self.metadata.wait_is_over(),
+            Timer::MetadataMaxAge => self.metadata.expire(),
+            Timer::Reconnect(broker) => self.reconnect_backoff_is_over(broker),
+            Timer::RequestTimeout(correlation) => lost.extend(self.request_timed_out(correlation, at, settings, out)),
+            // Every connection is closed, whatever is in flight on it. Source: NetworkClient.handleRebootstrap.
+            Timer::Rebootstrap => {
+                for broker in self.metadata.snapshot().nodes.clone() {
+                    self.disconnect(broker, out);
+                    lost.extend(self.lose(broker, false, at, settings, out));
+                }
+                self.rebootstrap(settings, out);
+            }
+            _ => {}
+        }
+        lost
+    }
+
+    /// The broker's machine has accepted: ApiVersions is now waited for like any request.
+    /// Source: ClusterConnectionStates.checkingApiVersions.
+    pub fn connected(&mut self, connection: Connection, settings: &ClientSettings, out: &mut Outbox) {
+        if let Some(connection) = connection.to.broker().and_then(|broker| self.connections.get_mut(&broker))
+            && connection.state == ConnectionState::Connecting
+            && let Some(request) = connection.in_flight.front()
+        {
+            out.set_timer(Timer::RequestTimeout(request.correlation), settings.request_timeout);
+            connection.state = ConnectionState::CheckingApiVersions;
+            connection.failed_connects = 0;
+        }
+    }
+
     /// An answer did not come in time: the connection is closed. Source: NetworkClient.handleTimedOutRequests.
-    pub fn request_timed_out(
+    fn request_timed_out(
         &mut self,
         correlation: CorrelationId,
         at: SimTime,
@@ -348,12 +400,16 @@ impl<A> NetworkClient<A> {
     ) -> Option<Lost<A>> {
         let waits = |c: &BrokerConnection<A>| c.in_flight.iter().any(|request| request.correlation == correlation);
         let broker = *self.connections.iter().find(|(_, connection)| waits(connection))?.0;
+        self.disconnect(broker, out);
+        self.lose(broker, true, at, settings, out)
+    }
+
+    fn disconnect(&self, broker: BrokerId, out: &mut Outbox) {
         out.disconnect(Connection {
             from: NodeId::Client(self.id),
             to: NodeId::Broker(broker),
             purpose: Purpose::Client,
         });
-        self.lose(broker, true, at, settings, out)
     }
 
     /// The other side closed the connection, or died. Source: NetworkClient.handleDisconnections.
@@ -377,7 +433,7 @@ impl<A> NetworkClient<A> {
         out: &mut Outbox,
     ) -> Option<Lost<A>> {
         let connection = self.connections.get_mut(&broker)?;
-        if !matches!(connection.state, ConnectionState::Connecting | ConnectionState::Ready) {
+        if matches!(connection.state, ConnectionState::Disconnected | ConnectionState::BackingOff) {
             return None;
         }
         let backoff =
@@ -407,7 +463,7 @@ impl<A> NetworkClient<A> {
     }
 
     /// `Timer::Reconnect` fired: the broker may be connected to again.
-    pub fn reconnect_backoff_is_over(&mut self, broker: BrokerId) {
+    fn reconnect_backoff_is_over(&mut self, broker: BrokerId) {
         if let Some(connection) = self.connections.get_mut(&broker)
             && connection.state == ConnectionState::BackingOff
         {
@@ -593,10 +649,12 @@ mod tests {
         let mut client = connected();
         let trigger = ClientSettings { rebootstrap_trigger: Millis(1_000), ..settings() };
         client.connection_mut(B1).state = ConnectionState::Connecting;
-        for (at, is_bootstrap) in [(1_000, false), (1_001_000, false), (2_001_001, true)] {
-            client.metadata.request_update(false);
-            client.maybe_update_metadata(SimTime(1_000_000 + at), &trigger, &mut Outbox::default());
-            assert_eq!(client.metadata.snapshot().is_bootstrap, is_bootstrap, "{at}");
-        }
+        client.metadata.request_update(false);
+        let mut out = Outbox::default();
+        client.maybe_update_metadata(SimTime(1_000_000), &trigger, &mut out);
+        assert_eq!(timer(out, Timer::Rebootstrap), Some(Millis(1_001).into()));
+        assert!(!client.metadata.snapshot().is_bootstrap);
+        client.timer_fired(Timer::Rebootstrap, SimTime(2_001_000), &trigger, &mut Outbox::default());
+        assert!(client.metadata.snapshot().is_bootstrap);
     }
 }

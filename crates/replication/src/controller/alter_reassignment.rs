@@ -115,7 +115,14 @@ fn start(
     }
     let mut builder = builder(image, rules, id, current, Election::Online);
     builder.target = builder.target.started(target);
-    Ok(builder.build())
+    let built = builder.build();
+    // A broker stays in the ELR when a move takes its replica away. If this move adds it again while nobody leads, the election
+    // picks it, and Kafka throws when it looks up the directory of a replica that does not exist yet.
+    // Source: LeaderAcceptor.test, PartitionRegistration.directory; observed on 4.3.1.
+    if built.elected.leader.is_some_and(|leader| !current.replicas.contains(&leader)) {
+        return Err((ErrorCode::UnknownServerError, String::new()));
+    }
+    Ok(built)
 }
 
 /// Source: ReplicationControlManager.cancelPartitionReassignment.

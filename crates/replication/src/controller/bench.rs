@@ -144,6 +144,7 @@ impl Bench {
         rack: Option<&str>,
     ) -> ErrorCode {
         let request = BrokerRegistrationRequest {
+            directory: Default::default(),
             broker: BrokerId(broker),
             incarnation: IncarnationId(incarnation),
             rack: rack.map(Into::into),
@@ -535,6 +536,7 @@ pub fn print_change(change: &PartitionChange) -> String {
 /// Reads what `print` prints; epochs left out are 0.
 pub fn partition(text: &str) -> PartitionRegistration {
     let mut p = PartitionRegistration {
+        in_lost_directory: Vec::new(),
         replicas: Vec::new(),
         removing_replicas: Vec::new(),
         adding_replicas: Vec::new(),

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use super::bootstrap::MIN_INSYNC_REPLICAS;
 use super::{Batch, Controller, Turn};
 use crate::base::config::ConfigResource;
-use crate::base::config::{ConfigError, Kind, TopicConfig};
+use crate::base::config::{ConfigError, Kind, TopicConfig, broker_setting_name};
 use crate::base::error_code::ErrorCode;
 use crate::log::metadata_record::MetadataRecord;
 use crate::message::admin::{AlterConfigsRequest, AlterConfigsResponse};
@@ -48,11 +48,12 @@ fn config_records(
         if let Some(value) = value {
             // A value for the whole cluster is looked at by the broker that is asked, in other words of its own code.
             // Source: DynamicBrokerConfig.validateConfigs; observed on 4.3.1.
-            let error = match resource {
-                ConfigResource::Topic(_) => ErrorCode::InvalidConfig,
-                ConfigResource::Cluster => ErrorCode::InvalidRequest,
-            };
-            validate_topic_config(name, value).map_err(|text| (error, text))?;
+            validate_topic_config(name, value).map_err(|text| match resource {
+                ConfigResource::Topic(_) => (ErrorCode::InvalidConfig, text),
+                ConfigResource::Cluster => {
+                    (ErrorCode::InvalidRequest, text.replace(&**name, broker_setting_name(name)))
+                }
+            })?;
         }
     }
     if let ConfigResource::Topic(name) = resource
@@ -66,7 +67,11 @@ fn config_records(
         name: name.clone(),
         value: value.clone(),
     };
-    let mut records: Vec<MetadataRecord> = configs.iter().map(record).collect();
+    // A topic's setting is written only if it changes; a cluster-wide default always, so it always empties the ELRs.
+    let is_written = |(name, value): &&(Arc<str>, Option<Arc<str>>)| {
+        *resource == ConfigResource::Cluster || image.configs.get(&(resource.clone(), name.clone())) != value.as_ref()
+    };
+    let mut records: Vec<MetadataRecord> = configs.iter().filter(is_written).map(record).collect();
     let clears = clear_elr_records(image, &records);
     records.extend(clears);
     Ok(records)

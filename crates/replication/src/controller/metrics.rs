@@ -11,7 +11,7 @@ use crate::log::metadata_record::MetadataRecord;
 /// Elections since the process started.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Meters {
-    /// Leaders from outside ISR and ELR.
+    /// Elections that put a partition into the state RECOVERING.
     pub unclean_leader_elections: u32,
     /// Leaders from the ELR.
     pub elections_from_elr: u32,
@@ -21,7 +21,7 @@ const CONTROLLER: &str = "kafka.controller:type=KafkaController";
 const STATS: &str = "kafka.controller:type=ControllerStats";
 
 impl Controller {
-    /// Source: ControllerMetricsChanges.handlePartitionChange.
+    /// Source: TopicDelta.updateElectionStats.
     pub(super) fn count_election(&mut self, record: &MetadataRecord) {
         let MetadataRecord::PartitionChange { partition, change } = record else {
             return;
@@ -29,14 +29,8 @@ impl Controller {
         let (Some(Some(leader)), Some(before)) = (change.leader, self.image.partitions.get(partition)) else {
             return;
         };
-        if before.leader == Some(leader) || before.isr.contains(&leader) {
-            return;
-        }
-        if before.elr.contains(&leader) {
-            self.meters.elections_from_elr += 1;
-        } else {
-            self.meters.unclean_leader_elections += 1;
-        }
+        self.meters.elections_from_elr += u32::from(before.elr.contains(&leader));
+        self.meters.unclean_leader_elections += u32::from(change.begins_recovery());
     }
 
     pub fn metrics(&self) -> Vec<Metric> {

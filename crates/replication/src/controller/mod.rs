@@ -18,6 +18,7 @@ mod bootstrap;
 mod broker_heartbeat;
 mod config_control;
 mod create_partitions;
+mod directory;
 mod election;
 mod fencing;
 mod metadata_fetch;
@@ -140,7 +141,7 @@ impl Controller {
             Input::Disconnected(connection) => self.forget_metadata_fetches(connection, turn),
             Input::Stop => turn.out.exit(),
             // Nobody uses a controller as a client.
-            Input::Command(_) | Input::Retention(..) => {}
+            Input::Command(_) | Input::Connected(_) | Input::Retention(..) => {}
         }
         if self.image.end_offset > end_offset {
             self.complete_metadata_fetches(turn);
@@ -154,6 +155,11 @@ impl Controller {
     /// The newest state of the cluster there is.
     pub fn image(&self) -> &MetadataImage {
         &self.image
+    }
+
+    /// The same, for whoever keeps it longer than this process lives.
+    pub fn shared_image(&self) -> Arc<MetadataImage> {
+        self.image.clone()
     }
 
     /// When each incarnation of a broker was last heard of.
@@ -194,6 +200,9 @@ impl Controller {
             }
             Request::AllocateProducerIds(request) => {
                 Response::AllocateProducerIds(self.allocate_producer_ids(request, turn))
+            }
+            Request::AssignReplicasToDirs(request) => {
+                Response::AssignReplicasToDirs(self.assign_replicas_to_dirs(request, turn))
             }
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {}),
             // A controller's listener does not know these: it closes the connection.

@@ -3,7 +3,7 @@
 //! It is pure: from the partition as it stands, who may lead, and what the caller wants, it makes at most one record, and
 //! says who leads on what ground and why the others do not. The controller knows no log: the order of preference is the
 //! order of the assignment, never the length of a log. The steps and their order are Kafka's; each sees what the one
-//! before it left. Log directories are not modelled: each broker has one, and it is online while the broker is.
+//! before it left.
 //!
 //! Source: PartitionChangeBuilder of 4.3; KIP-966 for ELR and last known leader.
 
@@ -58,10 +58,6 @@ impl AcceptableLeaders<'_> {
             Some(registration) if registration.in_controlled_shutdown => Some(NotElected::ShuttingDown),
             Some(_) => None,
         }
-    }
-
-    fn accept(&self, broker: BrokerId) -> bool {
-        self.obstacle(broker).is_none()
     }
 }
 
@@ -182,6 +178,16 @@ impl<'a> PartitionChangeBuilder<'a> {
             .collect();
     }
 
+    /// What keeps a broker from leading this partition, whatever ISR and ELR say. Source: LeaderAcceptor.test.
+    fn obstacle(&self, broker: BrokerId) -> Option<NotElected> {
+        let lost = self.partition.in_lost_directory.contains(&broker);
+        self.acceptable.obstacle(broker).or(lost.then_some(NotElected::DirectoryLost))
+    }
+
+    fn accepts(&self, broker: BrokerId) -> bool {
+        self.obstacle(broker).is_none()
+    }
+
     /// In the target ISR, or in the ELR when that ISR is empty.
     fn is_in_reach(&self, broker: BrokerId) -> bool {
         self.target.isr.contains(&broker) || (self.target.isr.is_empty() && self.target_elr.contains(&broker))
@@ -189,7 +195,7 @@ impl<'a> PartitionChangeBuilder<'a> {
 
     /// Source: PartitionChangeBuilder.isValidNewLeader.
     fn is_valid_leader(&self, broker: BrokerId) -> bool {
-        self.is_in_reach(broker) && self.acceptable.accept(broker)
+        self.is_in_reach(broker) && self.accepts(broker)
     }
 
     /// Source: PartitionChangeBuilder.electLeader.
@@ -218,7 +224,7 @@ impl<'a> PartitionChangeBuilder<'a> {
             return (Some(last), ElectionGround::LastKnownLeader);
         }
         if self.election == Election::Unclean
-            && let Some(first) = assigned.iter().copied().find(|id| self.acceptable.accept(*id))
+            && let Some(first) = assigned.iter().copied().find(|id| self.accepts(*id))
         {
             return (Some(first), ElectionGround::Unclean);
         }
@@ -232,13 +238,14 @@ impl<'a> PartitionChangeBuilder<'a> {
             return None;
         };
         let nobody_else = self.rules.elr_enabled && self.target_elr.is_empty() && self.target.isr.is_empty();
-        let active = !self.rules.rules.on(Rule::LastKnownLeaderIsActive) || self.acceptable.accept(last);
-        (nobody_else && active).then_some(last)
+        let active = !self.rules.rules.on(Rule::LastKnownLeaderIsActive) || self.accepts(last);
+        // Differs: over a last leader that is no replica any more Kafka fails the whole operation; here it is passed over.
+        (nobody_else && active && self.partition.replicas.contains(&last)).then_some(last)
     }
 
     /// Why this replica does not lead.
     fn standing_of(&self, broker: BrokerId) -> NotElected {
-        if let Some(obstacle) = self.acceptable.obstacle(broker) {
+        if let Some(obstacle) = self.obstacle(broker) {
             obstacle
         } else if self.is_in_reach(broker) {
             NotElected::Eligible

@@ -1,7 +1,7 @@
 //! BrokerRegistration: a broker process makes itself known and is given its broker epoch.
 //!
 //! A new incarnation begins fenced and in no ISR; only a heartbeat that says it has caught up with the metadata log unfences
-//! it. Not modelled, because nothing here can be wrong about them: cluster ids, log directories, supported features.
+//! it. Not modelled, because nothing here can be wrong about them: cluster ids, supported features.
 //!
 //! Source: ClusterControlManager.registerBroker; KIP-631, KIP-966.
 
@@ -36,6 +36,7 @@ impl Controller {
             incarnation: request.incarnation,
             broker_epoch,
             rack: request.rack.clone(),
+            directory: request.directory,
             fenced: same.is_none_or(|known| known.fenced),
             in_controlled_shutdown: same.is_some_and(|known| known.in_controlled_shutdown),
         };

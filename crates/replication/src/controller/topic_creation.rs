@@ -259,6 +259,7 @@ pub(super) fn initial_registration(image: &MetadataImage, replicas: Vec<BrokerId
     let isr: Vec<BrokerId> = replicas.iter().copied().filter(|id| image.is_active(*id)).collect();
     let leader = *isr.first()?;
     Some(PartitionRegistration {
+        in_lost_directory: Vec::new(),
         replicas,
         removing_replicas: Vec::new(),
         adding_replicas: Vec::new(),

@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use super::log::Log;
 use crate::base::epoch::BrokerEpoch;
-use crate::base::id::TopicPartition;
+use crate::base::id::{DirectoryId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::log::metadata_record::MetadataRecord;
@@ -17,6 +17,8 @@ use crate::log::metadata_record::MetadataRecord;
 /// What one process has on disk. Brokers use all of it but `metadata_log`; controllers only that.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Disk {
+    /// File `meta.properties`.
+    pub directory: DirectoryId,
     pub logs: Map<TopicPartition, Arc<Log>>,
     /// File `replication-offset-checkpoint`: high watermarks as last written.
     pub high_watermark_checkpoint: Map<TopicPartition, Offset>,
@@ -31,6 +33,11 @@ pub struct Disk {
 }
 
 impl Disk {
+    /// The empty, freshly formatted disk that takes the place of this one.
+    pub fn replacement(&self) -> Disk {
+        Disk { directory: DirectoryId(self.directory.0 + 1), ..Disk::default() }
+    }
+
     pub fn log(&self, partition: TopicPartition) -> Option<&Log> {
         self.logs.get(&partition).map(Arc::as_ref)
     }

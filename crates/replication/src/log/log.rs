@@ -23,6 +23,11 @@ const CHUNK: usize = 32;
 pub struct Log {
     /// Full chunks of `CHUNK` batches, then at most one that is still filling.
     chunks: Vec<Arc<Vec<Arc<RecordBatch>>>>,
+    /// Batches below the log start that are still in their segment file, oldest first. A crash can bring them back.
+    hidden: Arc<Vec<Arc<RecordBatch>>>,
+    /// Where the first segment file begins. Only retention raises it.
+    segment_base_offset: Offset,
+    highest_start_offset: Offset,
     log_start_offset: Offset,
     log_end_offset: Offset,
     /// Everything below it is flushed.
@@ -44,6 +49,9 @@ impl Log {
     pub fn starting_at(offset: Offset) -> Self {
         Log {
             chunks: Vec::new(),
+            hidden: Arc::default(),
+            segment_base_offset: offset,
+            highest_start_offset: offset,
             log_start_offset: offset,
             log_end_offset: offset,
             recovery_point: offset,
@@ -56,6 +64,15 @@ impl Log {
     /// First readable offset.
     pub fn log_start_offset(&self) -> Offset {
         self.log_start_offset
+    }
+
+    /// Where the log started before a crash brought deleted records back; else the log start. No rule reads it.
+    pub fn highest_start_offset(&self) -> Offset {
+        self.highest_start_offset
+    }
+
+    pub fn segment_base_offset(&self) -> Offset {
+        self.segment_base_offset
     }
 
     /// The offset the next record will get.
@@ -89,6 +106,10 @@ impl Log {
         self.epochs.assign(batch.leader_epoch, batch.base_offset);
         self.log_end_offset = batch.next_offset();
         self.note_producer(&batch, true);
+        self.push(batch);
+    }
+
+    fn push(&mut self, batch: Arc<RecordBatch>) {
         match self.chunks.last_mut() {
             Some(chunk) if chunk.len() < CHUNK => Arc::make_mut(chunk).push(batch),
             _ => self.chunks.push(Arc::new(vec![batch])),
@@ -163,7 +184,12 @@ impl Log {
                 }
                 break;
             }
+            if target < self.log_start_offset {
+                Arc::make_mut(&mut self.hidden).retain(|batch| batch.last_offset() < target);
+                self.segment_base_offset = self.segment_base_offset.min(target);
+            }
             self.log_end_offset = target;
+            self.highest_start_offset = self.highest_start_offset.min(target);
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
             self.aborted.truncate_to(target);
@@ -184,6 +210,7 @@ impl Log {
     /// Source: LogLoader.load, UnifiedLog.initializeLeaderEpochCache.
     pub fn load(&mut self, clean: bool, checkpointed_start: Offset, expired_until: i64) {
         if !clean {
+            self.restore_log_start(checkpointed_start);
             let corrupt = self.batches_from(self.recovery_point).find(|batch| batch.is_corrupt);
             if let Some(cut) = corrupt.map(|batch| batch.base_offset) {
                 self.truncate_to(cut, NOTHING_EXPIRES);
@@ -204,6 +231,21 @@ impl Log {
         self.load_producers(clean, expired_until);
     }
 
+    /// The log start offset lives in memory. After a crash it is the checkpointed one, so records deleted since are readable
+    /// again. Their leader epochs do not come back: that file was rewritten at once. Source: LogLoader.load.
+    fn restore_log_start(&mut self, checkpointed: Offset) {
+        let start = checkpointed.max(self.segment_base_offset);
+        if start >= self.log_start_offset {
+            return;
+        }
+        let still_hidden = self.hidden.partition_point(|batch| batch.last_offset() < start);
+        let mut batches = Arc::make_mut(&mut self.hidden).split_off(still_hidden);
+        batches.extend(self.batches().cloned());
+        self.chunks.clear();
+        batches.into_iter().for_each(|batch| self.push(batch));
+        self.log_start_offset = start;
+    }
+
     /// After an unclean stop the whole log says who wrote what; it is put into a snapshot, and from that it is loaded.
     /// Source: LogLoader.recoverSegment, UnifiedLog.rebuildProducerState.
     fn load_producers(&mut self, clean: bool, expired_until: i64) {
@@ -212,6 +254,9 @@ impl Log {
         if !clean {
             self.producers.truncate_and_reload(start, end, NOTHING_EXPIRES);
             self.aborted.clear();
+            for batch in self.hidden.clone().iter() {
+                self.note_producer(batch, true);
+            }
             self.replay_producers(Offset::ZERO, true);
             self.producers.take_snapshot(end, start);
         }
@@ -241,14 +286,17 @@ impl Log {
         *self = Log::starting_at(offset);
     }
 
-    /// Raises the first readable offset; whole batches below it go. Source: UnifiedLog.maybeIncrementLogStartOffset.
+    /// Raises the first readable offset; whole batches below it are hidden. Source: UnifiedLog.maybeIncrementLogStartOffset.
     pub fn maybe_increment_log_start_offset(&mut self, offset: Offset) {
         if offset <= self.log_start_offset {
             return;
         }
         self.log_start_offset = offset;
+        self.highest_start_offset = self.highest_start_offset.max(offset);
         self.epochs.truncate_from_start(offset);
         self.producers.high_watermark_updated(offset);
+        let below: Vec<_> = self.batches().take_while(|batch| batch.last_offset() < offset).cloned().collect();
+        Arc::make_mut(&mut self.hidden).extend(below);
         while let Some(chunk) = self.chunks.first_mut() {
             if chunk.last().is_some_and(|batch| batch.last_offset() < offset) {
                 self.chunks.remove(0);
@@ -260,6 +308,13 @@ impl Log {
             }
             break;
         }
+    }
+
+    /// Retention: the files go, so no crash brings these records back. Source: UnifiedLog.deleteSegments.
+    pub fn delete_segments_below(&mut self, offset: Offset) {
+        self.maybe_increment_log_start_offset(offset);
+        self.segment_base_offset = self.segment_base_offset.max(offset);
+        Arc::make_mut(&mut self.hidden).retain(|batch| batch.last_offset() >= offset);
     }
 
     /// Forces everything to disk. Source: UnifiedLog.flush.

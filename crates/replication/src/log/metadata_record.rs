@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use crate::base::config::ConfigResource;
 use crate::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
-use crate::base::id::{BrokerId, IncarnationId, TopicId, TopicPartition};
+use crate::base::id::{BrokerId, DirectoryId, IncarnationId, TopicId, TopicPartition};
 use crate::base::set::Set;
 
 /// Whether the leader was elected uncleanly and nobody has joined it since.
@@ -28,6 +28,9 @@ pub struct PartitionRegistration {
     pub elr: Vec<BrokerId>,
     /// The last leader when ISR and ELR ran empty.
     pub last_known_elr: Vec<BrokerId>,
+    /// Replicas assigned to a directory that their broker no longer has. Kafka keeps a directory id per replica and compares
+    /// it with the broker's registration; with one directory per broker this is all that the comparison can tell (KIP-858).
+    pub in_lost_directory: Vec<BrokerId>,
     pub leader: Option<BrokerId>,
     pub leader_epoch: LeaderEpoch,
     pub partition_epoch: PartitionEpoch,
@@ -46,6 +49,8 @@ pub struct PartitionChange {
     pub elr: Option<Vec<BrokerId>>,
     pub last_known_elr: Option<Vec<BrokerId>>,
     pub leader_recovery_state: Option<LeaderRecoveryState>,
+    /// This replica is now assigned to the directory that its broker has registered.
+    pub new_directory_of: Option<BrokerId>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -56,6 +61,7 @@ pub enum MetadataRecord {
         incarnation: IncarnationId,
         broker_epoch: BrokerEpoch,
         rack: Option<Arc<str>>,
+        directory: DirectoryId,
         fenced: bool,
         in_controlled_shutdown: bool,
     },
@@ -107,6 +113,14 @@ pub enum MetadataRecord {
     },
 }
 
+impl PartitionChange {
+    /// Whether Kafka counts this as an unclean election. One that follows another before the partition has recovered does not
+    /// count again. Source: PartitionRegistration.electionWasUnclean.
+    pub fn begins_recovery(&self) -> bool {
+        self.leader_recovery_state == Some(LeaderRecoveryState::Recovering)
+    }
+}
+
 impl PartitionRegistration {
     /// The partition after this change. Source: PartitionRegistration.merge.
     pub fn merge(&self, change: &PartitionChange) -> PartitionRegistration {
@@ -122,6 +136,7 @@ impl PartitionRegistration {
         set(&mut merged.adding_replicas, &change.adding_replicas);
         set(&mut merged.elr, &change.elr);
         set(&mut merged.last_known_elr, &change.last_known_elr);
+        merged.in_lost_directory.retain(|id| merged.replicas.contains(id) && change.new_directory_of != Some(*id));
         if let Some(leader) = change.leader {
             merged.leader = leader;
             merged.leader_epoch = self.leader_epoch.next();
@@ -131,6 +146,16 @@ impl PartitionRegistration {
         }
         merged.partition_epoch = self.partition_epoch.next();
         merged
+    }
+
+    /// Whether the leader of `new` may lack committed records. It does not if it was in the ISR or ELR, or if the old leader
+    /// proposed it for the ISR with the very change that completes a reassignment.
+    pub fn elects_uncleanly(&self, new: &PartitionRegistration) -> bool {
+        let completes_move = self.leader.is_some()
+            && self.replicas != new.replicas
+            && self.adding_replicas.iter().all(|added| new.isr.contains(added))
+            && new.leader_recovery_state == LeaderRecoveryState::Recovered;
+        !completes_move && new.leader.is_some_and(|leader| !self.isr.contains(&leader) && !self.elr.contains(&leader))
     }
 
     pub fn isr_set(&self) -> Set<BrokerId> {

@@ -191,8 +191,9 @@ pub fn may_append_marker(
 ) -> Result<(), ProducerFault> {
     let Some(entry) = entry else { return Ok(()) };
     let known = entry.producer_epoch;
-    let least = if transaction_version >= 2 { known + 1 } else { known };
-    if producer.epoch < least {
+    // The same epoch is accepted when the transaction is over already: the marker is a retry (KAFKA-19999).
+    let needs_new_epoch = transaction_version >= 2 && entry.current_txn_first_offset.is_some() && known < i16::MAX;
+    if producer.epoch < known || (needs_new_epoch && producer.epoch == known) {
         return Err(ProducerFault::OldEpoch { known });
     }
     match entry.coordinator_epoch {

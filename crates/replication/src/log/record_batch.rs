@@ -87,6 +87,22 @@ pub const BATCH_OVERHEAD: i64 = 61;
 pub const RECORD_OVERHEAD: i64 = 21;
 
 impl Record {
+    /// What a producer compares with `max.request.size`: the most that a batch of this record alone can take.
+    /// Source: DefaultRecordBatch.estimateBatchSizeUpperBound.
+    pub fn batch_size_upper_bound(&self) -> i64 {
+        // A length is a zigzag varint: a sign bit, and seven bits to the byte.
+        let varint = |n: usize| i64::from((2 * n + 1).ilog2() / 7 + 1);
+        let field = |text: &str| varint(text.len()) + text.len() as i64;
+        let nullable = |text: &Option<Arc<str>>| text.as_deref().map_or(1, field);
+        let headers: i64 = self.headers.iter().map(|header| field(&header.key) + field(&header.value)).sum();
+        BATCH_OVERHEAD
+            + RECORD_OVERHEAD
+            + nullable(&self.key)
+            + nullable(&self.value)
+            + varint(self.headers.len())
+            + headers
+    }
+
     pub fn size_in_bytes(&self) -> i64 {
         let text = |t: &Option<Arc<str>>| t.as_ref().map_or(0, |t| t.len() as i64);
         let headers: i64 = self.headers.iter().map(|h| (h.key.len() + h.value.len()) as i64 + 2).sum();

@@ -18,7 +18,7 @@ pub enum Command {
     Assign { topic: Arc<str>, partition: i32, from: StartPosition },
     /// To a consumer: save a position in its own store; `None` saves where it is now.
     Save { topic: Arc<str>, partition: i32, offset: Option<Offset> },
-    /// To an admin client: one request to one node, one answer, no retry. `tag` comes back with the answer.
+    /// To an admin client: one request to one node, one answer. `tag` comes back with the answer.
     Request { to: NodeId, request: Box<Request>, tag: u32 },
 }
 
@@ -76,6 +76,8 @@ pub struct FailedRecord {
     /// Bytes; `None` = null.
     pub key: Option<u32>,
     pub value: Option<u32>,
+    /// What was compared with `max.request.size`.
+    pub serialized: i64,
     /// When its batch was begun; when it failed if it never got into one.
     pub created: SimTime,
 }

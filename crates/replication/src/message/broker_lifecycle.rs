@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
-use crate::base::id::{BrokerId, IncarnationId};
+use crate::base::id::{BrokerId, DirectoryId, IncarnationId, TopicPartition};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct BrokerRegistrationRequest {
@@ -13,6 +13,7 @@ pub struct BrokerRegistrationRequest {
     pub rack: Option<Arc<str>>,
     /// Broker epoch in the clean-shutdown marker; unknown (-1) when there was none.
     pub previous_broker_epoch: BrokerEpoch,
+    pub directory: DirectoryId,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -38,6 +39,19 @@ pub struct BrokerHeartbeatResponse {
     pub is_caught_up: bool,
     pub is_fenced: bool,
     pub should_shut_down: bool,
+}
+
+/// These replicas are in the broker's one directory.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AssignReplicasToDirsRequest {
+    pub broker: BrokerId,
+    pub broker_epoch: BrokerEpoch,
+    pub partitions: Vec<TopicPartition>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AssignReplicasToDirsResponse {
+    pub error: ErrorCode,
 }
 
 /// What the metadata log says of a broker.

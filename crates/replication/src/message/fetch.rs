@@ -92,3 +92,10 @@ impl FetchResponse {
         self.partitions.iter().flat_map(|p| &p.records).map(|batch| batch.records.len()).sum()
     }
 }
+
+impl FetchRequest {
+    /// A fetch does not wait for more bytes than it would accept. Source: KafkaApis.handleFetchRequest.
+    pub fn effective_min_bytes(&self) -> i32 {
+        self.min_bytes.min(self.max_bytes)
+    }
+}

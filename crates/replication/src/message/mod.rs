@@ -72,6 +72,7 @@ apis! {
     AlterPartitionReassignments: reassignment::AlterPartitionReassignmentsRequest => reassignment::AlterPartitionReassignmentsResponse, "AlterPartitionReassignments";
     ListPartitionReassignments: reassignment::ListPartitionReassignmentsRequest => reassignment::ListPartitionReassignmentsResponse, "ListPartitionReassignments";
     UnregisterBroker: admin::UnregisterBrokerRequest => admin::UnregisterBrokerResponse, "UnregisterBroker";
+    AssignReplicasToDirs: broker_lifecycle::AssignReplicasToDirsRequest => broker_lifecycle::AssignReplicasToDirsResponse, "AssignReplicasToDirs";
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

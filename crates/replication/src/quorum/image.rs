@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use crate::base::config::ConfigResource;
 use crate::base::config::TopicConfig;
-use crate::base::id::{BrokerId, TopicId, TopicPartition};
+use crate::base::id::{BrokerId, DirectoryId, TopicId, TopicPartition};
 use crate::base::map::Map;
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
 pub use crate::message::broker_lifecycle::BrokerRegistration;
@@ -18,12 +18,16 @@ pub const ELR_FEATURE: &str = "eligible.leader.replicas.version";
 
 /// `metadata.version`: which records and rules the whole cluster has agreed on; 30 = 4.3-IV0.
 pub const METADATA_VERSION_FEATURE: &str = "metadata.version";
+/// `metadata.version` 3.7-IV2: from here on replicas are assigned to directories.
+const DIRECTORY_ASSIGNMENT_SUPPORTED: i16 = 17;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct MetadataImage {
     /// Records applied so far; the next one has this offset.
     pub end_offset: i64,
     pub brokers: Map<BrokerId, BrokerRegistration>,
+    /// The directory that each broker registered last, also if it was unregistered since.
+    pub directories: Map<BrokerId, DirectoryId>,
     pub topics: Map<TopicId, Arc<str>>,
     pub topic_ids: Map<Arc<str>, TopicId>,
     pub partitions: Map<TopicPartition, Arc<PartitionRegistration>>,
@@ -43,9 +47,11 @@ impl MetadataImage {
                 incarnation,
                 broker_epoch,
                 rack,
+                directory,
                 fenced,
                 in_controlled_shutdown,
             } => {
+                self.register_directory(*broker, *directory);
                 self.brokers.insert(
                     *broker,
                     BrokerRegistration {
@@ -111,6 +117,19 @@ impl MetadataImage {
             }
             MetadataRecord::FeatureLevel { name, level } => {
                 self.features.insert(name.clone(), *level);
+            }
+        }
+    }
+
+    /// A broker that comes back with another directory has lost the one its replicas are assigned to.
+    fn register_directory(&mut self, broker: BrokerId, directory: DirectoryId) {
+        let replaced = self.directories.insert(broker, directory).is_some_and(|old| old != directory);
+        if !replaced || self.metadata_version() < DIRECTORY_ASSIGNMENT_SUPPORTED {
+            return;
+        }
+        for partition in self.partitions.values_mut() {
+            if partition.replicas.contains(&broker) && !partition.in_lost_directory.contains(&broker) {
+                Arc::make_mut(partition).in_lost_directory.push(broker);
             }
         }
     }

@@ -89,22 +89,21 @@ fn registration_changes(
     let isr = list(|r| &r.isr);
     if isr != new.isr {
         let to = new.isr.clone();
-        changes.push(Change::IsrChanged { partition, from: isr.clone(), to });
+        changes.push(Change::IsrChanged { partition, from: isr, to });
     }
     let elr = list(|r| &r.elr);
     if elr != new.elr {
         let to = new.elr.clone();
-        changes.push(Change::ElrChanged { partition, from: elr.clone(), to });
+        changes.push(Change::ElrChanged { partition, from: elr, to });
     }
     if old.is_none_or(|old| old.leader_epoch != new.leader_epoch) {
-        let eligible = |leader: BrokerId| old.is_none() || isr.contains(&leader) || elr.contains(&leader);
         changes.push(Change::LeaderChanged {
             partition,
             from: old.and_then(|old| old.leader),
             to: new.leader,
             epoch: new.leader_epoch,
             partition_epoch: new.partition_epoch,
-            unclean: new.leader.is_some_and(|leader| !eligible(leader)),
+            unclean: old.is_some_and(|old| old.elects_uncleanly(new)),
         });
     }
     if let Some(old) = old

@@ -24,6 +24,7 @@ pub fn acknowledged(world: &World, partition: TopicPartition) -> Vec<(Offset, Re
     let mut acknowledged = Vec::new();
     for batch in world.ghosts.senders.values().flat_map(|sender| sender.batches.iter()) {
         if batch.partition == Some(partition)
+            && !batch.is_raw_copy
             && batch.acks == Some(Acks::All)
             && let Some(told) = batch.told
             && let Outcome::Acknowledged { base_offset: Some(offset) } = told.outcome

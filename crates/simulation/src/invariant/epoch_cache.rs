@@ -37,13 +37,14 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             );
         }
         let mut previous = None;
-        for batch in log.batches() {
+        // Records that a crash brought back have no entries any more.
+        let from = log.highest_start_offset();
+        for batch in log.batches_from(from) {
             if previous != Some(batch.leader_epoch) {
-                let first = batch.base_offset.max(log.log_start_offset());
+                let first = batch.base_offset.max(from);
                 let entry = entries.iter().find(|entry| entry.epoch == batch.leader_epoch);
                 // Where the log start has moved, the entry of the epoch in force there moves with it.
-                let fits = entry
-                    .is_some_and(|entry| entry.start_offset == first || entry.start_offset < log.log_start_offset());
+                let fits = entry.is_some_and(|entry| entry.start_offset == first || entry.start_offset < from);
                 report.expect(
                     fits,
                     &[broker],

@@ -2,6 +2,7 @@
 //! and a leader epoch has one leader at most.
 
 use replication::base::id::TopicPartition;
+use replication::log::metadata_record::PartitionRegistration;
 
 use super::{Check, Glance, Invariant, Report};
 use crate::lens::Role;
@@ -25,7 +26,10 @@ fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut
             ("partition_epoch", i64::from(new.partition_epoch.0)),
         ];
         let risen = old.partition_epoch < new.partition_epoch && old.leader_epoch <= new.leader_epoch;
-        report.expect(old == new || risen, &[], &epochs);
+        // A lost directory follows from the broker's registration; it is no change of the partition's record.
+        let unchanged =
+            || *old == PartitionRegistration { in_lost_directory: old.in_lost_directory.clone(), ..new.clone() };
+        report.expect(old == new || risen || unchanged(), &[], &epochs);
     }
     let terms = after.ghosts.partitions.get(&partition).map_or(&[][..], |ghost| &ghost.terms);
     for (broker, replica) in after.cluster.replicas(partition) {

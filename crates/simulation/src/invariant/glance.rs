@@ -211,7 +211,7 @@ impl Glances {
     }
 }
 
-/// The end of the controller's metadata; of one that is down, no number that a running one has.
+/// The end of the controller's metadata; -1 before there is a controller.
 fn metadata_end(cluster: &Cluster) -> i64 {
     cluster.metadata().map_or(-1, |image| image.end_offset)
 }

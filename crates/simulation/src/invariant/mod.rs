@@ -218,7 +218,7 @@ fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
 ///
 /// Source: LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
 fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
-    let starts = world.cluster.logs(partition).into_iter().map(|(_, log)| log.log_start_offset());
+    let starts = world.cluster.logs(partition).into_iter().map(|(_, log)| log.highest_start_offset());
     starts.max().unwrap_or(Offset::ZERO)
 }
 

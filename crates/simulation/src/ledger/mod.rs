@@ -83,7 +83,7 @@ impl<'a> Ledger<'a> {
             return Fate::Waiting;
         }
         match batch.append {
-            None if !self.is_acknowledged(batch) => Fate::NotStored,
+            None if batch.is_raw_copy || !self.is_acknowledged(batch) => Fate::NotStored,
             _ => Fate::Lost,
         }
     }

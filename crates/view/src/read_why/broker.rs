@@ -57,6 +57,10 @@ impl Asking<'_> {
     }
 
     fn stays_fenced(self, id: BrokerId, registration: &BrokerRegistration) -> Chain {
+        let down = self.slot(id).filter(|slot| slot.process.is_none());
+        if let Some((setting, _)) = down.and_then(|slot| slot.config.broker().exceeded_by_fetch_wait()) {
+            return one(Because::CannotStart { broker: id.0, setting: setting.into() });
+        }
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(id)) {
             return one(obstacle);
         }

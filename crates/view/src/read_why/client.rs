@@ -29,7 +29,7 @@ impl Lines {
             };
             let oldest = (*broker, first.correlation);
             lines.oldest.push(oldest);
-            if connection.state == ConnectionState::Connecting {
+            if matches!(connection.state, ConnectionState::Connecting | ConnectionState::CheckingApiVersions) {
                 lines.connecting.push(oldest);
             }
             let metadata = |asked: &&_| matches!(asked, &&Asked::Metadata);

@@ -162,6 +162,7 @@ impl Asking<'_> {
                 NotElected::ShuttingDown => Unelected::ShuttingDown,
                 NotElected::Leaving => Unelected::Leaving,
                 NotElected::UncleanShutdown => Unelected::UncleanShutdown,
+                NotElected::DirectoryLost => Unelected::DirectoryLost,
                 NotElected::NotInIsr => Unelected::NotInIsr,
                 NotElected::InElrButIsrNotEmpty => Unelected::InElrButIsrNotEmpty,
                 NotElected::LastKnownButElrNotEmpty => Unelected::LastKnownButElrNotEmpty,
@@ -213,14 +214,26 @@ impl Asking<'_> {
             [last] => Some(last),
             _ => None,
         };
-        let mut chain = one(Because::NoLeader {
+        let chain = one(Because::NoLeader {
             partition,
             isr: numbers(&record.isr),
             elr: numbers(&record.elr),
             last_known: last_known.map(|last| last.0),
         });
-        let Some(Why::Leadership { others, .. }) = why_leader(self.image, &self.cluster.rules, id) else {
+        let Some(Why::Leadership { leader, ground, others, .. }) = why_leader(self.image, &self.cluster.rules, id)
+        else {
             return chain;
+        };
+        // An unclean election is worth a word only if there is an active replica for it to choose.
+        let is_active = |(_, because): &(BrokerId, NotElected)| {
+            matches!(
+                because,
+                NotElected::NotInIsr | NotElected::InElrButIsrNotEmpty | NotElected::LastKnownButElrNotEmpty
+            )
+        };
+        let way_out = match leader {
+            Some(broker) if ground != ElectionGround::Unclean => Some(self.awaits_election(broker)),
+            _ => (leader.is_some() || others.iter().any(is_active)).then(|| self.unclean(id)),
         };
         let mut branches: Vec<Chain> = Vec::new();
         for (other, because) in others {
@@ -231,12 +244,13 @@ impl Asking<'_> {
             });
             branches.push(candidate);
         }
-        branches.push(self.unclean(id));
-        if branches.len() == 1 {
-            chain.extend(branches.remove(0));
-            return chain;
-        }
+        branches.extend(way_out);
         branch(chain, branches)
+    }
+
+    fn awaits_election(self, broker: BrokerId) -> Chain {
+        let ends_in = self.controller_node().and_then(|controller| self.timer(controller, Timer::PreferredLeaderCheck));
+        one(Because::AwaitsElection { broker: broker.0, ends_in })
     }
 
     /// Whether somebody else may lead, and when the controller looks again.

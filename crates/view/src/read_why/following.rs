@@ -46,12 +46,7 @@ impl Asking<'_> {
         };
         let node = NodeId::Broker(follower);
         let delayed = state.delayed_until.filter(|_| state.is_delayed(self.now()));
-        let backs_off = match delayed {
-            Some(until) => Some(self.ahead(until)),
-            None if fetcher.awaited.is_none() => self.timer(node, Timer::FetchBackoff(leader)),
-            None => None,
-        };
-        if let Some(ends_in) = backs_off {
+        if let Some(ends_in) = delayed.max(fetcher.sleeps_until).map(|until| self.ahead(until)) {
             return one(Because::TriesAgain {
                 node: self.node(node),
                 setting: "replica.fetch.backoff.ms".to_string(),

@@ -174,12 +174,13 @@ impl<'a> Asking<'a> {
         if self.image.is_active(replica) { self.metadata(leader) } else { self.session(replica) }
     }
 
-    /// The proposal that a leader has made and the controller has not answered.
+    /// The proposal that a leader has made and that is not settled: unanswered, or refused.
     pub(super) fn proposal(self, id: TopicPartition, leader: BrokerId) -> Chain {
-        let mut chain = one(Because::ProposalPending { partition: self.name(id), leader: leader.0 });
-        let Some((broker, _)) = self.broker(leader) else {
-            return chain;
-        };
+        let Some((broker, _)) = self.broker(leader) else { return Chain::new() };
+        let queued = broker.alter_partition.queued.contains_key(&id);
+        let refused = broker.alter_partition.last_answer.get(&id).filter(|error| !queued && error.is_error());
+        let refused = refused.map(|error| error.name().to_string());
+        let mut chain = one(Because::ProposalPending { partition: self.name(id), leader: leader.0, refused });
         let connection = Connection {
             from: NodeId::Broker(leader),
             to: NodeId::Controller(broker.controller),
@@ -188,10 +189,9 @@ impl<'a> Asking<'a> {
         let retries = self.timer(NodeId::Broker(leader), Timer::AlterPartitionRetry).map(|ends_in| {
             Because::TriesAgain { node: self.node(NodeId::Broker(leader)), setting: String::new(), ends_in }
         });
-        let queued = broker.alter_partition.queued.contains_key(&id);
         chain.extend(match (self.unanswered(connection), retries) {
             (Some(correlation), _) if queued => self.request(connection, correlation),
-            (_, Some(retries)) => one(retries),
+            (_, Some(retries)) if queued => one(retries),
             // Refused, and the leader waits for metadata to say what is the case.
             _ => self.metadata(leader),
         });

@@ -5,8 +5,10 @@ use replication::base::time::SimTime;
 use replication::base::timer::Timer;
 use replication::base::why::Why;
 use replication::broker::delayed::{ParkedFetch, Requester};
+use replication::client::network::ConnectionState;
 use replication::message::fetch::{FetchPartition, Reader};
 use replication::message::{Connection, Purpose};
+use replication::node::Node;
 use simulation::act::Direction;
 use simulation::network::{Condition, Content, Link, Path};
 
@@ -233,7 +235,7 @@ impl Asking<'_> {
         Because::FetchWaitsForBytes {
             node: self.node(parked.requester.connection.from),
             setting: setting.to_string(),
-            min_bytes: parked.request.min_bytes,
+            min_bytes: parked.request.effective_min_bytes(),
             ends_in: self.ahead(parked.until),
         }
     }
@@ -267,20 +269,31 @@ impl Asking<'_> {
             (NodeId::Broker(follower), Purpose::Fetch) => {
                 let (broker, slot) = self.broker(follower)?;
                 let awaited = broker.fetchers.get(&connection.to.broker()?)?.awaited?;
-                let limit = slot.config.broker().replica_socket_timeout;
-                ("replica.socket.timeout.ms", self.ahead(awaited.since + limit))
+                let limit = slot.config.broker().request_timeout;
+                ("request.timeout.ms", self.ahead(awaited.since + limit))
             }
             (from, purpose) => {
                 let setting = match purpose {
-                    Purpose::Heartbeat => "broker.session.timeout.ms / 2",
+                    Purpose::Heartbeat => "broker.heartbeat.interval.ms",
                     Purpose::Metadata => "controller.quorum.request.timeout.ms",
-                    Purpose::AlterPartition => "controller.socket.timeout.ms",
-                    Purpose::Fetch | Purpose::Client | Purpose::Forwarding => "request.timeout.ms",
+                    Purpose::AlterPartition | Purpose::Forwarding => "controller.socket.timeout.ms",
+                    Purpose::Client if self.is_connecting(connection) => "socket.connection.setup.timeout.ms",
+                    Purpose::Fetch | Purpose::Client => "request.timeout.ms",
                 };
                 (setting, self.timer(from, Timer::RequestTimeout(correlation))?)
             }
         };
         Some(Because::GivesUp { node: self.node(connection.from), setting: setting.to_string(), ends_in })
+    }
+
+    /// A client's connection that the broker's machine has not accepted yet.
+    fn is_connecting(self, Connection { from, to, .. }: Connection) -> bool {
+        let state = to.broker().and_then(|broker| match self.cluster.node(from)? {
+            Node::Producer(producer) => Some(producer.client().connections().get(&broker)?.state),
+            Node::Consumer(consumer) => Some(consumer.client().connections().get(&broker)?.state),
+            _ => None,
+        });
+        state == Some(ConnectionState::Connecting)
     }
 
     /// The API of a request that its receiver works on.

@@ -52,6 +52,8 @@ fn is_root(because: &Because) -> bool {
         | NotAReplica { .. }
         | LeadsUntil { .. }
         | PreferredCheck { .. }
+        | AwaitsElection { .. }
+        | CannotStart { .. }
         | UncleanElection { .. }
         | SessionEnds { .. }
         | NextHeartbeat { .. }

@@ -67,11 +67,13 @@ fn a_dead_replica_is_not_waited_for_and_a_slow_one_until_the_time_is_over() {
 }
 
 #[test]
-fn a_deposed_leader_says_so() {
+fn a_deposed_leader_tells_only_new_requests() {
     let mut bench = leader(25);
     let (number, _) = bench.request(request(10));
     bench.partition(0, &[1, 2], &[1, 2], Some(2), 6, 2);
-    assert_eq!(told(bench.answer_to(number)), Some((ErrorCode::NotLeaderOrFollower, -1)));
+    assert_eq!(told(bench.answer_to(number)), None);
+    bench.run(5_000);
+    assert_eq!(told(bench.answer_to(number)).map(|(error, _)| error), Some(ErrorCode::RequestTimedOut));
     let (_, answer) = bench.request(request(10));
     assert_eq!(told(answer), Some((ErrorCode::NotLeaderOrFollower, -1)));
 }

@@ -69,8 +69,9 @@ fn a_refused_registration_is_tried_again_after_the_heartbeat_interval_and_given_
         bench.run(1);
         assert_ne!(last(&bench).0, before);
     }
+    bench.answer(Bench::controller(Purpose::Heartbeat), refusal());
     bench.run(2_000);
-    assert!(ended(&bench));
+    assert_eq!(bench.broker.lifecycle.state, BrokerState::ShuttingDown);
 }
 
 #[test]
@@ -111,8 +112,8 @@ fn without_an_answer_the_request_is_repeated() {
     bench.run(100);
     assert_ne!(last(&bench).0, first);
     let second = last(&bench).0;
-    bench.run(4_500);
-    assert_eq!(last(&bench).0, second, "half a session later it is given up");
+    bench.run(2_000);
+    assert_eq!(last(&bench).0, second, "a heartbeat interval later it is given up");
     bench.run(2_000);
     assert_ne!(last(&bench).0, second, "and a new one follows at the usual interval");
 }

@@ -2,7 +2,9 @@
 //!
 //! Source: AbstractFetch.prepareFetchRequests, handleFetchSuccess; FetchCollector; CompletedFetch.
 
-use super::subscription::{AskedPartition, AssignedPartition, FetchPosition, FetchState, reset_strategy};
+use super::subscription::{
+    AskedPartition, AssignedPartition, FetchPosition, FetchState, ResetStrategy, reset_strategy,
+};
 use super::{Asked, Consumer, reader};
 use crate::base::config::{AutoOffsetReset, ConsumerConfig};
 use crate::base::error_code::ErrorCode;
@@ -18,7 +20,7 @@ use crate::message::Request;
 use crate::message::admin::NamedPartition;
 use crate::message::application::{Completion, ReadError};
 use crate::message::fetch::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition};
-use crate::message::list_offsets::OffsetSpec;
+
 use crate::outbox::Outbox;
 
 /// What a consumer does about a partition's error in a Fetch answer.
@@ -31,7 +33,7 @@ pub enum FetchVerdict {
     /// The replica does not have the position: ask the leader.
     BackToLeader,
     /// Nor has the leader: begin anew.
-    Reset(OffsetSpec),
+    Reset(ResetStrategy),
     Fail(ReadError),
 }
 
@@ -260,7 +262,7 @@ fn take_records(
     partition.last_stable_offset = Some(fetched.last_stable_offset);
     partition.log_start_offset = Some(fetched.log_start_offset);
     if let Some(replica) = fetched.preferred_read_replica {
-        partition.update_preferred_read_replica(replica, at + config.metadata_max_age);
+        partition.update_preferred_read_replica(replica, at, config.metadata_max_age);
     }
     let Some(last) = fetched.records.last().filter(|batch| batch.next_offset() > position.offset) else {
         return;

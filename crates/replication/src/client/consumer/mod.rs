@@ -17,7 +17,7 @@ mod tests;
 
 use std::sync::Arc;
 
-use self::subscription::{AskedPartition, AssignedPartition, FetchPosition, FetchState, Question};
+use self::subscription::{AskedPartition, AssignedPartition, FetchPosition, FetchState, Question, ResetStrategy};
 use super::metadata::{LeaderAndEpoch, Metadata};
 use super::network::{Lost, NetworkClient};
 use super::settings::ClientSettings;
@@ -27,13 +27,13 @@ use crate::base::id::{BrokerId, ClientId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
-use crate::base::timer::Timer;
+
 use crate::base::why::NotRead;
 use crate::input::Input;
 use crate::message::admin::NamedPartition;
 use crate::message::application::{Command, StartPosition};
 use crate::message::fetch::Reader;
-use crate::message::list_offsets::OffsetSpec;
+
 use crate::message::{Body, Envelope, Response};
 use crate::outbox::Outbox;
 
@@ -41,7 +41,7 @@ use crate::outbox::Outbox;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Asked {
     Fetch(Vec<AskedPartition<Offset>>),
-    ListOffsets(Vec<AskedPartition<OffsetSpec>>),
+    ListOffsets(Vec<AskedPartition<ResetStrategy>>),
     Validation(Vec<AskedPartition<FetchPosition>>),
 }
 
@@ -97,7 +97,11 @@ impl Consumer {
                     self.handle_answer(answered.asked, envelope, at, config, out);
                 }
             }
-            Input::Timer(timer) => self.timer_fired(timer, at, config, &settings, out),
+            Input::Timer(timer) => {
+                for lost in self.client.timer_fired(timer, at, &settings, out) {
+                    self.handle_lost_requests(lost, at, config, out);
+                }
+            }
             Input::Command(Command::Assign { topic, partition, from }) => {
                 self.assign(named(topic, *partition), *from, at);
             }
@@ -107,6 +111,7 @@ impl Consumer {
                 out.exit();
                 return;
             }
+            Input::Connected(connection) => self.client.connected(connection, &settings, out),
             Input::Disconnected(connection) => {
                 if let Some(lost) = self.client.disconnected(connection, at, &settings, out) {
                     self.handle_lost_requests(lost, at, config, out);
@@ -118,27 +123,6 @@ impl Consumer {
         }
     }
 
-    fn timer_fired(
-        &mut self,
-        timer: Timer,
-        at: SimTime,
-        config: &ConsumerConfig,
-        settings: &ClientSettings,
-        out: &mut Outbox,
-    ) {
-        match timer {
-            Timer::MetadataRefresh => self.client.metadata.wait_is_over(),
-            Timer::MetadataMaxAge => self.client.metadata.expire(),
-            Timer::Reconnect(broker) => self.client.reconnect_backoff_is_over(broker),
-            Timer::RequestTimeout(correlation) => {
-                if let Some(lost) = self.client.request_timed_out(correlation, at, settings, out) {
-                    self.handle_lost_requests(lost, at, config, out);
-                }
-            }
-            _ => {}
-        }
-    }
-
     /// Source: KafkaConsumer.assign, seek; ClassicKafkaConsumer.updateFetchPositions.
     fn assign(&mut self, name: NamedPartition, from: StartPosition, at: SimTime) {
         self.client.metadata.add_topic(&name.topic, at);
@@ -146,8 +130,8 @@ impl Consumer {
         let start = match (from, saved) {
             (StartPosition::Offset(offset), _) => Ok((offset, None)),
             (StartPosition::Saved, Some(saved)) => Ok((saved.offset, saved.leader_epoch)),
-            (StartPosition::Saved | StartPosition::Earliest, _) => Err(OffsetSpec::Earliest),
-            (StartPosition::Latest, _) => Err(OffsetSpec::Latest),
+            (StartPosition::Saved | StartPosition::Earliest, _) => Err(ResetStrategy::Earliest),
+            (StartPosition::Latest, _) => Err(ResetStrategy::Latest),
         };
         let partition = match start {
             Err(spec) => AssignedPartition::new(FetchState::AwaitReset(spec)),

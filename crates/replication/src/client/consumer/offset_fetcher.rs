@@ -5,13 +5,14 @@
 //! Source: OffsetFetcher, OffsetFetcherUtils, OffsetsForLeaderEpochUtils; KIP-320.
 
 use super::fetcher::asked;
-use super::subscription::{AskedPartition, FetchPosition, FetchState, Question, Validation, validate};
+use super::subscription::{AskedPartition, FetchPosition, FetchState, Question, ResetStrategy, Validation, validate};
 use super::{Asked, Consumer, reader};
 use crate::base::config::ConsumerConfig;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::map::Map;
+use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::base::timer::Timer;
 use crate::base::why::Why;
@@ -19,7 +20,7 @@ use crate::client::settings::ClientSettings;
 use crate::message::Request;
 use crate::message::admin::NamedPartition;
 use crate::message::application::{Completion, ReadError};
-use crate::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec};
+use crate::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse};
 use crate::message::offset_for_leader_epoch::{
     EpochQuestion, OffsetForLeaderEpochRequest, OffsetForLeaderEpochResponse,
 };
@@ -67,10 +68,10 @@ impl Consumer {
             if self.client.ready(node, at, settings, out).is_err() {
                 continue;
             }
-            let question = |one: &AskedPartition<OffsetSpec>| ListOffsetsPartition {
+            let question = |one: &AskedPartition<ResetStrategy>| ListOffsetsPartition {
                 partition: one.id,
                 current_leader_epoch: self.client.metadata.current_leader(one.id).epoch,
-                spec: one.question,
+                spec: one.question.spec(at),
             };
             let request = Request::ListOffsets(ListOffsetsRequest {
                 reader: reader(config),
@@ -130,7 +131,7 @@ impl Consumer {
     /// Source: OffsetFetcherUtils.handleListOffsetResponse, resetPositionIfNeeded.
     pub(super) fn handle_list_offsets_response(
         &mut self,
-        asked: &[AskedPartition<OffsetSpec>],
+        asked: &[AskedPartition<ResetStrategy>],
         response: &ListOffsetsResponse,
         at: SimTime,
         config: &ConsumerConfig,
@@ -147,7 +148,15 @@ impl Consumer {
             let Some(partition) = self.assigned.get_mut(&one.name) else {
                 continue;
             };
-            if partition.state == FetchState::AwaitReset(one.question) {
+            if partition.state != FetchState::AwaitReset(one.question) {
+                continue;
+            }
+            if answer.offset == Offset::UNKNOWN {
+                // No record is recent enough. That is no error, so the question stands until its time-out is over.
+                // Source: OffsetFetcher.resetPositionsAsync (setNextAllowedRetry).
+                partition.question = Question::NotBefore(at + config.request_timeout);
+                out.set_timer(Timer::RetryBackoff(one.id), config.request_timeout);
+            } else {
                 partition.seek_unvalidated(FetchPosition { offset: answer.offset, offset_epoch: None, current_leader });
             }
         }

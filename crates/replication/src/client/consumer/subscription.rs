@@ -13,7 +13,7 @@ use crate::base::config::AutoOffsetReset;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::offset::Offset;
-use crate::base::time::SimTime;
+use crate::base::time::{Millis, SimTime};
 use crate::client::metadata::LeaderAndEpoch;
 use crate::message::admin::NamedPartition;
 use crate::message::application::ReadError;
@@ -35,11 +35,30 @@ pub struct FetchPosition {
 pub enum FetchState {
     Fetching(FetchPosition),
     /// The leader is asked where the log begins or ends.
-    AwaitReset(OffsetSpec),
+    AwaitReset(ResetStrategy),
     /// The leader is asked whether its log still has the position.
     AwaitValidation(FetchPosition),
     /// The application has been told, and has not said where to go on.
     Failed(FetchPosition, ReadError),
+}
+
+/// Where a consumer without a position begins. Source: AutoOffsetResetStrategy.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum ResetStrategy {
+    Earliest,
+    Latest,
+    ByDuration(Millis),
+}
+
+impl ResetStrategy {
+    /// What ListOffsets asks for at this time.
+    pub fn spec(self, at: SimTime) -> OffsetSpec {
+        match self {
+            ResetStrategy::Earliest => OffsetSpec::Earliest,
+            ResetStrategy::Latest => OffsetSpec::Latest,
+            ResetStrategy::ByDuration(age) => OffsetSpec::Timestamp((at.as_millis() - age.0).max(0)),
+        }
+    }
 }
 
 /// A question about a partition's position, put to its leader.
@@ -91,7 +110,7 @@ pub enum Validation {
     /// It does not: go back to where the logs part.
     Truncated { to: Offset, epoch: LeaderEpoch },
     /// The leader knows nothing of that epoch: start over as `auto.offset.reset` says.
-    Reset(OffsetSpec),
+    Reset(ResetStrategy),
     /// As the two before, with `auto.offset.reset=none`.
     Failed(ReadError),
 }
@@ -128,7 +147,7 @@ impl AssignedPartition {
         };
     }
 
-    pub fn request_reset(&mut self, to: OffsetSpec) {
+    pub fn request_reset(&mut self, to: ResetStrategy) {
         self.question = Question::NotAsked;
         self.preferred_read_replica = None;
         self.state = FetchState::AwaitReset(to);
@@ -153,20 +172,22 @@ impl AssignedPartition {
         self.preferred_read_replica.filter(|preferred| at <= preferred.until).map(|preferred| preferred.broker)
     }
 
-    /// The leader named a replica; naming the same one again does not prolong its time.
+    /// The leader named a replica; naming the same one again before it has expired does not prolong its time.
     /// Source: SubscriptionState.updatePreferredReadReplica.
-    pub fn update_preferred_read_replica(&mut self, broker: BrokerId, until: SimTime) {
-        if self.preferred_read_replica.is_none_or(|preferred| preferred.broker != broker) {
+    pub fn update_preferred_read_replica(&mut self, broker: BrokerId, at: SimTime, max_age: Millis) {
+        if self.preferred_read_replica(at) != Some(broker) {
+            let until = at + max_age;
             self.preferred_read_replica = Some(PreferredReadReplica { broker, until });
         }
     }
 }
 
 /// Where to go when the position does not exist; none tells the application.
-pub fn reset_strategy(policy: AutoOffsetReset) -> Option<OffsetSpec> {
+pub fn reset_strategy(policy: AutoOffsetReset) -> Option<ResetStrategy> {
     match policy {
-        AutoOffsetReset::Earliest => Some(OffsetSpec::Earliest),
-        AutoOffsetReset::Latest => Some(OffsetSpec::Latest),
+        AutoOffsetReset::Earliest => Some(ResetStrategy::Earliest),
+        AutoOffsetReset::Latest => Some(ResetStrategy::Latest),
+        AutoOffsetReset::ByDuration(age) => Some(ResetStrategy::ByDuration(age)),
         AutoOffsetReset::None => None,
     }
 }
@@ -207,14 +228,14 @@ mod tests {
     /// Valid up to its time, and another replica begins a time of its own.
     #[test]
     fn a_preferred_replica_is_used_until_its_time_is_over() {
-        let mut partition = AssignedPartition::new(FetchState::AwaitReset(OffsetSpec::Latest));
-        partition.update_preferred_read_replica(BrokerId(42), SimTime(10));
-        partition.update_preferred_read_replica(BrokerId(42), SimTime(99));
+        let mut partition = AssignedPartition::new(FetchState::AwaitReset(ResetStrategy::Latest));
+        partition.update_preferred_read_replica(BrokerId(42), SimTime(10), Millis(0));
+        partition.update_preferred_read_replica(BrokerId(42), SimTime(10), Millis(99));
         let used = |partition: &AssignedPartition, at| partition.preferred_read_replica(SimTime(at));
         assert_eq!(used(&partition, 9), Some(BrokerId(42)));
         assert_eq!(used(&partition, 10), Some(BrokerId(42)));
         assert_eq!(used(&partition, 11), None);
-        partition.update_preferred_read_replica(BrokerId(43), SimTime(20));
+        partition.update_preferred_read_replica(BrokerId(43), SimTime(20), Millis(0));
         assert_eq!(used(&partition, 11), Some(BrokerId(43)));
     }
 
@@ -232,7 +253,7 @@ mod tests {
             (3, 12, Validation::Valid),
             (5, 9, truncated(9, 5)),
             (7, 5, truncated(5, 7)),
-            (-1, -1, Validation::Reset(OffsetSpec::Latest)),
+            (-1, -1, Validation::Reset(ResetStrategy::Latest)),
         ];
         for (epoch, end, expected) in table {
             let found = validate(position, LeaderEpoch(epoch), Offset(end), AutoOffsetReset::Latest);

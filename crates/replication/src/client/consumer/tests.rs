@@ -4,12 +4,14 @@
 use super::*;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
+use crate::base::timer::Timer;
 use crate::base::why::Why;
 use crate::client::stand::{ME, Stand, cluster, partition};
 use crate::log::record_batch::{EndTransactionMarker, Record, RecordBatch, TransactionResult};
 use crate::message::Request;
 use crate::message::application::{Completion, ReadError};
 use crate::message::fetch::{AbortedTransaction, FetchResponse, FetchedPartition};
+use crate::message::list_offsets::OffsetSpec;
 use crate::message::list_offsets::{ListOffsetsResponse, ListedOffset};
 use crate::message::metadata::CurrentLeader;
 use crate::message::offset_for_leader_epoch::{EpochAnswer, OffsetForLeaderEpochResponse};
@@ -291,7 +293,7 @@ fn out_of_range_at_a_preferred_replica_goes_back_to_the_leader() {
 /// As Kafka's FetchRequestManagerTest.testFetchOffsetOutOfRange.
 #[test]
 fn out_of_range_at_the_leader_resets_as_configured() {
-    for (policy, spec) in [("latest", OffsetSpec::Latest), ("earliest", OffsetSpec::Earliest)] {
+    for (policy, spec) in [("latest", ResetStrategy::Latest), ("earliest", ResetStrategy::Earliest)] {
         let mut stand = reading(&[("auto.offset.reset", policy)], at(9), &[(1, 0)]);
         answer_fetch(&mut stand, vec![refused(0, ErrorCode::OffsetOutOfRange)]);
         assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(spec));
@@ -409,7 +411,7 @@ fn truncation_without_a_policy_is_told_and_an_unknown_epoch_resets() {
     }
     let mut stand = after_leader_change(&[("auto.offset.reset", "earliest")]);
     answer_validation(&mut stand, -1, -1);
-    assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(OffsetSpec::Earliest));
+    assert_eq!(stand.client.assigned()[&name(0)].state, FetchState::AwaitReset(ResetStrategy::Earliest));
 }
 
 /// The position moved while it was asked about.

@@ -39,7 +39,7 @@ use crate::base::time::SimTime;
 use crate::base::timer::Timer;
 use crate::base::why::{BatchWaits, Why};
 use crate::input::Input;
-use crate::log::record_batch::{BATCH_OVERHEAD, Record};
+use crate::log::record_batch::Record;
 use crate::message::application::{Command, Completion, FailedRecord, RecordToSend, SendError, SendOutcome};
 use crate::outbox::{Delay, Outbox};
 
@@ -161,6 +161,7 @@ impl Producer {
             }
             Input::Command(_) | Input::Retention(..) => {}
             Input::Stop => self.closing = true,
+            Input::Connected(connection) => self.client.connected(connection, &settings, out),
             Input::Disconnected(connection) => {
                 if let Some(lost) = self.client.disconnected(connection, at, &settings, out) {
                     self.handle_lost_requests(lost, at, config, out);
@@ -181,14 +182,7 @@ impl Producer {
         match timer {
             Timer::Linger(partition) => self.accumulator.linger_is_over(partition),
             Timer::RetryBackoff(partition) => self.accumulator.backoff_is_over(partition),
-            Timer::MetadataRefresh => self.client.metadata.wait_is_over(),
-            Timer::MetadataMaxAge => self.client.metadata.expire(),
-            Timer::Reconnect(broker) => self.client.reconnect_backoff_is_over(broker),
-            Timer::RequestTimeout(correlation) => {
-                if let Some(lost) = self.client.request_timed_out(correlation, at, settings, out) {
-                    self.handle_lost_requests(lost, at, config, out);
-                }
-            }
+
             Timer::ProducerIdRetry => {
                 if let Some(transactions) = &mut self.transactions {
                     transactions.id_backoff_is_over();
@@ -197,7 +191,11 @@ impl Producer {
             Timer::MaxBlock if self.metadata_wait.take().is_some() => {
                 self.fail_call(SendError::Timeout { ever_sent: false }, at, out);
             }
-            _ => {}
+            _ => {
+                for lost in self.client.timer_fired(timer, at, settings, out) {
+                    self.handle_lost_requests(lost, at, config, out);
+                }
+            }
         }
     }
 
@@ -299,7 +297,7 @@ impl Producer {
             fail_record(name, &record, SendError::Broker(ErrorCode::InvalidRequest), at, out);
             return;
         }
-        if BATCH_OVERHEAD + record.size_in_bytes() > i64::from(config.max_request_size) {
+        if record.batch_size_upper_bound() > i64::from(config.max_request_size) {
             fail_record(name, &record, SendError::Broker(ErrorCode::MessageTooLarge), at, out);
             return;
         }
@@ -332,7 +330,13 @@ fn fail_record(topic: Arc<str>, record: &Record, error: SendError, at: SimTime, 
 
 fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> FailedRecord {
     let bytes = |text: &Option<Arc<str>>| text.as_ref().map(|text| text.len() as u32);
-    FailedRecord { topic, key: bytes(&record.key), value: bytes(&record.value), created }
+    FailedRecord {
+        topic,
+        key: bytes(&record.key),
+        value: bytes(&record.value),
+        serialized: record.batch_size_upper_bound(),
+        created,
+    }
 }
 
 /// What the outside may see.

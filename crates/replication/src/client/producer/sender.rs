@@ -287,6 +287,7 @@ impl Producer {
         match verdict {
             Verdict::AlreadyDone => {}
             Verdict::Split => {
+                out.explain(Why::BatchSplit { partition, attempts: batch.attempts, correlation: carrier.correlation });
                 self.accumulator.split_and_reenqueue(&batch, config, self.transactions.as_mut());
             }
             Verdict::Succeed => {

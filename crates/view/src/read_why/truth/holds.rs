@@ -139,7 +139,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let heard = acts.known(*broker).and_then(|known| known.broker_epoch);
             acts.held.leader_epoch.0 == *epoch && heard.is_none()
         }),
-        ProposalPending { partition, leader } => look
+        ProposalPending { partition, leader, .. } => look
             .acting(look.partition(partition))
             .iter()
             .any(|acts| acts.broker.0 == *leader && (acts.joining().is_some() || !acts.leaving().is_empty())),
@@ -182,6 +182,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let stopping = registered.is_some_and(|registration| registration.in_controlled_shutdown);
             match because {
                 Unelected::NotRegistered => registered.is_none(),
+                Unelected::DirectoryLost => record.in_lost_directory.contains(&BrokerId(*broker)),
                 Unelected::Fenced => fenced,
                 Unelected::ShuttingDown => stopping && !fenced,
                 Unelected::NotInIsr => !in_isr && !fenced && !stopping,
@@ -287,7 +288,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let slot = &look.cluster.slots[&look.node(node)];
             let timer = slot.timers.values().any(|alarm| look.in_time(alarm.at, *ends_in));
             let watched = as_broker(slot).is_some_and(|process| {
-                let limit = slot.config.broker().replica_socket_timeout;
+                let limit = slot.config.broker().request_timeout;
                 process.fetchers.values().any(|fetcher| {
                     let awaited = fetcher.awaited.map(|awaited| awaited.since + limit);
                     let delayed = fetcher.partitions.iter().filter_map(|(_, state)| state.delayed_until);

@@ -1,0 +1,42 @@
+//! A broker that starts on a new disk tells the controller that its replicas are in a new directory.
+//!
+//! Until then the controller takes them for replicas in a directory that is gone, and elects none of them.
+//!
+//! Simplified: the request shares the connection for producer ids, and is repeated at a fixed interval until the broker's
+//! metadata shows its effect.
+//!
+//! Source: ReplicaManager.maybeUpdateTopicAssignment, AssignmentsManager; KIP-858.
+
+use super::{Broker, Context};
+use crate::base::id::TopicPartition;
+use crate::base::time::Millis;
+use crate::base::timer::Timer;
+use crate::message::broker_lifecycle::AssignReplicasToDirsRequest;
+use crate::message::{Purpose, Request};
+
+/// The shortest and the longest wait before a request. Source: AssignmentsManager.STANDARD_BACKOFF.
+const FIRST_ATTEMPT: Millis = Millis(100);
+const RETRY: Millis = Millis(10_000);
+
+impl Broker {
+    pub(super) fn schedule_directory_assignment(&self, context: &mut Context<'_>) {
+        if !self.replicas_in_lost_directory().is_empty() {
+            context.out.set_timer(Timer::DirectoryAssignment, FIRST_ATTEMPT);
+        }
+    }
+
+    pub(super) fn assign_directories(&mut self, context: &mut Context<'_>) {
+        let partitions = self.replicas_in_lost_directory();
+        if partitions.is_empty() {
+            return;
+        }
+        let request = AssignReplicasToDirsRequest { broker: self.id, broker_epoch: self.broker_epoch(), partitions };
+        self.send_to_controller(context, Purpose::Forwarding, Request::AssignReplicasToDirs(request));
+        context.out.set_timer(Timer::DirectoryAssignment, RETRY);
+    }
+
+    fn replicas_in_lost_directory(&self) -> Vec<TopicPartition> {
+        let partitions = self.metadata.image.partitions.iter();
+        partitions.filter(|(_, partition)| partition.in_lost_directory.contains(&self.id)).map(|(id, _)| *id).collect()
+    }
+}
