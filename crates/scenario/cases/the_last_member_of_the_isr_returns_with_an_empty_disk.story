@@ -1,5 +1,4 @@
 # With ELR off: it is elected, and the others cut everything; min ISR 1 promises nothing here.
-# The variant with another directory id is not played here.
 # Source: PartitionChangeBuilder.electLeader; KAFKA-14139. The twin is with_elr_and_min_isr_1_an_empty_disk_leads_all_the_same.
 cluster brokers=3 eligible.leader.replicas.version=0
 topic t assignment=1,2,3 min.insync.replicas=1
@@ -18,12 +17,16 @@ begin
 expect t-0 leader=none epoch=1 partition-epoch=3 isr=1
 hold b2>b1:fetch
 hold b3>b1:fetch
-start b1 b2 b3
+# It reports its new directory, which raises the partition epoch. The next broker to be unfenced sets off the election.
+start b1
+run 1s
+expect t-0 leader=none
+start b2 b3
 run until b1.t-0 role=leader max=20s
 run until b2 state=running max=20s
 run until b3 state=running max=20s
 run 1s
-expect t-0 leader=1 epoch=2 partition-epoch=4 isr=1
+expect t-0 leader=1 epoch=2 partition-epoch=5 isr=1
 expect b1.t-0 role=leader epoch=2 hw=0 leo=0
 expect b2.t-0 role=follower epoch=2 hw=2 leo=2
 expect b2.t-0@0 key=m0 epoch=0
@@ -36,7 +39,7 @@ expect m1 error=NONE
 expect m2 error=NONE
 release all
 settle
-expect t-0 leader=1 epoch=2 partition-epoch=6 isr=1,2,3
+expect t-0 leader=1 epoch=2 partition-epoch=7 isr=1,2,3
 expect b1.t-0 role=leader epoch=2 hw=0 leo=0
 expect b2.t-0 role=follower epoch=2 hw=0 leo=0
 expect b3.t-0 role=follower epoch=2 hw=0 leo=0

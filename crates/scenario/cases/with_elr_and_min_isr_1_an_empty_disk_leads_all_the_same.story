@@ -16,12 +16,16 @@ run until t-0 leader=none max=20s
 begin
 hold b2>b1:fetch
 hold b3>b1:fetch
-start b1 b2 b3
+# It reports its new directory, which raises the partition epoch. The next broker to be unfenced sets off the election.
+start b1
+run 1s
+expect t-0 leader=none
+start b2 b3
 run until b1.t-0 role=leader max=20s
 run until b2 state=running max=20s
 run until b3 state=running max=20s
 run 1s
-expect t-0 leader=1 epoch=2 partition-epoch=5 isr=1 elr= last-known-elr=
+expect t-0 leader=1 epoch=2 partition-epoch=6 isr=1 elr= last-known-elr=
 expect b1.t-0 role=leader epoch=2 hw=0 leo=0
 expect b2.t-0 role=follower epoch=2 hw=2 leo=2
 expect b2.t-0@0 key=m0 epoch=0
@@ -34,7 +38,7 @@ expect m1 error=NONE
 expect m2 error=NONE
 release all
 settle
-expect t-0 leader=1 epoch=2 partition-epoch=7 isr=1,2,3 elr= last-known-elr=
+expect t-0 leader=1 epoch=2 partition-epoch=8 isr=1,2,3 elr= last-known-elr=
 expect b1.t-0 role=leader epoch=2 hw=0 leo=0
 expect b2.t-0 role=follower epoch=2 hw=0 leo=0
 expect b3.t-0 role=follower epoch=2 hw=0 leo=0

@@ -2,6 +2,7 @@
 //!
 //! Everything is read from the world as it stands at its moment, and through what the simulation lets anybody see.
 
+use replication::base::config::ProcessConfig;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
@@ -294,7 +295,10 @@ fn position_fact(world: &World, id: ClientId, partition: &PartitionName, name: &
     match name {
         "position" => position.map(offset),
         "saved" => consumer.saved().get(&named).map(|saved| offset(saved.offset)),
-        _ => Some(Found::Number(assigned.high_watermark?.0 - position?.0)),
+        _ => match &world.cluster.slot(NodeId::Client(id))?.config.process {
+            ProcessConfig::Consumer(config) => consumer.records_lag(&named, config.isolation).map(Found::Number),
+            _ => None,
+        },
     }
 }
 

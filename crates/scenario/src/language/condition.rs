@@ -161,7 +161,11 @@ static PRODUCER: &[FactSpec] = &[
 static POSITION: &[FactSpec] = &[
     fact("position", FactKind::Number, "next offset it will read"),
     fact("saved", FactKind::Number, "offset in its own store"),
-    fact("lag", FactKind::Number, "high watermark of the last answer minus position"),
+    fact(
+        "lag",
+        FactKind::Number,
+        "high watermark of the last answer (with read_committed its last stable offset) minus position",
+    ),
 ];
 static RECORD: &[FactSpec] = &[
     fact("key", FactKind::Text, "its key"),

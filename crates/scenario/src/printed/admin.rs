@@ -9,7 +9,7 @@
 
 use std::fmt::Write;
 
-use replication::base::config::ConfigResource;
+use replication::base::config::{ConfigResource, broker_setting_name};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
 use replication::message::admin::{
@@ -150,13 +150,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
                     output.push_str(&reassigned(executes, &response.partitions));
                 }
                 // It is the first question that is not answered: what is being moved already.
-                (Some(_), _) => {
-                    let exception = ErrorCode::RequestTimedOut.exception();
-                    let text = timed_out_call("listPartitionReassignments");
-                    let trace = execution_failure(ErrorCode::RequestTimedOut, &text);
-                    let cause = cancelled_call("listPartitionReassignments");
-                    output = format!("Error: {exception}: {text}\n{trace}{cause}\n");
-                }
+                (Some(_), _) => output = listing_timed_out(),
                 _ => {}
             }
             output
@@ -187,6 +181,22 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ => return None,
     };
     Some(Printout { command, output, done: answer.is_some() })
+}
+
+/// What `kafka-reassign-partitions` prints when the controller does not say what is being moved.
+pub(super) fn listing_timed_out() -> String {
+    let exception = ErrorCode::RequestTimedOut.exception();
+    let text = timed_out_call("listPartitionReassignments");
+    let trace = execution_failure(ErrorCode::RequestTimedOut, &text);
+    let cause = cancelled_call("listPartitionReassignments");
+    format!("Error: {exception}: {text}\n{trace}{cause}\n")
+}
+
+/// The same of `kafka-topics --describe`. The broker's minute for forwarding and the tool's own end together, so Kafka
+/// may print either time-out. Source: TopicCommand.listAllReassignments; this one observed on 4.3.1.
+pub(super) fn describe_timed_out() -> String {
+    let (exception, text) = (ErrorCode::RequestTimedOut.exception(), ErrorCode::RequestTimedOut.message());
+    topic_failure(&format!("java.util.concurrent.ExecutionException: {exception}: {text}"))
 }
 
 /// What the tool does not even ask for. Source: TopicCommandOptions.checkArgs; observed on 4.3.1.
@@ -228,7 +238,7 @@ fn execution_failure(error: ErrorCode, text: &str) -> String {
 
 /// A call that got no answer in time. When, and how often it was tried, is left out. Source: Call.handleTimeoutFailure;
 /// observed on 4.3.1, with a controller that does not answer.
-fn timed_out_call(name: &str) -> String {
+pub(super) fn timed_out_call(name: &str) -> String {
     format!("Call(callName={name}, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)")
 }
 
@@ -334,10 +344,14 @@ fn configs_command(request: &AlterConfigsRequest) -> String {
         ConfigResource::Cluster => command += " --entity-type brokers --entity-default",
     }
     let joined = |of: &mut dyn Iterator<Item = String>| of.collect::<Vec<_>>().join(",");
-    let set = request.configs.iter().filter_map(|(name, value)| Some(format!("{name}={}", value.as_ref()?)));
+    let named = |name: &str| match request.resource {
+        ConfigResource::Topic(_) => name.to_string(),
+        ConfigResource::Cluster => broker_setting_name(name).to_string(),
+    };
+    let set = request.configs.iter().filter_map(|(name, value)| Some(format!("{}={}", named(name), value.as_ref()?)));
     let set = joined(&mut { set });
     let deleted = request.configs.iter().filter(|(_, value)| value.is_none());
-    let deleted = joined(&mut deleted.map(|(name, _)| name.to_string()));
+    let deleted = joined(&mut deleted.map(|(name, _)| named(name)));
     for (option, list) in [("add-config", set), ("delete-config", deleted)] {
         if !list.is_empty() {
             let _ = write!(command, " --{option} {list}");

@@ -8,7 +8,7 @@ use std::fmt::Write;
 
 use replication::base::id::{ClientId, NodeId};
 use replication::base::offset::Offset;
-use replication::log::record_batch::{Record, RecordBatch};
+use replication::log::record_batch::Record;
 use replication::message::application::Completion;
 use replication::node::Node;
 use simulation::cluster::Cluster;
@@ -99,7 +99,7 @@ pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, coun
                 if !(from.0..next.0).contains(&offset) || count.is_over {
                     continue;
                 }
-                line(&mut out, formatter, partition.partition, Offset(offset), batch, record);
+                line(&mut out, formatter, partition.partition, Offset(offset), record);
                 count.messages += 1;
                 if formatter.max_messages == Some(count.messages) {
                     count.is_over = true;
@@ -112,7 +112,7 @@ pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, coun
 }
 
 /// Fields are separated by tabs. Source: DefaultMessageFormatter.writeTo.
-fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset, batch: &RecordBatch, record: &Record) {
+fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset, record: &Record) {
     let mut fields: Vec<String> = Vec::new();
     if formatter.timestamp {
         fields.push(format!("CreateTime:{}", record.timestamp));
@@ -124,7 +124,8 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
         fields.push(format!("Offset:{}", offset.0));
     }
     if formatter.epoch {
-        fields.push(format!("Epoch:{}", batch.leader_epoch.0));
+        // The tool copies each record for its formatter without the epoch. Source: ConsoleConsumer.process; observed on 4.3.1.
+        fields.push("Epoch:NOT_PRESENT".into());
     }
     if formatter.headers {
         let headers = record.headers.iter().map(|header| format!("{}:{}", header.key, header.value));
@@ -141,6 +142,8 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
     if formatter.value {
         fields.push(text(&record.value));
     }
-    out.push_str(&fields.join("\t"));
-    out.push('\n');
+    if !fields.is_empty() {
+        out.push_str(&fields.join("\t"));
+        out.push('\n');
+    }
 }

@@ -41,21 +41,9 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
         return String::new();
     };
     let mut out = String::new();
-    for why in &step.explained {
-        if let Why::BatchRetried { partition, error, attempts, correlation, disconnected_from } = why {
-            let left = i64::from(config.retries) - i64::from(*attempts);
-            let lost = disconnected_from.map_or(String::new(), |broker| disconnection(broker.0, *error));
-            let lost = if lost.is_empty() { lost } else { format!(". Error Message: {lost}") };
-            let message = format!(
-                "[Producer clientId={name}] Got error produce response with correlation id {} on topic-partition {}, \
-                 retrying ({left} attempts left). Error: {}{lost}",
-                correlation.0,
-                partition_name(&world.cluster, *partition),
-                error.name(),
-            );
-            let logger = "org.apache.kafka.clients.producer.internals.Sender";
-            out.push_str(&log_line(step.at, Level::Warn, &message, logger));
-        }
+    for warning in step.explained.iter().filter_map(|why| warning(why, world, config)) {
+        let message = format!("[Producer clientId=console-producer] Got error produce response {warning}");
+        out.push_str(&log_line(step.at, Level::Warn, &message, "org.apache.kafka.clients.producer.internals.Sender"));
     }
     for completion in &step.completed {
         if let Completion::Sent { partition, outcome: SendOutcome::Failed { error, .. }, failed, .. } = completion {
@@ -65,6 +53,24 @@ pub fn lines(step: &Step, world: &World, name: &str) -> String {
         }
     }
     out
+}
+
+/// What the sender says of a batch that it sends again, whole or in parts.
+fn warning(why: &Why, world: &World, config: &ProducerConfig) -> Option<String> {
+    let (Why::BatchRetried { partition, attempts, correlation, .. }
+    | Why::BatchSplit { partition, attempts, correlation }) = why
+    else {
+        return None;
+    };
+    let request =
+        format!("correlation id {} on topic-partition {}", correlation.0, partition_name(&world.cluster, *partition));
+    let retrying = format!("retrying ({} attempts left)", i64::from(config.retries) - i64::from(*attempts));
+    let Why::BatchRetried { error, disconnected_from, .. } = why else {
+        return Some(format!("in {request}, splitting and {retrying}. Error: MESSAGE_TOO_LARGE"));
+    };
+    let lost = disconnected_from
+        .map_or(String::new(), |broker| format!(". Error Message: {}", disconnection(broker.0, *error)));
+    Some(format!("with {request}, {retrying}. Error: {}{lost}", error.name()))
 }
 
 fn disconnection(broker: i32, error: ErrorCode) -> String {
@@ -100,6 +106,11 @@ fn log_failure(
              server response has been received yet.",
             partition_name(&world.cluster, partition),
             step.at.since(record.created).0 / 1_000,
+        ),
+        (SendError::Broker(ErrorCode::MessageTooLarge), None) => format!(
+            "The message is {} bytes when serialized which is larger than {}, which is the value of the \
+             max.request.size configuration.",
+            record.serialized, config.max_request_size
         ),
         (SendError::Broker(code), _) => code.message().into(),
     };

@@ -17,7 +17,9 @@ use crate::language::value::PartitionName;
 pub mod admin;
 pub mod console_consumer;
 pub mod console_producer;
+mod forwarding;
 mod generate;
+mod hash_order;
 mod log_line;
 pub mod offsets;
 pub mod reassignment;
@@ -84,7 +86,17 @@ impl Tool {
 /// What a tool that only looks prints.
 pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
     let output = match tool {
+        Tool::Describe(wanted @ topics::Described { from: Some(broker), .. })
+            if !forwarding::reaches_controller(cluster, wanted.from) =>
+        {
+            let remark =
+                format!("# what b{broker} believes; kafka-topics.sh --describe would time out without the controller");
+            return Some(Printout::of(remark, topics::describe(cluster, wanted)));
+        }
         Tool::Describe(wanted) => topics::describe(cluster, wanted),
+        Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
+            admin::listing_timed_out()
+        }
         Tool::GetOffsets(wanted) => offsets::get_offsets(cluster, wanted),
         Tool::ReassignmentList => reassignment::list(cluster),
         Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),

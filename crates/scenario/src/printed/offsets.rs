@@ -15,6 +15,7 @@ use replication::message::list_offsets::OffsetSpec;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 
+use super::admin::timed_out_call;
 use super::topics::is_internal;
 
 /// Without any broker to ask, after a minute. Source: GetOffsetShell.mainNoExit; observed on 4.3.1.
@@ -24,10 +25,6 @@ const NOBODY: &str = "Error occurred: org.apache.kafka.common.errors.TimeoutExce
                       a node assignment. Call: listTopics\n\
                       Caused by: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                       listTopics\n\n";
-
-/// Source: Call.handleTimeoutFailure; observed on 4.3.1.
-const NO_LEADER: &str = "Call(callName=listOffsets(api=METADATA), deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … \
-                         attempt(s)";
 
 /// What is asked for.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -136,7 +133,8 @@ pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> String {
         return "Error occurred: Could not match any topic-partitions with the specified filters\n".into();
     }
     found.sort();
-    let mut out = String::new();
+    // Skipped partitions are reported while the offsets are collected, so before all of them.
+    let (mut skipped, mut out) = (String::new(), String::new());
     for (name, topic, id) in found {
         match offset(cluster, id, wanted.time) {
             Ok(Some(offset)) => {
@@ -146,14 +144,20 @@ pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> String {
             Err(error) => {
                 let exception = ErrorCode::RequestTimedOut.exception();
                 let text = match error {
-                    ErrorCode::LeaderNotAvailable | ErrorCode::RequestTimedOut => format!("{exception}: {NO_LEADER}"),
+                    // These are tried again until the time is over. Source: ListOffsetsHandler.handlePartitionError.
+                    ErrorCode::LeaderNotAvailable | ErrorCode::NotLeaderOrFollower | ErrorCode::RequestTimedOut => {
+                        format!("{exception}: {}", timed_out_call("listOffsets(api=METADATA)"))
+                    }
+                    other if other.is_retriable() => {
+                        format!("{exception}: {}", timed_out_call("listOffsets(api=LIST_OFFSETS)"))
+                    }
                     other => format!("{}: {}", other.exception(), other.message()),
                 };
-                let _ = writeln!(out, "Skip getting offsets for topic-partition {name} due to error: {text}");
+                let _ = writeln!(skipped, "Skip getting offsets for topic-partition {name} due to error: {text}");
             }
         }
     }
-    out
+    skipped + &out
 }
 
 /// As the leader answers an application that reads uncommitted.

@@ -12,6 +12,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use simulation::cluster::Cluster;
 
 use super::topics::ids;
+use super::{forwarding, hash_order};
 use crate::language::value::PartitionName;
 
 /// Said instead of starting another one, without `--additional`.
@@ -51,10 +52,14 @@ fn is_alive(cluster: &Cluster, id: BrokerId) -> bool {
 /// What a plan that is to be executed fails on before anything is asked, as it is printed.
 /// Source: ReassignPartitionsCommand.executeAssignment, verifyBrokerIds; observed on 4.3.1.
 pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, additional: bool) -> Option<String> {
+    if !forwarding::reaches_controller(cluster, None) {
+        // Its first question waits for the controller, and so will the request.
+        return None;
+    }
     if !additional && any_under_way(cluster) {
         return Some(format!("{EXISTING}\n"));
     }
-    let unknown = targets.into_iter().find(|id| !is_alive(cluster, *id))?;
+    let unknown = hash_order::broker_set(targets).into_iter().find(|id| !is_alive(cluster, *id))?;
     let text = format!("Unknown broker id {}", unknown.0);
     Some(format!("Error: {text}\norg.apache.kafka.tools.AdminCommandFailedException: {text}\n\n"))
 }
@@ -109,14 +114,14 @@ pub fn list(cluster: &Cluster) -> String {
     }
 }
 
-/// `--verify`. Throttles are cleared when nothing of the plan is under way any more.
+/// `--verify`. Throttles are cleared when no reassignment is under way, of this plan or any other.
 ///
 /// Differs: a broker that is not there keeps the tool waiting for a minute (`default.api.timeout.ms`); here it says so at once.
 pub fn verify(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)]) -> String {
     let mut plan: Vec<&(PartitionName, Vec<i32>)> = plan.iter().collect();
     plan.sort();
     let mut out = String::from("Status of partition reassignment:\n");
-    let (mut under_way, mut brokers) = (false, Set::new());
+    let mut brokers = Set::new();
     for (name, target) in &plan {
         let found = cluster.partition_named(&name.topic, name.partition).and_then(|id| cluster.registration(id));
         let target: Vec<BrokerId> = target.iter().copied().map(BrokerId).collect();
@@ -125,7 +130,6 @@ pub fn verify(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)]) -> String {
         let current = found.map_or(empty, |partition| &partition.replicas);
         let _ = match found.is_some_and(is_under_way) {
             true => {
-                under_way = true;
                 writeln!(out, "Reassignment of partition {name} is still in progress.")
             }
             false if current == target => writeln!(out, "Reassignment of partition {name} is completed."),
@@ -138,13 +142,12 @@ pub fn verify(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)]) -> String {
         };
     }
     out.push('\n');
-    if !under_way {
+    if !any_under_way(cluster) {
         let live = cluster.metadata().map(|image| image.brokers.iter());
         let live = live.into_iter().flatten().filter(|(_, registered)| !registered.fenced);
         brokers.extend(live.map(|(id, _)| *id));
-        let brokers: Vec<BrokerId> = brokers.into_iter().collect();
-        let topics: Set<&str> = plan.iter().map(|(name, _)| name.topic.as_str()).collect();
-        let topics: Vec<&str> = topics.into_iter().collect();
+        let brokers = hash_order::broker_set(brokers);
+        let topics = hash_order::topic_set(plan.iter().map(|(name, _)| name.topic.as_str()));
         let count = plural(brokers.len());
         let _ = writeln!(out, "Clearing broker-level throttles on broker{count} {}", ids(&brokers));
         if brokers.iter().any(|id| !is_alive(cluster, *id)) {

@@ -1,7 +1,8 @@
 //! `kafka-topics --describe`, with its filters, byte for byte what Kafka 4.3 prints.
 //!
-//! Kafka asks a broker, which answers from its own metadata; here the controller's newest is printed, unless a broker is
-//! named. A topic's id is random in Kafka; here it is made from the number under which the controller knows the topic.
+//! Differs: Kafka asks a broker, which answers from its own metadata; here the controller's newest is printed, unless a broker
+//! is named. A named broker is described even where the tool would time out for want of a controller. A topic's id is random
+//! in Kafka; here it is made from the number under which the controller knows the topic.
 //!
 //! Source: TopicCommand.TopicDescription.printDescription, PartitionDescription.printDescription, DescribeOptions; Uuid.toString.
 
@@ -15,6 +16,8 @@ use replication::node::Node;
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
+
+use super::{admin, forwarding, hash_order};
 
 /// What `--describe` is asked for.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -92,7 +95,9 @@ fn image(cluster: &Cluster, from: Option<i32>) -> Option<&MetadataImage> {
     };
     match from {
         Some(id) => broker(NodeId::Broker(BrokerId(id))),
-        None => cluster.metadata().or_else(|| cluster.slots.keys().find_map(|id| broker(*id))),
+        None => cluster
+            .metadata()
+            .filter(|_| cluster.controller_is_up() || cluster.slots.keys().any(|id| broker(*id).is_some())),
     }
 }
 
@@ -107,10 +112,14 @@ pub fn describe(cluster: &Cluster, wanted: &Described) -> String {
     };
     if let Some(topic) = wanted.topic.as_deref().filter(|topic| !image.topic_ids.contains_key(*topic)) {
         let _ = writeln!(out, "Error while executing topic command : Topic '{topic}' does not exist as expected");
+    } else if wanted.from.is_none() && !forwarding::reaches_controller(cluster, None) {
+        return admin::describe_timed_out();
     }
-    for (name, id) in &image.topic_ids {
-        let is_wanted = wanted.topic.as_deref().is_none_or(|topic| topic == &**name);
-        if is_wanted && !(wanted.exclude_internal && is_internal(name)) {
+    let is_wanted = |name: &&str| {
+        wanted.topic.as_deref().is_none_or(|topic| topic == *name) && !(wanted.exclude_internal && is_internal(name))
+    };
+    for name in hash_order::described_topics(image.topic_ids.keys().map(|name| &**name).filter(is_wanted).collect()) {
+        if let Some(id) = image.topic_ids.get(name) {
             describe_topic(image, name, *id, wanted.only, &mut out);
         }
     }

@@ -42,7 +42,7 @@ impl Runner {
             let expected = "a line such as describe comes before it";
             return Err(StoryError::new(Code::NotPossible, at, "expect printed", expected));
         };
-        if printed.lines().eq(lines.iter().map(String::as_str)) {
+        if printed.lines().eq(lines.iter().map(String::as_str)) || (printed.is_empty() && lines == [""]) {
             return Ok(());
         }
         let quoted = |lines: &mut dyn Iterator<Item = &str>| {

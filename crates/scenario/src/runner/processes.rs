@@ -5,13 +5,18 @@ use simulation::act::Operation;
 
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::command::{ClusterLine, RollWait};
-use crate::language::error::Code;
+use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, NodeName};
 use crate::reading::{partition_name, state};
 
 impl Runner {
     /// Starts controller and brokers, and waits until all brokers are unfenced and know each other.
     pub(super) fn cluster(&mut self, line: &ClusterLine, at: At) -> Outcome {
+        if let Some((setting, limit)) = line.broker.exceeded_by_fetch_wait() {
+            let wait = line.broker.replica_fetch_wait_max.0;
+            let expected = format!("a broker starts only if it is at least replica.fetch.wait.max.ms, which is {wait}");
+            return Err(StoryError::new(Code::NotPossible, at, format!("{setting}={}", limit.0), expected));
+        }
         let id = ControllerId(1);
         self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
         for n in 1..=line.brokers {

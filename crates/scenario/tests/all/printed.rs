@@ -538,7 +538,7 @@ run 1s
 print reporting
 expect printed "v1" "v2"
 print reporting print.partition=true print.offset=true print.epoch=true print.headers=true print.key=true
-expect printed "Partition:0\tOffset:0\tEpoch:0\tsource:app,trace:7\tk1\tv1" "Partition:0\tOffset:1\tEpoch:0\tNO_HEADERS\tnull\tv2"
+expect printed "Partition:0\tOffset:0\tEpoch:NOT_PRESENT\tsource:app,trace:7\tk1\tv1" "Partition:0\tOffset:1\tEpoch:NOT_PRESENT\tNO_HEADERS\tnull\tv2"
 print reporting print.key=true print.value=false
 expect printed "k1" "null"
 print reporting max-messages=1

@@ -151,7 +151,9 @@ fn setting_kind(kind: SettingKind) -> String {
         SettingKind::Bool => "expected true or false".into(),
         SettingKind::Acks => "expected 0, 1 or all".into(),
         SettingKind::Isolation => "expected read_uncommitted or read_committed".into(),
-        SettingKind::OffsetReset => "expected earliest, latest or none".into(),
+        SettingKind::OffsetReset => {
+            "expected earliest, latest, none, or by_duration: with a duration such as PT1H".into()
+        }
         SettingKind::Text => "expected a text".into(),
     }
 }

@@ -38,14 +38,14 @@ const STOP: Spec = Spec {
 const START: Spec = Spec {
     name: "start",
     group: Group::Processes,
-    words: BROKERS,
+    words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Starts brokers that are down, each on the disk it left.",
+    help: "Starts processes that are down, each on the disk it left.",
     example: "start b1",
     menu: &[(MenuOf::Broker, "Start")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Start(nodes(args, "broker"))),
+    build: |args| Ok(Command::Start(nodes(args, "process"))),
 };
 
 const ROLL: Spec = Spec {
@@ -126,7 +126,7 @@ const LOSE_DISK: Spec = Spec {
     help: "As a crash, and nothing is left on the disk.",
     example: "lose-disk b3",
     menu: &[(MenuOf::Broker, "Lose its disk")],
-    lab: Lab::Refuses("the lab has no disk that could fail under a running broker"),
+    lab: Lab::Runs,
     build: |args| Ok(Command::LoseDisk(nodes(args, "broker"))),
 };
 
