@@ -43,6 +43,13 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
             walk.must(format!("elect unclean {}", picture.name()));
         }
     }
+    walk.does("settle max=5min".into())?;
+    // A broker that came back on a new disk is not elected when it is unfenced, but by the next preferred-leader check.
+    for picture in walk.pictures() {
+        if picture.leader().is_none() && walk.lossy {
+            walk.run_to(300_000_000, |walk, world| walk.leader_in(world, picture.partition).is_some());
+        }
+    }
     walk.does("settle max=5min".into())
 }
 

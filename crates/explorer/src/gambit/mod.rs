@@ -13,12 +13,12 @@ use crate::walk::{Picture, Walk};
 use election::{everybody_down, fork, isolated_leader, late_news, new_leader_in_trouble, old_epochs};
 use in_sync::{lagging_follower, restart_in_the_middle};
 use unsure::{long_silence, lost_answer};
-use upkeep::{deletion, move_of_replicas};
+use upkeep::{deletion, move_away_and_back, move_of_replicas};
 
 /// One plan.
 pub(crate) type Gambit = fn(&mut Walk);
 
-pub(crate) static GAMBITS: [Gambit; 14] = [
+pub(crate) static GAMBITS: [Gambit; 16] = [
     everyday,
     one_thing,
     lagging_follower,
@@ -33,6 +33,8 @@ pub(crate) static GAMBITS: [Gambit; 14] = [
     long_silence,
     move_of_replicas,
     deletion,
+    move_away_and_back,
+    controller_outage,
 ];
 
 /// Plays the next one.
@@ -73,6 +75,16 @@ fn everyday(walk: &mut Walk) {
         walk.produce(picture.partition);
         walk.pause();
     }
+}
+
+/// The controller is down for a while, and life goes on without it.
+fn controller_outage(walk: &mut Walk) {
+    let way = walk.dice.pick(&["crash", "stop"]);
+    walk.must(format!("{way} c1"));
+    everyday(walk);
+    one_thing(walk);
+    walk.must("start c1".into());
+    walk.pause();
 }
 
 /// Any one thing of those a person can do.

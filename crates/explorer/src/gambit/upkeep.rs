@@ -4,6 +4,7 @@
 use replication::base::id::BrokerId;
 
 use super::{end, everyday, hand_over, leader_and_follower, short};
+use crate::rest::start_those_down;
 use crate::walk::{Picture, Walk};
 
 /// A partition is moved. Meanwhile the newcomer or the leader may be slow or end, and somebody may think better of it.
@@ -48,6 +49,41 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
     if walk.dice.percent(60) {
         walk.must("release all".into());
         walk.produce(picture.partition);
+    }
+    walk.pause();
+}
+
+/// A partition shrinks to its leader, which leaves the dropped replicas in the ELR. The leader stops, and somebody tries to add
+/// the others again, who have deleted their logs by now.
+pub(crate) fn move_away_and_back(walk: &mut Walk) {
+    super::calm(walk);
+    let picture = walk.picture();
+    let (partition, replicas) = (picture.partition, &picture.record.replicas);
+    let is_whole = picture.record.isr.len() == replicas.len() && picture.record.adding_replicas.is_empty();
+    // The controller takes min ISR from the replica count of partition 0, so partitions of unequal size break its promises.
+    let Some(leader) = picture.leader().filter(|_| is_whole && walk.pictures().len() == 1) else {
+        return everyday(walk);
+    };
+    walk.produce(partition);
+    short(walk);
+    reassign(walk, &picture, &[leader]);
+    walk.run(walk.session);
+    if walk.is_up(leader) {
+        walk.must(format!("stop {leader}"));
+    }
+    walk.run(walk.session);
+    // Kafka refuses only if it would elect such a broker at once. A fenced one it adds, elects later, and loses the records.
+    let is_active = |broker: &BrokerId| {
+        walk.is_up(*broker) && walk.world().cluster.metadata().is_some_and(|image| image.is_active(*broker))
+    };
+    if walk.picture_of(partition).record.elr.iter().any(is_active) {
+        reassign(walk, &picture, replicas);
+        short(walk);
+    }
+    start_those_down(walk);
+    walk.run_to(3 * walk.session, |walk, world| walk.leader_in(world, partition).is_some());
+    if walk.picture_of(partition).leader().is_some() {
+        reassign(walk, &picture, replicas);
     }
     walk.pause();
 }
