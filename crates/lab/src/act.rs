@@ -83,6 +83,10 @@ pub enum Act {
     Crash {
         node: i32,
     },
+    /// kill -9, and an empty, formatted directory in place of the old one.
+    LoseDisk {
+        node: i32,
+    },
     /// SIGTERM, until the process has ended.
     Stop {
         node: i32,

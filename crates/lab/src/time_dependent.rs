@@ -74,7 +74,7 @@ impl TimeDependent {
             TimeDependent::Unseen => "what a story expects and nothing shows of a real cluster",
             TimeDependent::Address => "the address that a tool was given",
             TimeDependent::LogFolder => "the folders of logs in an assignment that a tool prints",
-            TimeDependent::OrderOfTopics => "the order of several topics or elected partitions in what a tool prints",
+            TimeDependent::OrderOfTopics => "the order of several elected partitions in what a tool prints",
             TimeDependent::DrawnPlan => "the order of replicas in a plan that a tool proposes",
         }
     }

@@ -22,7 +22,7 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
             left_out.push(TimeDependent::LogFolder);
             line = kept;
         }
-        if line.contains("Call(callName=") {
+        if line.contains("Call(callName=") || line.contains(" request with correlation id ") {
             left_out.push(TimeDependent::WallTime);
             line = without_numbers(&line);
         }
@@ -41,26 +41,8 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
         }
         lines.push(line);
     }
-    if let Some(ordered) = topics_in_order(&lines) {
-        left_out.push(TimeDependent::OrderOfTopics);
-        lines = ordered;
-    }
-    (lines, left_out)
-}
 
-/// Everything that is about one topic stays together; topics come by name.
-fn topics_in_order(lines: &[String]) -> Option<Vec<String>> {
-    let topic = |line: &String| {
-        let rest = line.trim_start().strip_prefix("Topic: ")?;
-        rest.split('\t').next().map(String::from)
-    };
-    let mut ordered: Vec<String> = lines.to_vec();
-    if lines.is_empty() || !lines.iter().all(|line| topic(line).is_some()) {
-        return None;
-    }
-    ordered.sort_by_key(topic);
-    let topics: std::collections::BTreeSet<_> = lines.iter().map(topic).collect();
-    (topics.len() > 1).then_some(ordered)
+    (lines, left_out)
 }
 
 /// Without what begins with `start` and goes on to one of `ends`, or to the line's end.
@@ -135,8 +117,8 @@ mod tests {
         check(
             "kafka-topics.sh --describe",
             &["\tTopic: u\tPartition: 0", "\tTopic: t\tPartition: 1", "\tTopic: t\tPartition: 2"],
-            &["\tTopic: t\tPartition: 1", "\tTopic: t\tPartition: 2", "\tTopic: u\tPartition: 0"],
-            &[TimeDependent::OrderOfTopics],
+            &["\tTopic: u\tPartition: 0", "\tTopic: t\tPartition: 1", "\tTopic: t\tPartition: 2"],
+            &[],
         );
         check(
             "kafka-configs.sh",

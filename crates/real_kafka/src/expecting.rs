@@ -349,7 +349,9 @@ impl Observed<'_> {
         for line in self.lines {
             match line {
                 Line::Act(Played { act, .. }) => match act {
-                    Act::Crash { node: of } | Act::Stop { node: of } if *of == node => process = "down",
+                    Act::Crash { node: of } | Act::LoseDisk { node: of } | Act::Stop { node: of } if *of == node => {
+                        process = "down"
+                    }
                     Act::Start { node: of } if *of == node => (process, registered) = ("up", false),
                     Act::Pause { node: of } if *of == node => process = "paused",
                     Act::Resume { node: of } if *of == node => process = "up",

@@ -54,7 +54,8 @@ pub fn properties() -> BTreeMap<String, String> {
         ("replica.high.watermark.checkpoint.interval.ms", "200"),
         ("replica.lag.time.max.ms", "5000"),
         ("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"),
-        ("replica.socket.timeout.ms", "600000"),
+        // A Fetch that the gate holds must not be given up.
+        ("request.timeout.ms", "600000"),
         ("share.coordinator.state.topic.replication.factor", "1"),
         ("transaction.state.log.replication.factor", "1"),
         ("unclean.leader.election.interval.ms", "500"),
@@ -227,6 +228,7 @@ impl Lab {
                 sleep(CHECKPOINT).await;
                 self.processes.crash(*node)?;
             }
+            Act::LoseDisk { node } => self.processes.lose_disk(*node)?,
             Act::Stop { node } => self.processes.stop(*node).await?,
             Act::Start { node } => self.start_node(*node).await?,
             Act::Pause { node } => self.processes.pause(*node, true)?,

@@ -14,6 +14,7 @@ use kafka_protocol::messages::{
     IncrementalAlterConfigsRequest, UnregisterBrokerRequest,
 };
 use kafka_protocol::protocol::StrBytes;
+use replication::base::config::broker_setting_name;
 use serde_json::{Map, Value, json};
 
 use crate::error::{LabError, Outcome};
@@ -142,7 +143,7 @@ pub async fn config(port: u16, topic: Option<&str>, set: &BTreeMap<String, Optio
     // Operation 0 sets a value, 1 deletes it.
     let configs = set.iter().map(|(name, value)| {
         AlterableConfig::default()
-            .with_name(text(name))
+            .with_name(text(if topic.is_some() { name } else { broker_setting_name(name) }))
             .with_config_operation(i8::from(value.is_none()))
             .with_value(value.as_deref().map(text))
     });

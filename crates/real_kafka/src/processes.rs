@@ -239,6 +239,16 @@ impl Processes {
         Ok(())
     }
 
+    /// Kills the node if it runs, and gives it an empty, formatted directory.
+    pub fn lose_disk(&mut self, node: i32) -> Outcome<()> {
+        if self.state(node) != "down" {
+            self.crash(node)?;
+        }
+        let data = self.data(node);
+        fs::remove_dir_all(&data).doing(data.display())?;
+        self.format(node)
+    }
+
     pub async fn stop(&mut self, node: i32) -> Outcome<()> {
         self.signal(node, Signal::SIGTERM)?;
         let begin = Instant::now();

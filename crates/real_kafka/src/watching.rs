@@ -88,6 +88,7 @@ fn done(act: &Act) -> String {
         Act::DeleteRecords { partition, to, before, .. } => {
             format!("{} asked to delete records of {partition} before {before}", node(*to))
         }
+        Act::LoseDisk { node: of } => format!("lose-disk {}", node(*of)),
         Act::Crash { node: of } => format!("crash {}", node(*of)),
         Act::Stop { node: of } => format!("stop {}", node(*of)),
         Act::Start { node: of } => format!("start {}", node(*of)),

@@ -151,6 +151,7 @@ impl Replay {
             Act::Crash { node } | Act::Stop { node } | Act::Start { node }
                 if *node >= FIRST_CONTROLLER && self.quorum => {}
             Act::Crash { node } => self.operate(Operation::Crash(self.node(*node)))?,
+            Act::LoseDisk { node } => self.operate(Operation::LoseDisk(BrokerId(*node)))?,
             Act::Stop { node } => self.stop(*node)?,
             Act::Start { node } => self.start(*node)?,
             Act::Pause { node } => self.operate(Operation::Pause(self.node(*node)))?,

@@ -1,10 +1,11 @@
 //! Tools of Kafka's, as the engine's console prints them.
 
+use replication::client::admin::API_TIMEOUT;
 use replication::message::Request;
 use scenario::printed::{Printout, admin, look, reassignment};
 use serde_json::{Value, json};
 
-use super::{Outcome, PATIENCE, Replay, Unsupported};
+use super::{Outcome, Replay, Unsupported};
 use crate::act::Tool;
 use crate::tool::Invocation;
 use crate::tool_text::exit;
@@ -33,7 +34,7 @@ impl Replay {
         }
         let client = self.client();
         let tag = self.send(client, self.controller, request.clone());
-        self.run_until_answered(tag, PATIENCE);
+        self.run_until_answered(tag, API_TIMEOUT);
         let answer = self.answers.remove(&tag);
         self.learn_partitions(request);
         admin::answered(request, &before, answer.as_ref())

@@ -53,11 +53,13 @@ impl Driver<'_> {
     }
 
     pub(super) async fn print(&mut self, tool: &Tool, line: &str) -> Outcome<()> {
+        let controllers = self.lab.processes.plan.controllers.clone();
+        let has_controller = !self.lab.processes.live(&controllers).is_empty();
         match tool {
             // Its output was recorded when the tool sent the request.
             Tool::Answer(_) => Ok(()),
             Tool::Describe(wanted)
-                if *wanted == (Described { topic: wanted.topic.clone(), ..Described::default() }) =>
+                if has_controller && *wanted == (Described { topic: wanted.topic.clone(), ..Described::default() }) =>
             {
                 self.describe(wanted.topic.as_deref()).await
             }

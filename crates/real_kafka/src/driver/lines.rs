@@ -93,6 +93,7 @@ impl Driver<'_> {
                 Ok(())
             }
             Command::Crash(names) => self.on_nodes(names, |node| Act::Crash { node }).await,
+            Command::LoseDisk(names) => self.on_nodes(names, |node| Act::LoseDisk { node }).await,
             Command::Stop(names) => self.on_nodes(names, |node| Act::Stop { node }).await,
             Command::Start(names) => self.on_nodes(names, |node| Act::Start { node }).await,
             Command::Pause(names) => self.on_nodes(names, |node| Act::Pause { node }).await,
@@ -167,7 +168,6 @@ impl Driver<'_> {
             | Command::Configure { .. }
             | Command::Rate { .. }
             | Command::PowerLoss(_)
-            | Command::LoseDisk(_)
             | Command::Retention { .. }
             | Command::SlowDisk { .. }
             | Command::Slow { .. }

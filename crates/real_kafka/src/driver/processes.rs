@@ -37,7 +37,7 @@ impl Driver<'_> {
                 };
             }
             let act = make(node);
-            if matches!(act, Act::Crash { .. }) && !self.sessions_running().is_empty() {
+            if matches!(act, Act::Crash { .. } | Act::LoseDisk { .. }) && !self.sessions_running().is_empty() {
                 self.wait(Want::Time { for_ms: APART_MS }).await?;
             }
             // Whether the one before has joined its ISRs by now would be a race.

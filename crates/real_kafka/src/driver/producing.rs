@@ -4,23 +4,23 @@
 //! until the cluster is next at rest. With acks=0 it goes to the leader the producer last knew, until a broker closes the
 //! connection. An idempotent producer bumps its epoch after a sequence gap that no retry can fill.
 
+use kafka_protocol::ResponseError;
 use lab::act::Act;
 use serde_json::Value;
 
 use super::{Driver, PATIENCE_MS};
 use crate::asking::init_producer_id;
 use crate::error::Outcome;
+use crate::request::error_name;
 
 /// `request.timeout.ms`: how long the broker parks acks=all.
 const TIMEOUT_MS: i32 = 30_000;
-/// Errors at which a Java producer tries again. Source: errors that extend RetriableException.
-const RETRIABLE: [&str; 5] = [
-    "NOT_LEADER_OR_FOLLOWER",
-    "NOT_ENOUGH_REPLICAS",
-    "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
-    "REQUEST_TIMED_OUT",
-    "DISCONNECTED",
-];
+
+/// Whether a Java producer tries again: after a lost connection, or an error that is a RetriableException.
+fn is_retriable(name: &str) -> bool {
+    let mut errors = (1..=i16::from(u8::MAX)).filter_map(ResponseError::try_from_code);
+    name == "DISCONNECTED" || errors.any(|error| error.is_retriable() && error_name(error.code()) == name)
+}
 
 /// Sends every batch that can go now, in order; one that has to be tried again holds up the later ones of its partition, and
 /// is tried only `again` if asked for, which is at rest.
@@ -113,7 +113,7 @@ fn handle_answer(driver: &mut Driver<'_>, name: &str, at: usize, n: u32, result:
         producer.bump_epoch();
         return false;
     }
-    let again = result["error"].as_str().is_some_and(|error| RETRIABLE.contains(&error));
+    let again = result["error"].as_str().is_some_and(is_retriable);
     if again && producer.retries && producer.batches[at].acks != 0 {
         return false;
     }

@@ -86,6 +86,11 @@ impl Driver<'_> {
 
     /// Brokers whose fenced flag has this value and contradicts their availability.
     fn stale_fencing(&mut self, fenced: bool) -> Vec<i32> {
+        // Without a controller nobody is fenced or unfenced.
+        let controllers = self.lab.processes.plan.controllers.clone();
+        if self.lab.processes.live(&controllers).is_empty() {
+            return Vec::new();
+        }
         let log = self.lab.metadata();
         let mut brokers = self.lab.processes.plan.brokers.clone();
         brokers.retain(|broker| {
