@@ -1,0 +1,39 @@
+//! What a person adds to a paste, or builds without one. Choices win over the text.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(default, rename_all = "camelCase")]
+pub struct Choices {
+    /// Whether a broker is down, where the text leaves that open.
+    pub down: BTreeMap<i32, bool>,
+    pub caught_up: Vec<CaughtUp>,
+    /// The default for topics that have no `min.insync.replicas` of their own.
+    pub min_isr: Option<usize>,
+    pub topic_min_isr: BTreeMap<String, usize>,
+    /// An empty name removes the rack.
+    pub racks: BTreeMap<i32, String>,
+    pub added_brokers: Vec<i32>,
+    pub added_topics: Vec<NewTopic>,
+    pub removed_topics: Vec<String>,
+}
+
+/// A late replica that has caught up since the paste.
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct CaughtUp {
+    pub broker: i32,
+    /// Such as `orders-0`. `None` means all replicas of the broker.
+    pub partition: Option<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct NewTopic {
+    pub name: String,
+    pub partitions: usize,
+    pub copies: usize,
+}

@@ -1,0 +1,16 @@
+//! Reads the texts that Kafka operators have at hand: tool output, configuration files and log lines.
+//!
+//! `read` collects the [`facts::Facts`] that a text states, and nothing else. `resolve` completes them to a
+//! [`layout::Layout`], a cluster that can be run, and writes a note for every gap it had to fill. This crate does not depend
+//! on the engine.
+
+pub mod choices;
+pub mod facts;
+pub mod layout;
+pub mod limits;
+mod read;
+mod resolve;
+pub mod words;
+
+pub use read::read;
+pub use resolve::resolve;

@@ -1,0 +1,72 @@
+//! Lines about brokers and controllers: who is alive, in which rack, and who votes.
+
+use super::{Reader, values};
+use crate::facts::{Form, Quorum};
+
+impl Reader {
+    /// Every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
+    pub(super) fn java_nodes(&mut self, text: &str) -> bool {
+        // A client also logs the nodes that it fails to reach, so in a log line an address proves nothing.
+        let is_listing = text.contains("replicas") || !super::log::is_entry(text);
+        let mut found = false;
+        for (at, opening) in text.match_indices("(id:") {
+            let node = text[at + opening.len()..].split([')', '(']).next().unwrap_or_default();
+            // Bootstrap addresses have negative ids, and a group coordinator has i32::MAX minus its broker's.
+            let Some(id) = values::number::<i32>(node).filter(|id| *id < i32::MAX - 1_000_000) else { continue };
+            let (node, fenced) = node.split_once("isFenced:").unwrap_or((node, ""));
+            let rack = node.split_once("rack:").map(|(_, rack)| rack.trim()).filter(|rack| *rack != "null");
+            let broker = self.facts.broker(id);
+            broker.rack = rack.map(String::from).or(broker.rack.take());
+            // Metadata has no address for a replica whose broker is down. Source: MetadataResponse.convertToNodeArray.
+            let is_down = fenced.trim() == "true" || text[..at].trim_end().ends_with(":-1");
+            if is_down || is_listing {
+                broker.alive = Some(!is_down);
+            }
+            found = true;
+        }
+        found
+    }
+
+    /// `3 brokers:`, `broker 1 at kafka-1:9092`, `2 topics:`.
+    pub(super) fn kcat_broker(&mut self, text: &str) -> bool {
+        if text.ends_with("brokers:") || text.ends_with("topics:") {
+            return values::number::<u32>(text).is_some();
+        }
+        let found = text.contains("broker").then(|| regex!(r"\bbroker\s+(\d+)\s+at\s+\S+:\d+").captures(text));
+        let Some(id) = found.flatten().and_then(|found| values::number(&found[1])) else { return false };
+        self.live_broker(id);
+        true
+    }
+
+    /// One of a complete list of live brokers.
+    pub(super) fn live_broker(&mut self, id: i32) {
+        self.facts.forms.insert(Form::Brokers);
+        self.facts.lists_live_brokers = true;
+        self.facts.broker(id).alive = Some(true);
+    }
+
+    /// `kafka-metadata-quorum describe --status`. Source: MetadataQuorumCommand.handleDescribeStatus.
+    pub(super) fn quorum_line(&mut self, text: &str) -> bool {
+        let Some((key, value)) = text.split_once(':') else { return false };
+        let quorums = &mut self.facts.quorums;
+        match key.trim() {
+            "ClusterId" | "LeaderEpoch" | "HighWatermark" | "MaxFollowerLag" | "MaxFollowerLagTimeMs" => {}
+            "LeaderId" => quorums.push(Quorum { leader: values::number(value), ..Quorum::default() }),
+            key @ ("CurrentVoters" | "CurrentObservers") => {
+                // Since 3.9 the members are objects.
+                let members = match value.contains("\"id\":") {
+                    true => value.split("\"id\":").skip(1).filter_map(values::number).collect(),
+                    false => values::ids(value).unwrap_or_default(),
+                };
+                let quorum = quorums.pop().unwrap_or_default();
+                quorums.push(match key {
+                    "CurrentVoters" => Quorum { voters: members, ..quorum },
+                    _ => Quorum { observers: Some(members), ..quorum },
+                });
+            }
+            _ => return false,
+        }
+        self.facts.forms.insert(Form::Quorum);
+        true
+    }
+}

@@ -1,0 +1,119 @@
+//! Undoes what happened to a text on its way here: colours, escapes, HTML, Markdown, comment signs and line prefixes.
+
+use super::Line;
+
+/// In order: a doubled backslash goes before the escapes that it hides.
+const ESCAPES: [(&str, &str); 12] = [
+    ("\\\\", "\\"),
+    ("\\r\\n", "\n"),
+    ("\\n", "\n"),
+    ("\\t", "\t"),
+    ("\\u0009", "\t"),
+    ("\\u003d", "="),
+    ("\\u003e", ">"),
+    ("\\\"", "\""),
+    ("\\_", "_"),
+    ("\\-", "-"),
+    ("\\[", "["),
+    ("\\]", "]"),
+];
+
+/// `#011` and `#012` are rsyslog's tab and newline, `^I` and `^M` the tab and carriage return of `cat -A`.
+const MARKUP: [(&str, &str); 14] = [
+    ("#011", "\t"),
+    ("#012", "\n"),
+    ("^I", "\t"),
+    ("^M", ""),
+    ("&nbsp;", " "),
+    ("&#160;", " "),
+    ("&#9;", "\t"),
+    ("&#x9;", "\t"),
+    ("&quot;", "\""),
+    ("&#34;", "\""),
+    ("&gt;", ">"),
+    ("&lt;", "<"),
+    ("**", ""),
+    ("`", ""),
+];
+
+pub(super) fn lines(text: &str) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for (index, pasted) in text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}', '\u{85}']).enumerate() {
+        for part in plain(pasted).split('\n') {
+            let (text, commented) = without_prefixes(part);
+            lines.push(Line { number: index + 1, text: text.into(), commented });
+        }
+    }
+    // In a properties file a comment sign switches a setting off. If every line has one, the whole text is a quotation.
+    if lines.iter().all(|line| line.commented || line.text.is_empty()) {
+        lines.iter_mut().for_each(|line| line.commented = false);
+    }
+    lines
+}
+
+fn plain(pasted: &str) -> String {
+    if pasted.trim().strip_prefix("```").is_some_and(|language| language.chars().all(char::is_alphanumeric)) {
+        return String::new();
+    }
+    let mut text = pasted.to_string();
+    if text.contains('\u{1b}') {
+        text = regex!(r"\x1b\[[0-9;?]*[A-Za-z]").replace_all(&text, "").into();
+    }
+    if text.contains('<') {
+        text = regex!(r"<br ?/?>|</(?:p|div|tr|li)>").replace_all(&text, "\n").into();
+        text = regex!(r"</t[dh]>").replace_all(&text, "|").into();
+        text =
+            regex!(r"</?(?:pre|code|span|div|p|b|i|em|strong|li|t[dhr]|table)\b[^<>]*>").replace_all(&text, "").into();
+    }
+    for (table, signs) in [(&ESCAPES[..], &['\\'][..]), (&MARKUP[..], &['#', '^', '&', '*', '`'][..])] {
+        if text.contains(signs) {
+            text = table.iter().fold(text, |text, (written, meant)| text.replace(written, meant));
+        }
+    }
+    text.chars().filter_map(plain_character).collect()
+}
+
+fn plain_character(c: char) -> Option<char> {
+    Some(match c {
+        '\t' | '\n' => c,
+        '\u{feff}' | '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{ad}' => return None,
+        '“' | '”' | '„' => '"',
+        '‘' | '’' => '\'',
+        '‐' | '‑' | '–' | '−' => '-',
+        '│' | '┃' | '║' => '|',
+        // Full-width forms of ASCII, from Chinese and Japanese keyboards.
+        '！'..='～' => char::from_u32(c as u32 - 0xfee0)?,
+        _ if c.is_whitespace() => ' ',
+        _ if c.is_control() => return None,
+        _ => c,
+    })
+}
+
+/// The line without quote signs, comment signs and the prefixes of containers, and whether it was a comment.
+fn without_prefixes(line: &str) -> (&str, bool) {
+    let (mut text, mut commented) = (line.trim(), false);
+    loop {
+        let rest = if let Some(rest) = ["#", "//", "-- ", ";"].iter().find_map(|sign| text.strip_prefix(sign)) {
+            commented = true;
+            rest
+        } else if let Some(rest) = [">", "* "].iter().find_map(|sign| text.strip_prefix(sign)) {
+            rest
+        } else if let Some(rest) = after_collector_prefix(text) {
+            rest
+        } else {
+            return (text, commented);
+        };
+        text = rest.trim_start();
+    }
+}
+
+/// Docker Compose writes `name | `, kubectl `[pod/name] `, and both may write a timestamp.
+fn after_collector_prefix(text: &str) -> Option<&str> {
+    let (first, rest) = text.split_once(' ')?;
+    let is_timestamp = first.starts_with("20") && first.get(10..11) == Some("T");
+    if is_timestamp || first.starts_with("[pod/") {
+        return Some(rest);
+    }
+    // More bars make it a table.
+    rest.trim_start().strip_prefix('|').filter(|rest| !rest.contains('|'))
+}

@@ -1,0 +1,114 @@
+//! Splits a line at the keys it contains: `Leader: 1`, `leader=1`, `"leader": 1`.
+//!
+//! Splitting at blanks would fail: values can be empty, and tabs turn into blanks or vanish. A value is whatever stands
+//! between two known keys.
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Key {
+    Topic,
+    /// Names a topic only where partitions follow.
+    Name,
+    PartitionCount,
+    ReplicationFactor,
+    Configs,
+    MarkedForDeletion,
+    Partition,
+    Leader,
+    Replicas,
+    Isr,
+    Elr,
+    LastKnownElr,
+    Adding,
+    Removing,
+    Offline,
+    LiveObservers,
+    /// Only ends the value before it.
+    Ignored,
+}
+
+/// A blank stands for a blank, a dash, an underscore or nothing. A spelling comes before those that it ends with.
+const SPELLINGS: &[(&str, Key)] = &[
+    ("topic name", Key::Topic),
+    ("topic", Key::Topic),
+    // A selection that missed the first letter.
+    ("opic", Key::Topic),
+    ("name", Key::Name),
+    ("partition count", Key::PartitionCount),
+    ("partitions", Key::PartitionCount),
+    ("replication factor", Key::ReplicationFactor),
+    ("configs", Key::Configs),
+    ("marked for deletion", Key::MarkedForDeletion),
+    ("partition", Key::Partition),
+    ("partition id", Key::Partition),
+    ("partition index", Key::Partition),
+    ("preferred leader", Key::Ignored),
+    ("leader", Key::Leader),
+    ("leader id", Key::Leader),
+    ("adding replicas", Key::Adding),
+    ("adding", Key::Adding),
+    ("removing replicas", Key::Removing),
+    ("removing", Key::Removing),
+    ("offline replicas", Key::Offline),
+    ("offline", Key::Offline),
+    ("out of sync replicas", Key::Ignored),
+    ("in sync replicas", Key::Isr),
+    ("eligible leader replicas", Key::Elr),
+    ("replicas", Key::Replicas),
+    ("replica nodes", Key::Replicas),
+    ("replica set", Key::Replicas),
+    ("min isr", Key::Ignored),
+    ("isr", Key::Isr),
+    ("isrs", Key::Isr),
+    ("isr nodes", Key::Isr),
+    ("last known elr", Key::LastKnownElr),
+    ("elr", Key::Elr),
+    ("live observers", Key::LiveObservers),
+    ("observers", Key::Ignored),
+    ("topic id", Key::Ignored),
+    ("leader epoch", Key::Ignored),
+    ("authorized operations", Key::Ignored),
+];
+
+pub(super) struct Field<'a> {
+    pub key: Key,
+    /// Where the key begins in the line.
+    pub start: usize,
+    pub value: &'a str,
+}
+
+pub(super) fn fields(text: &str) -> Vec<Field<'_>> {
+    let may_be_glued = text.contains("opic:");
+    let mut keys: Vec<(Key, usize, usize)> = Vec::new();
+    for (sign, _) in text.match_indices([':', '=']) {
+        let before = text[..sign].trim_end().trim_end_matches(['"', '\'']).as_bytes();
+        let found = SPELLINGS.iter().find_map(|(spelling, key)| {
+            let start = start_of(spelling, before)?;
+            let begins_word = start == 0 || !super::values::is_name_character(before[start - 1] as char);
+            (begins_word || may_be_glued && before[start].is_ascii_uppercase()).then_some((*key, start, sign + 1))
+        });
+        // Confluent's placement constraints are JSON inside Configs, with keys such as "replicas".
+        let is_inside_configs = matches!(keys.last(), Some((Key::Configs, ..))) && text[..sign].ends_with('"');
+        keys.extend(found.filter(|_| !is_inside_configs));
+    }
+    let ends = keys.iter().skip(1).map(|(_, start, _)| *start).chain([text.len()]);
+    keys.iter().zip(ends).map(|(&(key, start, from), to)| Field { key, start, value: text[from..to].trim() }).collect()
+}
+
+/// The key that a whole word spells: a column title, or a key of a JSON object.
+pub(super) fn key_named(word: &str) -> Option<Key> {
+    SPELLINGS.iter().find(|(spelling, _)| start_of(spelling, word.as_bytes()) == Some(0)).map(|(_, key)| *key)
+}
+
+/// Where the spelling begins, if the text ends with it.
+fn start_of(spelling: &str, text: &[u8]) -> Option<usize> {
+    let mut start = text.len();
+    for wanted in spelling.bytes().rev() {
+        let found = text[..start].last()?.to_ascii_lowercase();
+        if found == wanted || wanted == b' ' && matches!(found, b'-' | b'_') {
+            start -= 1;
+        } else if wanted != b' ' {
+            return None;
+        }
+    }
+    Some(start)
+}

@@ -1,0 +1,151 @@
+//! JSON anywhere in the text: reassignment plans, `kcat -J`, `kafka-log-dirs`, ZooKeeper's topic nodes, client metadata.
+
+use serde_json::{Deserializer, Map, Value};
+
+use super::fields::{Key, key_named};
+use super::{Line, Reader, UNNAMED_TOPIC, values};
+use crate::facts::{Form, Row};
+use crate::words::commas;
+
+/// Removes the documents about partitions from the lines, and returns them with their line numbers.
+pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
+    // Without line breaks, so that a document that was wrapped inside a string is whole again. Single quotes are Python's.
+    let mut text = String::new();
+    let mut starts = Vec::new();
+    for line in lines.iter() {
+        starts.push(text.len());
+        text.push_str(&line.text.replace('\'', "\""));
+    }
+    let mut documents = Vec::new();
+    let mut from = 0;
+    while let Some(start) = text[from..].find('{').map(|offset| from + offset) {
+        let mut stream = Deserializer::from_str(&text[start..]).into_iter::<Value>();
+        let document = match stream.next() {
+            Some(Ok(document)) => document,
+            // Of a broken plan the intact entries are still read. Broken metadata is left to the line readers, which
+            // keep track of the topic.
+            _ => {
+                from = start + 1;
+                continue;
+            }
+        };
+        from = start + stream.byte_offset();
+        if !names_partitions(&document) {
+            continue;
+        }
+        let first = starts.partition_point(|line_start| *line_start <= start) - 1;
+        documents.push((lines[first].number, document));
+        for (line, line_start) in lines[first..].iter_mut().zip(&starts[first..]).take_while(|(_, at)| **at < from) {
+            let covered = start.saturating_sub(*line_start)..line.text.len().min(from - line_start);
+            line.text.replace_range(covered.clone(), &" ".repeat(covered.len()));
+        }
+    }
+    documents
+}
+
+fn names_partitions(value: &Value) -> bool {
+    match value {
+        Value::Object(object) => {
+            member(object, Key::PartitionCount).is_some_and(|all| all.is_array() || all.is_object())
+                || member(object, Key::Topic).is_some() && member(object, Key::Replicas).is_some()
+                || object.values().any(names_partitions)
+        }
+        Value::Array(items) => items.iter().any(names_partitions),
+        _ => false,
+    }
+}
+
+fn member(object: &Map<String, Value>, key: Key) -> Option<&Value> {
+    object.iter().find(|(name, _)| key_named(name) == Some(key)).map(|(_, value)| value)
+}
+
+/// A number, or the id of an object that describes a broker.
+fn id(value: &Value) -> Option<i32> {
+    match value {
+        Value::Object(object) => ["id", "nodeId", "node_id", "broker"].iter().find_map(|name| id(object.get(*name)?)),
+        Value::String(text) => text.parse().ok(),
+        _ => value.as_i64()?.try_into().ok(),
+    }
+    .filter(|id| *id >= 0)
+}
+
+/// A value in the notation of kafka-topics.
+fn as_text(value: &Value) -> String {
+    match value {
+        Value::Array(items) => commas(items.iter().filter_map(id)),
+        Value::String(text) => text.clone(),
+        _ => id(value).map_or("none".into(), |id| id.to_string()),
+    }
+}
+
+impl Reader {
+    pub(super) fn json(&mut self, document: &Value) {
+        self.end_row();
+        self.walk(document, None);
+        self.current_assignment_follows = false;
+    }
+
+    /// `host` is the broker whose log directories are being listed.
+    fn walk(&mut self, value: &Value, host: Option<i32>) {
+        let Value::Object(object) = value else {
+            return value.as_array().into_iter().flatten().for_each(|item| self.walk(item, host));
+        };
+        let partitions = member(object, Key::PartitionCount);
+        if let Some(Value::String(topic)) = member(object, Key::Topic).or(partitions.and(member(object, Key::Name))) {
+            self.field(Key::Topic, topic);
+        }
+        for broker in object.get("brokers").and_then(Value::as_array).into_iter().flatten() {
+            let Some(id) = id(broker) else { continue };
+            // kafka-log-dirs may have been asked about some brokers only.
+            match broker.get("logDirs") {
+                Some(_) => self.facts.broker(id).alive = Some(true),
+                None => self.live_broker(id),
+            }
+            if let Some(rack) = broker["rack"].as_str() {
+                self.facts.broker(id).rack = Some(rack.into());
+            }
+        }
+        // ZooKeeper maps partition numbers to their replicas.
+        for (number, replicas) in partitions.and_then(Value::as_object).into_iter().flatten() {
+            if replicas.is_array() {
+                self.field(Key::Partition, number);
+                self.field(Key::Replicas, &as_text(replicas));
+                self.end_row();
+            }
+        }
+        if self.json_row(object).or_else(|| self.log_size(value, host?)).is_none() {
+            let host = object.get("broker").and_then(id).or(host);
+            object.values().for_each(|inner| self.walk(inner, host));
+        }
+    }
+
+    fn json_row(&mut self, object: &Map<String, Value>) -> Option<()> {
+        let replicas = values::ids(&as_text(member(object, Key::Replicas)?));
+        let partition = id(member(object, Key::Partition).or(object.get("id")).or(object.get("ID"))?)?;
+        let is_state = member(object, Key::Leader).or(member(object, Key::Isr)).is_some();
+        if !is_state && !self.current_assignment_follows {
+            self.facts.forms.insert(Form::Reassignment);
+            let row = Row { line: self.line, target: replicas, ..Row::default() };
+            self.facts.add_row(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC), partition, row);
+            return Some(());
+        }
+        self.field(Key::Partition, &partition.to_string());
+        for (name, value) in object {
+            if let Some(key) = key_named(name).filter(|key| !matches!(key, Key::Topic | Key::Partition)) {
+                self.field(key, &as_text(value));
+            }
+        }
+        self.end_row();
+        Some(())
+    }
+
+    /// One replica in the output of kafka-log-dirs. Source: LogDirsCommand.
+    fn log_size(&mut self, replica: &Value, host: i32) -> Option<()> {
+        let (topic, partition) = values::partition_name(replica["partition"].as_str()?)?;
+        let size = replica["size"].as_i64().filter(|size| *size >= 0 && replica["isFuture"] != true)?;
+        self.facts.forms.insert(Form::LogDirs);
+        let row = Row { line: self.line, mentioned: vec![host], sizes: [(host, size)].into(), ..Row::default() };
+        self.facts.add_row(topic, partition, row);
+        Some(())
+    }
+}

@@ -1,0 +1,139 @@
+//! Partitions listed as keys and values: kafka-topics, kcat, and what client libraries print of their metadata.
+//!
+//! Source: TopicCommand, TopicPartitionInfo.toString, PartitionInfo.toString.
+
+use std::borrow::Cow;
+
+use super::fields::{Key, fields};
+use super::{Reader, UNNAMED_TOPIC, settings, values};
+use crate::facts::{Form, Row};
+
+impl Reader {
+    pub(super) fn listing_line(&mut self, text: &str) -> bool {
+        let text = with_colons(text);
+        let fields = fields(&text);
+        let has_partitions = fields.iter().any(|field| field.key == Key::PartitionCount);
+        // One key inside a sentence is prose, as in "the leader: 1 of them".
+        if matches!(&fields[..], [only] if text[..only.start].contains(char::is_alphabetic)) {
+            return false;
+        }
+        let mut understood = false;
+        for field in &fields {
+            let names_topic = field.key == Key::Name && (has_partitions || fields.len() == 1);
+            understood |= self.field(if names_topic { Key::Topic } else { field.key }, field.value);
+        }
+        understood
+    }
+
+    /// Takes one field of a row or a header. Returns whether its value made sense.
+    pub(super) fn field(&mut self, key: Key, value: &str) -> bool {
+        match key {
+            Key::Topic => {
+                self.end_row();
+                self.topic = values::name(value).map(String::from);
+                self.topic.is_some()
+            }
+            Key::Partition => {
+                if self.partition.is_some() || self.row.line != self.line {
+                    self.end_row();
+                }
+                self.row.line = self.line;
+                self.partition = values::number(value);
+                if let Some((topic, partition)) = values::partition_name(value) {
+                    (self.topic, self.partition) = (Some(topic.into()), Some(partition));
+                }
+                self.partition.is_some()
+            }
+            Key::PartitionCount | Key::ReplicationFactor | Key::Configs | Key::MarkedForDeletion => {
+                self.header_field(key, value)
+            }
+            Key::Offline | Key::LiveObservers => {
+                for id in values::ids(value).unwrap_or_default() {
+                    self.facts.broker(id).alive = Some(key == Key::LiveObservers);
+                }
+                true
+            }
+            _ => {
+                // A key that comes twice belongs to something else, often to a sentence that explains the row.
+                if self.row.has(key) {
+                    self.end_row();
+                }
+                if self.row.line == 0 {
+                    self.row.line = self.line;
+                }
+                self.row.set(key, value)
+            }
+        }
+    }
+
+    fn header_field(&mut self, key: Key, value: &str) -> bool {
+        let Some(name) = &self.topic else { return false };
+        let topic = self.facts.topic(name);
+        match key {
+            Key::PartitionCount => topic.partition_count = values::number(value),
+            Key::ReplicationFactor => topic.replication_factor = values::number(value),
+            Key::MarkedForDeletion => topic.marked_for_deletion = value.starts_with("true"),
+            _ => topic.settings.extend(settings::pairs(value)),
+        }
+        self.facts.forms.insert(Form::Partitions);
+        true
+    }
+
+    /// Files the row that was being collected.
+    pub(super) fn end_row(&mut self) {
+        let row = std::mem::take(&mut self.row);
+        let has_state = row.leader.is_some() || row.replicas.is_some() || row.isr.is_some();
+        match (self.partition.take(), has_state) {
+            (Some(partition), true) => {
+                self.facts.forms.insert(Form::Partitions);
+                let listed = row.leader.is_some() && row.replicas.is_some();
+                self.facts.add_row(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC), partition, Row { listed, ..row });
+            }
+            (Some(number), false) => {
+                self.not_understood(row.line, &format!("partition {number} without a leader, replicas or an ISR"));
+            }
+            (None, true) => self.not_understood(row.line, "a leader, replicas or an ISR without a partition number"),
+            (None, false) => {}
+        }
+    }
+}
+
+impl Row {
+    fn list(&mut self, key: Key) -> Option<&mut Option<Vec<i32>>> {
+        match key {
+            Key::Replicas => Some(&mut self.replicas),
+            Key::Isr => Some(&mut self.isr),
+            Key::Elr => Some(&mut self.elr),
+            Key::LastKnownElr => Some(&mut self.last_known_elr),
+            Key::Adding => Some(&mut self.adding),
+            Key::Removing => Some(&mut self.removing),
+            _ => None,
+        }
+    }
+
+    fn has(&mut self, key: Key) -> bool {
+        key == Key::Leader && self.leader.is_some() || self.list(key).is_some_and(|list| list.is_some())
+    }
+
+    /// Sets the leader or a list of replicas. Returns whether the key is one of those and its value could be read.
+    pub(super) fn set(&mut self, key: Key, value: &str) -> bool {
+        if key == Key::Leader {
+            self.leader = values::leader(value).or(self.leader);
+        } else if let Some(list) = self.list(key) {
+            *list = values::ids(value).or(list.take());
+        }
+        self.has(key)
+    }
+}
+
+/// Rewrites kcat's `topic "a" with 2 partitions:` and `partition 0, leader 1,` as keys and values.
+fn with_colons(text: &str) -> Cow<'_, str> {
+    if text.contains("\" ") && text.contains("partition") {
+        let topic = regex!(r#"(?:topic\s+)?"([\w.-]+)"\s+with\s+(\d+)\s+partition\S*"#);
+        return topic.replace(text, "topic: $1 partitions: $2");
+    }
+    if text.contains("artition ") {
+        return regex!(r"(?i)partition\s+(\d+)[,:]?\s+leader\s*[:=]?").replace(text, "partition: $1 leader:");
+    }
+    text.into()
+}

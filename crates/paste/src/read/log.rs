@@ -1,0 +1,128 @@
+//! Sentences about one partition or broker, from the logs of brokers, controllers and operators.
+//!
+//! Blanks in the patterns are optional, because a line that was broken at a blank is joined without it.
+//!
+//! Source: Partition.maybeShrinkIsr, appendRecordsToLeader, makeLeader; PartitionRegistration.diff;
+//! ReassignPartitionsCommand.curReassignmentsToString; Strimzi's KafkaAvailability.
+
+use regex_lite::Regex;
+
+use super::fields::{Key, fields};
+use super::{Reader, settings, values};
+use crate::facts::{Form, MIN_ISR, Row};
+
+/// Whether a line begins an entry of a log.
+pub(super) fn is_entry(text: &str) -> bool {
+    ["INFO", "WARN", "ERROR", "DEBUG", "TRACE", "kafka.common.errors.", "Exception:"]
+        .iter()
+        .any(|level| text.contains(level))
+}
+
+/// Whether a line can be the rest of a broken entry, rather than a stack trace or another kind of text.
+pub(super) fn may_continue(text: &str) -> bool {
+    let is_setting = text.split_once('=').is_some_and(|(name, _)| name.contains('.')) && !text.contains(')');
+    !(text.starts_with("at ") || text.contains('|') || is_setting || super::is_command(text))
+}
+
+impl Reader {
+    pub(super) fn log_line(&mut self, text: &str) -> bool {
+        let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
+        let understood =
+            !text.contains("opic:") && (self.partition_sentence(text).or_else(|| self.fencing(text))).is_some();
+        if understood {
+            self.facts.forms.insert(Form::Log);
+        }
+        understood || is_stack_frame
+    }
+
+    fn partition_sentence(&mut self, text: &str) -> Option<()> {
+        // The patterns are slow, and most lines of a log are about something else.
+        let is_relevant = ["ISR", "isr", "replicas", "leader:"].iter().any(|word| text.contains(word));
+        if !is_relevant || text.contains("(partition=") || text.contains("Partition(topic") {
+            return None;
+        }
+        let (topic, partition) = subject(text)?;
+        let mut row = Row::default();
+        for field in fields(text) {
+            row.set(field.key, field.value);
+        }
+        isr_change(text, &mut row);
+        let min_isr = refusal(text, &mut row)
+            .or_else(|| settings::pairs(text).into_iter().find_map(|(name, value)| (name == MIN_ISR).then_some(value)));
+        if row == Row::default() {
+            return None;
+        }
+        self.end_row();
+        row.mentioned.extend(row.isr.iter().flatten());
+        self.facts.add_row(topic, partition, Row { line: self.line, ..row });
+        if let Some(min_isr) = min_isr {
+            self.facts.topic(topic).settings.entry(MIN_ISR.into()).or_insert(min_isr);
+        }
+        Some(())
+    }
+
+    /// Source: ReplicationControlManager.maybeFenceOneStaleBroker, BrokerHeartbeatManager.calculateNextBrokerState.
+    fn fencing(&mut self, text: &str) -> Option<()> {
+        if !text.contains("Fencing broker") && !text.contains("has been granted") {
+            return None;
+        }
+        let id = values::number(capture(regex!(r"(?:Fencing|request from) broker (\d+)"), text)?)?;
+        self.facts.broker(id).alive = Some(text.contains("to unfence"));
+        Some(())
+    }
+}
+
+fn capture<'a>(pattern: &Regex, text: &'a str) -> Option<&'a str> {
+    Some(pattern.captures(text)?.get(1)?.as_str())
+}
+
+/// The partition that a sentence is about.
+fn subject(text: &str) -> Option<(&str, i32)> {
+    let patterns = [
+        regex!(r"(?:[Pp]artition|change\s*for|Leader)\s*\[?([\w.-]+)[-,](\d+)(?:[^\w.-]|broker|\.(?: |$)|$)"),
+        regex!(r"([\w.-]+)/(\d+)\s*(?:will|is|has)"),
+        regex!(r"^([\w.-]+)-(\d+):\s*replicas"),
+    ];
+    if let Some(found) = patterns.iter().find_map(|pattern| pattern.captures(text)) {
+        return Some((found.get(1)?.as_str(), found[2].parse().ok()?));
+    }
+    let partition = capture(regex!(r"PartitionChangeRecord\(partitionId=(\d+)"), text)?.parse().ok()?;
+    Some((capture(regex!(r"for topic ([\w.-]*[\w-])"), text)?, partition))
+}
+
+/// What a leader logs when its ISR shrinks or grows, and when it begins to lead.
+fn isr_change(text: &str, row: &mut Row) {
+    if let Some(found) = regex!(r"(?:Shrinking|Expanding)\s*ISR.*?from\s*([\d\[][\d,\] ]*)to(.*)").captures(text) {
+        row.mentioned = values::ids(&found[1]).unwrap_or_default();
+        row.set(Key::Isr, &found[2]);
+    } else if let Some(isr) = capture(regex!(r"(?:ISR\s*updated\s*to|high watermark \d+,? ISR)(.*)"), text) {
+        row.set(Key::Isr, isr);
+        for (key, words) in [(Key::Adding, "adding replicas "), (Key::Removing, "removing replicas ")] {
+            if let Some((_, list)) = text.split_once(words) {
+                row.set(key, list);
+            }
+        }
+    } else {
+        return;
+    }
+    let leader = capture(regex!(r"(?:broker=|on broker |Broker id=)(\d+)"), text).and_then(values::number);
+    row.leader = leader.map(Some);
+    for found in regex!(r"\((highWatermark|brokerId):\s*(\d+),\s*endOffset:\s*(\d+)").captures_iter(text) {
+        let broker = if &found[1] == "brokerId" {
+            values::number(&found[2])
+        } else {
+            row.high_watermark = values::number(&found[2]);
+            leader
+        };
+        row.end_offsets.extend(broker.zip(values::number(&found[3])));
+    }
+}
+
+/// NOT_ENOUGH_REPLICAS in the wordings of all versions. Returns min.insync.replicas.
+fn refusal(text: &str, row: &mut Row) -> Option<String> {
+    let min_isr = capture(regex!(r"(?:requirement\s*of|required\s*minimum)\s*\[?(\d+)"), text)?;
+    // `Set(2)` lists the members, while `ISR : 2` and `is [2]` count them.
+    row.isr = capture(regex!(r"(?:current\s*ISR|are\s*:)\s*(\w*[(\[].*)"), text).and_then(values::ids);
+    row.isr_size = capture(regex!(r"(?:ISR\s*:|is\s*\[)\s*(\d+)"), text).and_then(values::number);
+    Some(min_isr.into())
+}

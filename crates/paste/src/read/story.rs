@@ -1,0 +1,34 @@
+//! The lines that an import wrote, so that a saved or shared cluster can be asked about again.
+
+use super::{Reader, settings, values};
+use crate::facts::Row;
+
+impl Reader {
+    pub(super) fn story_line(&mut self, text: &str) -> bool {
+        let value = |key: &str| text.split(' ').find_map(|word| word.strip_prefix(key)).unwrap_or_default();
+        let ids = |key: &str| values::ids(value(key)).unwrap_or_default();
+        if text.starts_with("cluster ids=") {
+            let mut racks = value("racks=").split(',');
+            for id in ids("ids=") {
+                self.live_broker(id);
+                self.facts.broker(id).rack = racks.next().filter(|rack| !rack.is_empty()).map(String::from);
+            }
+            self.facts.settings.extend(settings::pairs(text));
+        } else if let Some(name) = text.strip_prefix("given topic ").and_then(values::name) {
+            self.facts.topic(name).settings.extend(settings::pairs(text));
+        } else if let Some(rest) = text.strip_prefix("given partition ") {
+            self.listing_line(&format!("partition={rest}"));
+        } else if text.starts_with("restore down=") {
+            ids("down=").into_iter().for_each(|id| self.facts.broker(id).alive = Some(false));
+        } else if let Some(moves) = text.strip_prefix("reassign plan ") {
+            self.end_row();
+            for (name, target) in moves.split(' ').filter_map(|word| word.split_once('=')) {
+                let Some((topic, partition)) = values::partition_name(name) else { continue };
+                self.facts.add_row(topic, partition, Row { target: values::ids(target), ..Row::default() });
+            }
+        } else {
+            return matches!(text, "restore" | "begin" | "settle");
+        }
+        true
+    }
+}

@@ -1,0 +1,90 @@
+//! Joins lines that a terminal or a mail program broke, at a blank or in the middle of a word.
+
+use super::fields::{Key, fields};
+use super::{Line, is_command, log, values};
+
+/// Terminals are wider than this, even after a prefix is removed, so a shorter command or log line ended by itself.
+const NARROWEST_TERMINAL: usize = 48;
+/// Only the end of a line is examined, which keeps joining linear.
+const TAIL_BYTES: usize = 1_500;
+
+pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
+    let mut joined: Vec<Line> = Vec::new();
+    let mut last_width = 0;
+    for line in lines {
+        let width = line.text.len();
+        let before = joined.last_mut().filter(|before| {
+            width > 0 && (before.commented == line.commented || last_width >= NARROWEST_TERMINAL && !before.commented)
+        });
+        match before.and_then(|before| Some((glue(&before.text, last_width, &line.text)?, before))) {
+            Some((glue, before)) => before.text.extend([glue, &line.text]),
+            None => joined.push(line),
+        }
+        last_width = width;
+    }
+    joined
+}
+
+/// What to put between two lines if the second continues the first, whose last piece was `width` long.
+fn glue(before: &str, width: usize, next: &str) -> Option<&'static str> {
+    if next.contains("opic:") || log::is_entry(next) && !next.starts_with("Exception:") {
+        return None;
+    }
+    let tail = &before[before.ceil_char_boundary(before.len().saturating_sub(TAIL_BYTES))..];
+    let is_wide = width >= NARROWEST_TERMINAL;
+    if tail.starts_with("Current") && tail.matches('[').count() > tail.matches(']').count() {
+        return is_wide.then_some("");
+    }
+    if tail.contains("opic:") {
+        return glue_in_describe(tail, next);
+    }
+    if is_command(tail) {
+        return (is_wide && next.chars().all(values::is_name_character)).then_some("");
+    }
+    if tail.contains("(partition=") || tail.contains("(name=") {
+        return (is_wide && !is_command(next) && (next.contains(['(', ')']))).then_some("");
+    }
+    if tail.ends_with(']') && tail.contains("[Partition ") {
+        return Some(" ");
+    }
+    // Kafka ends an entry with the name of its logger, such as (kafka.cluster.Partition).
+    let logger = tail.strip_suffix(')').and_then(|rest| rest.rsplit('(').next());
+    let is_complete =
+        tail.ends_with("restarted.") || logger.is_some_and(|name| name.contains('.') && !name.contains(' '));
+    (is_wide && !is_complete && log::is_entry(tail) && log::may_continue(next)).then_some(if tail.ends_with(").") {
+        " "
+    } else {
+        ""
+    })
+}
+
+fn glue_in_describe(before: &str, next: &str) -> Option<&'static str> {
+    let whole = format!("{before}{next}");
+    let (known, all) = (fields(before), fields(&whole));
+    let last = known.last()?;
+    if let Some(added) = all.get(known.len()) {
+        // Up to the next key there may be the rest of one value, but no other words.
+        let rest_of_value = whole.get(before.len()..added.start).unwrap_or_default().trim();
+        let is_new = !known.iter().any(|field| field.key == added.key);
+        let continues = is_new && !rest_of_value.contains([' ', '\t', '(']);
+        return continues.then_some(if added.start == before.len() { " " } else { "" });
+    }
+    if next.contains([' ', '\t']) {
+        return None;
+    }
+    if last.key == Key::Configs {
+        let last_setting = last.value.rsplit(',').next().unwrap_or_default();
+        let is_unfinished =
+            !last_setting.is_empty() && last_setting.split_once('=').is_none_or(|(_, value)| value.is_empty());
+        let is_own_setting = next.split([',', '=']).next().is_some_and(|name| name.contains('.'));
+        let continues = is_unfinished || if last_setting.is_empty() { next.contains('=') } else { !is_own_setting };
+        return continues.then_some("");
+    }
+    if next.ends_with('A') && whole.ends_with("N/A") || last.key == Key::Topic {
+        return Some("");
+    }
+    // A bare number may be a web page's line number. It continues a list only if that still names replicas.
+    let replicas = values::ids(all.iter().rfind(|field| field.key == Key::Replicas)?.value)?;
+    let is_list = next.chars().all(|c| c.is_ascii_digit() || c == ',');
+    (is_list && values::ids(all.last()?.value)?.iter().all(|id| replicas.contains(id))).then_some("")
+}

@@ -1,0 +1,74 @@
+//! Names, numbers and lists of broker ids in their many notations. Each function reads the start of its text and ignores
+//! what follows, such as an error message or a closing tag.
+
+use std::str::FromStr;
+
+use crate::facts::distinct;
+
+/// Source: Topic.LEGAL_CHARS.
+pub(crate) fn is_name_character(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
+}
+
+fn unquoted(text: &str) -> &str {
+    // Python 2 prints u'orders', Ruby :topic=>"orders".
+    text.strip_prefix("u'").unwrap_or(text).trim_start_matches([' ', '\t', '"', '\'', '>', '<'])
+}
+
+pub(super) fn name(text: &str) -> Option<&str> {
+    unquoted(text).split(|c| !is_name_character(c)).next().filter(|name| !name.is_empty())
+}
+
+/// A number that is not negative.
+pub(super) fn number<T: FromStr>(text: &str) -> Option<T> {
+    unquoted(text).split(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+/// `orders-0`.
+pub(super) fn partition_name(text: &str) -> Option<(&str, i32)> {
+    let (topic, partition) = name(text)?.rsplit_once('-')?;
+    Some((topic, partition.parse().ok()?))
+}
+
+/// The controller logs a change as `old -> new`.
+fn after_change(text: &str) -> &str {
+    let is_plain = |old: &str| !old.contains(char::is_alphabetic);
+    match text.split_once("->") {
+        Some((old, new)) if is_plain(old) && new.trim_start().starts_with(|c: char| !c.is_alphabetic()) => new,
+        _ => text,
+    }
+}
+
+/// `Some(None)` for "no leader".
+pub(super) fn leader(text: &str) -> Option<Option<i32>> {
+    let word = name(after_change(text)).unwrap_or_default().to_ascii_lowercase();
+    if matches!(word.as_str(), "none" | "null" | "nil" | "-1" | "-") || text.contains("(id: -1") {
+        return Some(None);
+    }
+    ids(text)?.first().copied().map(Some)
+}
+
+/// `1,2`, `[1 2]`, `{1, 2}`, `Set(1, 2)` or Java's nodes. `None` for `N/A` and anything else that is not a list.
+pub(super) fn ids(text: &str) -> Option<Vec<i32>> {
+    if text.contains("(id:") {
+        return Some(distinct(text.split("(id:").skip(1).filter_map(number)));
+    }
+    let text = unquoted(after_change(text));
+    let after_type = text.trim_start_matches(|c: char| c.is_ascii_alphabetic());
+    let (mut rest, bracketed) = match after_type.strip_prefix(['[', '{', '(']) {
+        Some(inside) => (inside.trim_start(), true),
+        None if after_type.len() < text.len() => return None,
+        None => (text, false),
+    };
+    let mut ids = Vec::new();
+    while rest.starts_with(|c: char| c.is_ascii_digit()) {
+        ids.push(number(rest)?);
+        rest = rest.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start();
+        match rest.strip_prefix([',', ';']) {
+            Some(next) => rest = next.trim_start(),
+            None if bracketed => {}
+            None => break,
+        }
+    }
+    Some(distinct(ids))
+}

@@ -1,0 +1,311 @@
+//! From facts to a complete cluster. Whatever is filled in here leaves a note.
+
+mod liveness;
+mod partition;
+mod placement;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::choices::{Choices, NewTopic};
+use crate::facts::{Facts, Form, MIN_ISR, Settings, TopicFacts};
+use crate::layout::NoteKind::{self, Assumed, Conflict, Guessed, Missing, NotUnderstood, Read};
+use crate::layout::{Layout, Partition, Topic};
+use crate::limits;
+use crate::read::{UNNAMED_TOPIC, is_name_character};
+use crate::words::{self, agree, count, list};
+
+/// Lines that are quoted as not understood. The rest are counted.
+const QUOTED_LINES: usize = 20;
+
+const UNLISTED: &str = "partitions missing from the text are healthy";
+const IN_SYNC: &str = "copies are in sync where the text shows no ISR";
+
+struct Resolver<'a> {
+    facts: &'a Facts,
+    choices: &'a Choices,
+    layout: Layout,
+    /// The ids of all brokers.
+    ids: BTreeSet<i32>,
+    /// Brokers that must exist although the text does not name them.
+    stand_ins: Vec<i32>,
+    /// Notes that may apply to many topics or partitions, with the names of those.
+    remarks: BTreeMap<(NoteKind, &'static str), Vec<String>>,
+}
+
+/// Fails if the cluster is beyond the limits or a choice is impossible. A text without facts gives a layout without brokers.
+pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
+    let quorum = facts.quorums.iter().rfind(|quorum| !quorum.voters.is_empty()).cloned().unwrap_or_default();
+    let mut settings = facts.settings.clone();
+    // These only shape the example topic.
+    settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
+    let rates = ["leader", "follower"].map(|side| settings.remove(&format!("{side}.replication.throttled.rate")));
+    let mut rows = facts.topics.values().flat_map(|topic| topic.rows.values());
+    let layout = Layout {
+        settings,
+        throttle: rates
+            .iter()
+            .flatten()
+            .filter_map(|rate| rate.parse().ok())
+            .filter(|rate| (1..i64::MAX).contains(rate))
+            .min(),
+        has_isr: facts.forms.is_empty() || rows.any(|row| row.isr.is_some()),
+        bootstrap_server: facts.bootstrap_server.clone(),
+        quorum,
+        ..Layout::default()
+    };
+    let mut resolver =
+        Resolver { facts, choices, layout, ids: BTreeSet::new(), stand_ins: Vec::new(), remarks: BTreeMap::new() };
+    resolver.describe_forms();
+    resolver.collect_brokers();
+    resolver.topics_and_brokers()?;
+    resolver.decide_elr();
+    Ok(resolver.finish())
+}
+
+fn within(found: usize, most: usize, noun: &str) -> Result<(), String> {
+    if found <= most {
+        return Ok(());
+    }
+    Err(format!("This cluster has {found} {noun}; Highwater takes at most {most}. Describe fewer topics with --topic."))
+}
+
+fn positive(settings: &Settings, name: &str) -> Option<usize> {
+    settings.get(name)?.parse::<u16>().ok().filter(|n| *n > 0).map(usize::from)
+}
+
+impl Resolver<'_> {
+    fn remark(&mut self, kind: NoteKind, subject: impl Into<String>, text: &'static str) {
+        self.remarks.entry((kind, text)).or_default().push(subject.into());
+    }
+
+    fn collect_brokers(&mut self) {
+        let rows = self.facts.topics.values().flat_map(|topic| topic.rows.values());
+        self.ids.extend(rows.flat_map(|row| row.holders().into_iter().chain(row.target.iter().flatten().copied())));
+        self.ids.extend(self.facts.brokers.keys().chain(&self.choices.added_brokers).filter(|id| **id >= 0));
+        // Brokers observe the quorum. If nobody does, the voters are the brokers.
+        let quorum = &self.layout.quorum;
+        self.ids.extend(quorum.observers.iter().flat_map(|ids| if ids.is_empty() { &quorum.voters } else { ids }));
+    }
+
+    /// The n-th broker that the text does not name.
+    fn stand_in(&mut self, n: usize) -> i32 {
+        while self.stand_ins.len() <= n {
+            let first = self.ids.first().copied().unwrap_or(1);
+            let id = (first..i32::MAX).chain(0..).find(|id| !self.ids.contains(id)).unwrap_or_default();
+            self.ids.insert(id);
+            self.stand_ins.push(id);
+        }
+        self.stand_ins[n]
+    }
+
+    fn topics_and_brokers(&mut self) -> Result<(), String> {
+        let (facts, choices) = (self.facts, self.choices);
+        let kept = facts.topics.iter().filter(|(name, _)| !choices.removed_topics.contains(name));
+        let listed: Vec<_> = kept.filter(|(_, topic)| !topic.rows.is_empty()).collect();
+        let examples = self.example_topics();
+        let placed: Vec<_> = examples.iter().chain(&choices.added_topics).collect();
+        let sizes = listed.iter().map(|(_, topic)| topic.rows.len()).chain(placed.iter().map(|topic| topic.partitions));
+        within(sizes.fold(0, usize::saturating_add), limits::PARTITIONS, "partitions")?;
+        within(listed.len() + placed.len(), limits::TOPICS, "topics")?;
+        within(self.ids.len(), limits::BROKERS, "brokers")?;
+        for (name, topic) in listed {
+            let min_isr = positive(&topic.settings, MIN_ISR).unwrap_or(1);
+            let rows = topic.rows.iter().filter_map(|(number, row)| self.partition(name, *number, row, min_isr));
+            let partitions: Vec<_> = rows.collect();
+            if !partitions.is_empty() {
+                self.compare_header(name, topic, &partitions);
+                self.add_topic(name, partitions)?;
+            }
+        }
+        let down = facts.brokers.values().filter(|broker| broker.alive == Some(false)).count();
+        let needed = examples.iter().map(|topic| topic.copies.saturating_add(down)).fold(self.ids.len(), usize::max);
+        within(needed, limits::BROKERS, "brokers")?;
+        while self.ids.len() < needed {
+            self.stand_in(self.stand_ins.len());
+        }
+        self.decide_liveness();
+        for topic in placed {
+            let partitions = placement::place(topic, &self.layout.brokers, self.layout.partitions().count())?;
+            self.add_topic(&topic.name, partitions)?;
+        }
+        self.layout.topics.sort_by(|a, b| a.name.cmp(&b.name));
+        Ok(())
+    }
+
+    /// A text without any partition still shows what its headers and defaults lead to.
+    fn example_topics(&mut self) -> Vec<NewTopic> {
+        let facts = self.facts;
+        let default_copies = positive(&facts.settings, "default.replication.factor");
+        let bare: Vec<_> = facts.topics.iter().filter(|(_, topic)| topic.rows.is_empty()).collect();
+        if bare.len() < facts.topics.len() {
+            for (name, _) in bare {
+                self.remark(Missing, name, "no partition rows, so left out.");
+            }
+            return Vec::new();
+        }
+        let example = |name: &str, topic: &TopicFacts| NewTopic {
+            name: name.into(),
+            partitions: topic.partition_count.or(positive(&facts.settings, "num.partitions")).unwrap_or(1).max(1),
+            copies: topic.replication_factor.or(default_copies).unwrap_or(3).max(1),
+        };
+        let mut examples: Vec<_> = bare.into_iter().map(|(name, topic)| example(name, topic)).collect();
+        let has_defaults = [MIN_ISR, "num.partitions"].iter().any(|name| facts.settings.contains_key(*name));
+        if examples.is_empty() && (has_defaults || default_copies.is_some()) {
+            // Kafka's default.replication.factor is 1.
+            let of_one_broker = default_copies.is_none() && !facts.settings.contains_key(MIN_ISR);
+            let topic = TopicFacts { replication_factor: of_one_broker.then_some(1), ..TopicFacts::default() };
+            examples.push(example("example", &topic));
+        }
+        examples.retain(|topic| !self.choices.removed_topics.contains(&topic.name));
+        for NewTopic { name, partitions, copies } in &examples {
+            let subject = format!("{name} ({}, {})", count(partitions, "partition"), count(copies, "copy"));
+            self.layout.caveats.insert(IN_SYNC);
+            self.remark(Guessed, subject, "made up, with all copies in sync, because the text lists no partition.");
+        }
+        examples
+    }
+
+    fn add_topic(&mut self, name: &str, partitions: Vec<Partition>) -> Result<(), String> {
+        let most = limits::NAME_CHARACTERS;
+        if matches!(name, "" | "." | "..") || name.len() > most || !name.chars().all(is_name_character) {
+            return Err(format!(
+                "\"{name:.60}\" is not a topic name; expected 1 to {most} letters, digits, dots, dashes and underscores."
+            ));
+        }
+        if self.layout.topics.iter().any(|topic| topic.name == name) {
+            return Err(format!("There is a topic named {name} already."));
+        }
+        let settings = self.facts.topics.get(name).map(|topic| topic.settings.clone()).unwrap_or_default();
+        let own = self.choices.topic_min_isr.get(name).copied().or(positive(&settings, MIN_ISR));
+        let default = positive(&self.facts.settings, MIN_ISR);
+        self.layout.min_isr_unknown |= own.or(default).is_none();
+        let min_isr = own.or(self.choices.min_isr).or(default).unwrap_or_else(|| {
+            // An ELR only has members while the ISR is below the minimum.
+            let below = partitions.iter().filter(|partition| !partition.elr.is_empty());
+            let least = below.map(|partition| partition.isr.len() + 1).max().unwrap_or(1);
+            self.layout.caveats.extend((least == 1).then_some("min.insync.replicas is 1"));
+            match least {
+                1 => self.remark(
+                    Missing,
+                    name,
+                    "no min.insync.replicas. Kafka's default of 1 is used; yours may be higher.",
+                ),
+                _ => self.remark(
+                    Guessed,
+                    name,
+                    "no min.insync.replicas. The lowest value that explains the ELR is used.",
+                ),
+            }
+            least
+        });
+        self.layout.topics.push(Topic { name: name.into(), min_isr: min_isr.max(1), settings, partitions });
+        Ok(())
+    }
+
+    fn compare_header(&mut self, name: &str, topic: &TopicFacts, partitions: &[Partition]) {
+        let at_least = partitions.last().map_or(0, |last| last.number as usize + 1);
+        match topic.partition_count {
+            Some(all) if all < at_least => {
+                self.remark(Conflict, name, "more partitions than the header says. The rows win.")
+            }
+            Some(all) if all > partitions.len() => {
+                let subject = format!("{} of {all} rows of {name}", all - partitions.len());
+                self.layout.caveats.insert(UNLISTED);
+                self.remark(Missing, subject, "not in the text, and left out of the answers.");
+            }
+            Some(_) => {}
+            None => {
+                self.layout.caveats.insert(UNLISTED);
+                self.remark(Missing, name, "no partition count, so there may be more partitions than these.");
+            }
+        }
+        let has_copies = |copies| partitions.iter().any(|p| p.replicas.len() == copies || !p.adding.is_empty());
+        if topic.replication_factor.is_some_and(|copies| !has_copies(copies)) {
+            self.remark(Conflict, name, "the header's replication factor differs from the rows. The rows win.");
+        }
+        if topic.repeated {
+            self.remark(Conflict, name, "listed more than once, in different states. The last one is used.");
+        }
+        if topic.marked_for_deletion {
+            self.remark(Read, name, "marked for deletion, so a missing leader needs no repair.");
+        }
+        if name == UNNAMED_TOPIC {
+            self.remark(Missing, name, "stands for a topic whose name is not in the text.");
+        }
+    }
+
+    /// With ELR a partition without a leader has an empty ISR; without, the ISR keeps its last member (KIP-966).
+    fn decide_elr(&mut self) {
+        let rows = || self.facts.topics.values().flat_map(|topic| topic.rows.values());
+        let has_members = rows().any(|row| row.elr.iter().chain(&row.last_known_elr).any(|ids| !ids.is_empty()));
+        let keeps_last = self.layout.partitions().any(|(_, p)| p.leader.is_none() && !p.isr.is_empty());
+        let has_empty_isr = self.layout.partitions().any(|(_, p)| p.isr.is_empty());
+        let is_printed = rows().any(|row| row.elr.is_some());
+        let stated = self.layout.settings.remove("eligible.leader.replicas.version").map(|level| level != "0");
+        let is_new = rows().next().is_none();
+        self.layout.elr_enabled = has_members || has_empty_isr || stated.unwrap_or(is_new || is_printed && !keeps_last);
+        if !has_members && !is_new && stated.is_none() {
+            let text = match self.layout.elr_enabled {
+                true => "Eligible leader replicas (ELR) are on, as in clusters created with Kafka 4.1 or later.",
+                false => "Eligible leader replicas (ELR) are off, because the text shows no sign of them.",
+            };
+            self.layout.note(Assumed, text);
+        }
+    }
+
+    fn describe_forms(&mut self) {
+        let forms = self.facts.forms.iter().map(|form| match form {
+            Form::Partitions => "a list of partitions",
+            Form::Brokers => "a list of brokers",
+            Form::Reassignment => "a reassignment plan",
+            Form::Settings => "settings",
+            Form::Quorum => "the status of the controller quorum",
+            Form::Log => "log lines",
+            Form::LogDirs => "log sizes",
+            Form::ConsumerGroups => "kafka-consumer-groups output (not used: groups are not modelled)",
+        });
+        if !self.facts.forms.is_empty() {
+            self.layout.note(Read, format!("The text has {}.", list(forms)));
+        }
+        for quorum in self.facts.quorums.iter().filter(|quorum| !quorum.voters.is_empty()).take(QUOTED_LINES) {
+            let leader = quorum.leader.map(|id| format!(", led by {id}")).unwrap_or_default();
+            let brokers = match quorum.observers.as_deref() {
+                Some([]) => {
+                    " No observers, so these are the brokers too: a broker that stops takes a vote with it.".into()
+                }
+                Some(ids) => format!(" Observed by {}.", words::brokers(ids)),
+                None => String::new(),
+            };
+            let used =
+                if *quorum == self.layout.quorum { "" } else { " A later status in the text replaces this one." };
+            self.layout.note(Read, format!("Controllers {}{leader}.{brokers}{used}", words::commas(&quorum.voters)));
+        }
+    }
+
+    fn finish(self) -> Layout {
+        let Resolver { facts, mut layout, stand_ins, remarks, .. } = self;
+        for ((kind, text), subjects) in remarks {
+            layout.note(kind, format!("{}: {text}", list(subjects)));
+        }
+        if !stand_ins.is_empty() {
+            let (brokers, is) = (words::brokers(&stand_ins), agree(stand_ins.len(), "is", "are"));
+            layout.note(Guessed, format!("The text needs more brokers than it names, so {brokers} {is} made up."));
+        }
+        if layout.topics.is_empty() {
+            layout.note(Missing, "No partition is listed. Add the output of kafka-topics --describe.");
+        } else {
+            layout.note(
+                Assumed,
+                "Every partition holds a few records; replicas outside the ISR and ELR lack the last ones.",
+            );
+            layout.note(Assumed, "The cluster follows the rules of Kafka 4.3, whichever version it runs.");
+        }
+        for (line, text) in facts.unread.iter().take(QUOTED_LINES) {
+            layout.note(NotUnderstood, format!("line {line}: {text}"));
+        }
+        if facts.unread.len() > QUOTED_LINES {
+            layout.note(NotUnderstood, format!("{}.", count(facts.unread.len() - QUOTED_LINES, "more line")));
+        }
+        layout
+    }
+}

@@ -1,0 +1,116 @@
+//! Completes one row: log lines, plans and other tools' tables each give only part of a partition.
+
+use std::collections::BTreeMap;
+
+use super::Resolver;
+use crate::facts::{Row, distinct};
+use crate::layout::NoteKind::{Conflict, Guessed, Missing, Read};
+use crate::layout::{Backlog, Partition};
+use crate::limits;
+use crate::words::list;
+
+impl Row {
+    /// Every broker that the row shows to hold a replica, in the order of the assignment if that is known.
+    pub(super) fn holders(&self) -> Vec<i32> {
+        let assigned = self.replicas.as_ref().unwrap_or(&self.mentioned);
+        let lists = [&self.isr, &self.elr, &self.last_known_elr, &self.adding, &self.removing];
+        distinct(assigned.iter().chain(lists.into_iter().flatten().flatten()).copied().chain(self.leader.flatten()))
+    }
+}
+
+impl Resolver<'_> {
+    pub(super) fn partition(&mut self, topic: &str, number: i32, row: &Row, min_isr: usize) -> Option<Partition> {
+        let name = format!("{topic}-{number}");
+        let place = format!("{name} (line {})", row.line);
+        if u16::try_from(number).is_err() {
+            self.remark(Missing, &place, "the partition number is above 65535, so left out.");
+            return None;
+        }
+        let target = row.target.clone().filter(|target| !target.is_empty());
+        let mut replicas = row.holders();
+        let only_planned = replicas.is_empty() && target.is_some();
+        if only_planned {
+            replicas = target.clone()?;
+            self.remark(Missing, &name, "only in the plan, so shown where the plan ends. Add kafka-topics --describe.");
+        } else if row.replicas.is_none() {
+            // A broker refuses writes only if the partition has as many replicas as it asks for.
+            for n in 0..min_isr.min(limits::BROKERS).saturating_sub(replicas.len()) {
+                replicas.push(self.stand_in(n));
+            }
+            self.remark(Missing, &name, "no list of replicas, so there may be more copies than shown.");
+        } else if row.replicas.as_ref() != Some(&replicas) {
+            self.remark(Conflict, &place, "names a broker that is not among the replicas. It is added to them.");
+        }
+        if replicas.is_empty() {
+            self.remark(Missing, &place, "no replicas, so left out.");
+            return None;
+        }
+        let given = |ids: &Option<Vec<i32>>| ids.clone().unwrap_or_default();
+        let adding = given(&row.adding);
+        let mut isr = row.isr.clone().unwrap_or_else(|| {
+            self.layout.caveats.insert(super::IN_SYNC);
+            if !only_planned {
+                self.remark(Guessed, &name, "no ISR in the text. Replicas count as in sync unless it says otherwise.");
+            }
+            let settled = replicas.iter().copied().filter(|id| !adding.contains(id));
+            settled.take(row.isr_size.unwrap_or(usize::MAX)).collect()
+        });
+        let leader = row.leader.unwrap_or_else(|| {
+            if isr.len() > 1 && !only_planned {
+                self.remark(Guessed, &name, "no leader in the text. The first replica that is in sync leads.");
+            }
+            replicas.iter().copied().find(|id| isr.contains(id))
+        });
+        if let Some(leader) = leader.filter(|leader| !isr.contains(leader)) {
+            isr.push(leader);
+            self.remark(Conflict, &place, "the leader is not in the ISR, which cannot be. It is added.");
+        }
+        let mut elr = given(&row.elr);
+        if elr.iter().any(|id| isr.contains(id)) {
+            elr.retain(|id| !isr.contains(id));
+            self.remark(Conflict, &place, "a broker is in both the ISR and the ELR. The ISR wins.");
+        }
+        if let Some(high_watermark) = row.high_watermark {
+            let ends = list(row.end_offsets.iter().map(|(id, end)| format!("{end} on broker {id}")));
+            let subject = format!("{name} (high watermark {high_watermark}; log end {ends})");
+            self.remark(Read, subject, "the offsets tell how far replicas are behind.");
+        }
+        let mut last_known_elr = given(&row.last_known_elr);
+        if isr.is_empty() && elr.is_empty() && last_known_elr.is_empty() {
+            match replicas[..] {
+                // A single replica must have been the last leader, and leads again when it returns.
+                [only] => last_known_elr.push(only),
+                _ => self.remark(Guessed, &name, "no replica is known to be complete. The first one is taken to be."),
+            }
+        }
+        let said = self.choices.caught_up.iter().filter(|said| said.partition.as_ref().is_none_or(|of| *of == name));
+        let caught_up = distinct(said.map(|said| said.broker).filter(|id| replicas.contains(id) && !isr.contains(id)));
+        Some(Partition {
+            number,
+            backlog: leader.map(|leader| backlog(row, leader, &replicas)).unwrap_or_default(),
+            last_known_elr,
+            removing: given(&row.removing),
+            replicas,
+            leader,
+            isr,
+            elr,
+            adding,
+            target,
+            only_planned,
+            caught_up,
+        })
+    }
+}
+
+fn backlog(row: &Row, leader: i32, replicas: &[i32]) -> BTreeMap<i32, Backlog> {
+    let behind = |id: &i32| {
+        // A replica that a plan adds begins empty.
+        let own_size = row.sizes.get(id).or((!replicas.contains(id)).then_some(&0));
+        let backlog = match row.sizes.get(&leader).zip(own_size) {
+            Some((full, own)) => Backlog::Bytes((full - own).max(0)),
+            None => Backlog::Records((row.end_offsets.get(&leader)? - row.end_offsets.get(id)?).max(0)),
+        };
+        Some((*id, backlog))
+    };
+    replicas.iter().chain(row.target.iter().flatten()).filter(|id| **id != leader).filter_map(behind).collect()
+}

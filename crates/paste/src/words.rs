@@ -1,0 +1,38 @@
+//! Counts and lists in English sentences.
+
+use std::fmt::Display;
+
+/// "1 broker", "3 brokers", "2 copies".
+pub fn count(n: impl Display, noun: &str) -> String {
+    match (n.to_string().as_str(), noun) {
+        ("1", _) => format!("1 {noun}"),
+        (_, "copy") => format!("{n} copies"),
+        _ => format!("{n} {noun}s"),
+    }
+}
+
+/// "a", "a and b", "a, b, c and 7 more".
+pub fn list(items: impl IntoIterator<Item = impl Display>) -> String {
+    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    match &items[..] {
+        [] => "none".into(),
+        [only] => only.clone(),
+        [first @ .., last] if first.len() < 4 => format!("{} and {last}", first.join(", ")),
+        _ => format!("{} and {} more", items[..3].join(", "), items.len() - 3),
+    }
+}
+
+/// "broker 1", "brokers 1 and 2".
+pub fn brokers(ids: &[i32]) -> String {
+    format!("{} {}", agree(ids.len(), "broker", "brokers"), list(ids))
+}
+
+/// The form of a word that agrees with a count.
+pub fn agree<'a>(n: usize, singular: &'a str, plural: &'a str) -> &'a str {
+    if n == 1 { singular } else { plural }
+}
+
+/// "1,2,3", as Kafka's tools and stories write a list.
+pub fn commas(items: impl IntoIterator<Item = impl Display>) -> String {
+    items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(",")
+}

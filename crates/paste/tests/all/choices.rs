@@ -1,0 +1,31 @@
+use paste::choices::{Choices, NewTopic};
+use paste::{read, resolve};
+
+use crate::partitions;
+
+#[test]
+fn a_cluster_built_by_hand_spreads_copies_over_racks() {
+    let mut choices = Choices {
+        added_brokers: vec![1, 2, 3, 4],
+        racks: [(1, "a"), (2, "a"), (3, "b"), (4, "b")].map(|(id, rack)| (id, rack.into())).into(),
+        added_topics: vec![NewTopic { name: "t".into(), partitions: 3, copies: 2 }],
+        ..Choices::default()
+    };
+    let built = resolve(&read("").unwrap(), &choices).unwrap();
+    assert_eq!(partitions(&built), ["t-0 1 1,3 1,3 -", "t-1 2 2,3 2,3 -", "t-2 3 3,1 1,3 -"]);
+    choices.added_topics[0].copies = 5;
+    assert!(resolve(&read("").unwrap(), &choices).unwrap_err().contains("5 copies, but the cluster has 4"));
+}
+
+#[test]
+fn the_limits_are_taken_and_one_more_is_refused() {
+    let sized = |partitions: usize, topics: usize, brokers: usize, name: usize| {
+        let row = |n| format!("Topic: {:x>name$} Partition: {} Replicas: {}\n", n % topics, n / topics, n % brokers);
+        resolve(&read(&String::from_iter((0..partitions).map(row))).unwrap(), &Choices::default())
+    };
+    assert_eq!(sized(2_000, 300, 64, 249).unwrap().summary(), "64 brokers, 300 topics, 2000 partitions");
+    assert!(sized(2_001, 1, 1, 1).unwrap_err().contains("at most 2000"));
+    assert!(sized(301, 301, 1, 1).unwrap_err().contains("at most 300"));
+    assert!(sized(65, 1, 65, 1).unwrap_err().contains("at most 64"));
+    assert!(sized(1, 1, 1, 250).unwrap_err().contains("1 to 249"));
+}

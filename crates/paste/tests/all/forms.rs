@@ -1,0 +1,91 @@
+//! The texts in `tests/forms`, as they are and as they look after a journey.
+
+use serde_json::{Map, Value, json};
+
+use crate::{layout, notes, partitions};
+
+fn form(file: &str) -> String {
+    std::fs::read_to_string(format!("{}/tests/forms/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+fn readings() -> Map<String, Value> {
+    serde_json::from_str(&form("readings.json")).unwrap()
+}
+
+fn check(text: &str, reading: &Value) {
+    let layout = layout(text);
+    let (notes, brokers) = (notes(&layout), Vec::from_iter(layout.brokers.iter().map(|broker| broker.id)));
+    assert_eq!(json!(partitions(&layout)), reading["partitions"], "{text}\n{notes}");
+    assert_eq!(json!([brokers, layout.down()]), json!([reading["brokers"], reading["down"]]), "{text}");
+    for said in reading["says"].as_array().unwrap() {
+        assert!(notes.contains(said.as_str().unwrap()), "{said}\n{text}\n{notes}");
+    }
+}
+
+fn prefixed(prefix: &str, text: &str) -> String {
+    text.lines().map(|line| format!("{prefix}{line}\n")).collect()
+}
+
+#[test]
+fn every_form_is_read_correctly_and_completely() {
+    for (file, reading) in readings() {
+        check(&form(&file), &reading);
+        assert_eq!(paste::read(&form(&file)).unwrap().unread, [].into(), "{file}");
+    }
+}
+
+#[test]
+fn line_ends_blanks_prefixes_and_escapes_change_nothing() {
+    let journeys: [fn(&str) -> String; 15] = [
+        |text| format!("\u{feff}{}", text.replace('\n', "\r\n")),
+        |text| text.replace('\n', "\r"),
+        |text| text.replace('\n', "  \n\n"),
+        |text| text.replace('\t', " "),
+        |text| text.replace('\t', ""),
+        |text| text.replace('\t', "    ").replace(' ', "\u{a0}"),
+        |text| text.replace('"', "”"),
+        |text| format!("```console\n{text}```"),
+        |text| format!("<pre><code>{}</code></pre>", text.replace('"', "&quot;").replace('\n', "<br>")),
+        |text| json!(text).to_string(),
+        |text| prefixed("# ", text),
+        |text| prefixed("> ", text),
+        |text| prefixed("  // ", text),
+        |text| prefixed("\u{1b}[36mkafka-1  |\u{1b}[0m ", text),
+        |text| prefixed("[pod/kafka-0/kafka] 2026-01-10T09:00:00.123Z ", text),
+    ];
+    for (file, reading) in readings() {
+        journeys.iter().for_each(|journey| check(&journey(&form(&file)), &reading));
+    }
+}
+
+#[test]
+fn lines_may_be_broken_at_any_column() {
+    for (file, reading) in readings() {
+        for width in 60..=132 {
+            let lines: Vec<Vec<char>> =
+                form(&file).lines().map(|l| l.replace('\t', "    ").chars().collect()).collect();
+            let pieces: Vec<String> = lines.iter().flat_map(|line| line.chunks(width)).map(String::from_iter).collect();
+            check(&pieces.join("\n"), &reading);
+        }
+    }
+}
+
+#[test]
+fn a_text_cut_off_anywhere_is_read_without_a_panic() {
+    for file in readings().keys() {
+        let text = form(file);
+        for (cut, _) in text.char_indices().step_by(3) {
+            layout(&text[..cut]);
+            layout(&format!("{}é{}", &text[cut..], &text[..cut]));
+        }
+    }
+}
+
+#[test]
+fn settings_and_racks_come_along() {
+    assert_eq!(layout(&form("07-wrapped-and-single-blanks.txt")).topics[0].settings["cleanup.policy"], "compact");
+    assert_eq!(layout(&form("15-java-tostring-4x.txt")).brokers[1].rack.as_deref(), Some("b"));
+    for file in ["17-strimzi-roller.txt", "19-docker-compose-prefix.txt", "23-server-properties.txt"] {
+        assert_eq!(layout(&form(file)).topics[0].min_isr, 2, "{file}");
+    }
+}
