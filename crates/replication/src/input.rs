@@ -3,6 +3,7 @@
 use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;
 use crate::base::timer::Timer;
+use crate::log::metadata_record::MetadataRecord;
 use crate::message::application::Command;
 use crate::message::{Connection, Envelope};
 
@@ -14,6 +15,10 @@ pub enum Input<'a> {
     Command(&'a Command),
     /// The retention task of a broker deletes what a replica has below an offset, as far as segments end there.
     Retention(TopicPartition, Offset),
+    /// These replicas of a broker were held back, or released.
+    HeldBack(&'a [TopicPartition]),
+    /// A controller writes these records without deciding anything: a run begins in a state that was observed elsewhere.
+    WriteMetadata(&'a [MetadataRecord]),
     /// SIGTERM: end in an orderly way.
     Stop,
     /// The other side closed the connection, or died; what was in flight is gone.

@@ -12,6 +12,7 @@ use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, TopicParti
 use replication::base::offset::Offset;
 use replication::base::rule::Rule;
 use replication::base::time::{Micros, SimTime};
+use replication::log::metadata_record::MetadataRecord;
 use replication::message::application::Command;
 use replication::message::{Connection, Purpose};
 
@@ -93,6 +94,14 @@ pub enum Operation {
         partition: TopicPartition,
         below: Offset,
     },
+    /// These followers of a broker stop fetching, or resume. Its other replicas are not affected.
+    HoldReplicas {
+        broker: BrokerId,
+        partitions: Vec<TopicPartition>,
+        held: bool,
+    },
+    /// Dictates records to the controller, to restore a state that was observed elsewhere.
+    WriteMetadata(Vec<MetadataRecord>),
     /// Each message that makes this broker append takes this much longer. Zero ends it.
     SlowDisk {
         broker: BrokerId,

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use replication::base::config::{ConfigError, NodeConfig, ProcessConfig};
 use replication::base::id::IncarnationId;
-use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId};
+use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, TopicPartition};
 use replication::base::time::{Micros, SimTime};
 use replication::broker::Broker;
 use replication::client::admin::Admin;
@@ -79,6 +79,25 @@ impl Cluster {
                 self.run(id, Input::Retention(*partition, *below), doing);
                 Ok(())
             }
+            Operation::HoldReplicas { broker, partitions, held } => {
+                let id = NodeId::Broker(*broker);
+                let slot = self.known(id)?;
+                if slot.paused {
+                    return Err(Ineffective::AlreadyPaused(id));
+                }
+                let held_back = &mut Arc::make_mut(&mut slot.disk).held_back;
+                let mut changed = partitions.clone();
+                changed
+                    .retain(|partition| if *held { held_back.insert(*partition) } else { held_back.remove(partition) });
+                self.run(id, Input::HeldBack(&changed), doing);
+                Ok(())
+            }
+            Operation::WriteMetadata(records) => {
+                let id = NodeId::Controller(self.controller().ok_or(Ineffective::NobodyToTalkTo)?);
+                self.running(id)?;
+                self.run(id, Input::WriteMetadata(records), doing);
+                Ok(())
+            }
             Operation::Crash(id) => {
                 self.running(*id)?;
                 self.die(*id, End::Crashed, doing);
@@ -130,6 +149,10 @@ impl Cluster {
                 Ok(())
             }
         }
+    }
+
+    pub fn is_held_back(&self, broker: BrokerId, partition: TopicPartition) -> bool {
+        self.slots.get(&NodeId::Broker(broker)).is_some_and(|slot| slot.disk.held_back.contains(&partition))
     }
 
     fn known(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {

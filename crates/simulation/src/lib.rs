@@ -22,6 +22,7 @@ pub mod lens;
 pub mod network;
 pub mod observe;
 pub mod outcome;
+pub mod restore;
 pub mod schedule;
 pub mod settle;
 pub mod track;

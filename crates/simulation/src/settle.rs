@@ -197,7 +197,7 @@ fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<No
     for broker in record.replicas.iter().copied().filter(|broker| *broker != named) {
         let slot = world.cluster.slots.get(&NodeId::Broker(broker));
         let live = slot.is_some_and(|slot| slot.process.is_some() && !slot.paused);
-        if !live {
+        if !live || world.cluster.is_held_back(broker, partition) {
             continue;
         }
         let replica = world.cluster.replica(broker, partition);

@@ -175,6 +175,7 @@ impl Broker {
     fn delete_partition(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         if self.partitions.remove(&id).is_some() {
             self.remove_fetcher(id);
+            context.disk.held_back.remove(&id);
             context.disk.logs.remove(&id);
             super::storage::write_log_checkpoints(context.disk);
             self.complete_produces_and_fetches(context, id);
@@ -185,6 +186,7 @@ impl Broker {
     fn apply_leaders(&mut self, context: &mut Context<'_>, leaders: &[(TopicPartition, Arc<PartitionRegistration>)]) {
         for (id, _) in leaders {
             self.remove_fetcher(*id);
+            context.disk.held_back.remove(id);
         }
         for (id, registration) in leaders {
             self.host(context, *id);
@@ -233,7 +235,9 @@ impl Broker {
         for (id, registration) in &start {
             self.truncate_to_high_watermark(context, *id);
             let source = registration.leader.filter(|leader| self.metadata.image.brokers.contains_key(leader));
-            if let (Some(source), Some(log)) = (source, context.disk.log(*id)) {
+            if let (Some(source), Some(log)) = (source, context.disk.log(*id))
+                && !context.disk.held_back.contains(id)
+            {
                 self.add_fetcher(source, *id, registration.leader_epoch, log);
             }
         }

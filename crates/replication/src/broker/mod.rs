@@ -25,6 +25,7 @@ mod directory;
 mod fetch;
 pub mod fetcher;
 mod follow;
+mod held_back;
 pub mod lifecycle;
 pub mod metadata;
 pub mod metrics;
@@ -168,7 +169,8 @@ impl Broker {
             Input::Disconnected(connection) => self.handle_disconnect(context, connection),
             Input::Stop => self.begin_controlled_shutdown(context),
             Input::Retention(partition, below) => self.delete_old_records(context, partition, below),
-            Input::Command(_) | Input::Connected(_) => {}
+            Input::HeldBack(changed) => self.apply_held_back(context, changed),
+            Input::Command(_) | Input::Connected(_) | Input::WriteMetadata(_) => {}
         }
     }
 

@@ -425,10 +425,14 @@ impl Snapshot {
 
     /// Partitions of a topic, leaderless ones included; `None` while the topic is not known.
     pub fn partition_count(&self, topic: TopicId) -> i32 {
-        self.partitions_of(topic).count() as i32
+        // An imported topic may have gaps in its numbers.
+        self.partitions_of(topic).next_back().map_or(0, |(last, _)| last.partition + 1)
     }
 
-    pub fn partitions_of(&self, topic: TopicId) -> impl Iterator<Item = (&TopicPartition, &PartitionMetadata)> {
+    pub fn partitions_of(
+        &self,
+        topic: TopicId,
+    ) -> impl DoubleEndedIterator<Item = (&TopicPartition, &PartitionMetadata)> {
         self.partitions.range(TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX))
     }
 

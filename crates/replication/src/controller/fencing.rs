@@ -153,10 +153,13 @@ pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: Topi
 
 /// Source: ReplicationControlManager.getTopicEffectiveMinIsr: the replica count is that of partition 0.
 pub(super) fn change_rules<'a>(image: &MetadataImage, rules: &'a Rules, topic: TopicId) -> ChangeRules<'a> {
+    // An imported topic may lack partition 0. Its lowest partition stands in.
+    let zero = TopicPartition::new(topic, 0);
+    let first = image.partitions.range(zero..).next().map_or(zero, |(first, _)| *first);
     ChangeRules {
         metadata_version: image.metadata_version(),
         elr_enabled: image.elr_enabled(),
-        min_insync_replicas: image.effective_min_insync_replicas(TopicPartition::new(topic, 0)),
+        min_insync_replicas: image.effective_min_insync_replicas(first),
         rules,
     }
 }

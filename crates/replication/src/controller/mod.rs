@@ -139,9 +139,10 @@ impl Controller {
             Input::Message(envelope) => self.serve(envelope, turn),
             Input::Timer(timer) => self.fire(timer, turn),
             Input::Disconnected(connection) => self.forget_metadata_fetches(connection, turn),
+            Input::WriteMetadata(records) => self.write(Batch::of(records.to_vec()), turn),
             Input::Stop => turn.out.exit(),
             // Nobody uses a controller as a client.
-            Input::Command(_) | Input::Connected(_) | Input::Retention(..) => {}
+            Input::Command(_) | Input::Connected(_) | Input::Retention(..) | Input::HeldBack(_) => {}
         }
         if self.image.end_offset > end_offset {
             self.complete_metadata_fetches(turn);

@@ -12,6 +12,7 @@ use crate::base::epoch::BrokerEpoch;
 use crate::base::id::{DirectoryId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
+use crate::base::set::Set;
 use crate::log::metadata_record::MetadataRecord;
 
 /// What one process has on disk. Brokers use all of it but `metadata_log`; controllers only that.
@@ -28,6 +29,8 @@ pub struct Disk {
     pub log_start_offset_checkpoint: Map<TopicPartition, Offset>,
     /// File `.kafka_cleanshutdown`: the broker epoch of the run that ended orderly. Taken away at start.
     pub clean_shutdown: Option<BrokerEpoch>,
+    /// Followers that do not fetch. Not a file of Kafka's; it is kept here because a backlog outlasts a restart.
+    pub held_back: Set<TopicPartition>,
     /// The controller's `__cluster_metadata-0`. Entry n has offset n.
     pub metadata_log: Arc<Vec<Arc<MetadataRecord>>>,
 }

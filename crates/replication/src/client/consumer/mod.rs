@@ -106,7 +106,7 @@ impl Consumer {
                 self.assign(named(topic, *partition), *from, at);
             }
             Input::Command(Command::Save { topic, partition, offset }) => self.save(named(topic, *partition), *offset),
-            Input::Command(_) | Input::Retention(..) => {}
+            Input::Command(_) | Input::Retention(..) | Input::HeldBack(_) | Input::WriteMetadata(_) => {}
             Input::Stop => {
                 out.exit();
                 return;

@@ -159,7 +159,7 @@ impl Producer {
                 let call = |record: &RecordToSend| Call { topic: topic.clone(), record: record.clone() };
                 self.calls.extend(records.iter().map(call));
             }
-            Input::Command(_) | Input::Retention(..) => {}
+            Input::Command(_) | Input::Retention(..) | Input::HeldBack(_) | Input::WriteMetadata(_) => {}
             Input::Stop => self.closing = true,
             Input::Connected(connection) => self.client.connected(connection, &settings, out),
             Input::Disconnected(connection) => {

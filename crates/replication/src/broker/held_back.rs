@@ -1,0 +1,26 @@
+//! Replicas that are kept from fetching while the rest of their broker works.
+//!
+//! Real followers stay behind because of a large backlog, a throttle or a failed fetcher. The model's logs are so short that a
+//! follower would catch up in milliseconds, so this switch stands for all of those causes.
+//!
+//! Differs: Kafka has no such switch. It comes closest when a throttled follower leaves a partition out of its Fetch requests
+//! (RemoteLeaderEndPoint.shouldFollowerThrottle).
+
+use super::{Broker, Context};
+use crate::base::id::TopicPartition;
+
+impl Broker {
+    /// Stops or resumes fetching for partitions that have just entered or left `Disk::held_back`.
+    pub(super) fn apply_held_back(&mut self, context: &mut Context<'_>, changed: &[TopicPartition]) {
+        for &id in changed {
+            self.remove_fetcher(id);
+            let (Some(partition), Some(log)) = (self.partitions.get(&id), context.disk.log(id)) else { continue };
+            let source = partition.leader().filter(|leader| *leader != self.id);
+            if let Some(source) = source.filter(|_| !context.disk.held_back.contains(&id)) {
+                self.add_fetcher(source, id, partition.leader_epoch, log);
+            }
+        }
+        self.shut_down_idle_fetchers(context);
+        self.run_fetchers(context);
+    }
+}

@@ -1,0 +1,200 @@
+//! Brings a running cluster into a state that was observed elsewhere: given leaders, ISRs, and brokers that are down.
+//!
+//! The history that led to such a state is unknown, so a short one is played. Its metadata records are dictated to the
+//! controller. Everything else happens as in any run: records are produced and fetched, brokers shut down. Logs, high
+//! watermarks and the ledger therefore agree with each other afterwards.
+
+use std::sync::Arc;
+
+use replication::base::config::{Acks, ConfigResource};
+use replication::base::epoch::{LeaderEpoch, PartitionEpoch};
+use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::time::{Micros, Millis};
+use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionChange, PartitionRegistration};
+use replication::log::record_batch::{Record, RecordBatch};
+use replication::message::Request;
+use replication::message::application::Command;
+use replication::message::produce::ProduceRequest;
+
+use crate::act::{ClientKind, Operation};
+use crate::cluster::Cluster;
+
+/// How long to run between two checks whether a phase has settled. A check visits every replica.
+pub const CHECK_INTERVAL: Micros = Micros(100_000);
+/// The client that writes the assumed records.
+pub const WRITER: &str = "earlier-producers";
+/// Keeps the writer's answers apart from those of a story's requests, which are tagged with their position.
+const WRITER_TAG: u32 = u32::MAX;
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct GivenTopic {
+    pub name: String,
+    pub configs: Vec<(String, String)>,
+    /// Their numbers may have gaps.
+    pub partitions: Vec<GivenPartition>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct GivenPartition {
+    pub number: i32,
+    /// Not empty. Includes the members of the other lists.
+    pub replicas: Vec<BrokerId>,
+    /// A member of the ISR.
+    pub leader: Option<BrokerId>,
+    pub isr: Vec<BrokerId>,
+    pub elr: Vec<BrokerId>,
+    pub last_known_elr: Vec<BrokerId>,
+    pub adding: Vec<BrokerId>,
+    pub removing: Vec<BrokerId>,
+}
+
+type Partitions<'a> = [(TopicPartition, &'a GivenPartition)];
+
+/// The operations that restore the topics in a cluster that has never had any. The caller lets each phase settle.
+pub fn phases(cluster: &Cluster, topics: &[GivenTopic], down: &[BrokerId]) -> Vec<Vec<Operation>> {
+    let (mut created, mut min_isr, mut other_configs) = (Vec::new(), Vec::new(), Vec::new());
+    let mut partitions = Vec::new();
+    for (id, topic) in (0..).map(TopicId).zip(topics) {
+        let name: Arc<str> = topic.name.as_str().into();
+        created.push(MetadataRecord::Topic { topic: id, name: name.clone() });
+        for given in &topic.partitions {
+            let partition = TopicPartition::new(id, given.number);
+            created.push(MetadataRecord::Partition { partition, registration: given.healthy() });
+            partitions.push((partition, given));
+        }
+        for (setting, value) in &topic.configs {
+            // Flushing has to apply to the assumed records; size limits and unclean elections must not disturb the restore.
+            let records = match setting.as_str() {
+                "flush.messages" => &mut created,
+                "min.insync.replicas" => &mut min_isr,
+                _ => &mut other_configs,
+            };
+            records.push(MetadataRecord::Config {
+                resource: ConfigResource::Topic(name.clone()),
+                name: setting.as_str().into(),
+                value: Some(value.as_str().into()),
+            });
+        }
+    }
+    let mut next = RecordId { producer: ClientId(cluster.clients.len() as u16), n: 0 };
+    let now = cluster.now.as_millis();
+    let phases = [
+        // All replicas get the first records.
+        vec![Operation::WriteMetadata(created), Operation::AddClient { name: WRITER.into(), kind: ClientKind::Admin }],
+        produce(&partitions, &["a", "b"], &mut next, now),
+        // The late ones drop out and miss the last record. It is committed, because min.insync.replicas is not set yet.
+        hold(&partitions, true, &|given, id| !given.complete_replicas().contains(&id)),
+        change(&partitions, &GivenPartition::without_late_replicas),
+        produce(&partitions, &["c"], &mut next, now),
+        vec![Operation::WriteMetadata(min_isr)],
+        hold(&partitions, true, &|given, id| given.leader.is_some() && given.elr.contains(&id)),
+        change(&partitions, &|given| (!given.is_healthy()).then(|| given.observed())),
+        down.iter().map(|id| Operation::Stop(NodeId::Broker(*id))).collect(),
+        // Each shutdown made the controller revisit the partitions that have no leader.
+        change(&partitions, &|given| given.leader.is_none().then(|| given.observed())),
+        // A broker that is down catches up when it is started.
+        hold(&partitions, false, &|_, id| down.contains(&id)),
+        vec![Operation::WriteMetadata(other_configs)],
+    ];
+    phases.into_iter().filter(|phase| !phase.is_empty()).collect()
+}
+
+impl GivenPartition {
+    /// The leader, or the most likely last one.
+    fn writing_leader(&self) -> BrokerId {
+        let mut candidates = self.leader.iter().chain(&self.isr).chain(&self.last_known_elr).chain(&self.elr);
+        *candidates.next().unwrap_or(&self.replicas[0])
+    }
+
+    /// The replicas that have every committed record. The ELR promises that as well (KIP-966).
+    fn complete_replicas(&self) -> Vec<BrokerId> {
+        let is_complete =
+            |id: &BrokerId| self.isr.contains(id) || self.elr.contains(id) || *id == self.writing_leader();
+        self.replicas.iter().copied().filter(is_complete).collect()
+    }
+
+    fn is_healthy(&self) -> bool {
+        let is_moving = !self.adding.is_empty() || !self.removing.is_empty();
+        self.leader.is_some() && self.isr.len() == self.replicas.len() && !is_moving
+    }
+
+    fn healthy(&self) -> PartitionRegistration {
+        PartitionRegistration {
+            replicas: self.replicas.clone(),
+            isr: if self.is_healthy() { self.isr.clone() } else { self.replicas.clone() },
+            leader: Some(self.writing_leader()),
+            removing_replicas: Vec::new(),
+            adding_replicas: Vec::new(),
+            elr: Vec::new(),
+            last_known_elr: Vec::new(),
+            in_lost_directory: Vec::new(),
+            leader_epoch: LeaderEpoch(0),
+            partition_epoch: PartitionEpoch(0),
+            leader_recovery_state: LeaderRecoveryState::Recovered,
+        }
+    }
+
+    /// Naming the leader again starts a new epoch. Without one the leader would go on waiting for the dropped replicas until
+    /// `replica.lag.time.max.ms` is over.
+    fn without_late_replicas(&self) -> Option<PartitionChange> {
+        let (isr, leader) = (self.complete_replicas(), Some(Some(self.writing_leader())));
+        (isr != self.replicas).then(|| PartitionChange { isr: Some(isr), leader, ..PartitionChange::default() })
+    }
+
+    fn observed(&self) -> PartitionChange {
+        PartitionChange {
+            leader: (self.leader.is_none() || !self.elr.is_empty()).then_some(self.leader),
+            replicas: Some(self.replicas.clone()),
+            isr: Some(self.isr.clone()),
+            elr: Some(self.elr.clone()),
+            last_known_elr: Some(self.last_known_elr.clone()),
+            adding_replicas: Some(self.adding.clone()),
+            removing_replicas: Some(self.removing.clone()),
+            ..PartitionChange::default()
+        }
+    }
+}
+
+fn change(partitions: &Partitions<'_>, of: &dyn Fn(&GivenPartition) -> Option<PartitionChange>) -> Vec<Operation> {
+    let record = |&(partition, given)| Some(MetadataRecord::PartitionChange { partition, change: of(given)? });
+    let records: Vec<_> = partitions.iter().filter_map(record).collect();
+    if records.is_empty() { Vec::new() } else { vec![Operation::WriteMetadata(records)] }
+}
+
+fn hold(
+    partitions: &Partitions<'_>,
+    held: bool,
+    is_meant: &dyn Fn(&GivenPartition, BrokerId) -> bool,
+) -> Vec<Operation> {
+    let mut by_broker: Map<BrokerId, Vec<TopicPartition>> = Map::new();
+    for (partition, given) in partitions {
+        for broker in given.replicas.iter().filter(|id| is_meant(given, **id)) {
+            by_broker.entry(*broker).or_default().push(*partition);
+        }
+    }
+    by_broker.into_iter().map(|(broker, partitions)| Operation::HoldReplicas { broker, partitions, held }).collect()
+}
+
+/// One Produce request to each leader, with a batch of these keys for each of its partitions.
+fn produce(partitions: &Partitions<'_>, keys: &[&str], next: &mut RecordId, timestamp: i64) -> Vec<Operation> {
+    let mut by_leader: Map<BrokerId, Vec<TopicPartition>> = Map::new();
+    for (partition, given) in partitions {
+        by_leader.entry(given.writing_leader()).or_default().push(*partition);
+    }
+    let client = next.producer;
+    let mut record = |key: &&str| {
+        let id = *next;
+        next.n += 1;
+        Record { id, key: Some((*key).into()), value: Some("assumed".into()), headers: Vec::new(), timestamp }
+    };
+    let request = |(leader, led): (BrokerId, Vec<TopicPartition>)| {
+        let batches = led.into_iter().map(|id| (id, RecordBatch::of(keys.iter().map(&mut record).collect()))).collect();
+        let request = Box::new(Request::Produce(ProduceRequest { acks: Acks::All, timeout: Millis(30_000), batches }));
+        Operation::Command {
+            client,
+            command: Command::Request { to: NodeId::Broker(leader), request, tag: WRITER_TAG },
+        }
+    };
+    by_leader.into_iter().map(request).collect()
+}
