@@ -7,12 +7,12 @@ import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
 const crates = order(
-  'replication < simulation < scenario < explorer < view < {bindings lab} < real_kafka < cli < highwater',
+  '{replication paste} < simulation < scenario < {explorer planner} < view < {bindings planner_bindings lab} < real_kafka < cli < highwater',
 );
 const replication = order(
   'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',
 );
-const web = order('{engine tokens} < text < model < scene < render < panel < {lesson share edit terminal} < element');
+const web = order('{engine tokens} < text < model < scene < render < panel < {lesson share edit terminal} < cluster < element');
 
 report([...betweenCrates(), ...insideReplication(), ...insideWeb()]);
 

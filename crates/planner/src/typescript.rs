@@ -1,0 +1,40 @@
+//! The TypeScript declarations of what the planner takes and gives, kept in `web/src/engine/plan.ts`.
+
+use paste::choices::{CaughtUp, Choices, NewTopic};
+use paste::layout::{Broker, Note, NoteKind};
+use ts_rs::{Config, TS};
+
+use crate::answer::{Answer, Fault, Finding, Question, Step, Target, Tone};
+use crate::overview::{BrokerRow, Column, Overview, Role};
+
+const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/plan.ts");
+
+#[test]
+fn the_typescript_types_are_those_of_the_planner() {
+    let declarations = [
+        Choices::decl,
+        CaughtUp::decl,
+        NewTopic::decl,
+        Overview::decl,
+        Note::decl,
+        NoteKind::decl,
+        BrokerRow::decl,
+        Broker::decl,
+        Column::decl,
+        Role::decl,
+        Question::decl,
+        Target::decl,
+        Fault::decl,
+        Answer::decl,
+        Tone::decl,
+        Finding::decl,
+        Step::decl,
+    ];
+    let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();
+    let expected =
+        format!("// The planner's types. Written by `npm run bless` from crates/planner; do not edit.\n{types}");
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(PATH, &expected).unwrap();
+    }
+    assert!(std::fs::read_to_string(PATH).is_ok_and(|found| found == expected), "`npm run bless` updates {PATH}");
+}
