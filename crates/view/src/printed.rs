@@ -9,6 +9,8 @@ use crate::story::StoryError;
 
 /// Lines of one output that are shown; of a longer one the last.
 const LINES: usize = 400;
+/// Console clients whose output is kept between calls.
+const WATCHED: usize = 8;
 
 /// A command, and what it has printed.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
@@ -25,14 +27,14 @@ pub struct Printed {
     pub done: bool,
 }
 
-/// The console client that is looked at, and what it has printed.
+/// The console clients that were asked for lately, the latest first, with what they have printed.
 #[derive(Clone, Debug, Default)]
-pub struct Watched(Option<Console>);
+pub struct Watched(Vec<Console>);
 
 impl Watched {
     /// Another run, or another past of it.
     pub fn forget(&mut self) {
-        self.0 = None;
+        self.0.clear();
     }
 
     /// What a story line that prints would print at the position looked at last; without one, what administrators have had
@@ -46,14 +48,15 @@ impl Watched {
         let tool = session.printing(line).map_err(|mistake| told(&mistake))?;
         let printed = match tool {
             Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => {
-                if self.0.as_ref().is_none_or(|console| console.tool != tool) {
-                    self.0 = Some(Console::new(tool));
-                }
-                self.0.as_mut().map(|console| console.print(session.history_mut()))
+                let known = self.0.iter().position(|console| console.tool == tool);
+                let console = known.map_or_else(|| Console::new(tool), |at| self.0.remove(at));
+                self.0.insert(0, console);
+                self.0.truncate(WATCHED);
+                self.0[0].print(session.history_mut())
             }
-            _ => Some(session.print(&tool)),
+            _ => session.print(&tool),
         };
-        Ok(printed.into_iter().map(shown).collect())
+        Ok(vec![shown(printed)])
     }
 }
 

@@ -83,6 +83,7 @@ pub fn command(request: &Request, assigned: &[Vec<BrokerId>], under_way: bool) -
 /// What a tool says about a request that it made of a cluster as it was before, by the answer it has so far.
 pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) -> Option<Printout> {
     let assigned = match request {
+        Request::DeleteRecords(request) => return Some(super::delete_records::answered(request, before, answer)),
         Request::CreatePartitions(request) => assignment(before, &request.topic),
         _ => Vec::new(),
     };

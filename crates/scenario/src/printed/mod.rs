@@ -15,8 +15,10 @@ use simulation::history::{History, Position};
 use crate::language::value::PartitionName;
 
 pub mod admin;
+pub mod configs;
 pub mod console_consumer;
 pub mod console_producer;
+mod delete_records;
 mod forwarding;
 mod generate;
 mod hash_order;
@@ -29,6 +31,10 @@ pub mod topics;
 #[derive(Clone, PartialEq, Debug)]
 pub enum Tool {
     Describe(topics::Described),
+    DescribeConfigs {
+        entities: configs::Entities,
+        all: bool,
+    },
     GetOffsets(offsets::Wanted),
     ReassignmentList,
     ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
@@ -67,6 +73,7 @@ impl Tool {
     pub fn looking_command(&self) -> Option<String> {
         Some(match self {
             Tool::Describe(wanted) => topics::command(wanted),
+            Tool::DescribeConfigs { entities, all } => configs::command(entities, *all),
             Tool::GetOffsets(wanted) => offsets::command(wanted),
             Tool::ReassignmentList => "kafka-reassign-partitions.sh --list".into(),
             Tool::ReassignmentVerify(_) => {
@@ -97,6 +104,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
         Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
             admin::listing_timed_out()
         }
+        Tool::DescribeConfigs { entities, all } => configs::describe(cluster, entities, *all),
         Tool::GetOffsets(wanted) => offsets::get_offsets(cluster, wanted),
         Tool::ReassignmentList => reassignment::list(cluster),
         Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),

@@ -31,11 +31,14 @@ pub fn given<T>(value: Option<T>) -> T {
     value.expect("the parser has refused a line without a needed argument")
 }
 
-/// Applies the line's Kafka settings through `set`.
+/// Applies the line's Kafka settings through `set`, unless they are left for the controller to judge.
 pub fn apply_settings(
     args: &Args<'_>,
     mut set: impl FnMut(&str, &str) -> Result<(), ConfigError>,
 ) -> Result<(), StoryError> {
+    if args.may_be_refused {
+        return Ok(());
+    }
     for (name, text, key_at, text_at) in &args.extra {
         set(name, text).map_err(|error| setting_error(error, name, text, *key_at, *text_at))?;
     }
@@ -113,8 +116,8 @@ pub fn nodes(args: &mut Args<'_>, name: &str) -> Vec<NodeName> {
 pub fn plan(args: &mut Args<'_>) -> Result<Vec<(PartitionName, Vec<i32>)>, StoryError> {
     let mut plan = Vec::new();
     for (key, text, key_at, text_at) in &args.extra {
-        let partition = Kind::Partition.read(key, *key_at, args.declared)?;
-        let replicas = Kind::Replicas.read(text, *text_at, args.declared)?;
+        let partition = args.read(Kind::Partition, key, *key_at)?;
+        let replicas = args.read(Kind::Replicas, text, *text_at)?;
         if let (Value::Partition(partition), Value::Replicas(replicas)) = (partition, replicas) {
             plan.push((partition, replicas));
         }

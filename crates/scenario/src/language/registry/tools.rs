@@ -1,6 +1,6 @@
 //! Printing what Kafka's command-line tools print.
 
-use super::arguments::plan;
+use super::arguments::{given, plan};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
@@ -8,11 +8,13 @@ use crate::language::limits;
 use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
 use crate::language::value::{Kind, Value, quoted};
 use crate::printed::Tool;
+use crate::printed::configs::Entities;
 use crate::printed::console_consumer::Formatter;
 use crate::printed::offsets::{Time, Wanted};
 use crate::printed::topics::{Described, Only};
 
-pub static COMMANDS: &[Spec] = &[DESCRIBE, GET_OFFSETS, REASSIGN_LIST, REASSIGN_GENERATE, REASSIGN_VERIFY, PRINT];
+pub static COMMANDS: &[Spec] =
+    &[DESCRIBE, DESCRIBE_CONFIGS, GET_OFFSETS, REASSIGN_LIST, REASSIGN_GENERATE, REASSIGN_VERIFY, PRINT];
 
 const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
 const TRUE_PRINTS: &str = "true prints it; false when left out";
@@ -55,6 +57,31 @@ fn describe(args: &mut Args<'_>) -> Built {
         exclude_internal: args.bool("exclude-internal").unwrap_or(false),
         from: args.broker("from").map(|broker| broker.0),
     })))
+}
+
+const DESCRIBE_CONFIGS: Spec = Spec {
+    name: "describe-configs",
+    group: Group::Checking,
+    words: &[
+        required("type", Kind::Word(&["topics", "brokers", "broker-defaults"]), ""),
+        optional("name", Kind::Text, "a topic's name or a broker's number; all of the type when left out"),
+    ],
+    keys: &[optional("all", Kind::Bool, "true lists unchanged settings too, as far as the model has them")],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-configs --describe prints.",
+    example: "describe-configs topics orders",
+    menu: &[],
+    lab: Lab::Skips,
+    build: describe_configs,
+};
+
+fn describe_configs(args: &mut Args<'_>) -> Built {
+    let entities = match given(args.text("type")).as_str() {
+        "topics" => Entities::Topics(args.text("name")),
+        "brokers" => Entities::Brokers(args.text("name")),
+        _ => Entities::BrokerDefaults,
+    };
+    Ok(Command::Print(Tool::DescribeConfigs { entities, all: args.bool("all").unwrap_or(false) }))
 }
 
 const GET_OFFSETS: Spec = Spec {
