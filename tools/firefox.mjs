@@ -49,12 +49,12 @@ await script(async () => {
     WASM_BINDGEN_TEST_TIMEOUT: '300',
     WASM_BINDGEN_TEST_DRIVER_TIMEOUT: '60',
   };
+  build();
   const failed = [];
   console.log('\n── Bindings in Firefox ──');
   const bindings = ['test', '--headless', '--firefox', '--mode', 'no-install', 'crates/bindings'];
   if (!run(join(wasmTools, 'wasm-pack'), bindings, env)) failed.push('Bindings in Firefox');
   console.log('\n── The built page in Firefox ──');
-  build();
   const page = ['--test', '--test-reporter=spec', 'web/test/firefox/page.test.mjs'];
   if (!run(process.execPath, page, env)) failed.push('The built page in Firefox');
   if (failed.length > 0) throw new Stop(`failed: ${failed.join(', ')}`);

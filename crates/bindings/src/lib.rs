@@ -2,6 +2,8 @@
 //!
 //! Values go out as plain objects, 64-bit integers as numbers. A mistake in outside text is thrown as a plain `StoryError`.
 
+mod question;
+
 use replication::base::time::Micros;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
@@ -9,7 +11,6 @@ use simulation::workload::{Shape, Workload, fast_forward};
 use view::lane::Columns;
 use view::seen::Seen as BoardSeen;
 use view::showing::{self, Showing, Wanted};
-use view::why::Question as AskedQuestion;
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -145,62 +146,6 @@ pub struct Session {
 
 #[wasm_bindgen]
 extern "C" {
-    /// What the page asks about, as it writes it. Read field by field: a deserializer would be 2 % of the module.
-    #[derive(Debug)]
-    pub type Question;
-
-    #[wasm_bindgen(method, getter)]
-    fn kind(this: &Question) -> String;
-    #[wasm_bindgen(method, getter)]
-    fn partition(this: &Question) -> Option<String>;
-    #[wasm_bindgen(method, getter)]
-    fn offset(this: &Question) -> Option<f64>;
-    #[wasm_bindgen(method, getter)]
-    fn broker(this: &Question) -> Option<f64>;
-    #[wasm_bindgen(method, getter)]
-    fn key(this: &Question) -> Option<String>;
-    #[wasm_bindgen(method, getter)]
-    fn node(this: &Question) -> Option<String>;
-    #[wasm_bindgen(method, getter)]
-    fn producer(this: &Question) -> Option<String>;
-    #[wasm_bindgen(method, getter)]
-    fn consumer(this: &Question) -> Option<String>;
-    #[wasm_bindgen(method, getter)]
-    fn n(this: &Question) -> Option<f64>;
-    #[wasm_bindgen(method, getter)]
-    fn position(this: &Question) -> Option<f64>;
-}
-
-/// Nothing when a field is missing, or when there is no such kind.
-fn asked(question: &Question) -> Option<AskedQuestion> {
-    let partition = || question.partition();
-    let offset = || question.offset().map(|offset| offset as i64);
-    let broker = || question.broker().map(|broker| broker as i32);
-    let n = || question.n().map(|n| n as u32);
-    Some(match question.kind().as_str() {
-        "record" => AskedQuestion::Record { partition: partition()?, offset: offset()? },
-        "readable" => {
-            AskedQuestion::Readable { consumer: question.consumer()?, partition: partition()?, offset: offset()? }
-        }
-        "acknowledgement" => AskedQuestion::Acknowledgement { producer: question.producer()?, n: n()? },
-        "loss" => AskedQuestion::Loss { producer: question.producer()?, n: n()? },
-        "high-watermark" => AskedQuestion::HighWatermark { partition: partition()?, broker: broker() },
-        "leadership" => AskedQuestion::Leadership { partition: partition()? },
-        "membership" => AskedQuestion::Membership { partition: partition()?, broker: broker()? },
-        "parked" => AskedQuestion::Parked { key: question.key()? },
-        "message" => AskedQuestion::Message { key: question.key()? },
-        "producer" => AskedQuestion::Producer { node: question.node()? },
-        "consumer" => AskedQuestion::Consumer { node: question.node()? },
-        "session" => AskedQuestion::Session { broker: broker()? },
-        "metadata" => AskedQuestion::Metadata { broker: broker()? },
-        "refusal" => AskedQuestion::Refusal { position: question.position()? as u64 },
-        "last-refusal" => AskedQuestion::LastRefusal { node: question.node()? },
-        _ => return None,
-    })
-}
-
-#[wasm_bindgen]
-extern "C" {
     /// What of the board the page shows.
     #[derive(Debug)]
     pub type Seen;
@@ -295,8 +240,8 @@ impl Session {
     }
 
     /// Nothing when the question names nothing that is there.
-    pub fn why(&mut self, question: &Question) -> JsValue {
-        let question = asked(question);
+    pub fn why(&mut self, question: &JsValue) -> JsValue {
+        let question = question::read(question);
         out(&question.map_or_else(Vec::new, |question| self.showing.why(&question)))
     }
 

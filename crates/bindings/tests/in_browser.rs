@@ -1,6 +1,8 @@
 //! The exports, called in a real browser.
 #![cfg(target_arch = "wasm32")]
 
+mod element;
+
 use simulation::digest::Digest;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
