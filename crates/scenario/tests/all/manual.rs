@@ -1,0 +1,38 @@
+//! What the introduction of docs/stories.md claims.
+
+use scenario::language::grammar;
+use scenario::session::Session;
+
+fn check(story: &str) {
+    Session::open(story).unwrap_or_else(|error| panic!("{error}\n{story}"));
+}
+
+#[test]
+fn the_complete_example_runs() {
+    let page = grammar::page();
+    let (_, example) = page.split_once("```highwater\n").unwrap();
+    check(example.split_once("```").unwrap().0);
+}
+
+#[test]
+fn stop_start_and_run_until_return_alike_before_and_after_begin() {
+    for begin in ["", "begin"] {
+        check(&format!(
+            "cluster brokers=2
+            topic t assignment=1,2
+            {begin}
+            stop b1
+            expect b1.t-0 role=leader
+            run until t-0 leader=2
+            expect b2.t-0 role=follower
+            run until b1 state=down
+            start b1
+            expect b1 state=starting"
+        ));
+    }
+}
+
+#[test]
+fn topic_waits_only_before_begin() {
+    check("cluster brokers=1\ntopic t\nexpect b1.t-0 role=leader\nbegin\ntopic u\nexpect c1 GlobalTopicCount=1");
+}
