@@ -15,9 +15,7 @@ pub fn read(question: &JsValue) -> Option<Question> {
     let n = || number("n").map(|n| n as u32);
     Some(match text("kind")?.as_str() {
         "record" => Question::Record { partition: partition()?, offset: offset()? },
-        "readable" => {
-            Question::Readable { consumer: text("consumer")?, partition: partition()?, offset: offset()? }
-        }
+        "readable" => Question::Readable { consumer: text("consumer")?, partition: partition()?, offset: offset()? },
         "acknowledgement" => Question::Acknowledgement { producer: text("producer")?, n: n()? },
         "loss" => Question::Loss { producer: text("producer")?, n: n()? },
         "high-watermark" => Question::HighWatermark { partition: partition()?, broker: broker() },
@@ -34,4 +32,3 @@ pub fn read(question: &JsValue) -> Option<Question> {
         _ => return None,
     })
 }
-

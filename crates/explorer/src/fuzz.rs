@@ -4,7 +4,7 @@ use scenario::checking::finding_text;
 use scenario::language::error::StoryError;
 use simulation::history::Position;
 
-use crate::gambit::gambit;
+use crate::gambit::{GAMBITS, gambit};
 use crate::rest::{repair, verdict};
 use crate::walk::Walk;
 
@@ -65,7 +65,7 @@ pub fn fuzz(seed: u64, plan: &Plan) -> Outcome {
 }
 
 fn walked(seed: u64, plan: &Plan) -> (Walk, Result<(), StoryError>) {
-    let mut walk = Walk::start(seed, &plan.without);
+    let mut walk = Walk::start(seed, &plan.without, GAMBITS.len());
     while walk.now() < plan.length && walk.world().cluster.steps < STEPS && walk.findings().is_empty() {
         gambit(&mut walk);
     }

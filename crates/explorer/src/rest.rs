@@ -14,12 +14,12 @@ use crate::walk::Walk;
 
 /// Ends all harm and waits.
 pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
-    walk.must("release all".into());
+    walk.run_line("release all".into());
     walk.heal_all();
     for broker in walk.brokers() {
-        walk.must(format!("slow-disk {broker} by=0ms"));
+        walk.run_line(format!("slow-disk {broker} by=0ms"));
         if walk.is_paused(broker) {
-            walk.must(format!("resume {broker}"));
+            walk.run_line(format!("resume {broker}"));
         }
     }
     // A process that could not register for a while may yet end by itself, and one that was told to stop ends when others have
@@ -32,7 +32,7 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
     for picture in walk.pictures() {
         let record = &picture.record;
         if record.adding_replicas.iter().any(|broker| record.removing_replicas.contains(broker)) {
-            walk.must(format!("reassign cancel {}", picture.name()));
+            walk.run_line(format!("reassign cancel {}", picture.name()));
         }
     }
     // Nobody is left who is known to have everything: for ever, unless an operator decides.
@@ -40,17 +40,17 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
         let record = &picture.record;
         let last_known = record.elr.is_empty() && !record.last_known_elr.is_empty();
         if record.leader.is_none() && candidates(record).next().is_none() && !last_known {
-            walk.must(format!("elect unclean {}", picture.name()));
+            walk.run_line(format!("elect unclean {}", picture.name()));
         }
     }
-    walk.does("settle max=5min".into())?;
+    walk.try_line("settle max=5min".into())?;
     // A broker that came back on a new disk is not elected when it is unfenced, but by the next preferred-leader check.
     for picture in walk.pictures() {
         if picture.leader().is_none() && walk.lossy {
             walk.run_to(300_000_000, |walk, world| walk.leader_in(world, picture.partition).is_some());
         }
     }
-    walk.does("settle max=5min".into())
+    walk.try_line("settle max=5min".into())
 }
 
 /// Who may lead. The ELR can name a broker that is no replica any more: nobody waits for that one.
@@ -63,7 +63,7 @@ fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId>
 
 pub(crate) fn start_those_down(walk: &mut Walk) {
     for broker in walk.brokers_that(Walk::is_down) {
-        walk.must(format!("start {broker}"));
+        walk.run_line(format!("start {broker}"));
     }
 }
 

@@ -14,7 +14,6 @@ use simulation::invariant::Finding;
 use simulation::world::World;
 
 use crate::dice::Dice;
-use crate::gambit::GAMBITS;
 
 /// A walk rarely takes more in its ten minutes.
 const MANY_STEPS: u64 = 250_000;
@@ -24,8 +23,8 @@ pub(crate) struct Walk {
     runner: Runner,
     declared: Declared,
     lines: Vec<String>,
-    /// How much this seed likes each gambit.
-    pub tastes: Vec<u64>,
+    /// How often this seed picks each gambit.
+    pub weights: Vec<u64>,
     /// Whether disks may lose records in it.
     pub lossy: bool,
     /// µs after which a follower is out of sync, and after which a session ends.
@@ -58,8 +57,8 @@ impl Picture {
 }
 
 impl Walk {
-    /// Starts a cluster, a topic and clients of the seed's making.
-    pub fn start(seed: u64, without: &[&str]) -> Walk {
+    /// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each of the `gambits`.
+    pub fn start(seed: u64, without: &[&str], gambits: usize) -> Walk {
         let mut dice = Dice::new(seed);
         let brokers = dice.pick(&[3, 3, 3, 4, 4, 5]);
         let partitions = dice.pick(&[1, 1, 1, 2, 3]);
@@ -68,12 +67,12 @@ impl Walk {
         // Short limits mean more elections and more changes of the ISR in the same time.
         let lag = dice.pick(&[600, 1_000, 3_000, 10_000, 30_000]);
         let session = dice.pick(&[2_000, 3_000, 9_000]);
-        let tastes = GAMBITS.iter().map(|_| dice.pick(&[0, 1, 1, 2, 6])).collect();
+        let weights = (0..gambits).map(|_| dice.pick(&[0, 1, 1, 2, 6])).collect();
         let mut walk = Walk {
             runner: Runner::new(seed),
             declared: Declared::default(),
             lines: Vec::new(),
-            tastes,
+            weights,
             lossy: dice.percent(40),
             lag: lag * 1_000,
             session: session * 1_000,
@@ -87,16 +86,16 @@ impl Walk {
         walk.runner.history.check_every_step();
         walk.cluster(lag, session);
         for rule in without {
-            walk.must(format!("rule {rule} off"));
+            walk.run_line(format!("rule {rule} off"));
         }
         let assignment = walk.assignment(replicas);
         let unclean = walk.dice.percent(15);
-        walk.must(format!(
+        walk.run_line(format!(
             "topic t assignment={assignment} min.insync.replicas={min_isr} unclean.leader.election.enable={unclean}"
         ));
         walk.clients();
-        walk.must("settle".into());
-        walk.must("begin".into());
+        walk.run_line("settle".into());
+        walk.run_line("begin".into());
         walk
     }
 
@@ -110,7 +109,7 @@ impl Walk {
             forgets = format!(" producer.id.expiration.ms={after} producer.id.expiration.check.interval.ms=2000");
             self.remembered = Some(after * 1_000);
         }
-        self.must(format!(
+        self.run_line(format!(
             "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag} broker.session.timeout.ms={session} \
              broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{forgets}"
         ));
@@ -136,11 +135,11 @@ impl Walk {
         if self.dice.percent(25) {
             settings += " enable.idempotence=false";
         }
-        self.must(format!("producer careful {settings}"));
-        self.must("producer hasty acks=1 delivery.timeout.ms=30000 request.timeout.ms=10000".into());
-        self.must("consumer reader".into());
+        self.run_line(format!("producer careful {settings}"));
+        self.run_line("producer hasty acks=1 delivery.timeout.ms=30000 request.timeout.ms=10000".into());
+        self.run_line("consumer reader".into());
         for partition in 0..self.partitions {
-            self.must(format!("consume t-{partition} by=reader"));
+            self.run_line(format!("consume t-{partition} by=reader"));
         }
     }
 
@@ -159,16 +158,16 @@ impl Walk {
         assignments.join("/")
     }
 
-    /// Does one line.
-    pub fn does(&mut self, text: String) -> Result<(), StoryError> {
+    /// Runs one story line.
+    pub fn try_line(&mut self, text: String) -> Result<(), StoryError> {
         let line = line(self.lines.len() as u32 + 1, &text, &mut self.declared)?.expect("it is not empty");
         self.lines.push(text);
         self.runner.line(&line, false)
     }
 
-    /// Does a line that the state allows.
-    pub fn must(&mut self, text: String) {
-        if let Err(error) = self.does(text.clone()) {
+    /// Runs a line that must succeed; a failure is a bug of the gambit.
+    pub fn run_line(&mut self, text: String) {
+        if let Err(error) = self.try_line(text.clone()) {
             panic!("a walk may not write {text:?}: {error}\n{}", self.lines.join("\n"));
         }
     }
@@ -176,16 +175,16 @@ impl Walk {
     /// Ends all cuts and delays. A consumer ahead of a new leader's high watermark asks again and again without a pause, as in
     /// Kafka (DelayedFetch.tryComplete), for as long as that stands still: once this has taken many steps it is moved away.
     pub fn heal_all(&mut self) {
-        self.must("heal all".into());
+        self.run_line("heal all".into());
         if self.world().cluster.steps > MANY_STEPS {
             for broker in self.brokers() {
-                self.must(format!("slow reader-{broker} by=50ms"));
+                self.run_line(format!("slow reader-{broker} by=50ms"));
             }
         }
     }
 
     pub fn run(&mut self, micros: u64) {
-        self.must(format!("run {}", print_duration(micros.max(1))));
+        self.run_line(format!("run {}", print_duration(micros.max(1))));
     }
 
     /// Lets time pass until something is so, or as long as it may take. It is looked for ahead of time, so that the line names
@@ -221,7 +220,7 @@ impl Walk {
         let count = self.dice.pick(&[1, 1, 1, 2, 3]);
         let first = self.sent;
         self.sent += count;
-        self.must(format!("produce t k{{n}} first={first} count={count} partition={partition} from={from}{acks}"));
+        self.run_line(format!("produce t k{{n}} first={first} count={count} partition={partition} from={from}{acks}"));
     }
 
     pub fn world(&self) -> &World {

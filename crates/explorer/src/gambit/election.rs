@@ -1,7 +1,7 @@
 //! Plans about who leads: elections close together, news of them late, leaders that are gone or do not know that they lead no
 //! more.
 
-use super::{elect, end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
+use super::moves::{elect, end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
 use crate::rest::start_those_down;
 use crate::walk::{Picture, Walk};
 
@@ -10,7 +10,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
     let picture = walk.picture();
     let replicas = picture.record.replicas.clone();
     let behind = walk.dice.pick(&replicas);
-    walk.must(format!("hold c1>{behind}:metadata"));
+    walk.run_line(format!("hold c1>{behind}:metadata"));
     if walk.dice.percent(40) {
         walk.produce(picture.partition);
     }
@@ -23,10 +23,10 @@ pub(crate) fn late_news(walk: &mut Walk) {
         match walk.dice.between(0, 3) {
             // The controller loses sight of it, and it lives on.
             0 => {
-                walk.must(format!("cut {leader}-c1"));
+                walk.run_line(format!("cut {leader}-c1"));
                 let wait = walk.session + 300_000;
                 walk.run(wait);
-                walk.must(format!("heal {leader}-c1"));
+                walk.run_line(format!("heal {leader}-c1"));
                 if walk.dice.percent(60) {
                     let wait = 500_000 + walk.dice.between(0, walk.lag);
                     walk.run(wait);
@@ -37,7 +37,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         }
         if round == 0 && walk.dice.percent(40) {
             let other = walk.dice.pick(&replicas);
-            walk.must(format!("hold c1>{other}:metadata"));
+            walk.run_line(format!("hold c1>{other}:metadata"));
         }
         short(walk);
         if walk.dice.percent(70) {
@@ -52,7 +52,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         // One piece of news, or all of it; nothing may be waiting for a step.
         let deed = walk.dice.pick(&["step", "release"]);
         if deed == "release" || walk.is_held_up(behind) {
-            walk.must(format!("{deed} c1>{behind}:metadata"));
+            walk.run_line(format!("{deed} c1>{behind}:metadata"));
         }
     }
     short(walk);
@@ -64,7 +64,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         let wait = walk.session + 500_000;
         walk.run(wait);
         if walk.dice.percent(70) {
-            walk.must("release all".into());
+            walk.run_line("release all".into());
         }
     }
     walk.pause();
@@ -82,17 +82,17 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
     let Some(behind) = behind.filter(|behind| walk.is_up(*behind) && walk.is_up(preferred)) else {
         return everyday(walk);
     };
-    walk.must(format!("elect preferred {}", picture.name()));
+    walk.run_line(format!("elect preferred {}", picture.name()));
     short(walk);
-    walk.must(format!("cut {preferred}-c1"));
+    walk.run_line(format!("cut {preferred}-c1"));
     let at_most = walk.session + 2_000_000;
     walk.run_to(at_most, |walk, world| walk.leader_in(world, partition) != Some(preferred));
-    walk.must(format!("hold c1>{behind}:metadata"));
-    walk.must(format!("heal {preferred}-c1"));
+    walk.run_line(format!("hold c1>{behind}:metadata"));
+    walk.run_line(format!("heal {preferred}-c1"));
     walk.run_to(1_500_000, |walk, world| walk.isr_in(world, partition).contains(&preferred));
     if let Some(between) = walk.picture_of(partition).leader() {
-        walk.must(format!("hold c1>{between}:metadata"));
-        walk.must(format!("elect preferred {}", picture.name()));
+        walk.run_line(format!("hold c1>{between}:metadata"));
+        walk.run_line(format!("elect preferred {}", picture.name()));
         // Whoever does not follow the new leader leaves its ISR, where that is a matter of a second.
         walk.run_to(1_200_000, |walk, world| !walk.isr_in(world, partition).contains(&between));
     }
@@ -102,14 +102,14 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
         walk.run(wait);
     }
     if walk.is_held_up(behind) && walk.dice.percent(85) {
-        walk.must(format!("step c1>{behind}:metadata"));
+        walk.run_line(format!("step c1>{behind}:metadata"));
         short(walk);
     }
     if walk.is_up(preferred) && walk.dice.percent(70) {
         hand_over(walk, &picture, preferred);
         let wait = walk.session + 500_000;
         walk.run(wait);
-        walk.must("release all".into());
+        walk.run_line("release all".into());
     }
     walk.pause();
 }
@@ -125,7 +125,7 @@ pub(crate) fn new_leader_in_trouble(walk: &mut Walk) {
         short(walk);
     }
     if walk.dice.percent(25) {
-        walk.must(format!("isolate {leader}"));
+        walk.run_line(format!("isolate {leader}"));
     } else {
         hand_over(walk, &picture, leader);
     }
@@ -163,7 +163,7 @@ pub(crate) fn everybody_down(walk: &mut Walk) {
     while let Some(broker) = walk.dice.maybe(&replicas) {
         replicas.retain(|other| *other != broker);
         if walk.is_down(broker) && walk.dice.percent(85) {
-            walk.must(format!("start {broker}"));
+            walk.run_line(format!("start {broker}"));
             walk.pause();
             if walk.dice.percent(50) {
                 walk.produce(picture.partition);
@@ -171,7 +171,7 @@ pub(crate) fn everybody_down(walk: &mut Walk) {
         }
     }
     if walk.dice.percent(30) {
-        walk.must(format!("elect unclean {}", picture.name()));
+        walk.run_line(format!("elect unclean {}", picture.name()));
     }
     walk.pause();
 }
@@ -182,7 +182,7 @@ pub(crate) fn fork(walk: &mut Walk) {
     let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
         return everyday(walk);
     };
-    walk.must(format!("hold {leader}>{follower}:fetch"));
+    walk.run_line(format!("hold {leader}>{follower}:fetch"));
     short(walk);
     let partition = picture.partition;
     let one = |walk: &mut Walk| walk.produce(partition);
@@ -193,12 +193,12 @@ pub(crate) fn fork(walk: &mut Walk) {
             end(walk, *broker);
         }
     }
-    walk.must("release all".into());
+    walk.run_line("release all".into());
     let wait = walk.session + 500_000;
     walk.run(wait);
     let unclean = |walk: &mut Walk, picture: &Picture| {
         if walk.dice.percent(70) {
-            walk.must(format!("elect unclean {}", picture.name()));
+            walk.run_line(format!("elect unclean {}", picture.name()));
             short(walk);
         }
     };
@@ -210,7 +210,7 @@ pub(crate) fn fork(walk: &mut Walk) {
     }
     walk.run(wait);
     if walk.is_down(leader) {
-        walk.must(format!("start {leader}"));
+        walk.run_line(format!("start {leader}"));
     }
     walk.run(wait);
     unclean(walk, &picture);
@@ -227,12 +227,12 @@ pub(crate) fn isolated_leader(walk: &mut Walk) {
         return everyday(walk);
     };
     match walk.dice.between(0, 3) {
-        0 => walk.must(format!("isolate {leader}")),
-        1 => walk.must(format!("cut {leader}-c1")),
-        2 => walk.must(format!("pause {leader}")),
+        0 => walk.run_line(format!("isolate {leader}")),
+        1 => walk.run_line(format!("cut {leader}-c1")),
+        2 => walk.run_line(format!("pause {leader}")),
         _ => {
-            walk.must(format!("cut {leader}>c1"));
-            walk.must(format!("cut {follower}-{leader}"));
+            walk.run_line(format!("cut {leader}>c1"));
+            walk.run_line(format!("cut {follower}-{leader}"));
         }
     }
     for _ in 0..walk.dice.between(1, 3) {
@@ -243,7 +243,7 @@ pub(crate) fn isolated_leader(walk: &mut Walk) {
     walk.run(wait);
     walk.produce(picture.partition);
     if walk.is_paused(leader) {
-        walk.must(format!("resume {leader}"));
+        walk.run_line(format!("resume {leader}"));
     }
     if walk.dice.percent(70) {
         walk.heal_all();

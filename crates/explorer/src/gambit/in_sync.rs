@@ -1,6 +1,6 @@
 //! Plans about who is in sync: followers fall behind, restart and return while messages about them are on their way.
 
-use super::{end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
+use super::moves::{end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
 use crate::walk::Walk;
 
 /// A follower falls behind, leaves the ISR and comes back while messages about it are on their way.
@@ -9,9 +9,9 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
     let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
         return everyday(walk);
     };
-    walk.must(format!("hold {follower}>{leader}:fetch"));
+    walk.run_line(format!("hold {follower}>{leader}:fetch"));
     if walk.dice.percent(30) {
-        walk.must(format!("hold {leader}>c1:alter-partition"));
+        walk.run_line(format!("hold {leader}>c1:alter-partition"));
     }
     if walk.dice.percent(70) {
         let early = walk.dice.between(100_000, walk.lag + 100_000);
@@ -31,13 +31,13 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
         format!("{leader}>c1:alter-partition"),
     ] {
         if walk.dice.percent(35) {
-            walk.must(format!("hold {link}"));
+            walk.run_line(format!("hold {link}"));
         }
     }
-    walk.must(format!("release {follower}>{leader}:fetch"));
+    walk.run_line(format!("release {follower}>{leader}:fetch"));
     short(walk);
     if walk.dice.percent(40) {
-        walk.must(format!("hold {leader}>{follower}:fetch"));
+        walk.run_line(format!("hold {leader}>{follower}:fetch"));
     }
     if walk.dice.percent(70) {
         walk.produce(picture.partition);
@@ -68,15 +68,15 @@ pub(crate) fn restart_in_the_middle(walk: &mut Walk) {
     };
     if walk.dice.percent(60) {
         // Out of the ISR first, so that there is a proposal to take it in again.
-        walk.must(format!("hold {follower}>{leader}:fetch"));
+        walk.run_line(format!("hold {follower}>{leader}:fetch"));
         let wait = walk.lag + walk.dice.between(0, walk.lag);
         walk.produce(picture.partition);
         walk.run(wait);
     }
     if walk.dice.percent(70) {
-        walk.must(format!("hold {leader}>c1:alter-partition"));
+        walk.run_line(format!("hold {leader}>c1:alter-partition"));
     }
-    walk.must(format!("release {follower}>{leader}:fetch"));
+    walk.run_line(format!("release {follower}>{leader}:fetch"));
     let wait = walk.dice.between(10_000, 1_500_000);
     walk.run(wait);
     if walk.is_up(follower) {
@@ -89,14 +89,14 @@ pub(crate) fn restart_in_the_middle(walk: &mut Walk) {
         short(walk);
     }
     if walk.dice.percent(60) {
-        walk.must(format!("hold {follower}>{leader}:fetch"));
+        walk.run_line(format!("hold {follower}>{leader}:fetch"));
     }
     if walk.is_down(follower) {
-        walk.must(format!("start {follower}"));
+        walk.run_line(format!("start {follower}"));
     }
     let wait = walk.session + 1_000_000;
     walk.run(wait);
-    walk.must(format!("release {leader}>c1:alter-partition"));
+    walk.run_line(format!("release {leader}>c1:alter-partition"));
     short(walk);
     if walk.dice.percent(50) {
         walk.produce(picture.partition);

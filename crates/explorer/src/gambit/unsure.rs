@@ -1,7 +1,7 @@
 //! Plans about a producer that cannot know what became of a batch: answers are lost or late, it tries again elsewhere, or it is
 //! silent for so long that it is forgotten.
 
-use super::{end, everyday, hand_over, leader_and_follower, short};
+use super::moves::{end, everyday, hand_over, leader_and_follower, short};
 use crate::walk::Walk;
 
 /// Batches are written and their answers do not arrive, in time or at all; then somebody else may lead.
@@ -11,7 +11,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
         return everyday(walk);
     };
     if walk.dice.percent(40) {
-        walk.must(format!("hold {follower}>{leader}:fetch"));
+        walk.run_line(format!("hold {follower}>{leader}:fetch"));
     }
     let deed = walk.dice.pick(&["lose", "lose", "hold", "cut"]);
     let answers_only = walk.dice.percent(70);
@@ -20,7 +20,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
         walk.produce(picture.partition);
         walk.run(3_000);
     }
-    walk.must(format!("{deed} {leader}{between}careful"));
+    walk.run_line(format!("{deed} {leader}{between}careful"));
     for _ in 0..walk.dice.between(1, 4) {
         walk.produce(picture.partition);
         let wait = walk.dice.pick(&[500, 6_000, 60_000]);
@@ -28,7 +28,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
     }
     match walk.dice.between(0, 3) {
         0 => walk.pause(),
-        1 => walk.must(format!("reset {leader}-careful")),
+        1 => walk.run_line(format!("reset {leader}-careful")),
         2 => {
             let wait = walk.patience + walk.dice.between(0, 2_000_000);
             walk.run(wait);
@@ -41,7 +41,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
         walk.run(wait);
     }
     if walk.dice.percent(80) {
-        walk.must("release all".into());
+        walk.run_line("release all".into());
         walk.heal_all();
     }
     walk.produce(picture.partition);

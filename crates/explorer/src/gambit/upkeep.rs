@@ -3,7 +3,7 @@
 
 use replication::base::id::BrokerId;
 
-use super::{end, everyday, hand_over, leader_and_follower, short};
+use super::moves::{end, everyday, hand_over, leader_and_follower, short};
 use crate::rest::start_those_down;
 use crate::walk::{Picture, Walk};
 
@@ -18,20 +18,20 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
         (target.iter().copied()).filter(|broker| !picture.record.replicas.contains(broker)).collect();
     let newcomer = walk.dice.maybe(&newcomers);
     if let Some(newcomer) = newcomer.filter(|_| walk.dice.percent(50)) {
-        walk.must(format!("hold {newcomer}>{leader}:fetch"));
+        walk.run_line(format!("hold {newcomer}>{leader}:fetch"));
     }
     if walk.dice.percent(20) {
-        walk.must(format!("hold {leader}>c1:alter-partition"));
+        walk.run_line(format!("hold {leader}>c1:alter-partition"));
     }
     if walk.dice.percent(20) {
-        walk.must(format!("hold c1>{leader}:metadata"));
+        walk.run_line(format!("hold c1>{leader}:metadata"));
     }
     reassign(walk, &picture, &target);
     short(walk);
     walk.produce(picture.partition);
     short(walk);
     match walk.dice.between(0, 5) {
-        0 => walk.must(format!("reassign cancel {}", picture.name())),
+        0 => walk.run_line(format!("reassign cancel {}", picture.name())),
         1 => {
             // Another order before the first is carried out.
             let next = self::target(walk, &picture);
@@ -47,7 +47,7 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
     }
     walk.pause();
     if walk.dice.percent(60) {
-        walk.must("release all".into());
+        walk.run_line("release all".into());
         walk.produce(picture.partition);
     }
     walk.pause();
@@ -69,7 +69,7 @@ pub(crate) fn move_away_and_back(walk: &mut Walk) {
     reassign(walk, &picture, &[leader]);
     walk.run(walk.session);
     if walk.is_up(leader) {
-        walk.must(format!("stop {leader}"));
+        walk.run_line(format!("stop {leader}"));
     }
     walk.run(walk.session);
     // Kafka refuses only if it would elect such a broker at once. A fenced one it adds, elects later, and loses the records.
@@ -106,7 +106,7 @@ fn target(walk: &mut Walk, picture: &Picture) -> Vec<BrokerId> {
 
 fn reassign(walk: &mut Walk, picture: &Picture, target: &[BrokerId]) {
     let target: Vec<String> = target.iter().map(|broker| broker.0.to_string()).collect();
-    walk.must(format!("reassign {} replicas={}", picture.name(), target.join(",")));
+    walk.run_line(format!("reassign {} replicas={}", picture.name(), target.join(",")));
 }
 
 /// Records are deleted from the start, by request or by the age of one replica's segments.
@@ -118,16 +118,16 @@ pub(crate) fn deletion(walk: &mut Walk) {
     walk.produce(picture.partition);
     short(walk);
     if walk.dice.percent(30) {
-        walk.must(format!("hold {follower}>{leader}:fetch"));
+        walk.run_line(format!("hold {follower}>{leader}:fetch"));
     }
     let name = picture.name();
     if walk.dice.percent(50) {
-        walk.must(format!("request delete-records {leader} {name} timeout=2s"));
+        walk.run_line(format!("request delete-records {leader} {name} timeout=2s"));
     } else {
         let broker = walk.dice.pick(&[leader, follower]);
         let ends = walk.batch_ends(broker, picture.partition);
         if let Some(below) = walk.dice.maybe(&ends).filter(|_| walk.is_up(broker)) {
-            walk.must(format!("retention {broker} {name} below={below}"));
+            walk.run_line(format!("retention {broker} {name} below={below}"));
         }
     }
     short(walk);
@@ -136,6 +136,6 @@ pub(crate) fn deletion(walk: &mut Walk) {
     }
     walk.pause();
     if walk.dice.percent(50) {
-        walk.must("release all".into());
+        walk.run_line("release all".into());
     }
 }

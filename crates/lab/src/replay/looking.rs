@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 
 use super::Replay;
 use super::asking::batch_entries;
-use super::metadata::changes;
+use super::metadata::{changes, ids};
 use crate::recording::{Partition, Replica};
 
 impl Replay {
@@ -105,8 +105,4 @@ impl Replay {
             })
             .collect()
     }
-}
-
-pub(super) fn ids(brokers: &[BrokerId]) -> Vec<i32> {
-    brokers.iter().map(|broker| broker.0).collect()
 }

@@ -6,8 +6,6 @@ use replication::base::id::{BrokerId, TopicPartition};
 use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionRegistration};
 use serde_json::{Value, json};
 
-use super::looking::ids;
-
 /// What the records from number `from` on changed; those before are read for what they lead to.
 pub fn changes<'a>(
     records: impl Iterator<Item = &'a MetadataRecord>,
@@ -95,6 +93,10 @@ fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state
         }
         _ => Vec::new(),
     }
+}
+
+pub(super) fn ids(brokers: &[BrokerId]) -> Vec<i32> {
+    brokers.iter().map(|broker| broker.0).collect()
 }
 
 fn after(registration: &PartitionRegistration) -> Value {
