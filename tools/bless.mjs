@@ -12,6 +12,7 @@ await script(async () => {
   const { bless } = await import('./budget/bytes.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '--lib'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build();
   await bless();
   await blessPictures();
