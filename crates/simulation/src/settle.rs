@@ -68,6 +68,25 @@ pub enum NotSettled {
     },
 }
 
+impl NotSettled {
+    /// While the controller is down no session ends and no ISR or leader changes: nobody waits for that.
+    fn can_end(&self, world: &World) -> bool {
+        use NotSettled::*;
+        world.cluster.controller_is_up()
+            || !matches!(
+                self,
+                SessionRuns(_)
+                    | NotUnfenced(_)
+                    | MetadataBehind { .. }
+                    | LeaderNotActing(_)
+                    | ProposalPending(_)
+                    | NotInIsr { .. }
+                    | HighWatermarkBehind { .. }
+                    | TimerRuns(_, Timer::MetadataFetchRetry | Timer::AlterPartitionRetry)
+            )
+    }
+}
+
 /// `Ok` if the world is at rest, else everything that is not.
 pub fn settled(world: &World) -> Result<(), Vec<NotSettled>> {
     let mut open = Vec::new();
@@ -77,6 +96,7 @@ pub fn settled(world: &World) -> Result<(), Vec<NotSettled>> {
     for partition in world.cluster.partitions() {
         partition_settled(world, partition, &mut open);
     }
+    open.retain(|what| what.can_end(world));
     if open.is_empty() { Ok(()) } else { Err(open) }
 }
 
@@ -85,6 +105,7 @@ pub fn is_settled(world: &World) -> bool {
     let mut open = Vec::new();
     let mut passes = |check: &dyn Fn(&World, &mut Vec<NotSettled>)| {
         check(world, &mut open);
+        open.retain(|what| what.can_end(world));
         open.is_empty()
     };
     // The newest topic is the most likely to be busy.
@@ -144,6 +165,7 @@ fn is_consequential(timer: Timer) -> bool {
             | Timer::RetryBackoff(_)
             | Timer::MetadataRefresh
             | Timer::ProducerIdRetry
+            | Timer::AdminRetry(_)
             | Timer::MetadataFetchRetry
     )
 }
