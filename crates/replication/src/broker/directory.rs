@@ -5,6 +5,9 @@
 //! Simplified: the request shares the connection for producer ids, and is repeated at a fixed interval until the broker's
 //! metadata shows its effect.
 //!
+//! Differs: in Kafka this request races with the heartbeat that unfences the broker, and a broker that starts slowly is elected
+//! at once (both orders observed on 4.3.1). Here the heartbeat always comes first.
+//!
 //! Source: ReplicaManager.maybeUpdateTopicAssignment, AssignmentsManager; KIP-858.
 
 use super::{Broker, Context};

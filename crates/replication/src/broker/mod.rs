@@ -86,6 +86,8 @@ pub struct Broker {
     pub deletes: Purgatory<ParkedDelete>,
     /// When the timer for parked fetches runs out.
     fetch_expiry: Option<SimTime>,
+    /// The checkpoints of recovery points and of log starts begin together, and share a timer while their intervals are equal.
+    checkpoints_coincide: bool,
     pub alter_partition: AlterPartitionQueue,
     producer_ids: ProducerIdManager,
     pub(crate) meters: metrics::Meters,
@@ -137,6 +139,7 @@ impl Broker {
             fetches: Purgatory::default(),
             deletes: Purgatory::default(),
             fetch_expiry: None,
+            checkpoints_coincide: true,
             alter_partition: AlterPartitionQueue::default(),
             producer_ids: ProducerIdManager::default(),
             meters: metrics::Meters::default(),

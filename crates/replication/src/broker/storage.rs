@@ -41,7 +41,7 @@ impl Broker {
         self.checkpoint_high_watermarks(context);
         let delay = context.config.broker().initial_task_delay;
         context.out.set_timer(Timer::RecoveryPointCheckpoint, delay);
-        context.out.set_timer(Timer::LogStartOffsetCheckpoint, delay);
+
         self.schedule_directory_assignment(context);
         let interval = context.config.broker().producer_id_expiration_check_interval;
         context.out.set_timer(Timer::ProducerIdExpiration, interval);
@@ -76,6 +76,14 @@ impl Broker {
     /// Source: LogManager.checkpointLogRecoveryOffsets.
     pub(super) fn checkpoint_recovery_points(&mut self, context: &mut Context<'_>) {
         write_recovery_points(context.disk);
+        let config = context.config.broker();
+        if self.checkpoints_coincide
+            && config.start_offset_checkpoint_interval == config.flush_offset_checkpoint_interval
+        {
+            write_log_starts(context.disk);
+        } else if std::mem::take(&mut self.checkpoints_coincide) {
+            self.checkpoint_log_start_offsets(context);
+        }
         context.repeat(Timer::RecoveryPointCheckpoint, context.config.broker().flush_offset_checkpoint_interval);
     }
 

@@ -233,7 +233,7 @@ impl Log {
 
     /// The log start offset lives in memory. After a crash it is the checkpointed one, so records deleted since are readable
     /// again. Their leader epochs do not come back: that file was rewritten at once. Source: LogLoader.load.
-    fn restore_log_start(&mut self, checkpointed: Offset) {
+    pub fn restore_log_start(&mut self, checkpointed: Offset) {
         let start = checkpointed.max(self.segment_base_offset);
         if start >= self.log_start_offset {
             return;

@@ -1,6 +1,6 @@
 //! `kafka-get-offsets`: one line per partition, `topic:partition:offset`.
 //!
-//! Differs: of a partition without a leader, or whose leader is down or paused, the tool asks for metadata for a minute
+//! Differs: of a partition without a leader, or whose leader is down, paused or not ready, the tool asks again for a minute
 //! (`default.api.timeout.ms`) before it says so; here it says so at once, and without the times and how often it tried.
 //!
 //! Source: GetOffsetShell.
