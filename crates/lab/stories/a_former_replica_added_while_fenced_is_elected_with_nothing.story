@@ -1,7 +1,7 @@
 # Kafka loses committed records without an unclean election: a broker stays in the ELR after its replica was deleted, is added
 # again while it is fenced and nobody leads, and is elected when it returns.
 # Source: PartitionChangeBuilder.maybePopulateTargetElr, isValidNewLeader.
-cluster brokers=2
+cluster brokers=3
 topic t assignment=1,2 min.insync.replicas=2
 request produce b1 t-0 value=a{n} count=3 as=first
 settle

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
 use replication::log::metadata_record::LeaderRecoveryState;
 use replication::node::Node;
 use serde_json::{Value, json};
@@ -51,6 +52,14 @@ impl Replay {
             (Some(_), false) => "up",
         };
         let log = cluster.log(broker, partition);
+        // The files of a broker that is down hold what it will find when it starts, deleted records included.
+        let on_disk = log.filter(|_| state == "down").cloned().map(|mut log| {
+            log.restore_log_start(
+                slot.disk.log_start_offset_checkpoint.get(&partition).copied().unwrap_or(Offset::ZERO),
+            );
+            log
+        });
+        let log = on_disk.as_ref().or(log);
         let start = log.map_or(0, |log| log.log_start_offset().0);
         let held = match slot.node() {
             Some(Node::Broker(process)) if state == "up" => process.partitions.get(&partition),
