@@ -1,18 +1,19 @@
-// `npm test`: every check, in order, and one line with the outcome. `npm run test:PART` runs one part, `npm run check`
+// `npm test`: every check, each with its outcome and time. `npm run test:PART` runs one part, `npm run check`
 // the quick steps of all parts.
 
 import { readdirSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { chromedriver } from './browser.mjs';
-import { build } from './build.mjs';
-import { root, run, Stop, script } from './command.mjs';
+import { root, Stop, script } from './command.mjs';
 import { setup, wasmTools } from './setup.mjs';
+import { outcomeLine, runSteps } from './steps.mjs';
 
-/** Runs the test files of a folder one after another: each browser test has the machine to itself. */
+/** Runs the test files of a folder side by side, each with a browser and a port of its own. */
 function nodeTests(folder) {
   const files = readdirSync(join(root, folder)).filter((file) => file.endsWith('.test.mjs'));
   const paths = files.map((file) => `${folder}/${file}`).join(' ');
-  return `node --test --test-reporter=spec --test-concurrency=1 ${paths}`;
+  return `node --test --test-reporter=spec --test-concurrency=${Math.min(8, availableParallelism())} ${paths}`;
 }
 
 /** `built` steps look at what a build wrote, so a build comes before them. */
@@ -57,7 +58,19 @@ function chosen(names) {
   return steps.filter(({ part, quick }) => names.includes(part) || (quick && names.includes('check')));
 }
 
-await script(() => {
+/** Cargo locks its folder, so its steps share a lane. The browser tests, which are the longest, have one to themselves. */
+function scheduled(todo) {
+  const build = { name: 'Build', command: 'node tools/build.mjs', lane: 'cargo' };
+  const laneOf = ({ part, command }) => {
+    if (/^(cargo|wasm-pack) /.test(command)) return 'cargo';
+    return part === 'browser' ? 'browser' : 'node';
+  };
+  const early = todo.filter(({ built }) => !built).map((step) => ({ ...step, lane: laneOf(step) }));
+  const late = todo.filter(({ built }) => built).map((step) => ({ ...step, lane: laneOf(step), needs: build }));
+  return late.length === 0 ? early : [build, ...early, ...late];
+}
+
+await script(async () => {
   const todo = chosen(process.argv.slice(2));
   setup({ tests: true });
   const env = {
@@ -68,29 +81,9 @@ await script(() => {
     WASM_BINDGEN_TEST_DRIVER_TIMEOUT: '60',
   };
 
-  const failed = [];
-  let built;
-  for (const { name, command, built: needsBuild } of todo) {
-    console.log(`\n── ${name} ──`);
-    if (needsBuild) built ??= builds();
-    const [program, ...args] = command.split(' ');
-    const passed = needsBuild && !built ? console.error('Not run: the build failed.') : run(program, args, env);
-    if (!passed) failed.push(name);
-  }
-
-  console.log('');
-  for (const name of failed) console.log(`failed: ${name}`);
-  console.log(`${todo.length - failed.length} passed, ${failed.length} failed`);
-  if (failed.length > 0) process.exitCode = 1;
+  const outcomes = await runSteps(scheduled(todo), env);
+  for (const outcome of outcomes) console.log(outcomeLine(outcome));
+  const failed = outcomes.filter(({ passed }) => !passed).length;
+  console.log(`${outcomes.length - failed} passed, ${failed} failed`);
+  if (failed > 0) process.exitCode = 1;
 });
-
-function builds() {
-  try {
-    build();
-    return true;
-  } catch (error) {
-    if (!(error instanceof Stop)) throw error;
-    console.error(error.message);
-    return false;
-  }
-}
