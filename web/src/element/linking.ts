@@ -23,6 +23,13 @@ interface OnReel {
   opened: OpenedLink;
 }
 
+/** Also true when a story is started over. A long link that is played after asking is in the address already. */
+function beginsAnotherStory(before: State, now: State): boolean {
+  const wasAsked = before.trouble?.kind === 'link' && before.trouble.words.way === 'play-anyway';
+  const isStartedOver = now.branch !== before.branch && !now.touched;
+  return !wasAsked && (isStartedOver || now.story?.title !== before.story?.title);
+}
+
 export class Linking {
   readonly #host: LinkedElement;
   readonly #history: PageHistory;
@@ -70,8 +77,7 @@ export class Linking {
       clearTimeout(this.#timer);
       return;
     }
-    const isStartedOver = before.touched && !touched;
-    if (story?.title !== before.story?.title || isStartedOver) this.#history.pushStory(story?.name ?? null);
+    if (beginsAnotherStory(before, state)) this.#history.pushStory(story?.name ?? null);
 
     // Free play never rests, so while playing the address follows the user's actions and what is said of them.
     const act = lastAct(shown.timeline);

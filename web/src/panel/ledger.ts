@@ -59,15 +59,15 @@ function takeFocus(title: Element | undefined): void {
   requestAnimationFrame(() => {
     if (!(title instanceof HTMLElement)) return;
     const { activeElement } = title.getRootNode() as ShadowRoot;
-    if (!activeElement?.checkVisibility()) title.focus({ preventScroll: true });
+    if (!activeElement?.checkVisibility() || activeElement.matches('.tools-button'))
+      title.focus({ preventScroll: true });
   });
 }
 
 function close(event: Event, send: Send): void {
   const root = (event.currentTarget as Element).getRootNode() as ShadowRoot;
   send({ want: 'ledger', open: false });
-  const buttons = [...root.querySelectorAll<HTMLElement>('.ledger-button')];
-  requestAnimationFrame(() => buttons.find((button) => button.checkVisibility())?.focus());
+  root.querySelector<HTMLElement>('.tools-button')?.focus();
 }
 
 function records(ledger: Ledger, open: OpenLedger, diskLayer: boolean, send: Send): TemplateResult {

@@ -89,6 +89,8 @@ export function becauseSentence(because: Because): string {
       return `${sentenceCase(nodeName(because.node))} tries again in ${duration(because.endsIn)}${because.setting === '' ? '' : ` (${because.setting})`}.`;
     case 'fetch-parked':
       return `The fetch of broker ${because.broker} for ${because.partition} at ${because.fetchOffset} is parked on broker ${because.leader}: there was nothing to give. A new record wakes it, or it is answered in ${duration(because.endsIn)}.`;
+    case 'fetch-without-it':
+      return `The fetch of broker ${because.broker} that is under way was sent to broker ${because.leader} before it had ${because.partition} to fetch. The next one asks for it.`;
     case 'fetching-stopped':
       return `Broker ${because.broker} has stopped fetching ${because.partition} after an error. It begins again with a new leader epoch.`;
     case 'will-leave-isr':

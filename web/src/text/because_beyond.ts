@@ -18,6 +18,7 @@ export type Beyond = Exclude<
     | 'counted-though'
     | 'does-not-act-yet'
     | 'fetch-parked'
+    | 'fetch-without-it'
     | 'fetching-stopped'
     | 'gives-up'
     | 'has-more-than-leader-knows'
@@ -91,8 +92,6 @@ export function beyondSentence(because: Beyond): string {
     case 'told-with-divergence':
       return `Broker ${because.leader} has said ${because.highWatermark} already, in the answer that made broker ${because.broker} cut its log: of such an answer a follower takes nothing else. Within a fetch session a leader does not repeat itself: it says it again with the next record, or when its high watermark or log start moves.`;
 
-    case 'fetch-without-it':
-      return `The fetch of broker ${because.broker} that is under way was sent to broker ${because.leader} before it had ${because.partition} to fetch. The next one asks for it.`;
     case 'asked':
       return `${sentenceCase(nodeName(because.from))} sent ${because.api} to ${nodeName(because.to)} ${duration(because.ago)} ago. There is no answer yet.`;
     case 'waits-in-socket':

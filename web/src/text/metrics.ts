@@ -7,7 +7,7 @@ export const chartWords = {
   close: 'Close',
   tabs: { alerts: 'Worth an alert', all: 'All metrics' },
   about:
-    'Added up over the processes that are running; of MaxLag the largest. A PerSec is the count since its process started. The dashed line is the moment on screen.',
+    'Read whenever something happens, and added up over the processes that are running; of MaxLag the largest. A PerSec is the count since its process started. The dashed line is the moment on screen.',
   sampled: 'This run is long, so it was read at intervals: a short peak may be missing.',
   reading: 'Reading the run …',
   peak: (value: number, time: number) => `highest: ${value}, at ${clock(time)} s`,
