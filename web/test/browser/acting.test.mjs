@@ -1,25 +1,29 @@
 // Acting on what stands on the board: by keyboard alone, by pointer, by touch; and what is said of it.
 
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { engineThere, of, openSite, withPage } from './site.mjs';
+import { seriousViolations } from './accessibility.mjs';
+import {
+  broker,
+  control,
+  desktop,
+  entry,
+  menu,
+  openTool,
+  phone,
+  playToRest,
+  playUntilLogged,
+  slider,
+  withDetails,
+} from './controls.mjs';
+import { of, openSite, withPage } from './site.mjs';
 
-const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 let site;
 
 before(async () => {
   site = await openSite();
 });
 after(() => site.close());
-
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' };
-
-const menu = (page) => page.locator('dialog.menu');
-const entry = (page, name) => menu(page).getByRole('button', { name });
-const log = (page, words) => page.locator('.log').getByText(words).first().waitFor({ timeout: 120_000 });
-const control = (page, name) => page.getByRole('button', { name, exact: true });
 
 /** What has the focus, in words. */
 const focused = (page) =>
@@ -29,29 +33,30 @@ const focused = (page) =>
   });
 
 test('by keyboard alone the leader is crashed, the new one is seen, the old one is brought back', async () => {
-  await withPage(site, desktop, async (page) => {
-    for (let i = 0; i < 40 && !(await focused(page)).startsWith('hw-'); i++) await page.keyboard.press('Tab');
+  await withDetails(site, desktop, async (page) => {
+    for (let i = 0; i < 60 && !/^st-(who|panel|partition)/.test(await focused(page)); i++)
+      await page.keyboard.press('Shift+Tab');
     await page.keyboard.press('Home');
-    assert.match(await focused(page), /^hw-head broker 1/);
+    assert.match(await focused(page), /^st-who broker 1/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
     assert.match(await focused(page), /^entry Crash/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor({ state: 'hidden' });
-    await log(page, /Leader 1 → 2/);
-    assert.match(await focused(page), /^hw-head broker 1/);
+    await playUntilLogged(page, /Leader 1 → 2/);
+    assert.match(await focused(page), /^st-who broker 1/);
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
     assert.match(await focused(page), /^entry Start/);
     await page.keyboard.press('Enter');
-    await log(page, /ISR 2, 3 → .*1/);
+    await playUntilLogged(page, /ISR 2, 3 → .*1/);
     assert.match(await of(page, 'text'), /crash b1\n[\s\S]*start b1/);
   });
 });
 
 test('a menu is walked by arrows, and closes where it was opened', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-head').nth(1).focus();
+  await withDetails(site, desktop, async (page) => {
+    await broker(page, 2).focus();
     await page.keyboard.press('Enter');
     await menu(page).waitFor();
     await page.keyboard.press('ArrowDown');
@@ -60,16 +65,16 @@ test('a menu is walked by arrows, and closes where it was opened', async () => {
     assert.match(await focused(page), /all its connections/);
     await page.keyboard.press('Escape');
     await menu(page).waitFor({ state: 'hidden' });
-    assert.match(await focused(page), /^hw-head broker 2/);
-    await page.locator('td.hw-cell').first().focus();
+    assert.match(await focused(page), /^st-who broker 2/);
+    await page.locator('.st-panel').first().focus();
     await page.keyboard.press('Shift+F10');
     await entry(page, /^Elect a leader: unclean/).waitFor();
   });
 });
 
 test('a mistake stands beside the form, and what was entered stays', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-head').first().click();
+  await withDetails(site, desktop, async (page) => {
+    await broker(page, 1).click();
     await entry(page, /Slow its disk/).click();
     await page.keyboard.type('soon');
     await page.keyboard.press('Enter');
@@ -89,21 +94,22 @@ test('a mistake stands beside the form, and what was entered stays', async () =>
 });
 
 test('a connection is cut one way, from its own menu', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-head').nth(1).click();
+  await withDetails(site, desktop, async (page) => {
+    await broker(page, 2).click();
     await entry(page, 'with broker 1').click();
     await menu(page).getByLabel('Which way').selectOption({ label: 'broker 2 to broker 1 only' });
     await entry(page, /^Cut/).click();
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /cut b2>b1/);
+    await control(page, 'Board').click();
     await page.locator('.hw-wire-label').getByText('cut').first().waitFor();
   });
 });
 
 test('the second button opens the menu of a replica: of its broker and of its partition', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     await page
-      .locator('.hw-replica')
+      .locator('.st-panel')
       .first()
       .click({ button: 'right', position: { x: 60, y: 20 } });
     await entry(page, /^Crash/).waitFor();
@@ -115,7 +121,7 @@ test('the second button opens the menu of a replica: of its broker and of its pa
 
 test('by touch: a tap on a broker, a long press on a replica', async () => {
   await withPage(site, phone, async (page) => {
-    await page.locator('.hw-broker-name').first().tap();
+    await broker(page, 1).tap();
     await menu(page).getByRole('heading', { name: 'Broker 1' }).waitFor();
     for (const button of await menu(page).getByRole('button').all()) {
       const { height } = await button.boundingBox();
@@ -124,7 +130,7 @@ test('by touch: a tap on a broker, a long press on a replica', async () => {
     await menu(page).getByRole('button', { name: 'Close' }).tap();
     await menu(page).waitFor({ state: 'hidden' });
     const at = { pointerType: 'touch', bubbles: true, composed: true, clientX: 100, clientY: 300 };
-    const replica = page.locator('.hw-replica').nth(1);
+    const replica = page.locator('.st-panel').nth(1);
     await replica.dispatchEvent('pointerdown', at);
     await entry(page, /^Crash/).waitFor();
     await replica.dispatchEvent('pointerup', at);
@@ -135,12 +141,12 @@ test('by touch: a tap on a broker, a long press on a replica', async () => {
 });
 
 test('acting in the past keeps the future, and one can go back to it', async () => {
-  await withPage(site, desktop, async (page) => {
-    const bar = page.getByLabel('Place in the run');
+  await withDetails(site, desktop, async (page) => {
+    const bar = slider(page);
     await bar.press('End');
     const told = await of(page, 'text');
     await bar.press('Home');
-    await page.locator('.hw-head').nth(2).click();
+    await broker(page, 3).click();
     await entry(page, /^Crash/).click();
     await page.locator('.branches summary').getByText('crash b3').click();
     const away = await of(page, 'text');
@@ -157,8 +163,8 @@ test('acting in the past keeps the future, and one can go back to it', async () 
 });
 
 test('the console prints what kafka-topics prints, explains each field, and copies it', async () => {
-  await withPage(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
-    await control(page, 'Console').click();
+  await withDetails(site, { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
+    await openTool(page, 'Console');
     const output = await page.locator('.output').textContent();
     assert.match(
       output,
@@ -176,10 +182,9 @@ test('the console prints what kafka-topics prints, explains each field, and copi
 });
 
 test('the console shows other tools, and what was run by hand with the answer', async () => {
-  await withPage(site, desktop, async (page) => {
-    await engineThere(page);
-    await page.getByLabel('Place in the run').press('End');
-    await control(page, 'Console').click();
+  await withDetails(site, desktop, async (page) => {
+    await slider(page).press('End');
+    await openTool(page, 'Console');
     const choose = (label, option) => page.locator('.console').getByLabel(label, { exact: true }).selectOption(option);
     const output = page.locator('.output');
     const shows = (text) =>
@@ -195,9 +200,10 @@ test('the console shows other tools, and what was run by hand with the answer', 
     await choose('Option', '--time earliest');
     await shows('orders.placed:0:0\norders.placed:1:0\n');
     await choose('Tool', 'What was run so far');
-    await page.locator('.hw-partition-name').first().click();
+    await page.locator('.st-partition').first().click();
     await entry(page, /Elect a leader: unclean/).click();
-    await page.getByLabel('Place in the run').press('End');
+    await playToRest(page);
+    await slider(page).press('End');
     await output
       .getByText('kafka-leader-election.sh --election-type unclean --topic orders.placed --partition 0')
       .waitFor();
@@ -206,10 +212,10 @@ test('the console shows other tools, and what was run by hand with the answer', 
 });
 
 test('what is selected is inspected: broker, controller, replica, record, waiting request', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     const inspector = page.locator('.inspector');
     await page
-      .locator('.hw-replica')
+      .locator('.st-panel')
       .first()
       .click({ position: { x: 60, y: 15 } });
     await inspector.getByText('leader-epoch-checkpoint').waitFor();
@@ -226,12 +232,14 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
       .locator('.why h3')
       .getByText(/Why is broker 1 in the ISR/)
       .waitFor();
-    await page.locator('.hw-record').last().click();
+    await page.locator('.st-record').last().click();
     await inspector.getByText('partitionLeaderEpoch').waitFor();
+    await control(page, 'Board').click();
     await page.locator('.hw-controller').first().click();
     await page.keyboard.press('Escape');
+    await control(page, 'Stage').click();
     await inspector.getByText(/leads no partition by that/).waitFor();
-    await page.locator('.hw-head').first().click();
+    await broker(page, 1).click();
     await page.keyboard.press('Escape');
     await inspector.getByText('It does not lead orders.placed-1, which broker 2 leads.').waitFor();
   });
@@ -239,19 +247,10 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
 
 for (const colorScheme of ['light', 'dark']) {
   test(`axe has nothing serious to say of menu, form, inspector and console, ${colorScheme}`, async () => {
-    await withPage(site, { ...desktop, colorScheme }, async (page) => {
-      await page.addScriptTag({ path: axe });
-      await control(page, 'Console').click();
-      const check = async (where) => {
-        const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }));
-        const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-        const said = serious.map(
-          ({ id, help, nodes }) =>
-            `${where}: ${id}: ${help}\n${nodes.map(({ failureSummary }) => failureSummary).join('\n')}`,
-        );
-        assert.equal(said.join('\n'), '');
-      };
-      await page.locator('.hw-head').first().click();
+    await withDetails(site, { ...desktop, colorScheme }, async (page) => {
+      await openTool(page, 'Console');
+      const check = async (where) => assert.equal(await seriousViolations(page), '', where);
+      await broker(page, 1).click();
       await check('menu');
       await entry(page, /Slow its disk/).click();
       await check('form');

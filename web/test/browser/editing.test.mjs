@@ -1,11 +1,12 @@
 // Changing the run as a whole: settings and Kafka's rules, and all of it by touch and for axe.
 
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
+import { seriousViolations } from './accessibility.mjs';
+import { playUntil } from './clock.mjs';
+import { control, desktop, entry, openTool, phone, slider, withDetails } from './controls.mjs';
 import { of, openSite, withPage } from './site.mjs';
 
-const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 let site;
 
 before(async () => {
@@ -13,49 +14,47 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' };
-
 const dialog = (page) => page.locator('dialog.edit');
 const button = (page, name) => dialog(page).getByRole('button', { name, exact: true });
 const text = (page) => dialog(page).getByRole('textbox', { name: 'Story text' });
 const state = (page, words) => dialog(page).getByRole('status').getByText(words).waitFor();
 
 async function fromCluster(page, what) {
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
-  await page.locator('dialog.menu').getByRole('button', { name: what }).click();
+  await openTool(page, 'Cluster');
+  await entry(page, what).click();
   await dialog(page).waitFor();
 }
 
 test('a setting of a topic is changed at the moment one sees, and goes back to its default', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-partition-name').first().click();
-    await page
-      .locator('dialog.menu')
-      .getByRole('button', { name: /^Change a setting/ })
-      .click();
+  await withDetails(site, desktop, async (page) => {
+    await page.locator('.st-partition').first().click();
+    await entry(page, /^Change a setting/).click();
     const min = dialog(page).getByLabel('min.insync.replicas');
     assert.equal(await min.inputValue(), '1');
     await min.fill('2');
     await button(page, 'Change it now').click();
     await state(page, 'Done at this moment: config topic orders.placed min.insync.replicas=2');
     assert.match(await of(page, 'text'), /\nbegin\n[\s\S]*config topic orders\.placed min\.insync\.replicas=2\n/);
+    assert.equal(await min.inputValue(), '2');
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Play', exact: true }).click();
-    await page.locator('.hw-heading').getByText('min.insync.replicas 2').first().waitFor();
-    await page.locator('.hw-partition-name').first().click();
-    await page
-      .locator('dialog.menu')
-      .getByRole('button', { name: /^Change a setting/ })
-      .click();
+    await openTool(page, 'Settings');
+    await dialog(page).getByText('The change is on its way to the controller').waitFor();
+    assert.equal(await min.inputValue(), '2');
+    await page.keyboard.press('Escape');
+    await control(page, 'Play').click();
+    await control(page, 'Board').click();
+    await playUntil(page, page.locator('.hw-heading').getByText('min.insync.replicas 2'));
+    await control(page, 'Stage').click();
+    await page.locator('.st-partition').first().click();
+    await entry(page, /^Change a setting/).click();
     await button(page, 'Back to its default').click();
     assert.match(await of(page, 'text'), /config topic orders\.placed min\.insync\.replicas=\n/);
   });
 });
 
 test('a setting that is read at the start makes the run anew, at the same time; the one before is kept', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+  await withDetails(site, desktop, async (page) => {
+    await slider(page).press('Shift+ArrowRight');
     const clock = await page.locator('.clock').textContent();
     const told = await of(page, 'text');
     await fromCluster(page, /^Settings/);
@@ -82,7 +81,7 @@ test('a setting that is read at the start makes the run anew, at the same time; 
 });
 
 test('what the story expects of its run does not stand in the way of another setting', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     await fromCluster(page, /^Settings/);
     await dialog(page).getByLabel('linger.ms').fill('50');
     await button(page, 'Run again with it').click();
@@ -92,12 +91,9 @@ test('what the story expects of its run does not stand in the way of another set
 });
 
 test('a consumer reads on with another isolation, which only the model can', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-consumer').first().click();
-    await page
-      .locator('dialog.menu')
-      .getByRole('button', { name: /^Change a setting/ })
-      .click();
+  await withDetails(site, desktop, async (page) => {
+    await page.locator('.st-client[data-kind=consumer] [role=button]').first().click();
+    await entry(page, /^Change a setting/).click();
     await dialog(page).getByLabel('isolation.level').selectOption('read_committed');
     await button(page, 'Only from here on').click();
     await state(page, /config consumer reporting isolation\.level=read_committed/);
@@ -109,7 +105,7 @@ test('a consumer reads on with another isolation, which only the model can', asy
 });
 
 test('a rule of Kafka is switched off and on; a note stands over everything meanwhile', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     await fromCluster(page, /^Rules of Kafka/);
     await dialog(page).getByLabel('Search rules').fill('101');
     const rule = dialog(page).getByRole('switch', { name: 'Rule truncation-by-epoch' });
@@ -128,12 +124,9 @@ test('a rule of Kafka is switched off and on; a note stands over everything mean
 
 test('by touch: settings, rules and the text on a phone, each control large enough', async () => {
   await withPage(site, phone, async (page) => {
-    await page.locator('.more-button').tap();
-    await page.getByRole('button', { name: 'Cluster', exact: true }).tap();
-    await page
-      .locator('dialog.menu')
-      .getByRole('button', { name: /^Settings/ })
-      .tap();
+    await page.locator('.tools-button').tap();
+    await control(page, 'Cluster').tap();
+    await entry(page, /^Settings/).tap();
     await dialog(page).getByRole('button', { name: 'Producer', exact: true }).tap();
     await dialog(page).getByLabel('retries').fill('7');
     await button(page, 'Only from here on').tap();
@@ -155,14 +148,8 @@ test('by touch: settings, rules and the text on a phone, each control large enou
 
 for (const colorScheme of ['light', 'dark']) {
   test(`axe has nothing serious to say of settings, rules and text, ${colorScheme}`, async () => {
-    await withPage(site, { ...desktop, colorScheme }, async (page) => {
-      await page.addScriptTag({ path: axe });
-      const check = async (where) => {
-        const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }));
-        const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-        const said = serious.map(({ id, nodes }) => `${where}: ${id}: ${nodes.map(({ html }) => html).join('\n')}`);
-        assert.equal(said.join('\n'), '');
-      };
+    await withDetails(site, { ...desktop, colorScheme }, async (page) => {
+      const check = async (where) => assert.equal(await seriousViolations(page), '', where);
       await fromCluster(page, /^Settings/);
       await dialog(page).getByLabel('min.insync.replicas').fill('0');
       await button(page, 'Change it now').click();

@@ -4,6 +4,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { playUntil } from './clock.mjs';
+import { chooseStory, control, desktop, openDetails, playUntilLogged, slider } from './controls.mjs';
 import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
 
 const budget = JSON.parse(readFileSync('web/budget.json', 'utf8'));
@@ -17,7 +19,7 @@ after(() => site.close());
 
 test('the page shows the element without an error', async () => {
   const { page, problems } = await openPage(site);
-  await page.goto(site.address);
+  await page.goto(site.firstStory);
   await shown(page);
   assert.deepEqual(problems, []);
   await page.close();
@@ -70,7 +72,7 @@ test('the first picture stands and plays without any file that is declared to co
     (url) => Object.keys(budget.on_demand).some((file) => url.pathname.endsWith(`/${file}`)),
     (route) => route.abort(),
   );
-  await page.goto(site.address);
+  await page.goto(site.firstStory);
   await shown(page);
   const begin = await of(page, 'position');
   await page.getByRole('button', { name: 'Next step' }).first().click();
@@ -82,7 +84,8 @@ test('a strict content security policy lets it run', async () => {
   const policy = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; connect-src 'self'; img-src data:";
   const { page, problems } = await openEmbed(site, element, { policy });
   await shown(page);
-  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await openDetails(page);
+  await control(page, 'Step').click();
   await page.locator('.term').first().click();
   assert.ok(await page.locator('#definition').isVisible());
   assert.deepEqual(problems, []);
@@ -95,7 +98,7 @@ test('the attributes choose story, place, controls and theme', async () => {
     '<highwater-playground story="replication_factor_one" at="1ms" controls="minimal" theme="dark"></highwater-playground>',
     { colorScheme: 'light' },
   );
-  await shown(page);
+  await openDetails(page);
   const playground = page.locator('highwater-playground');
   assert.equal(
     await playground
@@ -104,7 +107,7 @@ test('the attributes choose story, place, controls and theme', async () => {
       .then((text) => text.slice(0, 7)),
     '0.001 s',
   );
-  assert.equal(await playground.locator('header').count(), 0);
+  assert.equal(await playground.locator('.header').count(), 0);
   const paper = await playground.evaluate((element) => getComputedStyle(element).backgroundColor);
   await playground.evaluate((element) => element.setAttribute('theme', 'light'));
   assert.notEqual(await playground.evaluate((element) => getComputedStyle(element).backgroundColor), paper);
@@ -178,7 +181,7 @@ test('in a plain frame the address of the page chooses the story, and the page f
   const { page, problems } = await openEmbed(site, frame, { viewport: { width: 800, height: 600 } });
   const inside = page.frameLocator('iframe');
   await inside.locator('highwater-playground .time-bar').waitFor();
-  assert.equal(await inside.locator('highwater-playground header').count(), 0);
+  assert.equal(await inside.locator('highwater-playground .header').count(), 0);
   const box = await inside.locator('highwater-playground').evaluate((element) => {
     const { width, height } = element.getBoundingClientRect();
     const { scrollWidth, scrollHeight } = document.documentElement;
@@ -199,13 +202,13 @@ test('in a plain frame the address of the page chooses the story, and the page f
 test('on paper there are the words, the board and what happened, in ink on white, and no controls', async () => {
   const { page } = await openEmbed(site, element, { colorScheme: 'dark' });
   await page.evaluate(() => document.documentElement.style.setProperty('color-scheme', 'dark'));
-  await shown(page);
+  await openDetails(page);
   await page.emulateMedia({ media: 'print' });
   const visible = (selector) => page.locator(`highwater-playground ${selector}`).first().isVisible();
-  for (const selector of ['.caption', '.board', '.hw-record', '.happened h3', '.why']) {
+  for (const selector of ['.caption', '.board', '.st-record', '.happened h3', '.why']) {
     assert.ok(await visible(selector), `${selector} is printed`);
   }
-  for (const selector of ['.header', '.time-bar', '.produce', '.primary', '.hw-produce']) {
+  for (const selector of ['.header', '.time-bar', '.produce', '.primary', '.st-send']) {
     assert.ok(!(await visible(selector)), `${selector} is not printed`);
   }
   const paper = await page
@@ -263,7 +266,7 @@ test('an unknown story names those that there are', async () => {
 });
 
 test('a story plays before the engine is there, which takes over where it stands', async () => {
-  const { page, problems } = await openPage(site);
+  const { page, problems } = await openPage(site, { driven: true });
   let arrive;
   const arrives = new Promise((resolve) => {
     arrive = resolve;
@@ -272,26 +275,22 @@ test('a story plays before the engine is there, which takes over where it stands
     await arrives;
     await route.continue();
   });
-  await page.goto(site.address);
-  await shown(page);
+  await page.goto(site.firstStory);
+  await openDetails(page);
   const begin = await of(page, 'position');
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.waitForFunction((begin) => document.querySelector('highwater-playground').position > begin, begin);
-  await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page.getByRole('button', { name: 'Play backwards', exact: true }).click();
-  await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-  await page.waitForFunction((begin) => document.querySelector('highwater-playground').position === begin, begin);
-  await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+  await control(page, 'Play').click();
+  await playUntil(page, async () => (await of(page, 'position')) > begin);
+  await control(page, 'Pause').click();
+  await control(page, 'Play backwards').click();
+  await control(page, 'Play').waitFor();
+  await playUntil(page, async () => (await of(page, 'position')) === begin);
+  await slider(page).press('Shift+ArrowRight');
   const place = await of(page, 'position');
-  await page.getByRole('button', { name: 'Send' }).click();
+  await control(page, 'Send').click();
   await page.getByText('Loading the engine').waitFor();
   assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], [place, undefined]);
   arrive();
-  await page
-    .locator('.log')
-    .getByText(/produced|appended/)
-    .first()
-    .waitFor({ timeout: 60_000 });
+  await playUntilLogged(page, /produced|appended/);
   assert.match(await of(page, 'text'), /key=ord-1045/);
   assert.match(await of(page, 'digest'), /^[0-9a-f]{16}$/);
   assert.deepEqual(problems, []);
@@ -308,9 +307,9 @@ test('when the engine takes over, the picture stays as it is', async () => {
     await arrives;
     await route.continue();
   });
-  await page.goto(site.address);
-  await shown(page);
-  await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+  await page.goto(site.firstStory);
+  await openDetails(page);
+  await slider(page).press('Shift+ArrowRight');
   const board = () => page.locator('.board').evaluate((board) => board.shadowRoot?.innerHTML ?? board.innerHTML);
   const side = () => page.locator('.side-scroll').textContent();
   const before = [await board(), await side(), await of(page, 'position')];
@@ -330,8 +329,8 @@ test('an element with the least controls needs no engine to play its story', asy
   const begin = await of(page, 'position');
   await page.getByRole('button', { name: 'Next step' }).first().click();
   await page.waitForFunction((begin) => document.querySelector('highwater-playground').position > begin, begin);
-  await page.getByLabel('Place in the run').press('End');
-  await page.getByLabel('Place in the run').press('Home');
+  await slider(page).press('End');
+  await slider(page).press('Home');
   assert.equal(await of(page, 'position'), begin);
   assert.deepEqual(
     asked.filter((file) => file.endsWith('.wasm')),
@@ -348,12 +347,12 @@ for (const [what, files] of [
   test(`without ${what} the story plays; what needs it says so, and can be tried again`, async () => {
     const { page } = await openPage(site);
     await page.route(files, (route) => route.abort());
-    await page.goto(site.address);
-    await shown(page);
-    await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+    await page.goto(site.firstStory);
+    await openDetails(page);
+    await slider(page).press('Shift+ArrowRight');
     const place = await of(page, 'position');
     assert.equal(await page.getByRole('alert').count(), 0);
-    await page.getByRole('button', { name: 'Send' }).click();
+    await control(page, 'Send').click();
     await page.getByRole('alert').getByText('The engine could not be loaded.').waitFor();
     assert.equal(await of(page, 'position'), place);
     await page.unroute(files);
@@ -390,15 +389,14 @@ test('a story of the page itself needs the engine: when that does not load it is
 test('a browser without WebAssembly plays the stories, and is told what it cannot do', async () => {
   const { page } = await openPage(site);
   await page.addInitScript(() => delete globalThis.WebAssembly);
-  await page.goto(site.address);
-  await shown(page);
-  await page.getByLabel('Place in the run').press('Shift+ArrowRight');
-  await page.getByRole('button', { name: 'Send' }).click();
+  await page.goto(site.firstStory);
+  await openDetails(page);
+  await slider(page).press('Shift+ArrowRight');
+  await control(page, 'Send').click();
   assert.match(await page.getByRole('alert').textContent(), /does not run WebAssembly/);
-  await page.getByRole('button', { name: 'Close' }).click();
-  const picker = page.getByRole('combobox', { name: 'Story' });
-  await picker.selectOption('Unclean election loses committed records');
-  await page.getByLabel('Place in the run').press('End');
+  await control(page, 'Close').click();
+  await chooseStory(page, 'unclean_election_loses_committed_records');
+  await slider(page).press('End');
   assert.match(await of(page, 'text'), /elect unclean/);
   await page.close();
 });
@@ -417,7 +415,7 @@ test('an element that is taken out and put in again shows its story again', asyn
 });
 
 test('when the engine stops on a mistake of ours, every element of the page is built again in a fresh one', async () => {
-  const { page, problems } = await openPage(site);
+  const { page, problems } = await openPage(site, desktop);
   // The first instance traps as a panic does when it is asked to play on; the next one is sound.
   await page.addInitScript(() => {
     const instantiate = WebAssembly.instantiateStreaming;
@@ -442,16 +440,14 @@ test('when the engine stops on a mistake of ours, every element of the page is b
   await engineThere(page, 1);
   await second.evaluate((element) => element.seek(element.position + 5));
   const before = await second.evaluate(({ position, digest }) => [position, digest]);
+  await openDetails(first);
   await first.locator('[name=key]').fill('ord-7');
-  await first.getByRole('button', { name: 'Send' }).click();
-  await first.getByText('The engine stopped on a mistake of ours').waitFor({ timeout: 30_000 });
+  await control(first, 'Send').click();
+  await playUntil(page, first.getByText('The engine stopped on a mistake of ours'));
   assert.match(await first.evaluate((element) => element.text), /key=ord-7/);
   assert.deepEqual(await second.evaluate(({ position, digest }) => [position, digest]), before);
-  await first.getByRole('button', { name: 'Play', exact: true }).click();
-  await first
-    .locator('.log')
-    .getByText(/because every in-sync replica has it/)
-    .waitFor({ timeout: 30_000 });
+  await control(first, 'Play').click();
+  await playUntil(page, first.locator('.log').getByText(/because every in-sync replica has it/));
   assert.deepEqual(problems, []);
   await page.close();
 });

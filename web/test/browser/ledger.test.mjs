@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { engineThere, openSite, withPage } from './site.mjs';
+import { chooseStory, desktop, openTool, slider, withDetails } from './controls.mjs';
+import { engineThere, openSite } from './site.mjs';
 
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 let site;
@@ -15,12 +16,11 @@ after(() => site.close());
 
 const ledger = (page) => page.getByRole('region', { name: 'Durability ledger' });
 const row = (page, record) => ledger(page).getByRole('row').filter({ hasText: record }).first();
-const place = (page) => page.getByLabel('Place in the run');
 
-async function openStory(page, title) {
+async function openStory(page, name) {
   await engineThere(page);
-  await page.getByRole('combobox', { name: 'Story' }).selectOption({ label: title });
-  await page.getByRole('button', { name: 'Ledger' }).click();
+  await chooseStory(page, name);
+  await openTool(page, 'Ledger');
   await ledger(page).waitFor();
 }
 
@@ -35,11 +35,10 @@ async function faults(page) {
 }
 
 test('a lost record is found with its cause and the setting that would have kept it', async () => {
-  const options = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-  await withPage(site, options, async (page) => {
-    await openStory(page, 'acks=1 record is lost when its leader dies');
+  await withDetails(site, desktop, async (page) => {
+    await openStory(page, 'acks_1_record_is_lost_when_its_leader_dies');
     await ledger(page).getByText('1 record: 1 committed').waitFor();
-    await place(page).press('End');
+    await slider(page).press('End');
     await ledger(page).getByText('3 records: 2 committed, 1 lost').waitFor();
     assert.match(
       await row(page, 'm1').textContent(),
@@ -63,10 +62,10 @@ test('a lost record is found with its cause and the setting that would have kept
       .getByText(/Committed at .* Read by reporting\./)
       .waitFor();
 
-    await place(page).press('Home');
+    await slider(page).press('Home');
     await ledger(page).getByText('1 record: 1 committed').waitFor();
     assert.equal(await row(page, 'm1').count(), 0, 'it follows the time backwards');
-    await place(page).press('End');
+    await slider(page).press('End');
     await row(page, 'm1').waitFor();
 
     await ledger(page).getByRole('button', { name: 'Costs' }).click();
@@ -86,21 +85,21 @@ test('on a phone the ledger takes the place of the tabs, with time in reach', as
     reducedMotion: 'reduce',
     colorScheme: 'dark',
   };
-  await withPage(site, options, async (page) => {
-    await openStory(page, 'Unclean election loses committed records');
+  await withDetails(site, options, async (page) => {
+    await openStory(page, 'unclean_election_loses_committed_records');
     await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.id === 'ledger-title');
-    await place(page).press('End');
+    await slider(page).press('End');
     await ledger(page).getByRole('button', { name: 'b2' }).tap();
     await ledger(page)
       .getByText(/somebody asked for an unclean election/)
       .waitFor();
     await ledger(page).locator('code', { hasText: 'min.insync.replicas=2' }).waitFor();
-    assert.ok(await place(page).isVisible());
+    assert.ok(await slider(page).isVisible());
     const wide = await ledger(page).evaluate((panel) => panel.scrollWidth - panel.clientWidth);
     assert.equal(wide, 0, 'nothing scrolls sideways');
     assert.deepEqual(await faults(page), []);
     await ledger(page).getByRole('button', { name: 'Close the ledger' }).tap();
     await page.getByRole('tab', { name: 'What happened' }).waitFor();
-    await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.textContent === 'Ledger');
+    await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.textContent === 'Tools');
   });
 });

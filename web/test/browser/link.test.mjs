@@ -4,11 +4,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { loadShare } from '../engine/share.mjs';
-import { crashBroker, engineThere, of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
+import { playFor } from './clock.mjs';
+import { broker, control, crashBroker, desktop, headline, openDetails, slider, withDetails } from './controls.mjs';
+import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
 
 const golden = JSON.parse(readFileSync('web/test/fixtures/golden_links.json', 'utf8'));
 const byAbout = (words) => golden.find(({ about }) => about.includes(words));
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 let site;
 let share;
 
@@ -40,11 +41,12 @@ const go = (page, fragment) => page.evaluate((fragment) => location.assign(fragm
 /** A link that the page itself makes, at a caption of its first story, and the position it means. */
 async function fresh() {
   const { page } = await openPage(site, desktop);
-  await page.goto(site.address);
+  await page.goto(site.firstStory);
   await engineThere(page);
   await page.locator('highwater-playground').evaluate((element) => element.setAttribute('at', 'appended'));
+  await headline(page, /^The leader has the records/).waitFor();
   const position = await of(page, 'position');
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await control(page, 'Share').click();
   const text = page.locator('.share textarea');
   await text.waitFor();
   let link = '';
@@ -64,6 +66,7 @@ test('a link opens at its moment, with what was done and what was selected', asy
     await shown(page);
     assert.equal(await of(page, 'position'), acted.position);
     assert.match(await of(page, 'text'), /cut b3-b1\n[\s\S]*heal b3-b1\nproduce orders\.placed key=k9/);
+    await openDetails(page);
     await page.getByRole('button', { name: /You did: cut b3-b1/ }).waitFor();
     assert.equal(await trouble(page).count(), 0);
   });
@@ -99,7 +102,7 @@ test('a link to a moment of a shipped story is shown from its reel: without cont
   );
   await shown(page);
   assert.equal(await of(page, 'position'), position);
-  await page.getByRole('button', { name: 'Step', exact: true }).waitFor();
+  await control(page, 'Next step').waitFor();
   await page.waitForTimeout(300);
   assert.deepEqual(
     asked.filter((file) => /wasm|engine/.test(file)),
@@ -132,6 +135,17 @@ test('a link from another version says so, and whether it came out the same', as
   });
 });
 
+test('a link opens with what mail and chat programs do to it', async () => {
+  const { link, position } = byAbout('a person crashed a broker');
+  const broken = `${link.slice(0, 60)} ${link.slice(60)}`;
+  for (const pasted of [`${link}).`, `${broken}&utm_source=chat`, link.replace('#v', '#V')]) {
+    await at(pasted, async (page) => {
+      await engineThere(page);
+      assert.deepEqual([await of(page, 'position'), await trouble(page).count()], [position, 0], pasted);
+    });
+  }
+});
+
 test('a bad link says what is wrong and leads to the first story', async () => {
   const { link } = byAbout('at a caption');
   for (const [fragment, words] of [
@@ -148,7 +162,7 @@ test('a bad link says what is wrong and leads to the first story', async () => {
     await at(fragment, async (page) => {
       await trouble(page).getByText(words).first().waitFor();
       await page.getByRole('button', { name: 'Play the first story' }).click();
-      await page.locator('.hw-board').waitFor();
+      await broker(page, 1).waitFor();
       assert.equal(await trouble(page).count(), 0);
     });
   }
@@ -161,11 +175,12 @@ test('a run that takes long is played when one has agreed to it', async () => {
     await trouble(page).getByText('This link takes long to play.').waitFor();
     await page.getByRole('button', { name: 'Play it anyway' }).click();
     await page.locator('.hw-board').waitFor();
+    assert.equal(new URL(page.url()).hash, link);
   });
 });
 
 test('another link while working keeps what was done, and the way back', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     await crashBroker(page, 3);
     const done = await of(page, 'text');
     const { link, position } = byAbout('a story of somebody, acted in');
@@ -185,15 +200,14 @@ test('another link while working keeps what was done, and the way back', async (
 });
 
 test('the address is a link to what is on screen once that rests, and loads again as it was', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     const entries = await page.evaluate(() => history.length);
     await crashBroker(page, 2);
-    await page
-      .getByRole('button', { name: 'Pause' })
-      .click({ timeout: 2000 })
-      .catch(() => {});
-    await page.waitForFunction(() => /^#v1\./.test(location.hash), null, { timeout: 60_000 });
-    await page.waitForTimeout(900);
+    await playFor(page, 1000);
+    await page.waitForURL(/#v1\./);
+    const whilePlaying = page.url();
+    await slider(page).press('End');
+    await page.waitForURL(({ href }) => href !== whilePlaying);
     const before = [await of(page, 'position'), await of(page, 'digest')];
     assert.equal(await page.evaluate(() => history.length), entries, 'no entry of its own');
     await page.reload();
@@ -206,7 +220,7 @@ test('the address is a link to what is on screen once that rests, and loads agai
 test('other fragments, and other elements, are left alone', async () => {
   await at('#some-heading', async (page) => {
     await shown(page);
-    await page.getByLabel('Place in the run').press('End');
+    await slider(page).press('End');
     await page.waitForTimeout(50);
     assert.equal(await trouble(page).count(), 0);
   });

@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { engineThere, of, openSite, withPage } from './site.mjs';
+import { playFor, playUntil } from './clock.mjs';
+import { control, desktop, phone, playToRest, playUntilLogged, slider, withDetails } from './controls.mjs';
+import { of, openSite } from './site.mjs';
 
 let site;
 
@@ -11,37 +13,31 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 } };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
-
-const control = (page, name) => page.getByRole('button', { name, exact: true });
-/** Until playing has stopped by itself. */
-const stopped = (page) => control(page, 'Play').waitFor({ timeout: 120_000 });
+const moving = { ...desktop, reducedMotion: 'no-preference' };
 
 test('the first story plays to its end and back to its beginning, to the same state', async () => {
-  await withPage(site, desktop, async (page) => {
-    await engineThere(page);
+  await withDetails(site, moving, async (page) => {
     const [position, digest] = [await of(page, 'position'), await of(page, 'digest')];
     await page.getByLabel('Pace').selectOption('event 4');
     await control(page, 'Play').click();
     await control(page, 'Pause').waitFor();
-    await stopped(page);
+    await playToRest(page);
     const end = [await of(page, 'position'), await of(page, 'digest')];
     assert.ok(end[0] > position);
     assert.notEqual(end[1], digest);
     await page.getByLabel('Pace').selectOption('steady 1');
     await control(page, 'Play backwards').click();
     await control(page, 'Play backwards').waitFor({ state: 'detached' });
-    await control(page, 'Play backwards').waitFor({ timeout: 120_000 });
+    await playToRest(page);
     assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], [position, digest]);
     await page.getByLabel('Pace').selectOption('event 1');
-    await page.getByLabel('Place in the run').press('End');
+    await slider(page).press('End');
     assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], end);
   });
 });
 
 test('"Next step" leads through the first story, caption by caption, to the acknowledgement', async () => {
-  await withPage(site, { ...desktop, reducedMotion: 'reduce' }, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     await page.getByLabel('Pace').selectOption('event 4');
     const next = control(page, 'Next step').first();
     const headline = page.locator('#headline');
@@ -49,7 +45,7 @@ test('"Next step" leads through the first story, caption by caption, to the ackn
     let told = '';
     for (let i = 0; i < 40 && (await next.isVisible()); i++) {
       await next.click();
-      await stopped(page);
+      await playToRest(page);
       seen.push(await headline.textContent());
       told += await page.locator('.happened').textContent();
     }
@@ -64,18 +60,15 @@ for (const [acks, told] of [
   ['all', /because every in-sync replica has it \(acks=all\)/],
 ]) {
   test(`a record produced with acks=${acks} is appended, and its producer is told what acks=${acks} promises`, async () => {
-    await withPage(site, desktop, async (page) => {
+    await withDetails(site, desktop, async (page) => {
       await page.locator('[name=key]').fill('ord-7');
       await page.locator('[name=value]').fill('a "quoted" value');
       await page.getByText('Partition, headers, several at a rate').click();
       await page.locator('select[name=partition]').selectOption('0');
       await page.getByRole('radio', { name: acks, exact: true }).check({ force: true });
       await page.locator('[name=value]').press('Enter');
-      await page.locator('.log').getByText(told).waitFor({ timeout: 60_000 });
-      await page
-        .locator('.log')
-        .getByText(/appended offset 42\./)
-        .waitFor({ state: 'attached' });
+      await playUntilLogged(page, told);
+      await playUntil(page, async () => /appended offset 42\./.test(await page.locator('.happened').textContent()));
       assert.equal(await page.locator('[name=key]').inputValue(), 'ord-8');
       assert.match(await of(page, 'text'), /produce orders\.placed key=ord-7 value="a \\"quoted\\" value" partition=0/);
     });
@@ -83,7 +76,7 @@ for (const [acks, told] of [
 }
 
 test('everything is reached and done by keyboard alone', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, moving, async (page) => {
     const focused = () =>
       page.evaluate(() => {
         const inner = document.activeElement?.shadowRoot?.activeElement;
@@ -91,8 +84,9 @@ test('everything is reached and done by keyboard alone', async () => {
           ? ''
           : `${inner.localName}.${inner.className} ${inner.getAttribute('aria-label') ?? inner.getAttribute('name') ?? ''}`;
       });
+    await control(page, 'Free play').focus();
     const reached = [];
-    for (let i = 0; i < 60; i++) {
+    for (let i = 0; i < 90; i++) {
       await page.keyboard.press('Tab');
       const now = await focused();
       if (now === '') break;
@@ -100,7 +94,7 @@ test('everything is reached and done by keyboard alone', async () => {
     }
     for (const wanted of [
       /^select/,
-      /help-button/,
+      /tools-button/,
       /primary/,
       /term/,
       /input.* key/,
@@ -115,11 +109,11 @@ test('everything is reached and done by keyboard alone', async () => {
         `${wanted} in\n${reached.join('\n')}`,
       );
     }
-    const bar = page.getByLabel('Place in the run');
+    const bar = slider(page);
     await bar.focus();
     const begin = await of(page, 'position');
     await page.keyboard.press('ArrowRight');
-    await page.waitForTimeout(700);
+    await playFor(page, 700);
     assert.equal(await of(page, 'position'), begin + 1);
     await page.keyboard.press('ArrowLeft');
     assert.equal(await of(page, 'position'), begin);
@@ -148,7 +142,7 @@ test('everything is reached and done by keyboard alone', async () => {
 });
 
 test('with reduced motion nothing is drawn between two moments', async () => {
-  await withPage(site, { ...desktop, reducedMotion: 'reduce' }, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     await page.evaluate(() => {
       const clock = document.querySelector('highwater-playground').shadowRoot.querySelector('.clock');
       globalThis.times = [];
@@ -159,7 +153,7 @@ test('with reduced motion nothing is drawn between two moments', async () => {
       });
     });
     await control(page, 'Next step').first().click();
-    await stopped(page);
+    await playToRest(page);
     const times = new Set(await page.evaluate(() => globalThis.times));
     assert.ok(times.size > 0 && times.size < 12, [...times].join(' '));
   });
@@ -167,7 +161,7 @@ test('with reduced motion nothing is drawn between two moments', async () => {
 
 for (const width of [320, 390, 768, 1280]) {
   test(`nothing scrolls sideways at ${width} px, nor with text of twice the size`, async () => {
-    await withPage(site, { viewport: { width, height: 844 } }, async (page) => {
+    await withDetails(site, { viewport: { width, height: 844 } }, async (page) => {
       const wider = () => page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
       assert.ok((await wider()) <= 0);
       await page.evaluate(() => document.documentElement.style.setProperty('font-size', '200%'));
@@ -178,16 +172,13 @@ for (const width of [320, 390, 768, 1280]) {
 }
 
 test('on a phone the tabs show one panel at a time, and produce sends', async () => {
-  await withPage(site, phone, async (page) => {
+  await withDetails(site, phone, async (page) => {
     assert.ok(!(await page.locator('[name=key]').isVisible()));
     await page.getByRole('tab', { name: 'Why' }).tap();
     assert.ok(await page.locator('.chain').isVisible());
     await page.getByRole('tab', { name: 'Produce' }).tap();
     assert.ok(await page.locator('[name=key]').isVisible());
-    await page.getByRole('button', { name: 'Send' }).tap();
-    await page
-      .locator('.log')
-      .getByText(/because every in-sync replica has it/)
-      .waitFor({ timeout: 60_000 });
+    await control(page, 'Send').tap();
+    await playUntilLogged(page, /because every in-sync replica has it/);
   });
 });

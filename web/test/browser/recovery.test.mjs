@@ -3,6 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { playUntil } from './clock.mjs';
+import { broker, control, crashBroker, desktop, openDetails, openTool, slider } from './controls.mjs';
 import { engineThere, of, openPage, openSite, shown } from './site.mjs';
 
 let site;
@@ -29,9 +31,9 @@ async function trapWhenArmed(page, what = 'session_runOn') {
 
 /** What a link leads to in a page whose engine is sound: the text of the run, and the time at which it is shown. */
 async function opened(link) {
-  const { page, problems } = await openPage(site, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
+  const { page, problems } = await openPage(site, desktop);
   await page.goto(link);
-  await shown(page);
+  await openDetails(page);
   await engineThere(page);
   const text = await of(page, 'text');
   const seconds = Number.parseFloat(await page.locator('.clock').first().textContent());
@@ -41,7 +43,7 @@ async function opened(link) {
 }
 
 test('a panic of the engine: three elements are built again, each with its acts and at its place', async () => {
-  const { page, problems } = await openPage(site, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
+  const { page, problems } = await openPage(site, desktop);
   await trapWhenArmed(page);
   await page.route('**/three.html', (route) =>
     route.fulfill({
@@ -53,19 +55,12 @@ test('a panic of the engine: three elements are built again, each with its acts 
   const all = [0, 1, 2].map((nth) => page.locator('highwater-playground').nth(nth));
   for (const [nth, element] of all.entries()) {
     await element.scrollIntoViewIfNeeded();
-    await shown(page, nth);
+    await openDetails(element);
     await engineThere(page, nth);
   }
   const [broken, acted, sought] = all;
-  const crash = async (element, broker) => {
-    await element.getByRole('columnheader', { name: broker }).press('Enter');
-    await element
-      .getByRole('dialog')
-      .getByRole('button', { name: /^Crash/ })
-      .click();
-    await element.getByRole('dialog').waitFor({ state: 'hidden' });
-  };
-  await crash(acted, 'broker 3');
+  await crashBroker(acted, 3);
+  await control(acted, 'Pause').click();
   await sought.evaluate((element) => element.seek(element.position + 5));
   const state = (element) => element.evaluate(({ position, digest }) => [position, digest]);
   const before = [await state(acted), await state(sought)];
@@ -74,8 +69,8 @@ test('a panic of the engine: three elements are built again, each with its acts 
     globalThis.armed = true;
   });
   await broken.locator('[name=key]').fill('ord-7');
-  await broken.getByRole('button', { name: 'Send' }).click();
-  await broken.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/).waitFor();
+  await control(broken, 'Send').click();
+  await playUntil(page, broken.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/));
   await broken.getByText(/^Your run was rebuilt up to step [\d,]+, with what you did before\.$/).waitFor();
   assert.match(await broken.evaluate((element) => element.text), /key=ord-7/);
   // It stopped when it was to play on after that.
@@ -88,33 +83,30 @@ test('a panic of the engine: three elements are built again, each with its acts 
   assert.match(await acted.evaluate((element) => element.text), /\ncrash b3\n/);
 
   // All three go on in the fresh engine.
-  await crash(sought, 'broker 2');
+  await crashBroker(sought, 2);
   assert.match(await sought.evaluate((element) => element.text), /\ncrash b2\n/);
   await broken.getByRole('button', { name: 'Close' }).first().click();
-  await broken.getByRole('button', { name: 'Play', exact: true }).click();
-  await broken
-    .locator('.log')
-    .getByText(/because every in-sync replica has it/)
-    .waitFor();
+  await control(broken, 'Play').click();
+  await playUntil(page, broken.locator('.log').getByText(/because every in-sync replica has it/));
   assert.deepEqual(problems, []);
   await page.close();
 });
 
 test('a panic at a line: the run is as it was before it, and a link to copy has the line in it', async () => {
-  const { page, problems } = await openPage(site, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
+  const { page, problems } = await openPage(site, desktop);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await trapWhenArmed(page, 'session_act');
-  await page.goto(site.address);
-  await shown(page);
+  await page.goto(site.firstStory);
+  await openDetails(page);
   await engineThere(page);
-  await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+  await slider(page).press('Shift+ArrowRight');
   const before = await of(page, 'text');
   const seconds = Number.parseFloat(await page.locator('.clock').first().textContent());
   await page.evaluate(() => {
     globalThis.armed = true;
   });
   await page.locator('[name=key]').fill('ord-8');
-  await page.getByRole('button', { name: 'Send' }).click();
+  await control(page, 'Send').click();
   await page.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/).waitFor();
   assert.equal(await of(page, 'text'), before);
   await page.getByRole('button', { name: 'Copy link' }).click();
@@ -127,14 +119,14 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
 });
 
 test('a panel that does not load is told in its place, and comes when it can; the run is as it was', async () => {
-  const { page } = await openPage(site, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
+  const { page } = await openPage(site, desktop);
   await page.route('**/*.panels.js', (route) => route.abort());
-  await page.goto(site.address);
+  await page.goto(site.firstStory);
   await shown(page);
-  await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+  await slider(page).press('Shift+ArrowRight');
   const position = await of(page, 'position');
-  await page.getByRole('columnheader', { name: 'broker 1' }).focus();
-  await page.keyboard.press('ArrowDown');
+  await broker(page, 1).focus();
+  await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
   await page.getByText('This part of the page could not be loaded.').waitFor();
   assert.ok(await page.getByRole('heading', { level: 2 }).first().isVisible());
@@ -148,18 +140,20 @@ test('a panel that does not load is told in its place, and comes when it can; th
 for (const [file, button, dialog] of [
   ['dialog', 'Share', /Share/],
   ['edit', 'Story text', /./],
+  ['story_finder', 'Stories', /want to know/],
 ]) {
   test(`what ${button} needs does not load: it is told, and asking again brings it`, async () => {
     const { page } = await openPage(site, { viewport: { width: 1280, height: 800 } });
     await page.route(`**/*.${file}.js`, (route) => route.abort());
-    await page.goto(site.address);
+    await page.goto(site.firstStory);
     await shown(page);
     await engineThere(page);
     const text = await of(page, 'text');
-    await page.getByRole('button', { name: button, exact: true }).click();
+    const open = () => (file === 'edit' ? openTool(page, button) : control(page, button).click());
+    await open();
     await page.getByText('A part of this page could not be loaded.').waitFor();
     await page.unroute(`**/*.${file}.js`);
-    await page.getByRole('button', { name: button, exact: true }).click();
+    await open();
     await page.getByRole('dialog', { name: dialog }).first().waitFor();
     assert.equal(await of(page, 'text'), text);
     await page.close();

@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { engineThere, of, openSite, withPage } from './site.mjs';
+import { broker, control, desktop, entry, menu, phone, withDetails } from './controls.mjs';
+import { of, openSite, withPage } from './site.mjs';
 
 let site;
 
@@ -11,18 +12,11 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' };
-
-const menu = (page) => page.locator('dialog.menu');
-const entry = (page, name) => menu(page).getByRole('button', { name });
-const control = (page, name) => page.getByRole('button', { name, exact: true });
-
 test('several brokers are chosen one by one, and one line acts on all of them', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-head').first().click();
+  await withDetails(site, desktop, async (page) => {
+    await broker(page, 1).click();
     await entry(page, /^Select others as well/).click();
-    await page.locator('.hw-head').nth(2).click();
+    await broker(page, 3).click();
     await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
     await control(page, 'Act on all of them').click();
     await menu(page).getByRole('heading', { name: 'Broker 1 and broker 3' }).waitFor();
@@ -39,15 +33,15 @@ test('several brokers are chosen one by one, and one line acts on all of them', 
 });
 
 test('with shift a click, or Enter, chooses one more', async () => {
-  await withPage(site, desktop, async (page) => {
-    const head = (n) => page.locator('.hw-head').nth(n);
+  await withDetails(site, desktop, async (page) => {
+    const head = (n) => broker(page, n + 1);
     await head(0).click({ modifiers: ['Shift'] });
     await head(2).click({ modifiers: ['Shift'] });
     await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
     await head(1).focus();
     await page.keyboard.press('Shift+Enter');
     await page.locator('.selection').getByText('Broker 1, broker 3 and broker 2').waitFor();
-    for (const n of [0, 1, 2]) assert.equal(await head(n).getAttribute('aria-selected'), 'true');
+    for (const n of [0, 1, 2]) assert.equal(await head(n).locator('..').getAttribute('aria-selected'), 'true');
     await page.keyboard.press('Shift+Enter');
     await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
     await head(2).click();
@@ -57,12 +51,12 @@ test('with shift a click, or Enter, chooses one more', async () => {
 });
 
 test('by keyboard alone two brokers are chosen and stopped', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-head').first().focus();
+  await withDetails(site, desktop, async (page) => {
+    await broker(page, 1).focus();
     await page.keyboard.press('Enter');
     await entry(page, /^Select others as well/).press('Enter');
-    await page.locator('.hw-head').first().focus();
-    await page.keyboard.press('ArrowRight');
+    await broker(page, 1).focus();
+    await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
     await control(page, 'Act on all of them').press('Enter');
     await entry(page, /^Stop/).press('Enter');
@@ -73,9 +67,9 @@ test('by keyboard alone two brokers are chosen and stopped', async () => {
 
 test('by touch two brokers are chosen and slowed', async () => {
   await withPage(site, phone, async (page) => {
-    await page.locator('.hw-broker-name').first().tap();
+    await broker(page, 1).tap();
     await entry(page, /^Select others as well/).tap();
-    const second = page.locator('.hw-broker-name').nth(1);
+    const second = broker(page, 2);
     await second.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await second.tap();
     const act = control(page, 'Act on all of them');
@@ -90,8 +84,7 @@ test('by touch two brokers are chosen and slowed', async () => {
 });
 
 test('the form says where the key leads, and sends many with headers at a rate', async () => {
-  await withPage(site, desktop, async (page) => {
-    await engineThere(page);
+  await withDetails(site, desktop, async (page) => {
     await page.getByText('Partition, headers, several at a rate').click();
     // Kafka's own vectors: murmur2 of 21 is -973932308, of abc 479470107; the sign goes, the rest is taken modulo 2.
     for (const [key, partition] of [
@@ -125,16 +118,15 @@ test('the form says where the key leads, and sends many with headers at a rate',
 });
 
 test('undo goes to just before the last act and gives the story back; redo does it again', async () => {
-  await withPage(site, desktop, async (page) => {
-    await engineThere(page);
+  await withDetails(site, desktop, async (page) => {
     const told = await of(page, 'text');
-    await page.locator('.hw-head').nth(1).click();
+    await broker(page, 2).click();
     await entry(page, /^Crash/).click();
     await control(page, 'Pause').click();
     const crashed = await of(page, 'text');
-    await page.locator('.hw-head').first().focus();
+    await broker(page, 1).focus();
     await page.keyboard.press('Control+z');
-    await page.locator('.hw-head').nth(1).getByText('down').waitFor({ state: 'detached' });
+    await broker(page, 2).getByText('down').waitFor({ state: 'detached' });
     assert.equal(await of(page, 'text'), told);
     await page.keyboard.press('Control+Shift+Z');
     assert.ok(crashed.startsWith((await of(page, 'text')).split('crash b2')[0]));
@@ -147,8 +139,8 @@ test('undo goes to just before the last act and gives the story back; redo does 
 });
 
 test('a connection is dragged aside, and its messages take longer', async () => {
-  await withPage(site, desktop, async (page) => {
-    await engineThere(page);
+  await withDetails(site, desktop, async (page) => {
+    await control(page, 'Board').click();
     const wire = page.locator('.hw-wire-hit').first();
     const from = await wire.evaluate((path) => {
       const at = path.getPointAtLength(path.getTotalLength() * 0.1).matrixTransform(path.getScreenCTM());

@@ -2,12 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { crashBroker, of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
+import { seriousViolations } from './accessibility.mjs';
+import { control, crashBroker, desktop, slider } from './controls.mjs';
+import { of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
 
-const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
 const clipboard = { ...desktop, permissions: ['clipboard-read', 'clipboard-write'] };
 let site;
 
@@ -23,9 +22,8 @@ const copied = (page) => page.evaluate(() => navigator.clipboard.readText());
 
 async function share(page, name) {
   if ((await dialog(page).count()) === 0 || !(await dialog(page).isVisible())) {
-    const more = page.locator('.more-button');
-    if (await more.isVisible()) await more.click();
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
+    if (!(await control(page, 'Share').isVisible())) await control(page, 'Tools').click();
+    await control(page, 'Share').click();
     await dialog(page).waitFor();
   }
   await tab(page, name).click();
@@ -39,7 +37,7 @@ async function copy(page, name) {
 
 /** A few moments into the story, after something a person did. */
 async function act(page) {
-  await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+  await slider(page).press('Shift+ArrowRight');
   await crashBroker(page, 3);
 }
 
@@ -49,7 +47,7 @@ test('a copied link opens in another page at the same moment, with the same dige
     await share(page, 'Link');
     const link = await copy(page, 'Copy link');
     assert.ok(link.startsWith(`${site.address}#v1.`), link);
-    assert.equal(page.url(), link, 'the address is the link that was taken');
+    assert.equal(new URL(page.url()).hash, new URL(link).hash, 'the address is the link that was taken');
     const here = [await of(page, 'position'), await of(page, 'digest')];
     const { page: other, problems } = await openPage(site, desktop);
     await other.goto(link);
@@ -82,7 +80,7 @@ test('a pasted embed shows picture and words without script, and the same moment
     await act(page);
     const here = [await of(page, 'position'), await of(page, 'digest')];
     await share(page, 'Embed');
-    await dialog(page).locator('highwater-playground .hw-board').first().waitFor();
+    await dialog(page).locator('highwater-playground .st-row').first().waitFor();
     const inPreview = await dialog(page)
       .locator('highwater-playground')
       .evaluate((element) => element.position);
@@ -149,7 +147,7 @@ test('nothing of it is loaded before it is asked for', async () => {
   const { page } = await openPage(site, desktop);
   const asked = [];
   page.on('request', (request) => asked.push(request.url()));
-  await page.goto(site.address);
+  await page.goto(site.firstStory);
   await shown(page);
   assert.ok(!asked.some((url) => /dialog/.test(url)), asked.join('\n'));
   await share(page, 'Link');
@@ -160,17 +158,17 @@ test('nothing of it is loaded before it is asked for', async () => {
 test('a part that cannot be loaded is said to be missing, and the run goes on', async () => {
   const { page } = await openPage(site, desktop);
   await page.route(/dialog/, (route) => route.abort());
-  await page.goto(site.address);
+  await page.goto(site.firstStory);
   await shown(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await control(page, 'Share').click();
   await page.getByText('A part of this page could not be loaded.').waitFor();
-  await page.getByLabel('Place in the run').press('ArrowRight');
+  await slider(page).press('ArrowRight');
   await page.close();
 });
 
 test('by keyboard: tabs by arrows, Escape closes and gives the focus back', async () => {
   await withPage(site, desktop, async (page) => {
-    await page.getByRole('button', { name: 'Share', exact: true }).focus();
+    await control(page, 'Share').focus();
     await page.keyboard.press('Enter');
     await dialog(page).waitFor();
     await tab(page, 'Link').focus();
@@ -194,13 +192,9 @@ for (const [name, options] of [
 ]) {
   test(`axe has nothing serious to say of any tab, ${name}; and nothing is cut off`, async () => {
     await withPage(site, options, async (page) => {
-      await page.addScriptTag({ path: axe });
       for (const name of ['Link', 'Embed', 'Story', 'Picture', 'Text', 'Sequence']) {
         await share(page, name);
-        const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }));
-        const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical');
-        const said = serious.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join('\n')}`);
-        assert.equal(said.join('\n'), '', name);
+        assert.equal(await seriousViolations(page), '', name);
         const sideways = await dialog(page).evaluate((dialog) =>
           [dialog, ...dialog.querySelectorAll('.share-scroll, .share-ways')].some(
             ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1,

@@ -92,20 +92,3 @@ export function engineThere(page, nth = 0) {
     nth,
   );
 }
-
-/** Crashes a broker by its menu, until the log tells of it. */
-export async function crashBroker(page, broker) {
-  await page
-    .locator('.hw-head')
-    .nth(broker - 1)
-    .click();
-  await page
-    .locator('dialog.menu')
-    .getByRole('button', { name: /^Crash/ })
-    .click();
-  await page
-    .locator('.log')
-    .getByText(new RegExp(`Broker ${broker} crashed`))
-    .first()
-    .waitFor();
-}

@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { openPage, openSite, shown } from './site.mjs';
+import { chooseStory, control, desktop, slider } from './controls.mjs';
+import { engineThere, openPage, openSite, shown } from './site.mjs';
 
 let site;
 
@@ -12,19 +13,19 @@ before(async () => {
 after(() => site.close());
 
 test('every story opens, goes to its end and comes back to the same state', async () => {
-  const { page, problems } = await openPage(site, { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' });
-  await page.goto(site.address);
+  const { page, problems } = await openPage(site, desktop);
+  await page.goto(site.firstStory);
   await shown(page);
-  const picker = page.getByRole('combobox', { name: 'Story' });
-  // The page begins with the story it shows; the others are on the list once the engine has told their names.
-  await picker.locator('option').nth(30).waitFor({ state: 'attached' });
-  const names = await picker.locator('option').evaluateAll((options) => options.map(({ value }) => value));
+  await engineThere(page);
+  await control(page, 'Stories').click();
+  await page.locator('.story-card').nth(30).waitFor();
+  const names = await page.locator('.story-card').evaluateAll((cards) => cards.map(({ dataset }) => dataset.story));
+  await page.keyboard.press('Escape');
   const standing = () =>
     page.locator('highwater-playground').evaluate(({ position, digest }) => ({ position, digest }));
   for (const name of names) {
-    await picker.selectOption(name);
-    await shown(page);
-    const place = page.getByLabel('Place in the run');
+    await chooseStory(page, name);
+    const place = slider(page);
     await place.press('Home');
     const begin = await standing();
     await place.press('End');

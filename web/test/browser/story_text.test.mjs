@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { of, openSite, withPage } from './site.mjs';
+import { control, desktop, openTool, withDetails } from './controls.mjs';
+import { of, openSite } from './site.mjs';
 
 let site;
 
@@ -11,18 +12,15 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-
 const dialog = (page) => page.locator('dialog.edit');
 const button = (page, name) => dialog(page).getByRole('button', { name, exact: true });
 const text = (page) => dialog(page).getByRole('textbox', { name: 'Story text' });
 const state = (page, words) => dialog(page).getByRole('status').getByText(words).waitFor();
 
 test('by keyboard alone the text is changed, its mistake found and mended, and run', async () => {
-  await withPage(site, desktop, async (page) => {
-    const open = page.getByRole('button', { name: 'Story text', exact: true });
-    await open.focus();
-    await page.keyboard.press('Enter');
+  await withDetails(site, desktop, async (page) => {
+    await control(page, 'Tools').press('Enter');
+    await control(page, 'Story text').press('Enter');
     await text(page).waitFor();
     assert.deepEqual(await text(page).evaluate(({ selectionStart, scrollTop }) => [selectionStart, scrollTop]), [0, 0]);
     await page.keyboard.press('Control+a');
@@ -41,23 +39,23 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
     await state(page, /Nothing wrong/);
     await page.keyboard.press('Control+Enter');
     await dialog(page).waitFor({ state: 'hidden' });
-    assert.match(await of(page, 'text'), /^# Mine\.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b2\n/);
+    assert.match(await of(page, 'text'), /^# Mine\.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b2 \n/);
     await page.keyboard.press('Control+z');
     await page.locator('.past').getByText('2 runs').waitFor();
   });
 });
 
 test('a mistake that only running finds is shown at its place, and what was typed stays', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.getByRole('button', { name: 'Story text', exact: true }).click();
-    const wrong = 'cluster brokers=1\ntopic t assignment=1\nbegin\nexpect t-0 leader=2\n';
+  await withDetails(site, desktop, async (page) => {
+    await openTool(page, 'Story text');
+    const wrong = 'cluster brokers=2\ntopic t assignment=1\nbegin\nexpect t-0 leader=2\n';
     await text(page).fill(wrong);
     await button(page, 'Run it').click();
     await state(page, 'This came up while it was run:');
     await dialog(page).getByRole('button', { name: 'line 4, column 1' }).click();
     assert.equal(await text(page).evaluate((area) => area.selectionStart), wrong.indexOf('expect'));
     await page.keyboard.press('Escape');
-    await page.getByRole('button', { name: 'Story text', exact: true }).click();
+    await openTool(page, 'Story text');
     assert.equal(await text(page).inputValue(), wrong);
     await button(page, 'Back to the run you see').click();
     assert.match(await text(page).inputValue(), /^# Three records in one batch/);
@@ -65,26 +63,28 @@ test('a mistake that only running finds is shown at its place, and what was type
 });
 
 test('a file is opened, by choosing it and by dropping it; one that is too large is not read', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.getByRole('button', { name: 'Story text', exact: true }).click();
+  await withDetails(site, desktop, async (page) => {
+    await openTool(page, 'Story text');
     const file = (name, content) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
     const input = dialog(page).locator('input[type=file]');
     await input.setInputFiles(file('mine.story', 'cluster brokers=2\n'));
     await state(page, 'mine.story is here as text. It is not run yet.');
-    await input.setInputFiles(file('large.story', 'x'.repeat(1_048_577)));
-    await state(page, /large\.story has 1,048,577 bytes; a file of up to 1,048,576 bytes is read/);
+    await input.setInputFiles(file('large.story', 'x'.repeat(4_194_305)));
+    await state(page, /large\.story has 4,194,305 bytes; a file of up to 4,194,304 bytes is read/);
     assert.equal(await text(page).inputValue(), 'cluster brokers=2\n');
     const dropped = await page.evaluateHandle(() => {
       const transfer = new DataTransfer();
       transfer.items.add(
-        new File([`cluster brokers=2\n${'# much\n'.repeat(12_000)}`], 'dropped.story', { type: 'text/plain' }),
+        new File([`cluster brokers=2\n${`# ${'much'.repeat(250)}\n`.repeat(1100)}`], 'dropped.story', {
+          type: 'text/plain',
+        }),
       );
       return transfer;
     });
     await dialog(page).locator('.editor').dispatchEvent('drop', { dataTransfer: dropped });
     await dialog(page)
       .locator('.editor-errors')
-      .getByText(/the story is too long: 84018 bytes/)
+      .getByText(/the story is too long: 1103318 bytes/)
       .waitFor();
   });
 });

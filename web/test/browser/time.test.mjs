@@ -3,6 +3,18 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { playFor, playUntil } from './clock.mjs';
+import {
+  broker,
+  control,
+  crashBroker,
+  desktop,
+  openDetails,
+  phone,
+  playToRest,
+  slider,
+  withDetails,
+} from './controls.mjs';
 import { of, openEmbed, openSite, withPage } from './site.mjs';
 
 let site;
@@ -12,20 +24,14 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' };
-
-const control = (page, name) => page.getByRole('button', { name, exact: true });
-const stopped = (page) => control(page, 'Play').waitFor({ timeout: 120_000 });
 const seconds = async (page) => Number.parseFloat(await page.locator('.clock').textContent());
-const slider = (page) => page.getByLabel('Place in the run');
 
 /** A page of somebody else with one story of its own, ready to be played. */
 async function withStory(lines, work, options = desktop) {
   const story = `# A story of this test.\n# Source: none.\ncluster brokers=3\ntopic t assignment=1,2,3/2,3,1 min.insync.replicas=2\nproducer p acks=all enable.idempotence=false retries=0\nbegin\n${lines}`;
   const body = `<highwater-playground style="display:block;height:780px"><script type="text/x-highwater">${story}</script></highwater-playground>`;
   const { page, problems } = await openEmbed(site, body, options);
-  await page.locator('highwater-playground .time-bar').waitFor({ timeout: 60_000 });
+  await openDetails(page);
   await work(page);
   assert.deepEqual(problems, []);
   await page.close();
@@ -35,9 +41,9 @@ test('where nothing happens for six minutes playing stops, says what is schedule
   await withStory('run 1s\n', async (page) => {
     const text = await of(page, 'text');
     await control(page, 'Play').click();
-    await stopped(page);
+    await playToRest(page);
     const note = page.locator('.stopped');
-    await note.getByText('for the next 6 min nothing happens').waitFor();
+    await note.getByText('The cluster has come to rest').waitFor();
     const told = await note.textContent();
     const [, minutes, rest = 0] = told.match(/preferred-leader check of controller 1 in (\d) min(?: (\d+) s)?/) ?? [];
     assert.ok(minutes !== undefined, told);
@@ -60,19 +66,16 @@ test('a run may be played on at steady pace, and back again to its very beginnin
     const [position, digest] = [await of(page, 'position'), await of(page, 'digest')];
     await page.getByLabel('Pace').selectOption('steady 100');
     await control(page, 'Play').click();
-    await page.waitForFunction(() => {
-      const clock = document.querySelector('highwater-playground').shadowRoot.querySelector('.clock');
-      return Number.parseFloat(clock.textContent) > 60;
-    });
+    await playUntil(page, async () => (await seconds(page)) > 60);
     await control(page, 'Pause').click();
     assert.ok((await seconds(page)) > 60);
     await page.getByLabel('Pace').selectOption('steady 1000');
     await control(page, 'Play backwards').click();
-    await page.waitForFunction((begin) => document.querySelector('highwater-playground').position === begin, position);
+    await playUntil(page, async () => (await of(page, 'position')) === position);
     assert.equal(await of(page, 'digest'), digest);
     await page.getByLabel('Pace').selectOption('steady 0.001');
     await control(page, 'Play').click();
-    await page.waitForTimeout(300);
+    await playFor(page, 300);
     await control(page, 'Pause').click();
     assert.ok((await seconds(page)) <= 0.01);
   });
@@ -124,7 +127,7 @@ test('outcomes, acts and bands are marks that lead to their places', async () =>
 });
 
 test('a finding is a flag, and what is done by hand a pin, with the place where another run parts', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     const name = 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs';
     await page.locator('highwater-playground').evaluate((element, name) => element.setAttribute('story', name), name);
     await page.getByRole('button', { name: /^I-07 does not hold in orders\.placed-0: / }).click({ force: true });
@@ -134,12 +137,7 @@ test('a finding is a flag, and what is done by hand a pin, with the place where 
       .first()
       .waitFor();
     await slider(page).press('Home');
-    await page.locator('.hw-head').nth(1).click();
-    await page
-      .locator('dialog.menu')
-      .getByRole('button', { name: /^Crash/ })
-      .click();
-    await page.locator('dialog.menu').waitFor({ state: 'hidden' });
+    await crashBroker(page, 2);
     await control(page, 'Pause').click();
     await slider(page).press('End');
     await page.getByRole('button', { name: /^You did: crash b2, 0\.000 s\.$/ }).click({ force: true });
@@ -179,7 +177,7 @@ test('each other partition has a line; its name opens it in full', async () => {
 });
 
 test('by keyboard alone: a mark, a band, the legend, the other run at the same time', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     const focused = () =>
       page.evaluate(() => {
         const inner = document.activeElement?.shadowRoot?.activeElement;
@@ -220,7 +218,7 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     await page.keyboard.press('Escape');
     await page.getByText('acknowledged to the producer').waitFor({ state: 'hidden' });
     // Act in the past, and compare.
-    await page.locator('.hw-head').first().focus();
+    await broker(page, 1).focus();
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
     await page.locator('dialog.menu').waitFor({ state: 'hidden' });
@@ -239,13 +237,8 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
 });
 
 test('a run that was left is there again when another story was opened in between', async () => {
-  await withPage(site, desktop, async (page) => {
-    await page.locator('.hw-head').nth(2).click();
-    await page
-      .locator('dialog.menu')
-      .getByRole('button', { name: /^Crash/ })
-      .click();
-    await page.locator('dialog.menu').waitFor({ state: 'hidden' });
+  await withDetails(site, desktop, async (page) => {
+    await crashBroker(page, 3);
     const crashed = await of(page, 'text');
     const element = page.locator('highwater-playground');
     await element.evaluate((element) => element.setAttribute('story', 'replication_factor_one'));
@@ -262,13 +255,13 @@ test('on a phone the lanes open over the rail, and a tap on the rail goes there'
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
     const rail = await page.locator('.rail').boundingBox();
     await page.touchscreen.tap(rail.x + rail.width * 0.75, rail.y + rail.height / 2);
+    await control(page, 'Details').tap();
     assert.ok((await seconds(page)) > 0.01);
-    await control(page, 'Show the lanes').tap();
     assert.ok(await page.locator('.lane.leader').isVisible());
     assert.ok(await page.getByLabel('Pace').isVisible());
     const wider = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     assert.ok(wider <= 0);
-    await control(page, 'Hide the lanes').tap();
+    await control(page, 'Details').tap();
     assert.ok(!(await page.locator('.lane.leader').isVisible()));
   });
 });

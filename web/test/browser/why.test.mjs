@@ -2,7 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { engineThere, of, openEmbed, openSite, withPage } from './site.mjs';
+import { desktop, openDetails, phone, slider, withDetails } from './controls.mjs';
+import { engineThere, of, openEmbed, openSite } from './site.mjs';
 
 let site;
 
@@ -11,16 +12,14 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, reducedMotion: 'reduce' };
 const focused = (page) =>
   page.locator('highwater-playground').evaluate((element) => element.shadowRoot.activeElement?.className);
 
 /** To the last moment of the story whose line says this. */
 async function goTo(page, words) {
+  await openDetails(page);
   const lines = page.locator('.happened');
-  const slider = page.getByLabel('Place in the run');
-  await slider.press('End');
+  await slider(page).press('End');
   for (let i = 0; i < 80; i++) {
     if ((await lines.textContent()).match(words)) {
       // Older lines are folded.
@@ -28,14 +27,13 @@ async function goTo(page, words) {
       if ((await folded.count()) > 0) await folded.click();
       return;
     }
-    await slider.press('Shift+ArrowLeft');
+    await slider(page).press('Shift+ArrowLeft');
   }
   assert.fail(`no line says ${words}`);
 }
 
 test('a sentence of what happened opens its rule by key, with what goes wrong without it', async () => {
-  await withPage(site, desktop, async (page) => {
-    await engineThere(page);
+  await withDetails(site, desktop, async (page) => {
     await goTo(page, /High watermark 42 → 45/);
     const line = page.locator('.log li', { hasText: 'High watermark 42 → 45' });
     await line.getByRole('button', { name: 'The rule behind this' }).press('Enter');
@@ -51,8 +49,7 @@ test('a sentence of what happened opens its rule by key, with what goes wrong wi
 });
 
 test('on a phone a tap opens the rule and a tap beside it closes it', async () => {
-  await withPage(site, phone, async (page) => {
-    await engineThere(page);
+  await withDetails(site, phone, async (page) => {
     await goTo(page, /High watermark 42 → 45/);
     await page.getByRole('button', { name: 'The rule behind this' }).last().tap();
     const rule = page.getByRole('dialog', { name: 'The rule' });
@@ -100,7 +97,7 @@ test('on a phone a long answer is part of the page: one thing scrolls, and every
 });
 
 test('a term opens its meaning by key, and is read with its line', async () => {
-  await withPage(site, desktop, async (page) => {
+  await withDetails(site, desktop, async (page) => {
     const term = page.locator('.caption .term').first();
     const word = await term.textContent();
     assert.equal(await page.getByRole('button', { name: word, exact: true }).first().textContent(), word);

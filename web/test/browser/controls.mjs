@@ -1,0 +1,69 @@
+// The controls of the page, used as a person uses them.
+
+import { playUntil } from './clock.mjs';
+import { engineThere, of, withPage } from './site.mjs';
+
+export const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', driven: true };
+export const phone = { ...desktop, viewport: { width: 390, height: 844 }, hasTouch: true };
+
+export const control = (within, name) => within.getByRole('button', { name, exact: true });
+export const slider = (page) => page.getByLabel('Place in the run');
+export const menu = (page) => page.locator('dialog.menu');
+export const entry = (page, name) => menu(page).getByRole('button', { name });
+/** The name of a broker on the stage, which opens its menu. */
+export const broker = (within, id) => within.locator(`[data-broker="${id}"] .st-who`);
+export const editor = (page) => page.getByRole('textbox', { name: 'Story text' });
+export const headline = (page, words) => page.locator('#headline').getByText(words);
+
+/** Presses an entry of the Tools menu. */
+export async function openTool(within, name) {
+  await control(within, 'Tools').click();
+  await control(within.locator('.tools'), name).click();
+}
+
+/** Shows the side panels, the lanes and all controls of time. */
+export async function openDetails(within) {
+  const button = control(within, 'Details');
+  if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+}
+
+/** Like `withPage`, with the engine loaded and the details open. */
+export function withDetails(site, options, work) {
+  return withPage(site, options, async (page) => {
+    await openDetails(page);
+    await engineThere(page);
+    await work(page);
+  });
+}
+
+/** Crashes a broker by its menu. The run then plays on. */
+export async function crashBroker(within, id) {
+  await broker(within, id).click();
+  await entry(within, /^Crash/).click();
+  await menu(within).waitFor({ state: 'hidden' });
+}
+
+export async function chooseStory(page, name) {
+  await control(page, 'Stories').click();
+  await page.locator(`[data-story="${name}"]`).click();
+  await page.waitForURL(({ searchParams }) => searchParams.get('story') === name);
+}
+
+/** Types a story into the editor and runs it. */
+export async function runText(page, text) {
+  await openTool(page, 'Story text');
+  await editor(page).fill(text);
+  await control(page, 'Run it').click();
+  await editor(page).waitFor({ state: 'hidden' });
+}
+
+/** Plays until "What happened" has a line with these words. */
+export async function playUntilLogged(page, words) {
+  await engineThere(page);
+  await playUntil(page, page.locator('.log').getByText(words).filter({ visible: true }));
+}
+
+/** Plays until playing stops by itself. */
+export function playToRest(page) {
+  return playUntil(page, async () => (await of(page, 'playing')) === undefined);
+}

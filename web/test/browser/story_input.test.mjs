@@ -1,0 +1,96 @@
+// A story as people type, paste and save it gives the same run in the page as a clean one.
+
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { control, desktop, editor, headline, openTool, runText, slider } from './controls.mjs';
+import { of, openEmbed, openSite, shown, withPage } from './site.mjs';
+
+let site;
+
+before(async () => {
+  site = await openSite();
+});
+after(() => site.close());
+
+const story = `# My lesson for the team
+
+cluster brokers=3   # three of them
+topic orders replication-factor=3
+producer shop
+
+# now it starts
+begin
+say one "Größe zählt." "Watch the leader."
+produce orders k1 value="grüße aus köln" from=shop
+run 2s
+# the end
+`;
+const windows = story.replaceAll('\n', '\r\n');
+const quotedWith = (open, close) => windows.replace(/"(.*?)"/g, `${open}$1${close}`);
+
+async function digestAtTheEnd(page) {
+  await headline(page, /^Größe zählt\.$/).waitFor();
+  await slider(page).press('End');
+  return of(page, 'digest');
+}
+
+test('comments and blank lines stay in the editor, in the shared story and in the link', () =>
+  withPage(site, desktop, async (page) => {
+    await runText(page, story);
+    await page.waitForURL(/\/#v1\./);
+    await page.reload();
+    await openTool(page, 'Story text');
+    assert.equal(await editor(page).inputValue(), story);
+    await page.keyboard.press('Escape');
+    await control(page, 'Share').click();
+    await page.getByRole('tab', { name: 'Story', exact: true }).click();
+    assert.equal(await page.locator('.share textarea').inputValue(), story);
+  }));
+
+test('pasted or opened as a file, in any common form and encoding, it is the same run', () =>
+  withPage(site, desktop, async (page) => {
+    await runText(page, story);
+    const clean = await digestAtTheEnd(page);
+    const pasted = {
+      'curly quotes': quotedWith('“', '”'),
+      'a byte order mark': `\ufeff${story}`,
+      'a Markdown fence': `\`\`\`highwater\n${story}\`\`\`\n`,
+      'recorded output': `${windows}---\r\n   0.000000  b1 starts\r\n`,
+    };
+    for (const [form, text] of Object.entries(pasted)) {
+      await runText(page, text);
+      assert.equal(await digestAtTheEnd(page), clean, form);
+    }
+    const files = {
+      'utf-8-bom.story': Buffer.from(`\ufeff${windows}`),
+      'utf-16le.story': Buffer.from(`\ufeff${windows}`, 'utf16le'),
+      'utf-16le-no-bom.story': Buffer.from(windows, 'utf16le'),
+      'utf-16be.story': Buffer.from(`\ufeff${windows}`, 'utf16le').swap16(),
+      'windows-1252.story': Buffer.from(quotedWith('\x93', '\x94'), 'latin1'),
+    };
+    for (const [name, buffer] of Object.entries(files)) {
+      await openTool(page, 'Story text');
+      await page.locator('.edit input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer });
+      await page.getByText(`${name} is here as text.`).waitFor();
+      await control(page, 'Run it').click();
+      assert.equal(await digestAtTheEnd(page), clean, name);
+    }
+  }));
+
+test('a story without begin opens on its cluster, before its first action', async () => {
+  const text = 'cluster brokers=4\ntopic orders assignment=4,2,3\ncrash b4\nrun 12s\n';
+  const check = async (page) => {
+    await openTool(page, 'Console');
+    await page.locator('.console').getByText('Leader: 4').waitFor();
+    await page.getByRole('button', { name: /^Next: .*broker 4/i }).waitFor();
+  };
+  await withPage(site, desktop, async (page) => {
+    await runText(page, text);
+    await check(page);
+  });
+  const body = `<highwater-playground><script type="text/x-highwater">${text}</script></highwater-playground>`;
+  const { page } = await openEmbed(site, body, desktop);
+  await shown(page);
+  await check(page);
+  await page.close();
+});
