@@ -4,13 +4,16 @@
 
 mod question;
 
+mod opening;
+
+pub use opening::open;
 use replication::base::time::Micros;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use simulation::workload::{Shape, Workload, fast_forward};
 use view::lane::Columns;
 use view::seen::Seen as BoardSeen;
-use view::showing::{self, Showing, Wanted};
+use view::showing::{self, Showing};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -106,26 +109,6 @@ pub fn purposes() -> JsValue {
 #[wasm_bindgen(js_name = storyText)]
 pub fn story_text(name: &str) -> Result<String, JsValue> {
     showing::story_text(name).map_err(|mistake| out(&mistake))
-}
-
-/// Plays a story, what a person did in it, and on to a time, with at most so much work; each only if it is given. Throws a
-/// `StoryError` when something is wrong with one of them.
-#[wasm_bindgen]
-pub fn open(
-    text: &str,
-    by_hand: Option<String>,
-    until: Option<f64>,
-    most_work: Option<f64>,
-) -> Result<Session, JsValue> {
-    let wanted = Wanted {
-        by_hand: by_hand.as_deref().unwrap_or_default(),
-        until: until.map_or(0, whole),
-        most_work: most_work.map(whole),
-    };
-    match Showing::open_with(text, wanted) {
-        Ok(showing) => Ok(Session { showing }),
-        Err(mistake) => Err(out(&mistake)),
-    }
 }
 
 /// The load that the engine is measured by: steady produce for so many model seconds. Returns the steps it took.

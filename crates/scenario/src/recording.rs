@@ -10,7 +10,7 @@ use replication::message::application::{Answer, Completion, SendOutcome};
 use simulation::act::Direction;
 use simulation::cluster::{Cluster, End};
 use simulation::event::{Happening, Step};
-use simulation::history::{Observed, Position};
+use simulation::history::Observed;
 use simulation::network::{Condition, Path};
 use simulation::observe::Change;
 
@@ -23,25 +23,19 @@ use crate::runner::{Done, Mark, Runner};
 /// The whole recording, from `begin` to the end.
 pub fn recording(run: &mut Runner, trace_all: bool) -> String {
     let begin = run.begin.unwrap_or(Mark { position: 0, time: 0 });
-    let mut moments: Vec<Position> = run.history.track().moments().map(|moment| moment.position).collect();
-    moments.dedup();
     let mut out = Writing { zero: begin.time, out: String::new() };
-    let done = run.done.clone();
-    for done in done.iter().filter(|done| done.from.position >= begin.position) {
+    let findings = run.history.track().findings().to_vec();
+    // The track keeps only the weightier moments of a long run, so every step is replayed and judged again.
+    let mut replay = run.history.replay_from(begin.position);
+    for done in run.done.iter().filter(|done| done.from.position >= begin.position) {
         out.line(done);
-        let positions = done.from.position + 1..=done.to.position;
-        let shown: Vec<Position> = match trace_all {
-            true => positions.collect(),
-            false => moments.iter().copied().filter(|position| positions.contains(position)).collect(),
-        };
-        for position in shown {
-            if let Some((observed, after)) = run.history.step_at(position) {
-                let cluster = after.cluster;
-                out.step(&cluster, &observed, trace_all);
-                let found = run.history.track().findings().iter();
-                for (_, finding) in found.filter(|(at, _)| *at == position) {
-                    out.add(observed.step.at.0, &format!("! {}", found_text(&cluster, finding)));
-                }
+        while let Some((observed, after)) = replay.next_up_to(done.to.position) {
+            let mut found = findings.iter().filter(|(at, _)| *at == observed.step.number).peekable();
+            if trace_all || observed.is_moment() || found.peek().is_some() {
+                out.step(&after.cluster, &observed, trace_all);
+            }
+            for (_, finding) in found {
+                out.add(observed.step.at.0, &format!("! {}", found_text(&after.cluster, finding)));
             }
         }
     }

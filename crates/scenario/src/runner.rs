@@ -12,11 +12,14 @@ mod processes;
 mod requests;
 mod waiting;
 
+use std::collections::VecDeque;
+
 use replication::base::id::{NodeId, TopicPartition};
 use simulation::act::{Act, Operation};
 use simulation::event::{Happening, Ineffective, Step};
 use simulation::history::{History, Position};
 
+use self::waiting::Task;
 use crate::effort::Effort;
 use crate::language::command::{Command, Line, Pace};
 use crate::language::error::{Code, StoryError};
@@ -70,6 +73,9 @@ pub struct Runner {
     pub begin: Option<Mark>,
     /// What may still be spent on playing.
     pub effort: Effort,
+    /// The line that was started and is not finished, and what is left to do for it.
+    current: Option<Done>,
+    tasks: VecDeque<Task>,
 }
 
 type Outcome = Result<(), StoryError>;
@@ -84,7 +90,18 @@ impl Runner {
             paces: Vec::new(),
             begin: None,
             effort: Effort::new(None),
+            current: None,
+            tasks: VecDeque::new(),
         }
+    }
+
+    /// A runner with the story's seed that has not done anything yet.
+    pub(crate) fn for_story(story: &Story) -> Self {
+        let seed = story.lines.iter().find_map(|line| match &line.command {
+            Command::Cluster(cluster) => Some(cluster.seed),
+            _ => None,
+        });
+        Runner::new(seed.unwrap_or(1))
     }
 
     pub fn mark(&self) -> Mark {
@@ -93,10 +110,25 @@ impl Runner {
 
     /// Carries out one line.
     pub fn line(&mut self, line: &Line, by_hand: bool) -> Outcome {
+        self.start_line(line.clone(), by_hand)?;
+        self.resume(u64::MAX).map(drop)
+    }
+
+    /// Carries out a line up to where it has to wait. `resume` does the rest.
+    pub(crate) fn start_line(&mut self, line: Line, by_hand: bool) -> Outcome {
         let from = self.mark();
-        let printed = self.command(line)?;
-        self.done.push(Done { line: line.clone(), from, to: self.mark(), by_hand, printed });
+        let printed = self.command(&line).inspect_err(|_| self.tasks.clear())?;
+        self.current = Some(Done { line, from, to: from, by_hand, printed });
         Ok(())
+    }
+
+    /// Continues the current line until the history's cost reaches `pause_at`. Returns whether the line is finished.
+    pub(crate) fn resume(&mut self, pause_at: u64) -> Result<bool, StoryError> {
+        self.work_off_tasks(pause_at, self.current.as_ref().map_or((1, 1), |current| current.line.at))?;
+        if let Some(current) = self.current.take_if(|_| self.tasks.is_empty()) {
+            self.done.push(Done { to: self.mark(), ..current });
+        }
+        Ok(self.tasks.is_empty())
     }
 
     /// One step. All steps of a story pass here, so this is where the limits apply.
@@ -138,22 +170,13 @@ impl Runner {
 
 /// Carries a story out to its end.
 pub fn run(story: &Story) -> Result<Runner, StoryError> {
-    run_within(story, Effort::new(None))
-}
-
-/// Like `run`, but fails once the work exceeds `effort`.
-pub fn run_within(story: &Story, effort: Effort) -> Result<Runner, StoryError> {
-    let (runner, outcome) = run_to_first_error(story, effort);
+    let (runner, outcome) = run_to_first_error(story, Effort::new(None));
     outcome.map(|()| runner)
 }
 
 /// Also returns the run when a line fails. That line is then the last of `done`, with the steps it took.
 pub fn run_to_first_error(story: &Story, effort: Effort) -> (Runner, Result<(), StoryError>) {
-    let seed = story.lines.iter().find_map(|line| match &line.command {
-        Command::Cluster(cluster) => Some(cluster.seed),
-        _ => None,
-    });
-    let mut runner = Runner::new(seed.unwrap_or(1));
+    let mut runner = Runner::for_story(story);
     runner.effort = effort;
     let outcome = story.lines.iter().try_for_each(|line| {
         let from = runner.mark();

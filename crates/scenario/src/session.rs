@@ -9,17 +9,17 @@ use std::sync::Arc;
 
 use simulation::history::{History, Position};
 
-use crate::effort::Effort;
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::print_duration;
 use crate::language::{limits, line};
 use crate::printed::{Printout, Tool};
-use crate::runner::{Caption, Done, Mark, Runner, run_within};
+use crate::runner::{Caption, Done, Mark, Runner, run};
 use crate::story::{Story, split_recorded, text_lines};
 
 pub mod by_hand;
+pub mod opening;
 
 /// Steps that one call of `run_on` or `reach` takes at most.
 const STEPS_AT_ONCE: u64 = 10_000;
@@ -37,14 +37,18 @@ pub struct Session {
 impl Session {
     /// Plays a story to its end.
     pub fn open(text: &str) -> Result<Session, StoryError> {
-        Session::open_within(text, Effort::new(None))
+        let story = Story::parse(text)?;
+        Ok(Session { runner: run(&story)?, ..Session::unplayed(text, &story) })
     }
 
-    fn open_within(text: &str, effort: Effort) -> Result<Session, StoryError> {
-        let story = Story::parse(text)?;
-        let runner = run_within(&story, effort)?;
+    fn unplayed(text: &str, story: &Story) -> Session {
         let (script, _) = split_recorded(text);
-        Ok(Session { script: script.into(), commands: story.lines.len(), runner, declared: story.declared })
+        Session {
+            script: script.into(),
+            commands: story.lines.len(),
+            runner: Runner::for_story(story),
+            declared: story.declared.clone(),
+        }
     }
 
     pub fn history(&self) -> &History {

@@ -26,6 +26,10 @@ impl Checkpoints {
         Checkpoints { kept: vec![(0, Arc::new(start.clone()))], cost: 0 }
     }
 
+    pub fn cost(&self) -> u64 {
+        self.cost
+    }
+
     pub fn worlds(&self) -> impl Iterator<Item = &World> {
         self.kept.iter().map(|(_, world)| world.as_ref())
     }

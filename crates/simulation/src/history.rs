@@ -126,6 +126,11 @@ impl History {
         self.end
     }
 
+    /// What the run has cost so far: a unit for each step, and for each replica changed in one.
+    pub fn cost(&self) -> u64 {
+        self.checkpoints.cost()
+    }
+
     pub fn track(&self) -> &Track {
         &self.track
     }

@@ -11,6 +11,7 @@ pub use scenario::rebuild::without_expectations;
 use scenario::runner::Mark as StoryMark;
 use scenario::session::Session;
 pub use scenario::session::by_hand::Wanted;
+pub use scenario::session::opening::Opening;
 use scenario::story::Story;
 use simulation::act::Act;
 use simulation::invariant::Finding;
@@ -92,7 +93,12 @@ impl Showing {
 
     /// The same, with what a person did in the story.
     pub fn open_with(text: &str, wanted: Wanted<'_>) -> Result<Showing, StoryError> {
-        let mut session = Session::open_with(text, wanted).map_err(|mistake| told(&mistake))?;
+        Showing::finish(Opening::new(text, wanted).map_err(|mistake| told(&mistake))?)
+    }
+
+    /// Plays what is left of a story that was opened in slices.
+    pub fn finish(opening: Opening) -> Result<Showing, StoryError> {
+        let mut session = opening.finish().map_err(|mistake| told(&mistake))?;
         let begin = session.begin();
         session.history_mut().seek(begin.position);
         Ok(Showing {
@@ -317,7 +323,8 @@ impl Showing {
     }
 }
 
-pub(crate) fn told(mistake: &Mistake) -> StoryError {
+/// A mistake in a story, as plain data.
+pub fn told(mistake: &Mistake) -> StoryError {
     StoryError {
         code: mistake.code.id().to_string(),
         line: mistake.line,

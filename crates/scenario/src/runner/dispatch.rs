@@ -6,6 +6,7 @@ use replication::base::time::Micros;
 use replication::message::application::Command as ClientCommand;
 use simulation::act::{ClientKind, Operation};
 
+use super::waiting::Goal;
 use super::{Caption, Runner};
 use crate::language::command::{Command, Line};
 use crate::language::error::StoryError;
@@ -45,14 +46,14 @@ impl Runner {
             }
             Command::Run(time) => {
                 let until = self.mark().time.saturating_add(*time);
-                self.run_to(until, None, at)
+                self.queue_run_to(until, None)
             }
             Command::RunTo { time, steps } => {
                 let until = self.memory.zero.saturating_add(*time);
-                self.run_to(until, *steps, at)
+                self.queue_run_to(until, *steps)
             }
-            Command::RunUntil { condition, max } => self.run_until(condition, *max, at),
-            Command::Settle { max } => self.settle(*max, at),
+            Command::RunUntil { condition, max } => self.queue_wait(Goal::Holds(condition.clone().into()), *max),
+            Command::Settle { max } => self.queue_wait(Goal::Settled, *max),
             Command::Begin => {
                 self.begin = Some(self.mark());
                 self.memory.zero = self.mark().time;

@@ -3,11 +3,11 @@
 use replication::base::id::{BrokerId, ControllerId, NodeId};
 use simulation::act::Operation;
 
+use super::waiting::{Goal, Task};
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::command::{ClusterLine, RollWait};
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, NodeName};
-use crate::reading::{partition_name, state};
 
 impl Runner {
     /// Starts controller and brokers, and waits until all brokers are unfenced and know each other.
@@ -24,7 +24,7 @@ impl Runner {
             config.rack = line.racks.get(n as usize - 1).cloned();
             self.operate(Operation::AddBroker { id: BrokerId(n), config }, at)?;
         }
-        self.settle(SET_UP_TIMEOUT, at)
+        self.queue_wait(Goal::Settled, SET_UP_TIMEOUT)
     }
 
     /// Applies one operation to each named process.
@@ -43,33 +43,13 @@ impl Runner {
     /// Stops a broker, starts it when its process has ended, and waits for it.
     pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
         let id = self.node(name, at)?;
-        let now = |runner: &Self| state(&runner.history.world().cluster, id);
-        let is_not = |wanted: &str, found: &str| match found == wanted {
-            true => Vec::new(),
-            false => vec![format!("{name} is {found}")],
-        };
-        self.operate(Operation::Stop(id), at)?;
-        self.wait(|runner| is_not("down", now(runner)), max, Code::NotSettled, at)?;
-        self.operate(Operation::Start(id), at)?;
-        self.wait(|runner| is_not("running", now(runner)), max, Code::NotSettled, at)?;
+        self.tasks.push_back(Task::Operate(Operation::Stop(id).into()));
+        self.queue_wait(Goal::State(id, "down"), max)?;
+        self.tasks.push_back(Task::Operate(Operation::Start(id).into()));
+        self.queue_wait(Goal::State(id, "running"), max)?;
         if wait == RollWait::Isr {
-            self.wait(|runner| runner.out_of_sync(id), max, Code::NotSettled, at)?;
+            self.queue_wait(Goal::InSync(id), max)?;
         }
         Ok(())
-    }
-
-    /// The replicas of a broker that are not in the ISR, as phrases.
-    fn out_of_sync(&self, id: NodeId) -> Vec<String> {
-        let cluster = &self.history.world().cluster;
-        let broker = id.broker();
-        let out = cluster.partitions().into_iter().filter(|partition| {
-            let of = cluster.registration(*partition);
-            of.zip(broker).is_some_and(|(of, broker)| of.replicas.contains(&broker) && !of.isr.contains(&broker))
-        });
-        out.map(|partition| {
-            let name = partition_name(cluster, partition);
-            format!("the replica of {name} is not in the isr")
-        })
-        .collect()
     }
 }

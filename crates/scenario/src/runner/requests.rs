@@ -5,6 +5,7 @@ use replication::message::application::{Answer, Command as ClientCommand};
 use replication::message::{Request, Response};
 use simulation::act::ClientKind;
 
+use super::waiting::Goal;
 use super::{Outcome, Runner, SET_UP_TIMEOUT};
 use crate::language::command::{AdminRequest, RawRequest};
 use crate::language::error::{Code, StoryError};
@@ -47,18 +48,10 @@ impl Runner {
         if self.begin.is_some() {
             return Ok(());
         }
-        let answer = |runner: &Self| {
-            let history = &runner.history;
-            history.track().answer(tag, history.position()).cloned()
-        };
-        let unanswered = |runner: &Self| match answer(runner) {
-            None => vec![format!("no answer to {action}")],
-            Some(_) => Vec::new(),
-        };
-        self.wait(unanswered, SET_UP_TIMEOUT, Code::NotSettled, at)?;
-        match answer(self).as_ref().and_then(refusal) {
+        self.wait(Goal::Answer { tag, to: action }, SET_UP_TIMEOUT, at)?;
+        match self.history.track().answer(tag, self.history.position()).and_then(refusal) {
             Some(reason) if name.is_none() => Err(StoryError::new(Code::NotPossible, at, *action, reason)),
-            _ if matches!(request, Request::CreateTopics(_)) => self.settle(SET_UP_TIMEOUT, at),
+            _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(Goal::Settled, SET_UP_TIMEOUT),
             _ => Ok(()),
         }
     }

@@ -1,66 +1,149 @@
 //! Lets model time pass: to a given time, or until something holds.
+//!
+//! Waiting is what makes a line long. So a command queues it as tasks, which the runner works off one step at a time and can
+//! interrupt between any two steps.
 
+use replication::base::id::{NodeId, TopicPartition};
 use replication::base::time::SimTime;
-use simulation::act::Act;
+use simulation::act::{Act, Operation};
+use simulation::settle::is_settled;
 
 use super::{Outcome, Runner};
 use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, print_duration};
-use crate::reading::unmet;
+use crate::reading::{node_name, partition_name, state, unmet};
 use crate::unsettled::unsettled;
 
+/// Times are in µs.
+#[derive(Clone, Debug)]
+pub(super) enum Task {
+    /// Takes every step that is due up to and including this time.
+    RunThrough(u64),
+    /// Moves the clock to this time; nothing is due before it.
+    SetClock(u64),
+    Steps(u64),
+    Operate(Box<Operation>),
+    /// Fails if the goal is not reached within `max` of `since`, which is set when the task starts.
+    Await {
+        goal: Goal,
+        max: u64,
+        since: Option<u64>,
+    },
+}
+
+#[derive(Clone, Debug)]
+pub(super) enum Goal {
+    Settled,
+    Holds(Box<Condition>),
+    /// A process is in this state.
+    State(NodeId, &'static str),
+    /// All replicas of a broker are in the ISR.
+    InSync(NodeId),
+    Answer {
+        tag: u32,
+        to: &'static str,
+    },
+}
+
 impl Runner {
-    /// Runs to a time. With `steps`, takes only that many of the steps due at exactly that time.
-    pub(super) fn run_to(&mut self, until: u64, steps: Option<u64>, at: At) -> Outcome {
-        let due = |runner: &Self| runner.history.world().cluster.next_due_at().map(|at| at.0);
-        let last_before = if steps.is_some() { until.saturating_sub(1) } else { until };
-        while due(self).is_some_and(|due| due <= last_before) {
-            self.advance(&Act::Due, at)?;
-        }
-        match steps {
-            Some(steps) => {
-                for _ in 0..steps {
-                    self.advance(&Act::Due, at)?;
-                }
-            }
-            None if self.mark().time < until => {
-                self.advance(&Act::Wait(SimTime(until)), at)?;
-            }
-            None => {}
-        }
+    /// Queues running to a time. With `steps`, takes only that many of the steps due at exactly that time.
+    pub(crate) fn queue_run_to(&mut self, until: u64, steps: Option<u64>) -> Outcome {
+        self.tasks.extend(match steps {
+            Some(steps) => [Task::RunThrough(until.saturating_sub(1)), Task::Steps(steps)],
+            None => [Task::RunThrough(until), Task::SetClock(until)],
+        });
         Ok(())
     }
 
-    /// Runs until `pending` lists nothing; fails with `code` and that list after `max` µs.
-    pub(super) fn wait(&mut self, pending: impl Fn(&Self) -> Vec<String>, max: u64, code: Code, at: At) -> Outcome {
-        let until = self.mark().time.saturating_add(max);
-        loop {
-            let what = pending(self);
-            if what.is_empty() {
-                return Ok(());
+    pub(super) fn queue_wait(&mut self, goal: Goal, max: u64) -> Outcome {
+        self.tasks.push_back(Task::Await { goal, max, since: None });
+        Ok(())
+    }
+
+    /// Waits here and now, for a command that has more to do afterwards.
+    pub(super) fn wait(&mut self, goal: Goal, max: u64, at: At) -> Outcome {
+        self.queue_wait(goal, max)?;
+        self.work_off_tasks(u64::MAX, at)
+    }
+
+    /// Works until no task is left or the history's cost has reached `pause_at`. An error drops the remaining tasks.
+    pub(super) fn work_off_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
+        let mut tasks = std::mem::take(&mut self.tasks);
+        while let Some(task) = tasks.front_mut().filter(|_| self.history.cost() < pause_at) {
+            if self.work_on(task, at)? {
+                tasks.pop_front();
             }
-            let due = self.history.world().cluster.next_due_at();
-            if due.is_none_or(|due| due.0 > until) {
-                let expected = format!("it was waited for during {}", print_duration(max));
-                return Err(StoryError::new(code, at, what.join(", "), expected));
+        }
+        self.tasks = tasks;
+        Ok(())
+    }
+
+    /// Takes at most one step. Returns whether the task is done.
+    fn work_on(&mut self, task: &mut Task, at: At) -> Result<bool, StoryError> {
+        let now = self.mark().time;
+        let due = self.history.world().cluster.next_due_at();
+        let is_due_by = |time: u64| due.is_some_and(|due| due.0 <= time);
+        match task {
+            Task::Operate(operation) => return self.operate((**operation).clone(), at).map(|()| true),
+            Task::SetClock(time) if now < *time => return self.advance(&Act::Wait(SimTime(*time)), at).map(|_| true),
+            Task::RunThrough(time) if is_due_by(*time) => {}
+            Task::Steps(left @ 1..) => *left -= 1,
+            Task::Await { goal, max, since } if !self.has_reached(goal) => {
+                if !is_due_by(since.get_or_insert(now).saturating_add(*max)) {
+                    return Err(self.timed_out(goal, *max, at));
+                }
             }
-            self.advance(&Act::Due, at)?;
+            _ => return Ok(true),
+        }
+        self.advance(&Act::Due, at).map(|_| false)
+    }
+
+    fn has_reached(&self, goal: &Goal) -> bool {
+        match goal {
+            Goal::Settled => is_settled(self.history.world()),
+            Goal::InSync(id) => self.out_of_sync(*id).next().is_none(),
+            _ => self.missing(goal).is_empty(),
         }
     }
 
-    pub(super) fn settle(&mut self, max: u64, at: At) -> Outcome {
-        self.wait(|runner| unsettled(runner.history.world()), max, Code::NotSettled, at)
+    /// What still stands between the run and a goal, as phrases.
+    fn missing(&self, goal: &Goal) -> Vec<String> {
+        let history = &self.history;
+        let cluster = &history.world().cluster;
+        match goal {
+            Goal::Settled => unsettled(history.world()),
+            Goal::Holds(condition) => unmet(condition, history, &self.memory),
+            Goal::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
+            Goal::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
+            Goal::InSync(id) => self
+                .out_of_sync(*id)
+                .map(|partition| format!("the replica of {} is not in the isr", partition_name(cluster, partition)))
+                .collect(),
+            Goal::Answer { tag, .. } if history.track().answer(*tag, history.position()).is_some() => Vec::new(),
+            Goal::Answer { to, .. } => vec![format!("no answer to {to}")],
+        }
     }
 
-    pub(super) fn run_until(&mut self, condition: &Condition, max: u64, at: At) -> Outcome {
-        let pending = |runner: &Self| unmet(condition, &runner.history, &runner.memory);
-        self.wait(pending, max, Code::NeverHappened, at).map_err(|error| match error.code {
-            Code::NeverHappened => {
-                let expected = format!("at the end of {} it was {}", print_duration(max), error.found);
-                StoryError::new(Code::NeverHappened, at, condition.to_string(), expected)
-            }
-            _ => error,
-        })
+    fn out_of_sync(&self, id: NodeId) -> impl Iterator<Item = TopicPartition> {
+        let partitions = self.history.world().cluster.metadata().into_iter().flat_map(|image| &image.partitions);
+        partitions
+            .filter(move |(_, of)| {
+                id.broker().is_some_and(|broker| of.replicas.contains(&broker) && !of.isr.contains(&broker))
+            })
+            .map(|(partition, _)| *partition)
+    }
+
+    fn timed_out(&self, goal: &Goal, max: u64, at: At) -> StoryError {
+        let (found, max) = (self.missing(goal).join(", "), print_duration(max));
+        match goal {
+            Goal::Holds(condition) => StoryError::new(
+                Code::NeverHappened,
+                at,
+                condition.to_string(),
+                format!("at the end of {max} it was {found}"),
+            ),
+            _ => StoryError::new(Code::NotSettled, at, found, format!("it was waited for during {max}")),
+        }
     }
 }

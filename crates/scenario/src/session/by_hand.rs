@@ -5,17 +5,15 @@
 //! `steps` counts what happened at that very microsecond, that step included. The lines done by hand follow as in any story.
 
 use replication::base::time::SimTime;
-use simulation::act::Act;
 use simulation::history::Position;
 
-use crate::catalog::STORIES;
-use crate::effort::Effort;
 use crate::language::command::Command;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::print_duration;
 use crate::language::{limits, line};
-use crate::runner::{Mark, Runner};
+use crate::runner::Mark;
 use crate::session::Session;
+use crate::session::opening::Opening;
 
 /// What is asked for beside the story.
 #[derive(Clone, Copy, Default, Debug)]
@@ -31,40 +29,7 @@ pub struct Wanted<'a> {
 impl Session {
     /// Plays a story to its end, does in it what a person did, and plays on, all within a bound.
     pub fn open_with(text: &str, wanted: Wanted<'_>) -> Result<Session, StoryError> {
-        let granted = Effort::new(wanted.most_work);
-        // What comes with the engine is no stranger's; what was done in it is.
-        let ships = STORIES.iter().any(|story| story.text == text);
-        let mut session = Session::open_within(text, if ships { Effort::new(None) } else { granted })?;
-        if ships {
-            session.runner.effort = granted;
-        }
-        if text.len() + wanted.by_hand.len() > limits::TEXT_BYTES {
-            let found = format!("{} bytes", text.len() + wanted.by_hand.len());
-            let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
-            return Err(StoryError::new(Code::TextTooLong, (1, 1), found, expected));
-        }
-        let mut lines = (1..).zip(wanted.by_hand.lines());
-        if let Some((number, anchor)) = lines.next() {
-            session.go_to_anchor(number, anchor)?;
-        }
-        for (number, text) in lines {
-            session.again(number, text)?;
-        }
-        session.play_to(wanted.until)?;
-        session.runner.effort = Effort::new(None);
-        Ok(session)
-    }
-
-    /// Plays on until a time since the begin has come.
-    fn play_to(&mut self, since_begin: u64) -> Result<(), StoryError> {
-        let until = self.begin().time.saturating_add(since_begin);
-        let history = &mut self.runner.history;
-        history.seek(history.end());
-        let due = |runner: &Runner| runner.history.world().cluster.next_due_at();
-        while due(&self.runner).is_some_and(|due| due.0 <= until) {
-            self.runner.advance(&Act::Due, (1, 1))?;
-        }
-        Ok(())
+        Opening::new(text, wanted)?.finish()
     }
 
     /// What was done by hand. Opening the story with it gives this run again, up to the last line of it.
@@ -98,7 +63,7 @@ impl Session {
     }
 
     /// Goes where a person first acted. The future that the story has from there is left and forgotten.
-    fn go_to_anchor(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
+    pub(super) fn go_to_anchor(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         let anchor = line(number, text, &mut self.declared.clone())?;
         let Some((time, steps)) = anchor.as_ref().and_then(|anchor| match anchor.command {
             Command::RunTo { time, steps } => Some((self.begin().time + time, steps.unwrap_or(1))),
@@ -119,10 +84,11 @@ impl Session {
         self.go_back(end.position);
         let more = position - end.position;
         let place = format!("run to {} steps={more}", print_duration(time - self.begin().time));
-        self.again(number, &place)
+        self.start_again(number, &place)
     }
 
-    fn again(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
+    /// Starts a line that a person did.
+    pub(super) fn start_again(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         if number as usize > limits::LINES {
             let expected = format!("a story has at most {} lines", limits::LINES);
             return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
@@ -131,6 +97,6 @@ impl Session {
             return Ok(());
         };
         Session::may_be_done_by_hand(&line)?;
-        self.runner.line(&line, true)
+        self.runner.start_line(line, true)
     }
 }

@@ -7,6 +7,7 @@ mod cases;
 mod describe;
 mod language;
 mod least_min_isr;
+mod long_runs;
 mod not_modelled;
 mod printed;
 mod rate;

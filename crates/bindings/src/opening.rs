@@ -1,0 +1,58 @@
+//! Opening a story, at once or in slices.
+
+use view::showing::{self, Showing, Wanted, told};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::{Session, out, whole};
+
+/// Plays a story, what a person did in it, and on to a time, with at most so much work; each only if it is given. Throws a
+/// `StoryError` when something is wrong with one of them.
+#[wasm_bindgen]
+pub fn open(
+    text: &str,
+    by_hand: Option<String>,
+    until: Option<f64>,
+    most_work: Option<f64>,
+) -> Result<Session, JsValue> {
+    start_opening(text, by_hand, until, most_work)?.finish()
+}
+
+/// Like `open`, but leaves it to the caller to play the story slice by slice.
+#[wasm_bindgen(js_name = startOpening)]
+pub fn start_opening(
+    text: &str,
+    by_hand: Option<String>,
+    until: Option<f64>,
+    most_work: Option<f64>,
+) -> Result<Opening, JsValue> {
+    let wanted = Wanted {
+        by_hand: by_hand.as_deref().unwrap_or_default(),
+        until: until.map_or(0, whole),
+        most_work: most_work.map(whole),
+    };
+    showing::Opening::new(text, wanted).map(Opening).map_err(|mistake| out(&told(&mistake)))
+}
+
+#[wasm_bindgen]
+#[derive(Debug)]
+pub struct Opening(showing::Opening);
+
+#[wasm_bindgen]
+impl Opening {
+    /// Plays about so many units of work and returns whether everything is played. Throws a `StoryError`.
+    pub fn advance(&mut self, work: u32) -> Result<bool, JsValue> {
+        self.0.advance(work.into()).map_err(|mistake| out(&told(&mistake)))
+    }
+
+    /// In percent.
+    #[must_use]
+    pub fn progress(&self) -> u32 {
+        self.0.progress()
+    }
+
+    /// Plays whatever is left, and frees this object.
+    pub fn finish(self) -> Result<Session, JsValue> {
+        Showing::finish(self.0).map(|showing| Session { showing }).map_err(|mistake| out(&mistake))
+    }
+}

@@ -1,0 +1,118 @@
+//! Opens a session in slices, so that a page can draw and answer between them.
+//!
+//! Three things are played in turn: the story, what a person did in it, and the time up to the moment that is to be shown.
+
+use std::iter::Enumerate;
+use std::vec::IntoIter;
+
+use super::Session;
+use super::by_hand::Wanted;
+use crate::catalog::STORIES;
+use crate::effort::Effort;
+use crate::language::command::{Command, Line};
+use crate::language::error::{Code, StoryError};
+use crate::language::limits;
+use crate::story::Story;
+
+/// In the estimate of progress, a line weighs as much as this much model time, in µs.
+const LINE_WEIGHT: u64 = 1_000_000;
+/// What starting a line counts for, in the units of `History::cost`. A line may take time without taking a step.
+const LINE_COST: u64 = 50;
+
+#[derive(Debug)]
+pub struct Opening {
+    session: Session,
+    story: IntoIter<Line>,
+    by_hand: Enumerate<IntoIter<String>>,
+    /// In µs since the story's begin; taken when its turn comes.
+    until: Option<u64>,
+    /// The bound on work for a shipped story, which applies only once the story itself is played.
+    effort_after_story: Option<Effort>,
+    lines: u64,
+    /// The model time that the text asks for outright, in µs.
+    planned_time: u64,
+}
+
+impl Opening {
+    /// Parses the story. Nothing is played yet.
+    pub fn new(text: &str, wanted: Wanted<'_>) -> Result<Opening, StoryError> {
+        let story = Story::parse(text)?;
+        if text.len() + wanted.by_hand.len() > limits::TEXT_BYTES {
+            let found = format!("{} bytes", text.len() + wanted.by_hand.len());
+            let expected = format!("a story has at most {} bytes", limits::TEXT_BYTES);
+            return Err(StoryError::new(Code::TextTooLong, (1, 1), found, expected));
+        }
+        let mut session = Session::unplayed(text, &story);
+        let is_shipped = STORIES.iter().any(|story| story.text == text);
+        session.runner.effort = Effort::new(wanted.most_work.filter(|_| !is_shipped));
+        let by_hand = Vec::from_iter(wanted.by_hand.lines().map(String::from));
+        let planned_time = story.lines.iter().fold(0u64, |planned, line| match line.command {
+            Command::Run(time) => planned.saturating_add(time),
+            Command::RunTo { time, .. } => planned.max(time),
+            _ => planned,
+        });
+        Ok(Opening {
+            session,
+            lines: (story.lines.len() + by_hand.len()) as u64,
+            story: story.lines.into_iter(),
+            by_hand: by_hand.into_iter().enumerate(),
+            until: Some(wanted.until),
+            effort_after_story: is_shipped.then(|| Effort::new(wanted.most_work)),
+            planned_time: planned_time.max(wanted.until).min(limits::MODEL_TIME),
+        })
+    }
+
+    /// Plays about `work` units (see `History::cost`). Returns whether everything is played.
+    pub fn advance(&mut self, work: u64) -> Result<bool, StoryError> {
+        let mut left = work;
+        while left > 0 {
+            let before = self.session.history().cost();
+            if !self.session.runner.resume(before.saturating_add(left))? {
+                break;
+            }
+            if !self.start_next()? {
+                return Ok(true);
+            }
+            left = left.saturating_sub(LINE_COST + self.session.history().cost().saturating_sub(before));
+        }
+        Ok(false)
+    }
+
+    /// Returns whether there was something left to start.
+    fn start_next(&mut self) -> Result<bool, StoryError> {
+        let session = &mut self.session;
+        if let Some(line) = self.story.next() {
+            return session.runner.start_line(line, false).map(|()| true);
+        }
+        if let Some(effort) = self.effort_after_story.take() {
+            session.runner.effort = effort;
+        }
+        match self.by_hand.next() {
+            Some((0, anchor)) => session.go_to_anchor(1, &anchor)?,
+            Some((n, text)) => session.start_again(n as u32 + 1, &text)?,
+            None => {
+                let Some(until) = self.until.take() else { return Ok(false) };
+                // Everything that is due up to that time, without a step that only moves the clock.
+                let after = session.begin().time.saturating_add(until).saturating_add(1);
+                session.runner.queue_run_to(after, Some(0))?;
+            }
+        }
+        Ok(true)
+    }
+
+    /// An estimate in percent. A run that is heading for the limit on steps reaches 100 there.
+    pub fn progress(&self) -> u32 {
+        let mark = self.session.runner.mark();
+        let lines_started = self.lines - (self.story.len() + self.by_hand.len()) as u64;
+        let done = lines_started * LINE_WEIGHT + mark.time.min(self.planned_time);
+        let all = (self.lines + 1) * LINE_WEIGHT + self.planned_time;
+        (100 * done / all).max(100 * mark.position / limits::STEPS) as u32
+    }
+
+    /// Plays whatever is left.
+    pub fn finish(mut self) -> Result<Session, StoryError> {
+        self.advance(u64::MAX)?;
+        self.session.runner.effort = Effort::new(None);
+        Ok(self.session)
+    }
+}

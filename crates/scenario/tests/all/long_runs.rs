@@ -1,0 +1,49 @@
+//! What makes long runs fast changes nothing about them.
+
+use scenario::catalog::STORIES;
+use scenario::recording::recording;
+use scenario::runner::run;
+use scenario::session::Session;
+use scenario::session::by_hand::Wanted;
+use scenario::session::opening::Opening;
+use scenario::story::Story;
+use simulation::diff::diff;
+
+#[test]
+fn a_story_opened_in_slices_is_the_same_run() {
+    for story in STORIES {
+        let mut opening = Opening::new(story.text, Wanted::default()).unwrap();
+        let mut progress = Vec::new();
+        while !opening.advance(7).unwrap() {
+            progress.push(opening.progress());
+        }
+        let (sliced, whole) = (opening.finish().unwrap(), Session::open_with(story.text, Wanted::default()).unwrap());
+        assert!(progress.is_sorted() && progress.len() as u64 > whole.history().end() / 20, "{}", story.name);
+        assert!(
+            sliced.history().world() == whole.history().world() && sliced.acts().eq(whole.acts()),
+            "{}",
+            story.name
+        );
+    }
+}
+
+#[test]
+fn comparing_only_what_a_step_can_reach_misses_nothing_in_any_story() {
+    for story in STORIES {
+        let mut history = run(&Story::parse(story.text).unwrap()).unwrap().history;
+        let (mut before, end) = (history.world_at(0), history.end());
+        let mut replay = history.replay_from(0);
+        while let Some((observed, after)) = replay.next_up_to(end) {
+            assert_eq!(observed.changes, diff(&before, after, &observed.step), "{}: {:?}", story.name, observed.step);
+            before = after.clone();
+        }
+    }
+}
+
+#[test]
+fn the_output_of_a_long_run_has_every_acknowledgement() {
+    let text = "cluster brokers=3\ntopic t partitions=1 replication-factor=3\nproducer p\nproduce t first from=p\nsettle\nbegin\n\
+        produce t k{n} count=6000 rate=50 from=p\nrun 121s";
+    let output = recording(&mut run(&Story::parse(text).unwrap()).unwrap(), false);
+    assert_eq!(output.matches("is told").count(), 6_000);
+}
