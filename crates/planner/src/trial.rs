@@ -9,13 +9,15 @@ use replication::message::{Request, admin::NamedPartition};
 use simulation::act::{Act, Operation};
 use simulation::chooser::by_seed;
 use simulation::lens::image_of;
-use simulation::restore::{CHECK_INTERVAL, WRITER};
+use simulation::restore::WRITER;
 use simulation::settle::settled;
 use simulation::world::World;
 
 pub(crate) const CONTROLLER: ControllerId = ControllerId(1);
 /// The seed of a story that names none.
 const SEED: u64 = 1;
+/// How long to run between two checks whether a trial has settled. A check visits every replica.
+const CHECK_INTERVAL: Micros = Micros(100_000);
 /// Ten minutes: twice as long as a broker tries to shut down in a controlled way.
 const PATIENCE: Micros = Micros(600_000_000);
 

@@ -10,7 +10,7 @@ use replication::base::config::{Acks, ConfigResource};
 use replication::base::epoch::{LeaderEpoch, PartitionEpoch};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicId, TopicPartition};
 use replication::base::map::Map;
-use replication::base::time::{Micros, Millis};
+use replication::base::time::Millis;
 use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionChange, PartitionRegistration};
 use replication::log::record_batch::{Record, RecordBatch};
 use replication::message::Request;
@@ -20,8 +20,6 @@ use replication::message::produce::ProduceRequest;
 use crate::act::{ClientKind, Operation};
 use crate::cluster::Cluster;
 
-/// How long to run between two checks whether a phase has settled. A check visits every replica.
-pub const CHECK_INTERVAL: Micros = Micros(100_000);
 /// The client that writes the assumed records.
 pub const WRITER: &str = "earlier-producers";
 /// Keeps the writer's answers apart from those of a story's requests, which are tagged with their position.
