@@ -56,7 +56,7 @@ fn plan(line: &ClusterLine, story: &Story, text: &str) -> Outcome<Plan> {
         Some(count) => count.parse().doing("controllers")?,
         None => 1,
     };
-    let racks = (1..).zip(&line.racks).map(|(id, rack)| (id, rack.clone()));
+    let racks = line.brokers.iter().copied().zip(line.racks.clone()).filter(|(_, rack)| !rack.is_empty());
     let mut properties = properties();
     if !story.lines.iter().any(|line| cuts_replication(&line.command)) {
         properties.insert("replica.lag.time.max.ms".into(), NO_LAG.into());
@@ -64,7 +64,7 @@ fn plan(line: &ClusterLine, story: &Story, text: &str) -> Outcome<Plan> {
     properties.extend(settings(line));
     properties.extend(own);
     Ok(Plan {
-        brokers: (1..=line.brokers).collect(),
+        brokers: line.brokers.clone(),
         controllers: (0..controllers).map(|n| FIRST_CONTROLLER + n).collect(),
         racks: racks.collect(),
         properties,

@@ -8,6 +8,7 @@ mod checks;
 mod clients;
 mod connections;
 mod dispatch;
+mod given;
 mod processes;
 mod requests;
 mod waiting;

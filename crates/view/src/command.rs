@@ -148,6 +148,7 @@ fn arg_kind(kind: Kind) -> ArgKind {
         | Kind::Headers
         | Kind::Assignment
         | Kind::Replicas
+        | Kind::Ids
         | Kind::Racks
         | Kind::StartPosition
         | Kind::OffsetSpec

@@ -616,6 +616,11 @@ pub enum Because {
         fetch_offset: i64,
         ends_in: i64,
     },
+    /// A follower does not fetch this partition until `release-replica`.
+    ReplicaHeldBack {
+        broker: i32,
+        partition: String,
+    },
     /// A follower's replication of this partition stopped for an error until a new leader epoch.
     FetchingStopped {
         broker: i32,

@@ -169,6 +169,10 @@ impl Driver<'_> {
             | Command::Rate { .. }
             | Command::PowerLoss(_)
             | Command::Retention { .. }
+            | Command::AddBroker { .. }
+            | Command::Given
+            | Command::Restore { .. }
+            | Command::HoldReplica { .. }
             | Command::SlowDisk { .. }
             | Command::Slow { .. }
             | Command::RunTo { .. }

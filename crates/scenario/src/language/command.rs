@@ -2,12 +2,14 @@
 
 use replication::base::config::Acks;
 use replication::base::config::{BrokerConfig, ConsumerConfig, ControllerConfig, Isolation, ProducerConfig};
+use replication::base::id::BrokerId;
 use replication::base::id::ProducerIdAndEpoch;
 use replication::base::rule::Rule;
 use replication::log::record_batch::EndTransactionMarker;
 use replication::message::Request;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
+use simulation::restore::GivenTopic;
 
 use simulation::feed::numbered;
 
@@ -72,6 +74,21 @@ pub struct Line {
 #[derive(Clone, PartialEq, Debug)]
 pub enum Command {
     Cluster(Box<ClusterLine>),
+    AddBroker {
+        id: BrokerId,
+        config: Box<BrokerConfig>,
+    },
+    /// Part of the description that `Restore` carries.
+    Given,
+    Restore {
+        topics: Vec<GivenTopic>,
+        down: Vec<BrokerId>,
+    },
+    HoldReplica {
+        broker: BrokerId,
+        partition: Option<PartitionName>,
+        held: bool,
+    },
     Admin(AdminRequest),
     Producer {
         name: String,
@@ -196,8 +213,8 @@ pub struct AdminRequest {
 /// The cluster and its static configuration.
 #[derive(Clone, PartialEq, Debug)]
 pub struct ClusterLine {
-    pub brokers: i32,
-    /// One per broker, or none.
+    pub brokers: Vec<i32>,
+    /// One per broker, or none. An empty name means no rack.
     pub racks: Vec<String>,
     pub seed: u64,
     pub broker: BrokerConfig,

@@ -1,16 +1,18 @@
 //! What a story has declared so far: names are checked against it, line by line, before anything runs.
 
-use std::ops::RangeInclusive;
-
-use replication::base::config::ProducerConfig;
+use replication::base::config::{BrokerConfig, ProducerConfig};
 use replication::base::map::Map;
 use replication::base::set::Set;
+use simulation::restore::GivenTopic;
 
 use super::error::{Code, StoryError, choices};
 use super::limits;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
 use super::value::{At, is_server_name, quoted};
+
+/// Of a topic whose line has a mistake: enough for later lines to name, without using up the limit of all topics.
+const SUPPOSED_PARTITIONS: i32 = 256;
 
 /// A client of the story.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -24,7 +26,9 @@ pub enum Client {
 /// The cluster line, as far as later lines depend on it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct DeclaredCluster {
-    pub brokers: i32,
+    pub brokers: Vec<i32>,
+    /// The settings with which a broker is added.
+    pub broker: BrokerConfig,
     /// `num.partitions`: of a topic created without a number.
     pub num_partitions: i32,
 }
@@ -35,6 +39,8 @@ pub struct Declared {
     pub cluster: Option<DeclaredCluster>,
     /// Topics with their number of partitions.
     pub topics: Map<String, i32>,
+    /// What `given` lines have described, until `restore` takes it.
+    pub given: Vec<GivenTopic>,
     pub clients: Map<String, Client>,
     pub labels: Set<String>,
     /// Ids of captions.
@@ -47,13 +53,12 @@ pub struct Declared {
 }
 
 impl Declared {
-    /// Broker ids; they begin at 1.
-    pub fn brokers(&self) -> RangeInclusive<i32> {
-        1..=self.cluster.as_ref().map_or(0, |cluster| cluster.brokers)
+    pub fn brokers(&self) -> &[i32] {
+        self.cluster.as_ref().map_or(&[], |cluster| &cluster.brokers)
     }
 
     pub fn brokers_sentence(&self) -> String {
-        format!("this cluster has {}", choices(self.brokers().map(|id| format!("b{id}"))))
+        format!("this cluster has {}", choices(self.brokers().iter().map(|id| format!("b{id}"))))
     }
 
     /// Takes it that a line which cannot be read declares what it seems to, so that later lines are not wrong because of it.
@@ -65,10 +70,16 @@ impl Declared {
         let name = name.to_string();
         match keyword(command).as_str() {
             "cluster" => {
-                self.cluster.get_or_insert(DeclaredCluster { brokers: limits::BROKERS as i32, num_partitions: 1 });
+                let named = line.split([' ', '=', ',']).filter_map(|id| id.parse().ok());
+                let brokers = (1..=limits::BROKERS as i32).chain(named).collect::<Set<_>>().into_iter().collect();
+                self.cluster.get_or_insert(DeclaredCluster {
+                    brokers,
+                    broker: BrokerConfig::default(),
+                    num_partitions: 1,
+                });
             }
             "topic" => {
-                self.topics.entry(name).or_insert_with(|| limits::PARTITIONS as i32);
+                self.topics.entry(name).or_insert_with(|| SUPPOSED_PARTITIONS);
             }
             "producer" => {
                 let config = ProducerConfig { enable_idempotence: false, ..ProducerConfig::default() };

@@ -165,7 +165,8 @@ fn bounds(out: &mut String) {
         out,
         "\n## Limits\n\n\
          A text has at most {} bytes and {} lines of {} characters. A cluster has at most {} brokers; a story at most {} topics\n\
-         of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps.\n",
+         of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps.\n\
+         A name has at most {} characters.\n",
         limits::TEXT_BYTES,
         limits::LINES,
         limits::LINE_CHARACTERS,
@@ -177,5 +178,6 @@ fn bounds(out: &mut String) {
         limits::RECORDS,
         limits::MODEL_TIME / 1_000_000,
         limits::STEPS,
+        limits::NAME_CHARACTERS,
     );
 }

@@ -3,21 +3,21 @@
 //! Each bound is refused with its number, never silently applied.
 
 /// Bytes of the whole text.
-pub const TEXT_BYTES: usize = 64 * 1024;
+pub const TEXT_BYTES: usize = 1024 * 1024;
 /// Lines of the whole text.
-pub const LINES: usize = 2_000;
+pub const LINES: usize = 10_000;
 /// Mistakes told at once.
 pub const MISTAKES: usize = 50;
 /// Characters of one line.
-pub const LINE_CHARACTERS: usize = 2_000;
+pub const LINE_CHARACTERS: usize = 200_000;
 /// Brokers of a cluster.
-pub const BROKERS: i64 = 32;
+pub const BROKERS: i64 = 64;
 /// Topics of a story.
-pub const TOPICS: usize = 64;
+pub const TOPICS: usize = 300;
 /// Partitions of one topic.
-pub const PARTITIONS: i64 = 256;
+pub const PARTITIONS: i64 = 2_000;
 /// Partitions of all topics together.
-pub const PARTITIONS_TOGETHER: i64 = 1_024;
+pub const PARTITIONS_TOGETHER: i64 = 2_000;
 /// Clients of a story.
 pub const CLIENTS: usize = 64;
 /// Records of one `produce`.
@@ -26,8 +26,8 @@ pub const RECORDS_AT_ONCE: i64 = 10_000;
 pub const RATE: i64 = 10_000;
 /// Records of a whole run.
 pub const RECORDS: u64 = 100_000;
-/// Characters of a name.
-pub const NAME_CHARACTERS: usize = 60;
+/// Characters of a name. Source: Topic.MAX_NAME_LENGTH.
+pub const NAME_CHARACTERS: usize = 249;
 /// Model time of a whole run, in µs: one hour.
 pub const MODEL_TIME: u64 = 3_600 * 1_000_000;
 /// Steps of a whole run.

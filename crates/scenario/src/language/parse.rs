@@ -28,6 +28,10 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
     }
     let may_be_refused = matches!(spec.group, Group::SetUp | Group::Administration)
         && arguments.iter().any(|word| word.key.as_deref() == Some("as"));
+    if !declared.given.is_empty() && !spec.name.starts_with("given ") && spec.name != "restore" {
+        declared.given.clear();
+        return Err(StoryError::new(Code::UnexpectedWord, at, spec.name, "expected restore after the given lines"));
+    }
     let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused };
     read(&mut args, number, &arguments).map_err(|error| match second_word_meant(&words) {
         // `run untill …` was taken for `run` with a wrong time.

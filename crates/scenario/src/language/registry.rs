@@ -8,6 +8,7 @@ mod checks;
 mod clients;
 mod cluster;
 mod connections;
+mod given;
 mod narration;
 mod processes;
 mod requests;
@@ -28,6 +29,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         clients::COMMANDS,
         requests::COMMANDS,
         processes::COMMANDS,
+        given::COMMANDS,
         connections::COMMANDS,
         admin::COMMANDS,
         settings::COMMANDS,

@@ -130,6 +130,8 @@ pub enum Kind {
     Assignment,
     /// Replicas of one partition: `1,2,3`.
     Replicas,
+    /// Broker ids that need not exist yet; may be empty.
+    Ids,
     /// Names separated by commas.
     Racks,
     StartPosition,
@@ -187,7 +189,7 @@ impl Kind {
             Kind::Isolation => "read_uncommitted or read_committed".into(),
             Kind::Bool => "true or false".into(),
             Kind::Assignment => "replicas per partition, the preferred leader first, such as 1,2,3/2,3,1".into(),
-            Kind::Replicas => "broker ids, such as 2,3,4".into(),
+            Kind::Replicas | Kind::Ids => "broker ids, such as 2,3,4".into(),
             Kind::Racks => "a rack per broker, such as a,b,c".into(),
             Kind::StartPosition => "an offset, earliest, latest or saved".into(),
             Kind::OffsetSpec => "latest, earliest, max-timestamp or a timestamp in ms".into(),
@@ -247,10 +249,14 @@ impl Kind {
             },
             Kind::Bool => text.parse().map(Value::Bool).map_err(|_| bad()),
             Kind::Assignment => assignment(text, at, declared),
-            Kind::Replicas => replicas(text, self, at, declared).map(Value::Replicas),
+            Kind::Ids if text.is_empty() => Ok(Value::Replicas(Vec::new())),
+            Kind::Replicas | Kind::Ids => replicas(text, self, at, declared).map(Value::Replicas),
             Kind::Racks => {
                 let racks: Vec<String> = text.split(',').map(String::from).collect();
-                match racks.iter().all(|rack| is_name(rack)) {
+                match racks
+                    .iter()
+                    .all(|rack| rack.len() <= limits::NAME_CHARACTERS && rack.chars().all(is_topic_character))
+                {
                     true => Ok(Value::Racks(racks)),
                     false => Err(bad()),
                 }
@@ -304,12 +310,28 @@ fn name(text: &str, at: At) -> Result<String, StoryError> {
     }
 }
 
-/// A topic's name as Kafka admits it, as far as a story needs: letters, digits, dots, dashes, underscores.
+/// Source: Topic.LEGAL_CHARS.
+fn is_topic_character(c: char) -> bool {
+    c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_')
+}
+
 fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
-    let legal = |c: char| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_');
-    let head = text.split('.').next().unwrap_or_default();
-    if text.is_empty() || text.len() > limits::NAME_CHARACTERS || !text.chars().all(legal) || is_server_name(head) {
-        let expected = "expected letters, digits, dots, dashes and underscores, not beginning like a broker's name";
+    if is_server_name(text.split('.').next().unwrap_or_default()) {
+        let expected =
+            "a topic's name must not begin like a broker's or controller's, because b1.orders-0 names a replica";
+        return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
+    }
+    check_new_topic(text, at, declared).map(|()| Value::Text(text.into()))
+}
+
+/// Whether Kafka would accept the name, and the story has room for another topic.
+pub fn check_new_topic(text: &str, at: At, declared: &Declared) -> Result<(), StoryError> {
+    if text.len() > limits::NAME_CHARACTERS {
+        let expected = format!("a name has at most {} characters", limits::NAME_CHARACTERS);
+        return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
+    }
+    if text.is_empty() || !text.chars().all(is_topic_character) {
+        let expected = "expected letters, digits, dots, dashes and underscores";
         return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
     }
     if declared.topics.contains_key(text) {
@@ -319,7 +341,7 @@ fn new_topic(text: &str, at: At, declared: &Declared) -> Result<Value, StoryErro
         let expected = format!("a story has at most {} topics", limits::TOPICS);
         return Err(StoryError::new(Code::OutOfBounds, at, text, expected));
     }
-    Ok(Value::Text(text.into()))
+    Ok(())
 }
 
 fn broker(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryError> {
@@ -396,7 +418,7 @@ fn links(text: &str, at: At, declared: &Declared) -> Result<LinksName, StoryErro
         (from != to).then_some(LinkName { from, to, purpose, both_ways: c == '-' })
     });
     found.map(LinksName::One).ok_or_else(|| {
-        let processes = declared.brokers().map(|id| format!("b{id}")).chain(["c1".to_string()]);
+        let processes = declared.brokers().iter().map(|id| format!("b{id}")).chain(["c1".to_string()]);
         let clients = declared.clients.keys().cloned();
         unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; the processes are {}", choices(processes.chain(clients))))
     })
@@ -467,12 +489,17 @@ fn replicas(list: &str, kind: Kind, at: At, declared: &Declared) -> Result<Vec<i
     for id in list.split(',') {
         let id = whole(id.trim()).and_then(|id| i32::try_from(id).ok());
         let id = id.ok_or_else(|| bad(format!("expected {}", kind.describe())))?;
-        if !declared.brokers().contains(&id) {
+        if kind != Kind::Ids && !declared.brokers().contains(&id) {
             let expected = declared.brokers_sentence();
             return Err(StoryError::new(Code::UnknownBroker, at, format!("b{id}"), expected));
         }
         if replicas.contains(&id) {
-            return Err(bad("a broker holds one replica of a partition".into()));
+            return Err(bad(if kind == Kind::Ids {
+                "name each broker once"
+            } else {
+                "a broker holds one replica of a partition"
+            }
+            .into()));
         }
         replicas.push(id);
     }

@@ -17,6 +17,12 @@ impl Runner {
         let at = line.at;
         match &line.command {
             Command::Cluster(cluster) => self.cluster(cluster, at),
+            Command::AddBroker { id, config } => self.add_broker(*id, config, at),
+            Command::Given => Ok(()),
+            Command::Restore { topics, down } => self.restore(topics, down, at),
+            Command::HoldReplica { broker, partition, held } => {
+                self.hold_replica(*broker, partition.as_ref(), *held, at)
+            }
             Command::Admin(request) => self.administer(request, at),
             Command::Producer { name, config } => self.add_client(name, ClientKind::Producer((**config).clone()), at),
             Command::Consumer { name, config } => self.add_client(name, ClientKind::Consumer((**config).clone()), at),

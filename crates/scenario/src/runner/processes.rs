@@ -1,5 +1,6 @@
 //! Starts the cluster and acts on its processes.
 
+use replication::base::config::BrokerConfig;
 use replication::base::id::{BrokerId, ControllerId, NodeId};
 use simulation::act::Operation;
 
@@ -19,12 +20,18 @@ impl Runner {
         }
         let id = ControllerId(1);
         self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
-        for n in 1..=line.brokers {
+        for (place, id) in line.brokers.iter().enumerate() {
             let mut config = line.broker.clone();
-            config.rack = line.racks.get(n as usize - 1).cloned();
-            self.operate(Operation::AddBroker { id: BrokerId(n), config }, at)?;
+            config.rack = line.racks.get(place).filter(|rack| !rack.is_empty()).cloned();
+            self.operate(Operation::AddBroker { id: BrokerId(*id), config }, at)?;
         }
         self.queue_wait(Goal::Settled, SET_UP_TIMEOUT)
+    }
+
+    /// Before `begin` it waits for the broker, so that the next line can place replicas there.
+    pub(super) fn add_broker(&mut self, id: BrokerId, config: &BrokerConfig, at: At) -> Outcome {
+        self.operate(Operation::AddBroker { id, config: config.clone() }, at)?;
+        if self.begin.is_some() { Ok(()) } else { self.queue_wait(Goal::Settled, SET_UP_TIMEOUT) }
     }
 
     /// Applies one operation to each named process.

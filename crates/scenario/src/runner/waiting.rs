@@ -38,7 +38,7 @@ pub(super) enum Goal {
     Holds(Box<Condition>),
     /// A process is in this state.
     State(NodeId, &'static str),
-    /// All replicas of a broker are in the ISR.
+    /// All replicas of a broker are in the ISR, except those that are held back.
     InSync(NodeId),
     Answer {
         tag: u32,
@@ -126,12 +126,14 @@ impl Runner {
     }
 
     fn out_of_sync(&self, id: NodeId) -> impl Iterator<Item = TopicPartition> {
-        let partitions = self.history.world().cluster.metadata().into_iter().flat_map(|image| &image.partitions);
+        let cluster = &self.history.world().cluster;
+        let partitions = cluster.metadata().into_iter().flat_map(|image| &image.partitions);
         partitions
             .filter(move |(_, of)| {
                 id.broker().is_some_and(|broker| of.replicas.contains(&broker) && !of.isr.contains(&broker))
             })
             .map(|(partition, _)| *partition)
+            .filter(move |partition| !id.broker().is_some_and(|broker| cluster.is_held_back(broker, *partition)))
     }
 
     fn timed_out(&self, goal: &Goal, max: u64, at: At) -> StoryError {

@@ -17,7 +17,7 @@ impl Asking<'_> {
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(follower)) {
             return one(obstacle);
         }
-        let Some((broker, _)) = self.broker(follower) else {
+        let Some((broker, slot)) = self.broker(follower) else {
             return Chain::new();
         };
         let theirs = self.broker(leader).and_then(|(leader, _)| leader.partitions.get(&id));
@@ -34,6 +34,9 @@ impl Asking<'_> {
             // Whoever is behind has to hear; a leader that was deposed has to hear it too.
             let late = if own.is_some_and(|held| held.leader_epoch.0 > epoch) { leader } else { follower };
             return std::iter::once(acts.into()).chain(self.metadata(late)).collect();
+        }
+        if slot.disk.held_back.contains(&id) {
+            return one(Because::ReplicaHeldBack { broker: follower.0, partition });
         }
         if broker.failed_partitions.contains(&id) {
             return one(Because::FetchingStopped { broker: follower.0, partition });

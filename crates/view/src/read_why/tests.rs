@@ -45,6 +45,7 @@ fn is_root(because: &Because) -> bool {
         | FetchParked { .. }
         | FetchWaits { .. }
         | FetchingStopped { .. }
+        | ReplicaHeldBack { .. }
         | WillLeaveIsr { .. }
         | MayLag { .. }
         | AtLeadersEnd { .. }

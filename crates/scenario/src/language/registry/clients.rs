@@ -90,7 +90,7 @@ const PRODUCE: Spec = Spec {
         optional("headers", Kind::Headers, ""),
         optional(
             "partition",
-            count(0, limits::PARTITIONS - 1),
+            count(0, u16::MAX as i64),
             "the application's own choice; left to the partitioner when left out",
         ),
         optional(

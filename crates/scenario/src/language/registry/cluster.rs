@@ -1,27 +1,29 @@
-//! Starting a cluster.
+//! Starting a cluster, and adding brokers to it.
 
 use replication::base::config::{BrokerConfig, ConfigError, ControllerConfig};
+use replication::base::id::BrokerId;
 
-use super::arguments::{apply_settings, given};
+use super::arguments::apply_settings;
 use crate::language::command::{ClusterLine, Command, Group, Lab};
 use crate::language::declared::DeclaredCluster;
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
-use crate::language::spec::{Args, Built, Extra, Spec, count, optional, required};
-use crate::language::value::{Kind, Value};
+use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional};
+use crate::language::value::{Kind, Value, quoted};
 
-pub static COMMANDS: &[Spec] = &[CLUSTER];
+pub static COMMANDS: &[Spec] = &[CLUSTER, ADD_BROKER];
 
 const CLUSTER: Spec = Spec {
     name: "cluster",
     group: Group::SetUp,
     words: &[],
     keys: &[
-        required(
+        optional(
             "brokers",
             count(1, limits::BROKERS),
             "broker processes, b1 onwards; one controller, c1, stands apart",
         ),
+        optional("ids", Kind::Ids, "instead of brokers=: any numbers from 0"),
         optional("racks", Kind::Racks, "rack of each broker"),
         optional("seed", count(0, i64::MAX), "decides latencies and time-outs within their ranges; 1 when left out"),
     ],
@@ -37,11 +39,11 @@ fn cluster(args: &mut Args<'_>) -> Built {
     if args.declared.cluster.is_some() {
         return Err(StoryError::new(Code::ClusterTwice, args.at, "cluster", "a story has one, on its first line"));
     }
-    let brokers = given(args.number("brokers")) as i32;
+    let brokers = broker_ids(args)?;
     let racks_at = args.take("racks");
     let racks = match racks_at {
-        Some((Value::Racks(racks), at)) if racks.len() != brokers as usize => {
-            let expected = format!("expected one rack for each of {brokers} brokers");
+        Some((Value::Racks(racks), at)) if racks.len() != brokers.len() => {
+            let expected = format!("expected one rack for each of {} brokers", brokers.len());
             return Err(StoryError::new(Code::BadValue, at, racks.join(","), expected));
         }
         Some((Value::Racks(racks), _)) => racks,
@@ -59,7 +61,7 @@ fn cluster(args: &mut Args<'_>) -> Built {
         },
     })?;
     let num_partitions = controller.num_partitions;
-    args.declared.cluster = Some(DeclaredCluster { brokers, num_partitions });
+    args.declared.cluster = Some(DeclaredCluster { brokers: brokers.clone(), broker: broker.clone(), num_partitions });
     Ok(Command::Cluster(Box::new(ClusterLine {
         brokers,
         racks,
@@ -67,4 +69,63 @@ fn cluster(args: &mut Args<'_>) -> Built {
         broker,
         controller,
     })))
+}
+
+fn broker_ids(args: &mut Args<'_>) -> Result<Vec<i32>, StoryError> {
+    match (args.number("brokers"), args.take("ids")) {
+        (brokers, Some((Value::Replicas(ids), at))) => {
+            let allowed = brokers.map_or(1..=limits::BROKERS, |brokers| brokers..=brokers);
+            if allowed.contains(&(ids.len() as i64)) {
+                return Ok(ids);
+            }
+            let expected = format!("expected one id for each broker, and at most {}", limits::BROKERS);
+            Err(StoryError::new(Code::OutOfBounds, at, format!("{} ids", ids.len()), expected))
+        }
+        (Some(brokers), _) => Ok((1..=brokers as i32).collect()),
+        (None, _) => {
+            let expected = format!("brokers=… is needed: {}", count(1, limits::BROKERS).describe());
+            Err(StoryError::new(Code::MissingArgument, args.at, "cluster", expected))
+        }
+    }
+}
+
+const ADD_BROKER: Spec = Spec {
+    name: "add-broker",
+    group: Group::Processes,
+    words: &[optional("id", Kind::Text, "such as b4 or 1004; one above the highest when left out")],
+    keys: &[optional("rack", Kind::Racks, "one name")],
+    extra: Extra::Nothing,
+    help: "Starts one more broker, with the cluster's settings and an empty disk. It gets replicas only from new partitions \
+           and reassignments.",
+    example: "add-broker b4 rack=a",
+    menu: &[(MenuOf::Cluster, "Add a broker")],
+    lab: Lab::Refuses("the lab sets up all its brokers at the start"),
+    build: add_broker,
+};
+
+fn add_broker(args: &mut Args<'_>) -> Built {
+    let (id, at) = match args.take("id") {
+        Some((Value::Text(text), at)) => match text.trim_start_matches(['b', 'B']).parse() {
+            Ok(id @ 0..) => (id, at),
+            _ => return Err(StoryError::new(Code::BadValue, at, quoted(&text), "expected an id such as b4 or 1004")),
+        },
+        _ => (args.declared.brokers().iter().max().map_or(1, |highest| highest.saturating_add(1)), args.at),
+    };
+    let rack = match args.take("rack") {
+        Some((Value::Racks(racks), at)) if racks.len() > 1 => {
+            return Err(StoryError::new(Code::BadValue, at, racks.join(","), "expected one rack"));
+        }
+        Some((Value::Racks(mut racks), _)) => racks.pop().filter(|rack| !rack.is_empty()),
+        _ => None,
+    };
+    let cluster = args.declared.cluster.as_mut().expect("a story begins with its cluster");
+    if cluster.brokers.contains(&id) {
+        return Err(StoryError::new(Code::NameTaken, at, format!("b{id}"), "every broker has an id of its own"));
+    }
+    if cluster.brokers.len() as i64 >= limits::BROKERS {
+        let expected = format!("a cluster has at most {} brokers", limits::BROKERS);
+        return Err(StoryError::new(Code::OutOfBounds, at, format!("b{id}"), expected));
+    }
+    cluster.brokers.push(id);
+    Ok(Command::AddBroker { id: BrokerId(id), config: Box::new(BrokerConfig { rack, ..cluster.broker.clone() }) })
 }

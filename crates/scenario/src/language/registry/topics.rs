@@ -47,9 +47,9 @@ fn topic(args: &mut Args<'_>) -> Built {
         _ => {
             let factor = match replication_factor {
                 Some((Value::Number(factor), at))
-                    if !args.may_be_refused && !args.declared.brokers().contains(&(factor as i32)) =>
+                    if !args.may_be_refused && factor as usize > args.declared.brokers().len() =>
                 {
-                    let expected = format!("there are {} brokers", args.declared.brokers().count());
+                    let expected = format!("there are {} brokers", args.declared.brokers().len());
                     return Err(StoryError::new(Code::OutOfBounds, at, factor.to_string(), expected));
                 }
                 Some((Value::Number(factor), _)) => factor as i32,

@@ -1,0 +1,189 @@
+//! A cluster that begins in a given state, as `highwater import` writes it, and replicas that stay behind.
+
+use replication::base::config::TopicConfig;
+use replication::base::id::BrokerId;
+use simulation::restore::{GivenPartition, GivenTopic, WRITER};
+
+use super::arguments::{apply_settings, broker_ids, given};
+use crate::language::command::{Command, Group, Lab};
+use crate::language::declared::Client;
+use crate::language::error::{Code, StoryError};
+use crate::language::limits;
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, required};
+use crate::language::value::{At, Kind, Value, check_new_topic, quoted};
+
+pub static COMMANDS: &[Spec] = &[GIVEN_TOPIC, GIVEN_PARTITION, RESTORE, HOLD_REPLICA, RELEASE_REPLICA];
+
+const NOT_DICTATED: Lab = Lab::Refuses("a real controller cannot be told its leaders and ISRs");
+const NOT_HELD: Lab = Lab::Refuses("the lab holds connections, not single replicas");
+
+const GIVEN_TOPIC: Spec = Spec {
+    name: "given topic",
+    group: Group::SetUp,
+    words: &[required("name", Kind::Text, "the topic's name")],
+    keys: &[],
+    extra: Extra::Settings(&[TopicConfig::SETTINGS]),
+    help: "Describes a topic that exists already. Its `given partition` lines follow, and `restore` ends the description.",
+    example: "given topic payments min.insync.replicas=2",
+    menu: &[],
+    lab: NOT_DICTATED,
+    build: given_topic,
+};
+
+fn given_topic(args: &mut Args<'_>) -> Built {
+    let (name, at) = word(args, "name");
+    apply_settings(args, |name, text| TopicConfig::default().set(name, text))?;
+    let configs = args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone()));
+    let configs: Vec<_> = configs.collect();
+    topic_named(args, &name, at)?.configs.extend(configs);
+    Ok(Command::Given)
+}
+
+const GIVEN_PARTITION: Spec = Spec {
+    name: "given partition",
+    group: Group::SetUp,
+    words: &[required("name", Kind::Text, "such as payments-0; numbers may be skipped")],
+    keys: &[
+        required("replicas", Kind::Replicas, "the preferred leader first"),
+        optional("leader", Kind::Text, "a broker id or none; the first of the ISR when left out"),
+        optional("isr", Kind::Ids, "all replicas when left out"),
+        optional("elr", Kind::Ids, "eligible leader replicas"),
+        optional("last-known-elr", Kind::Ids, "the last leader of a partition that has none"),
+        optional("adding", Kind::Ids, "replicas that a running reassignment adds"),
+        optional("removing", Kind::Ids, "replicas that a running reassignment removes"),
+    ],
+    extra: Extra::Nothing,
+    help: "Describes a partition that exists already, like a row of kafka-topics --describe.",
+    example: "given partition payments-0 leader=2 replicas=1,2,3 isr=2,3",
+    menu: &[],
+    lab: NOT_DICTATED,
+    build: given_partition,
+};
+
+fn given_partition(args: &mut Args<'_>) -> Built {
+    let (name, at) = word(args, "name");
+    let parts = name.rsplit_once('-').and_then(|(topic, number)| Some((topic, number.parse::<u16>().ok()?.into())));
+    let Some((topic, number)) = parts else {
+        let expected = format!("expected a partition such as payments-0, numbered up to {}", u16::MAX);
+        return Err(StoryError::new(Code::BadValue, at, quoted(&name), expected));
+    };
+    let replicas = broker_ids(&given(args.replicas("replicas")));
+    let isr = among(args, "isr", &replicas)?.unwrap_or_else(|| replicas.clone());
+    let outside: Vec<_> = replicas.iter().copied().filter(|id| !isr.contains(id)).collect();
+    let partition = GivenPartition {
+        number,
+        leader: leader(args, &isr)?,
+        elr: among(args, "elr", &outside)?.unwrap_or_default(),
+        last_known_elr: among(args, "last-known-elr", &replicas)?.unwrap_or_default(),
+        adding: among(args, "adding", &replicas)?.unwrap_or_default(),
+        removing: among(args, "removing", &replicas)?.unwrap_or_default(),
+        replicas,
+        isr,
+    };
+    let together: usize = args.declared.given.iter().map(|topic| topic.partitions.len()).sum();
+    if together as i64 >= limits::PARTITIONS_TOGETHER {
+        let expected = format!("all topics together have at most {} partitions", limits::PARTITIONS_TOGETHER);
+        return Err(StoryError::new(Code::OutOfBounds, at, quoted(&name), expected));
+    }
+    let partitions = &mut topic_named(args, topic, at)?.partitions;
+    let Err(place) = partitions.binary_search_by_key(&number, |partition| partition.number) else {
+        return Err(StoryError::new(Code::NameTaken, at, quoted(&name), "every partition is given once"));
+    };
+    partitions.insert(place, partition);
+    let count = args.declared.topics.entry(topic.into()).or_default();
+    *count = (*count).max(number + 1);
+    Ok(Command::Given)
+}
+
+fn word(args: &mut Args<'_>, name: &str) -> (String, At) {
+    let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required word") };
+    (text, at)
+}
+
+/// The given topic of this name. Its first mention declares it.
+fn topic_named<'a>(args: &'a mut Args<'_>, name: &str, at: At) -> Result<&'a mut GivenTopic, StoryError> {
+    let declared = &mut *args.declared;
+    let place = declared.given.iter().rposition(|topic| topic.name == name).unwrap_or(declared.given.len());
+    if place == declared.given.len() {
+        check_new_topic(name, at, declared)?;
+        declared.topics.insert(name.into(), 0);
+        declared.given.push(GivenTopic { name: name.into(), ..GivenTopic::default() });
+    }
+    Ok(&mut declared.given[place])
+}
+
+/// A list of ids, each of which has to be one of `allowed`.
+fn among(args: &mut Args<'_>, key: &str, allowed: &[BrokerId]) -> Result<Option<Vec<BrokerId>>, StoryError> {
+    let Some((Value::Replicas(ids), at)) = args.take(key) else { return Ok(None) };
+    let Some(stranger) = ids.iter().find(|id| !allowed.contains(&BrokerId(**id))) else {
+        return Ok(Some(broker_ids(&ids)));
+    };
+    let expected =
+        if key == "elr" { "expected replicas outside the ISR" } else { "expected replicas of this partition" };
+    Err(StoryError::new(Code::BadValue, at, stranger.to_string(), expected))
+}
+
+fn leader(args: &mut Args<'_>, isr: &[BrokerId]) -> Result<Option<BrokerId>, StoryError> {
+    let Some((Value::Text(text), at)) = args.take("leader") else { return Ok(isr.first().copied()) };
+    let leader = text.trim_start_matches('b').parse().ok().map(BrokerId).filter(|id| isr.contains(id));
+    if leader.is_some() || text.eq_ignore_ascii_case("none") || text == "-1" {
+        return Ok(leader);
+    }
+    Err(StoryError::new(Code::BadValue, at, quoted(&text), "expected a member of the ISR, or none"))
+}
+
+const RESTORE: Spec = Spec {
+    name: "restore",
+    group: Group::SetUp,
+    words: &[],
+    keys: &[optional("down", Kind::Replicas, "brokers that are down, after a clean shutdown")],
+    extra: Extra::Nothing,
+    help: "Puts the cluster into the given state. Each partition gets three records; replicas outside the ISR and ELR lack the \
+           last one. Replicas outside the ISR whose broker runs are held back until `release-replica`.",
+    example: "restore down=3",
+    menu: &[],
+    lab: NOT_DICTATED,
+    build: restore,
+};
+
+fn restore(args: &mut Args<'_>) -> Built {
+    let topics = std::mem::take(&mut args.declared.given);
+    if let Some(empty) = topics.iter().find(|topic| topic.partitions.is_empty()) {
+        let expected = "a given topic needs at least one given partition";
+        return Err(StoryError::new(Code::MissingArgument, args.at, quoted(&empty.name), expected));
+    }
+    args.declared.clients.insert(WRITER.into(), Client::Admin);
+    Ok(Command::Restore { topics, down: broker_ids(&args.replicas("down").unwrap_or_default()) })
+}
+
+const REPLICA: &[Arg] = &[
+    required("broker", Kind::Broker, "whose replica"),
+    optional("partition", Kind::Partition, "all that the broker follows when left out"),
+];
+
+const HOLD_REPLICA: Spec = Spec {
+    name: "hold-replica",
+    group: Group::Processes,
+    words: REPLICA,
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "A follower stops fetching one partition while its broker goes on with the others. It stands for a backlog or a \
+           throttle, and outlasts a restart. It ends if the replica becomes the leader.",
+    example: "hold-replica b3 orders-0",
+    menu: &[(MenuOf::Partition, "Hold a replica back")],
+    lab: NOT_HELD,
+    build: |args| hold(args, true),
+};
+
+const RELEASE_REPLICA: Spec = Spec {
+    name: "release-replica",
+    help: "A follower that was held back fetches again, and catches up.",
+    example: "release-replica b3 orders-0",
+    menu: &[(MenuOf::Partition, "Let a replica catch up")],
+    build: |args| hold(args, false),
+    ..HOLD_REPLICA
+};
+
+fn hold(args: &mut Args<'_>, held: bool) -> Built {
+    Ok(Command::HoldReplica { broker: given(args.broker("broker")), partition: args.partition("partition"), held })
+}

@@ -1,0 +1,45 @@
+//! Restores a given state, and holds replicas back.
+
+use replication::base::id::BrokerId;
+use replication::log::metadata_record::MetadataRecord;
+use simulation::act::Operation;
+use simulation::restore::{GivenTopic, phases};
+
+use super::waiting::{Goal, Task};
+use super::{Outcome, Runner, SET_UP_TIMEOUT};
+use crate::language::error::{Code, StoryError};
+use crate::language::value::{At, PartitionName};
+
+impl Runner {
+    pub(super) fn restore(&mut self, topics: &[GivenTopic], down: &[BrokerId], at: At) -> Outcome {
+        let cluster = &self.history.world().cluster;
+        let is_topic = |record: &MetadataRecord| matches!(record, MetadataRecord::Topic { .. });
+        let had_topics =
+            cluster.slots.values().any(|slot| slot.disk.metadata_log.iter().any(|record| is_topic(record)));
+        if self.begin.is_some() || had_topics {
+            let expected = "it comes once, before begin and before any topic is created";
+            return Err(StoryError::new(Code::NotPossible, at, "restore", expected));
+        }
+        for phase in phases(cluster, topics, down) {
+            self.tasks.extend(phase.into_iter().map(|operation| Task::Operate(operation.into())));
+            self.queue_wait(Goal::Settled, SET_UP_TIMEOUT)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn hold_replica(&mut self, broker: BrokerId, of: Option<&PartitionName>, held: bool, at: At) -> Outcome {
+        let cluster = &self.history.world().cluster;
+        let mut partitions = match of {
+            Some(name) => vec![self.partition(name, at)?],
+            None => cluster.partitions(),
+        };
+        partitions.retain(|id| {
+            cluster.registration(*id).is_some_and(|of| of.replicas.contains(&broker) && of.leader != Some(broker))
+        });
+        if let Some(name) = of.filter(|_| partitions.is_empty()) {
+            let expected = format!("{broker} is not a follower of this partition");
+            return Err(StoryError::new(Code::NotPossible, at, name.to_string(), expected));
+        }
+        self.operate(Operation::HoldReplicas { broker, partitions, held }, at)
+    }
+}
