@@ -12,7 +12,13 @@ const node = process.execPath;
 /** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
 const quick = process.env.HIGHWATER_QUICK === '1';
 const profile = quick ? 'quick' : 'release';
-const compiled = `target/wasm32-unknown-unknown/${profile}/bindings.wasm`;
+const compiled = (crate) => `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`;
+const modules = [
+  // The page starts a fresh instance of the engine when one has stopped on a mistake of ours.
+  { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'], level: '-O3' },
+  // Fetched only for Your cluster, so a quick pass of the optimiser is enough.
+  { name: 'planner', crate: 'planner_bindings', glue: [], level: '-O1' },
+];
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */
 const features = [
@@ -28,11 +34,11 @@ const features = [
 const inlining = '-Cllvm-args=-inline-threshold=40';
 
 export function buildEngine() {
-  must('cargo', ['build', '--profile', profile, '--lib', '-p', 'bindings', '--target', 'wasm32-unknown-unknown'], {
+  must('cargo', ['build', '--profile', profile, '--lib', ...modules.flatMap(({ crate }) => ['-p', crate]), '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
     CARGO_ENCODED_RUSTFLAGS: [...remapped(), inlining].join('\x1f'),
   });
-  const wasm = readFileSync(join(root, compiled));
+  const wasm = Buffer.concat(modules.map(({ crate }) => readFileSync(join(root, compiled(crate)))));
   const hash = createHash('sha256')
     .update(wasm)
     .update(readFileSync(join(root, 'package-lock.json')))
@@ -42,20 +48,13 @@ export function buildEngine() {
 
   rmSync(join(root, 'web/engine'), { recursive: true, force: true });
   mkdirSync(join(root, 'web/engine'));
-  must(join(wasmTools, 'wasm-bindgen'), [
-    '--target',
-    'web',
-    // The page starts a fresh instance with it when one has stopped on a mistake of ours.
-    '--experimental-reset-state-function',
-    '--out-dir',
-    'web/engine',
-    '--out-name',
-    'engine',
-    compiled,
-  ]);
-  const module = 'web/engine/engine_bg.wasm';
-  const optimise = ['node_modules/binaryen/bin/wasm-opt', '-O3', '--low-memory-unused', ...features];
-  if (!quick) must(node, [...optimise, module, '-o', module]);
+  for (const { name, crate, glue, level } of modules) {
+    const output = ['--out-dir', 'web/engine', '--out-name', name];
+    must(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled(crate)]);
+    const module = `web/engine/${name}_bg.wasm`;
+    const optimise = ['node_modules/binaryen/bin/wasm-opt', level, '--low-memory-unused', ...features];
+    if (!quick) must(node, [...optimise, module, '-o', module]);
+  }
   writeFileSync(stamp, hash);
 }
 

@@ -11,6 +11,8 @@ highwater list              print the names of the shipped stories
 highwater run NAME|FILE     play a story and print what changes; - reads standard input
 highwater trace NAME|FILE   play a story and print every step
 highwater check FILE…       play stories and check their expectations and every invariant
+highwater import [FILE…]    turn kafka-topics --describe, settings or log lines into a story; no file reads standard input
+highwater plan [FILE…]      for the same input, print what restarts, failures and reassignments would do
 highwater bless             record the output of every story anew, the grammar and the digests of random walks
 highwater digests           print name, state digest and outcome digest of every story
 highwater fuzz [--seeds N] [--from N] [--minutes N] [--without RULE,…]
@@ -23,7 +25,7 @@ highwater budget            measure the engine natively and print figures beside
 
 pub fn dispatch(words: &[&str]) -> Result<(), String> {
     match words {
-        ["help" | "--help" | "-h"] | ["run" | "trace" | "check" | "fuzz", "--help" | "-h"] => {
+        ["help" | "--help" | "-h"] | ["run" | "trace" | "check" | "import" | "plan" | "fuzz", "--help" | "-h"] => {
             outln!("{USAGE}");
             Ok(())
         }
@@ -38,6 +40,8 @@ pub fn dispatch(words: &[&str]) -> Result<(), String> {
         ["run", story] => play(story, false),
         ["trace", story] => play(story, true),
         ["check", files @ ..] if !files.is_empty() => check(files),
+        ["import", files @ ..] => crate::your_cluster::import(files),
+        ["plan", files @ ..] => crate::your_cluster::plan(files),
         ["bless"] => bless(),
         ["digests"] => digests(),
         ["fuzz", "mutations", options @ ..] => crate::fuzz::mutations(options),

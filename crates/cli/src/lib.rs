@@ -18,6 +18,7 @@ mod naming;
 mod play;
 #[cfg(feature = "lab")]
 mod record;
+mod your_cluster;
 
 use std::process::ExitCode;
 

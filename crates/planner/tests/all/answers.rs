@@ -1,0 +1,164 @@
+//! One answer of each kind, with values worked out from the rule of Kafka that each test names.
+
+use planner::answer::{Answer, Fault, Question, Target};
+
+use crate::{form, found, planner, what_if};
+
+/// Broker 3 is late in orders-1 only.
+const CLUSTER: &str = "\
+k1:9092 (id: 1 rack: a)\nk2:9092 (id: 2 rack: a)\nk3:9092 (id: 3 rack: b)\nk4:9092 (id: 4 rack: b)
+Topic: orders PartitionCount: 3 ReplicationFactor: 3 Configs: min.insync.replicas=2
+Topic: orders Partition: 0 Leader: 4 Replicas: 4,3,1 Isr: 4,1,3 Elr:
+Topic: orders Partition: 1 Leader: 1 Replicas: 1,3,2 Isr: 1,2 Elr:
+Topic: orders Partition: 2 Leader: 2 Replicas: 2,3,4 Isr: 2,3,4 Elr:
+";
+
+fn ask(text: &str, question: Question) -> Answer {
+    planner(text).answer(&question).unwrap()
+}
+
+#[track_caller]
+fn says(answer: &Answer, words: &str) {
+    assert!(answer.to_string().contains(words), "{answer}");
+}
+
+fn plan(partition: i32, replicas: &str) -> String {
+    format!(r#"{CLUSTER}{{"partitions":[{{"topic":"orders","partition":{partition},"replicas":[{replicas}]}}]}}"#)
+}
+
+/// PartitionChangeBuilder.electAnyLeader goes by the order of the replicas, not of the ISR.
+#[test]
+fn a_safe_restart_names_the_new_leader() {
+    let answer = what_if(&planner(CLUSTER), 4, Fault::Stop);
+    assert_eq!(answer.verdict, "Yes.");
+    assert_eq!(found(&answer, "Led by broker 3 instead"), ["orders-0"]);
+}
+
+/// Partition.appendRecordsToLeader refuses below min.insync.replicas.
+#[test]
+fn a_restart_waits_for_the_late_replica() {
+    let answer = what_if(&planner(CLUSTER), 2, Fault::Stop);
+    assert_eq!(answer.verdict, "Not yet.");
+    assert_eq!(found(&answer, "Refuse acks=all"), ["orders-1"]);
+    says(&answer, "Wait until broker 3 is in the ISR of orders-1.");
+    says(&answer, "How long that takes is unknown");
+}
+
+/// Partition.effectiveMinIsr caps the setting at the number of replicas.
+#[test]
+fn no_waiting_helps_where_every_copy_is_needed() {
+    let text = "default.replication.factor=2\nmin.insync.replicas=3";
+    assert!(ask(text, Question::Health).findings.is_empty());
+    assert_eq!(what_if(&planner(text), 1, Fault::Stop).verdict, "Not without an outage.");
+}
+
+/// KIP-966: a member of the ELR is elected when the ISR is empty, and has every committed record.
+#[test]
+fn a_crash_of_the_last_in_sync_replica_loses_records_only_without_an_eligible_one() {
+    let crash = |elr| {
+        let row = format!("Topic: t Partition: 7 Leader: 1 Replicas: 1,2,3 Isr: 1 Elr: {elr}");
+        what_if(&planner(&format!("min.insync.replicas=2\nk3:9092 (id: 3 rack: null)\n{row}")), 1, Fault::Crash)
+    };
+    assert_eq!(found(&crash("3"), "Led by broker 3 instead"), ["t-7"]);
+    assert!(found(&crash("3"), "May lose acknowledged records").is_empty());
+    assert_eq!(found(&crash("N/A"), "No leader"), ["t-7"]);
+    assert_eq!(found(&crash("N/A"), "May lose acknowledged records"), ["t-7"]);
+}
+
+/// ReplicationControlManager.generateLeaderAndIsrUpdates elects uncleanly where the topic allows it.
+#[test]
+fn with_unclean_election_even_a_clean_stop_loses_records() {
+    let text = form("18-shrink-log-line.txt");
+    assert!(found(&what_if(&planner(&text), 0, Fault::Stop), "May lose acknowledged records").is_empty());
+    let answer = what_if(&planner(&format!("{text}unclean.leader.election.enable=true")), 0, Fault::Stop);
+    assert_eq!(found(&answer, "May lose acknowledged records"), ["orders-0"]);
+    assert_eq!(found(&answer, "Led by broker 1 instead"), ["orders-0"]);
+}
+
+#[test]
+fn a_broker_that_is_gone_takes_single_copies_along_and_others_need_a_new_place() {
+    let answer = what_if(&planner(&form("11-3x-padded-missing-broker.txt")), 100, Fault::Gone);
+    assert_eq!(found(&answer, "No copy left"), ["walls-1"]);
+    says(&what_if(&planner(CLUSTER), 4, Fault::Gone), r#"{"topic":"orders","partition":0,"replicas":[3,1,2]}"#);
+}
+
+#[test]
+fn a_rack_fails_as_a_whole() {
+    let fails = |rack: &str| ask(CLUSTER, Question::WhatIf { target: Target::Rack(rack.into()), fault: Fault::Crash });
+    assert_eq!(found(&fails("a"), "No leader"), ["orders-1"]);
+    assert_eq!(found(&fails("b"), "Refuse acks=all"), ["orders-0", "orders-2"]);
+}
+
+/// ReplicationControlManager.handleBrokerUnfenced elects from the ISR only.
+#[test]
+fn only_the_last_in_sync_replica_brings_an_offline_partition_back() {
+    let cluster = planner("Topic: t Partition: 2 Leader: -1 Replicas: 1,3 Isr: 1");
+    assert_eq!(cluster.answer(&Question::Health).unwrap().verdict, "No: 1 partition is offline.");
+    assert_eq!(found(&what_if(&cluster, 3, Fault::Stop), "Still no leader"), ["t-2"]);
+    assert_eq!(found(&what_if(&cluster, 1, Fault::Stop), "Writable again"), ["t-2"]);
+}
+
+#[test]
+fn a_rolling_restart_waits_where_it_must() {
+    let answer = ask(CLUSTER, Question::RollingRestart);
+    let steps =
+        answer.steps.iter().map(|step| &step.text).filter(|text| text.starts_with("Stop") || text.starts_with("Wait"));
+    let wait = "Wait until broker 3 is in the ISR of orders-1.";
+    assert_eq!(Vec::from_iter(steps), ["Stop broker 3.", "Stop broker 4.", wait, "Stop broker 1.", "Stop broker 2."]);
+}
+
+/// PartitionReassignmentReplicas.maybeCompleteReassignment: a late replica that stays matters only if the copies shrink.
+#[test]
+fn a_reassignment_waits_for_a_late_replica_only_if_it_lowers_the_copies() {
+    assert_eq!(ask(&plan(1, "1,3,4"), Question::Reassignment).verdict, "Yes.");
+    assert_eq!(found(&ask(&plan(1, "1,3"), Question::Reassignment), "Waiting for broker 3"), ["orders-1"]);
+    assert_eq!(ask(&form("20-reassignment-with-log-dirs.json"), Question::Reassignment).verdict, "Unknown.");
+}
+
+/// PartitionReassignmentRevert drops the added replicas and keeps the order of the rest.
+#[test]
+fn a_running_reassignment_can_be_cancelled() {
+    let row = "Topic: t Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1 Adding Replicas: 3 Removing Replicas: 1";
+    let answer = ask(row, Question::Reassignment);
+    assert_eq!(answer.reason, "The move of t-0 waits because broker 3 has not caught up.");
+    says(&answer, "That leaves t-0 on 2,1.");
+    says(&answer, "--reassignment-json-file highwater-plan.json --cancel");
+}
+
+#[test]
+fn a_known_backlog_gives_a_duration() {
+    let dir = |id, size| {
+        format!(r#"{{"broker":{id},"logDirs":[{{"partitions":[{{"partition":"orders-1","size":{size}}}]}}]}}"#)
+    };
+    let text = format!(
+        "{CLUSTER}follower.replication.throttled.rate=1000000\n{}\n{}",
+        dir(1, 900_000_000),
+        dir(3, 300_000_000)
+    );
+    says(
+        &what_if(&planner(&text), 2, Fault::Stop),
+        "It lacks 600 MB: about 10 min of fetching at the throttle of 1 MB/s",
+    );
+}
+
+/// KIP-595: two of three voters are a majority, one is not.
+#[test]
+fn a_broker_that_votes_may_not_stop_while_another_voter_is_down() {
+    let rows = form("02-4x-filter-rows-without-header.txt");
+    let verdict = |voters| what_if(&planner(&format!("{rows}CurrentVoters: [{voters}]")), 1, Fault::Stop).verdict;
+    assert_eq!([verdict("1,2,3"), verdict("101,102,103")], ["Not yet.", "Yes."]);
+}
+
+#[test]
+fn weak_spots_need_no_failure() {
+    let topic = |name, min_isr, ids| {
+        format!("Topic: {name} Configs: min.insync.replicas={min_isr}\nTopic: {name} Partition: 0 Replicas: {ids}\n")
+    };
+    let text = [CLUSTER.into(), topic("single", 1, "1"), topic("near", 1, "1,2"), topic("tight", 2, "1,3")].concat();
+    let answer = ask(&text, Question::WeakSpots);
+    assert_eq!(found(&answer, "A single copy"), ["single-0"]);
+    assert_eq!(found(&answer, "All copies in one rack"), ["near-0"]);
+    assert_eq!(found(&answer, "min.insync.replicas is 1"), ["near-0"]);
+    assert_eq!(found(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
+    assert_eq!(ask(CLUSTER, Question::WeakSpots).verdict, "None found.");
+}

@@ -1,0 +1,116 @@
+//! On random clusters, what an answer foretells is what its story shows. The story runs with history, ledger and
+//! invariants, goes on for another minute, and sends real records.
+
+use std::collections::BTreeSet;
+
+use paste::words::commas;
+use planner::answer::{Answer, Fault, Question, Target};
+use planner::overview::PartitionState;
+use simulation::digest::Digest;
+
+use crate::{found, planner, run};
+
+const SEEDS: u64 = 40;
+const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
+
+fn random_cluster(seed: u64) -> String {
+    let mut draws = 0u64;
+    let mut below = |n: usize| {
+        draws += 1;
+        (Digest::of(&(seed, draws)) >> 24) as usize % n
+    };
+    let (down, has_elr) = (IDS.get(below(12)), below(2) == 0);
+    let node = |id: &i32| format!("k:9092 (id: {id} rack: r{} isFenced: {})\n", id % 3, Some(id) == down);
+    let mut text: String = IDS.iter().map(node).collect();
+    for topic in ["a", "b"] {
+        let (copies, min_isr, unclean) = ([1usize, 2, 3, 3, 3, 4][below(6)], [1, 2, 2, 3][below(4)], below(4) == 0);
+        text += &format!(
+            "Topic: {topic} Configs: min.insync.replicas={min_isr},unclean.leader.election.enable={unclean}\n"
+        );
+        for number in 0..3 {
+            let mut free = IDS.to_vec();
+            let replicas: Vec<i32> = (0..copies).map(|_| free.remove(below(free.len()))).collect();
+            let (isr, mut elr): (Vec<i32>, Vec<i32>) =
+                replicas.iter().partition(|id| Some(*id) != down && below(5) > 0);
+            if !isr.is_empty() {
+                elr.truncate(copies.min(min_isr).saturating_sub(isr.len()));
+                let (leader, elr) = (isr[below(isr.len())], if has_elr { commas(elr) } else { "N/A".into() });
+                let (replicas, isr) = (commas(replicas), commas(isr));
+                text += &format!(
+                    "Topic: {topic} Partition: {number} Leader: {leader} Replicas: {replicas} Isr: {isr} Elr: {elr}\n"
+                );
+            }
+        }
+    }
+    text
+}
+
+/// Story lines that fail unless the partition is as the answer says.
+fn probe(answer: &Answer, before: &PartitionState) -> String {
+    let name = before.name();
+    let is = |label: &str| found(answer, label).contains(&name);
+    if is("No leader") {
+        return format!("expect {name} leader=none\n");
+    }
+    let leader = IDS.into_iter().find(|id| is(&format!("Led by broker {id} instead"))).or(before.leader).unwrap();
+    let records = if is("May lose acknowledged records") { 2 } else { 3 };
+    let error = if is("Refuse acks=all") || before.refuses { "NOT_ENOUGH_REPLICAS" } else { "NONE" };
+    format!(
+        "expect {name} leader={leader} leo={records}\n\
+         request produce b{leader} {name} value=x\nrun 100ms\nexpect answer error={error}\n"
+    )
+}
+
+#[test]
+fn outages_turn_out_as_foretold() {
+    let mut labels = BTreeSet::new();
+    for seed in 0..SEEDS {
+        let cluster = planner(&random_cluster(seed));
+        let overview = cluster.overview().unwrap();
+        let running = Vec::from_iter(cluster.layout().brokers.iter().filter(|broker| !broker.down));
+        let broker = running[seed as usize % running.len()];
+        let target = if seed % 3 == 0 { Target::Rack(broker.rack.clone().unwrap()) } else { Target::Broker(broker.id) };
+        for fault in [Fault::Stop, Fault::Crash, Fault::Gone] {
+            let answer = cluster.answer(&Question::WhatIf { target: target.clone(), fault }).unwrap();
+            let probes: String = cluster.partitions().iter().map(|before| probe(&answer, before)).collect();
+            run(&format!("{}{}run 1min\n{probes}", overview.story, answer.play));
+            labels.extend(answer.findings.into_iter().map(|finding| finding.label));
+        }
+    }
+    for label in ["No leader", "Refuse acks=all", "May lose acknowledged records", "Led by broker 0 instead"] {
+        assert!(labels.contains(label), "no random cluster led to: {label}");
+    }
+}
+
+#[test]
+fn a_rolling_restart_interrupts_only_what_it_says() {
+    let mut verdicts = BTreeSet::new();
+    for seed in 0..SEEDS {
+        let cluster = planner(&random_cluster(seed));
+        let (overview, answer) = (cluster.overview().unwrap(), cluster.answer(&Question::RollingRestart).unwrap());
+        let story = scenario::story::Story::parse(&format!("{}{}", overview.story, answer.play)).unwrap();
+        let mut runner = scenario::runner::Runner::new(1);
+        for line in &story.lines {
+            runner.line(line, false).unwrap();
+            let Some((id, _)) = line.text.strip_prefix("say stopped-").and_then(|rest| rest.split_once(' ')) else {
+                continue;
+            };
+            let interrupted = found(&answer, &format!("Interrupted while broker {id} is down"));
+            let image = runner.history.world().cluster.metadata().unwrap();
+            for ((partition, now), before) in
+                image.partitions.iter().zip(&cluster.partitions()).filter(|(_, before)| !before.refuses)
+            {
+                let is_writable =
+                    now.leader.is_some() && now.isr.len() as i32 >= image.effective_min_insync_replicas(*partition);
+                assert_eq!(
+                    is_writable,
+                    !interrupted.contains(&before.name()),
+                    "seed {seed}, {}: {answer}",
+                    before.name()
+                );
+            }
+        }
+        verdicts.insert(answer.verdict);
+    }
+    assert!(verdicts.contains("Yes, with waits.") && verdicts.contains("Not without an outage."), "{verdicts:?}");
+}

@@ -1,0 +1,35 @@
+mod answers;
+mod foretold;
+mod restored;
+
+use planner::Planner;
+use planner::answer::{Answer, Fault, Question, Target};
+use scenario::runner::Runner;
+use scenario::story::Story;
+
+const FORMS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../paste/tests/forms");
+
+fn form(file: &str) -> String {
+    std::fs::read_to_string(format!("{FORMS}/{file}")).unwrap()
+}
+
+fn planner(text: &str) -> Planner {
+    Planner::new(text, &Default::default()).unwrap()
+}
+
+fn what_if(planner: &Planner, broker: i32, fault: Fault) -> Answer {
+    planner.answer(&Question::WhatIf { target: Target::Broker(broker), fault }).unwrap()
+}
+
+fn found<'a>(answer: &'a Answer, label: &str) -> &'a [String] {
+    answer.findings.iter().find(|finding| finding.label == label).map_or(&[], |finding| &finding.partitions)
+}
+
+fn run(story: &str) -> Runner {
+    let runner = Story::parse(story)
+        .and_then(|story| scenario::runner::run(&story))
+        .unwrap_or_else(|error| panic!("{error}\n{story}"));
+    assert_eq!(runner.history.track().findings(), [], "{story}");
+    assert_eq!(simulation::invariant::check_all(runner.history.world()), [], "{story}");
+    runner
+}
