@@ -3,7 +3,6 @@
 //! Everything is read from the world as it stands at its moment, and through what the simulation lets anybody see.
 
 use replication::base::config::ProcessConfig;
-use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
@@ -12,12 +11,13 @@ use replication::client::producer::transaction_manager::TransactionManager;
 use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch, TransactionResult, increment_sequence};
 use replication::message::Response;
 use replication::message::admin::NamedPartition;
-use replication::message::application::{Answer, SendError};
+use replication::message::application::Answer;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::ghost::Outcome;
 use simulation::history::{History, Position};
 use simulation::lens::Role;
+pub use simulation::names::{node_name, partition_name, role, send_error};
 use simulation::world::World;
 
 use crate::language::condition::{Condition, FactKind, Found, Subject, Wanted};
@@ -31,21 +31,6 @@ pub fn node(cluster: &Cluster, name: &NodeName) -> Option<NodeId> {
         NodeName::Controller(id) => Some(NodeId::Controller(ControllerId(*id))),
         NodeName::Client(name) => cluster.client_named(name).map(NodeId::Client),
     }
-}
-
-/// How a story names a process.
-pub fn node_name(cluster: &Cluster, id: NodeId) -> String {
-    match id {
-        NodeId::Broker(id) => id.to_string(),
-        NodeId::Controller(id) => id.to_string(),
-        NodeId::Client(id) => cluster.clients.get(usize::from(id.0)).map_or("client".into(), ToString::to_string),
-    }
-}
-
-/// How a story names a partition.
-pub fn partition_name(cluster: &Cluster, partition: TopicPartition) -> String {
-    let topic = cluster.metadata().and_then(|image| image.topic_name(partition.topic));
-    format!("{}-{}", topic.map_or("?", |name| name), partition.partition)
 }
 
 pub fn partition(cluster: &Cluster, name: &PartitionName) -> Option<TopicPartition> {
@@ -177,14 +162,6 @@ fn last_stable_offset(cluster: &Cluster, broker: BrokerId, partition: TopicParti
     Some(process.partitions.get(&partition)?.last_stable_offset(log))
 }
 
-pub fn role(role: Role) -> &'static str {
-    match role {
-        Role::Leader => "leader",
-        Role::Follower => "follower",
-        Role::Offline => "offline",
-    }
-}
-
 fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> Option<Found> {
     let registration = cluster.registration(partition)?;
     Some(match name {
@@ -277,14 +254,6 @@ fn numbering_fact(cluster: &Cluster, id: ClientId, name: &str) -> Option<Found> 
     Some(producer.map_or(Found::Nothing, |producer| Found::Number(of(producer))))
 }
 
-/// What a Java application sees: Kafka's error, or the client's own time-out.
-pub fn send_error(error: SendError) -> &'static str {
-    match error {
-        SendError::Broker(code) => code.name(),
-        SendError::Timeout { .. } => "TimeoutException",
-    }
-}
-
 fn position_fact(world: &World, id: ClientId, partition: &PartitionName, name: &str) -> Option<Found> {
     let Node::Consumer(consumer) = world.cluster.node(NodeId::Client(id))? else {
         return None;
@@ -362,17 +331,12 @@ fn answer_fact(answer: &Answer, name: &str) -> Found {
         Response::Produce(response) => response.partitions.first().map(|p| (p.error, p.current_leader)),
         Response::Fetch(response) => response.partitions.first().map(|p| (p.error, p.current_leader)),
         Response::ListOffsets(response) => response.partitions.first().map(|p| (p.error, p.current_leader)),
-        Response::DeleteRecords(response) => response.partitions.first().map(|p| (p.error, None)),
-        Response::WriteTxnMarkers(response) => {
-            let marker = response.markers.first();
-            marker.and_then(|marker| marker.partitions.first()).map(|(_, error)| (*error, None))
-        }
-        _ => told(response).first().map(|(error, _)| (*error, None)),
+        _ => response.errors().first().map(|(error, _)| (*error, None)),
     }
     .unzip();
     match (name, &**response) {
         ("message", response) => {
-            let mut refusals = told(response).into_iter().filter(|(error, _)| error.is_error());
+            let mut refusals = response.errors().into_iter().filter(|(error, _)| error.is_error());
             let text = refusals.next().and_then(|(_, text)| text);
             text.map_or(Found::Nothing, |text| Found::Text(text.into()))
         }
@@ -399,34 +363,6 @@ fn answer_fact(answer: &Answer, name: &str) -> Found {
         }
         _ => Found::Nothing,
     }
-}
-
-/// What an administrator is told: each error with Kafka's text, those that are none behind the others.
-pub fn told(response: &Response) -> Vec<(ErrorCode, Option<&str>)> {
-    fn one<'a>(error: &ErrorCode, text: &'a Option<String>) -> (ErrorCode, Option<&'a str>) {
-        (*error, text.as_deref())
-    }
-    let mut told: Vec<_> = match response {
-        Response::CreateTopics(response) => {
-            let topics = response.topics.iter();
-            topics.map(|topic| one(&topic.error, &topic.message)).collect()
-        }
-        Response::CreatePartitions(response) => vec![one(&response.error, &response.message)],
-        Response::UnregisterBroker(response) => vec![one(&response.error, &response.message)],
-        Response::AlterConfigs(response) => vec![one(&response.error, &response.message)],
-        Response::ElectLeaders(response) => {
-            let partitions = response.partitions.iter();
-            let partitions = partitions.map(|(_, error, text)| one(error, text));
-            partitions.chain([(response.error, None)]).collect()
-        }
-        Response::AlterPartitionReassignments(response) => {
-            let partitions = response.partitions.iter();
-            partitions.map(|(_, error, text)| one(error, text)).collect()
-        }
-        _ => Vec::new(),
-    };
-    told.sort_by_key(|(error, _)| !error.is_error());
-    told
 }
 
 fn time_fact(condition: &Condition, cluster: &Cluster, memory: &Memory) -> Found {

@@ -19,6 +19,7 @@ pub mod history;
 pub mod invariant;
 pub mod ledger;
 pub mod lens;
+pub mod names;
 pub mod network;
 pub mod observe;
 pub mod outcome;

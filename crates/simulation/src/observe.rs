@@ -1,6 +1,18 @@
-//! What a step changed, as facts without sentences.
+//! Every event, defined once. `diff` detects them by comparing the state before and after a step.
 //!
-//! `diff` finds them by comparing the state before and after the step.
+//! An entry gives the event's fields, and then, with those fields and `cluster` (the state after the step) in scope:
+//!
+//! - `moment Kind("name", weight, "label") in partition if condition;` puts it on the time line. The first that applies counts;
+//!   without the brackets it reuses another entry's kind. Only steps with a moment appear in the page's log and in `run`.
+//! - `trace Always text;` is its line in a story's output; `trace Detail text;` appears only in a full trace.
+//! - `page "kind";` hands its fields to the page under that kind, and TypeScript then demands a sentence for it.
+//!   With `page custom;` the view builds the page's event itself; with `page none;` the page does not show it.
+//! - `rule expression;` picks the rule of Kafka that it follows, and `where { … }` defines rules (see `rules`).
+
+mod define;
+pub mod field;
+pub mod rules;
+mod words;
 
 use std::sync::Arc;
 
@@ -16,13 +28,26 @@ use replication::log::leader_epoch_cache::EpochEndOffset;
 use replication::message::Connection;
 use replication::message::application::Completion;
 
+use self::define::events;
+use self::words::{completion_text, condition_text, ids, leader_text, path_text, plural};
+use crate::cluster::Cluster;
 use crate::cluster::End;
 use crate::lens::Role;
+use crate::names::{self, Label, print_duration};
 use crate::network::{Condition, Path};
 
-/// One fact about a step.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum Change {
+events! {
+    with cluster;
+
+    // Moments of a step as a whole, which `track` assigns.
+    step_moment Acknowledged("acknowledged", 6, "acknowledged");
+    step_moment Refused("refused", 8, "failed");
+    step_moment ConsumerRead("consumer-read", 4, "records read");
+    step_moment ConnectionLost("connection-lost", 3, "connection lost");
+    step_moment Acted("acted", 10, "act");
+    step_moment Finding("finding", 10, "rule broken");
+    ---
+
     /// Records came to the end of a replica's log.
     Appended {
         broker: BrokerId,
@@ -34,33 +59,88 @@ pub enum Change {
         as_leader: bool,
         /// As the replica had it after the append.
         high_watermark: Offset,
-    },
+    } => {
+        moment Appended("appended", 6, "appended") in partition if *as_leader;
+        moment Pulled("pulled", 5, "records copied") in partition;
+        trace Always {
+            let verb = if *as_leader { "appends" } else { "copies" };
+            let offsets = match next_offset.0 - 1 {
+                last if last == base_offset.0 => last.to_string(),
+                last => format!("{base_offset}..{last}"),
+            };
+            format!(
+                "{broker} {verb} {offsets} of {}: leo {next_offset}, hw {high_watermark}, epoch {epoch}",
+                partition.label(cluster)
+            )
+        };
+        page custom;
+        rule if *as_leader { &LEADER_APPENDS } else { &FOLLOWER_APPENDS };
+        where {
+            LEADER_APPENDS "leader-appends" "Partition.appendRecordsToLeader"
+                "Only the leader appends a producer's records. It gives them the next offsets and its own leader epoch; the high watermark does not wait for that, and does not move by it while a follower is counted.";
+            FOLLOWER_APPENDS "follower-appends" "ReplicaFetcherThread.processPartitionData, UnifiedLog.appendAsFollower"
+                "A follower appends what its leader gave it as it is: the same offsets, the same epochs, the same order."
+                - AnswerIsForPresentOffset, AnswerIsForPresentEpoch, RecordsOfKnownEpochs;
+        }
+    }
+
     /// A broker threw its replica away: it is not among the assigned ones any more.
-    ReplicaDeleted {
-        broker: BrokerId,
-        partition: TopicPartition,
-    },
+    ReplicaDeleted { broker: BrokerId, partition: TopicPartition } => {
+        trace Always format!("{broker} deletes its replica of {}", partition.label(cluster));
+        page "replica-deleted";
+        rule &STRAY_GOES;
+        where {
+            STRAY_GOES "stray-goes" "ReplicaManager.applyDelta, stopPartitions"
+                "A broker that learns that it is not a replica of a partition any more stops it and deletes its log.";
+        }
+    }
+
     /// The first offset of a log rose: records were deleted.
-    LogStartMoved {
-        broker: BrokerId,
-        partition: TopicPartition,
-        from: Offset,
-        to: Offset,
-    },
+    LogStartMoved { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
+        moment LogStartMoved("log-start-moved", 6, "old records deleted") in partition;
+        trace Always format!("{broker} deletes of {}: log start {from} → {to}", partition.label(cluster));
+        page "log-start-moved";
+        rule &STARTS_LATER;
+        where {
+            STARTS_LATER "starts-later" "Partition.deleteRecordsOnLeader, UnifiedLog.maybeIncrementLogStartOffset"
+                "Records are deleted from the start of a log, and only below its high watermark. A follower follows its leader's log start offset when it hears of it in the answer to a fetch.";
+        }
+    }
+
     /// The end of a log moved back.
-    Truncated {
-        broker: BrokerId,
-        partition: TopicPartition,
-        from: Offset,
-        to: Offset,
-    },
-    HighWatermarkMoved {
-        broker: BrokerId,
-        partition: TopicPartition,
-        from: Offset,
-        to: Offset,
-        is_leader: bool,
-    },
+    Truncated { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
+        moment Truncated("truncated", 9, "log truncated") in partition;
+        trace Always format!("{broker} truncates {}: leo {from} → {to}", partition.label(cluster));
+        page "truncated";
+        rule &CUT_WHERE_LOGS_PART;
+        where {
+            CUT_WHERE_LOGS_PART "cut-where-logs-part" "AbstractFetcherThread.truncateOnFetchResponse; KIP-101, KIP-279, KIP-595"
+                "A follower cuts its log where the leader's epochs say that the two part, and copies what the leader has from there on. The longest log does not win."
+                - TruncationByEpoch, DivergenceNamesEpoch, TruncationForgetsEmptyEpochs;
+        }
+    }
+
+    HighWatermarkMoved { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset, is_leader: bool } => {
+        moment HighWatermarkMoved("high-watermark-moved", 7, "high watermark moved") in partition if *is_leader;
+        moment HighWatermarkLearnt("high-watermark-learnt", 2, "high watermark heard of") in partition;
+        trace Always {
+            let whose = if *is_leader { "leader" } else { "follower" };
+            format!("{broker} ({whose}) {}: hw {from} → {to}", partition.label(cluster))
+        };
+        page custom;
+        rule if *is_leader { &SMALLEST_POSITION } else if to < from { &BACK_WITH_LOG } else { &HEARD_OF };
+        where {
+            SMALLEST_POSITION "smallest-position" "Partition.maybeIncrementLeaderHW; KIP-497, KIP-966"
+                "The high watermark is the smallest log end offset, as the leader knows it, among the ISR and the caught-up followers about to join it. It never goes back while one leader leads, and stands while the ISR has fewer than min.insync.replicas members."
+                - UnknownFollowerHoldsHighWatermark, LeavingMemberHoldsHighWatermark, JoiningMemberHoldsHighWatermark, MinIsrHoldsHighWatermark;
+            BACK_WITH_LOG "back-with-log" "UnifiedLog.truncateTo"
+                "A follower that cuts its log below its high watermark takes the high watermark back to where the log now ends."
+                - TruncationByEpoch;
+            HEARD_OF "heard-of" "ReplicaFetcherThread.processPartitionData"
+                "A follower hears of the high watermark in the answer to its fetch, so one fetch later than the leader, and never takes it beyond the end of its own log.";
+        }
+    }
+
     /// A replica took up a role, or the same role in another epoch.
     RoleChanged {
         broker: BrokerId,
@@ -71,14 +151,31 @@ pub enum Change {
         leader: Option<BrokerId>,
         log_end_offset: Offset,
         high_watermark: Offset,
-    },
+    } => {
+        moment RoleChanged("role-changed", 3, "role taken up") in partition;
+        trace Always format!(
+            "{broker} is {} of {} in epoch {epoch}: leo {log_end_offset}, hw {high_watermark}",
+            names::role(*role),
+            partition.label(cluster)
+        );
+        page custom;
+        rule if *role == Role::Leader { &BEGINS_TO_LEAD } else { &BEGINS_TO_FOLLOW };
+        where {
+            BEGINS_TO_LEAD "begins-to-lead" "Partition.makeLeader; KIP-101"
+                "A new leader notes where its epoch begins: at the end of its log. It keeps its high watermark, which may be behind, and knows nothing of a follower before its first fetch."
+                - UnknownFollowerHoldsHighWatermark, JoinsFromEpochStart;
+            BEGINS_TO_FOLLOW "begins-to-follow" "Partition.makeFollower, ReplicaManager.applyLocalFollowersDelta"
+                "A broker follows whom its metadata names, and begins anew with every leader epoch: it keeps its log and fetches from its end."
+                - NewEpochRestartsFetching, TruncationByEpoch;
+        }
+    }
+
     /// A leader gave its epoch a start offset.
-    EpochAssigned {
-        broker: BrokerId,
-        partition: TopicPartition,
-        epoch: LeaderEpoch,
-        start_offset: Offset,
-    },
+    EpochAssigned { broker: BrokerId, partition: TopicPartition, epoch: LeaderEpoch, start_offset: Offset } => {
+        trace Detail format!("{broker} notes that epoch {epoch} of {} begins at {start_offset}", partition.label(cluster));
+        page none;
+    }
+
     /// A leader learnt from a Fetch that a follower is at another offset.
     FollowerHeard {
         leader: BrokerId,
@@ -86,30 +183,50 @@ pub enum Change {
         partition: TopicPartition,
         knew: Offset,
         asked_for: Offset,
-    },
+    } => {
+        moment Fetched("fetched", 4, "follower's progress heard") in partition;
+        trace Always format!("{leader} hears that {follower} is at {asked_for} of {} (knew {knew})", partition.label(cluster));
+        page custom;
+        rule &FETCH_TELLS;
+        where {
+            FETCH_TELLS "fetch-tells" "Partition.updateFollowerFetchState, Replica.updateFetchStateOrThrow; KIP-903"
+                "A follower that asks for an offset has everything below it. That is the only way in which a leader learns how far a follower is."
+                - FetchFencedByLeaderEpoch, FetchFromCurrentIncarnation;
+        }
+    }
+
     /// A leader asks the controller for another ISR.
-    IsrProposed {
-        broker: BrokerId,
-        partition: TopicPartition,
-        from: Vec<BrokerId>,
-        to: Vec<BrokerId>,
-    },
+    IsrProposed { broker: BrokerId, partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
+        moment IsrProposed("isr-proposed", 6, "ISR proposed") in partition;
+        trace Always format!("{broker} asks for isr {} → {} of {}", ids(from), ids(to), partition.label(cluster));
+        page custom;
+        rule if from.iter().all(|member| to.contains(member)) { &JOINS_ISR } else { &LEAVES_ISR };
+        where {
+            JOINS_ISR "joins-isr" "Partition.maybeExpandIsr, Partition.isFollowerInSync; KIP-497"
+                "A leader proposes to take into the ISR a follower that has reached its high watermark and the offset at which its epoch began, and whose broker is active."
+                - JoinsFromHighWatermark, JoinsFromEpochStart, ProposesCurrentIncarnation, JoiningMemberHoldsHighWatermark;
+            LEAVES_ISR "leaves-isr" "Partition.maybeShrinkIsr"
+                "A leader proposes to take out of the ISR whoever has not been caught up for replica.lag.time.max.ms. How many records it lags does not count."
+                - LeavingMemberHoldsHighWatermark, RefusedProposalStaysPending;
+        }
+    }
+
     /// A leader's proposal was settled; this is its committed ISR now.
-    ProposalSettled {
-        broker: BrokerId,
-        partition: TopicPartition,
-        isr: Vec<BrokerId>,
-    },
-    FetchParked {
-        broker: BrokerId,
-        key: u64,
-        connection: Connection,
-    },
-    ProduceParked {
-        broker: BrokerId,
-        key: u64,
-        connection: Connection,
-    },
+    ProposalSettled { broker: BrokerId, partition: TopicPartition, isr: Vec<BrokerId> } => {
+        trace Always format!("{broker} has isr {} of {}", ids(isr), partition.label(cluster));
+        page none;
+    }
+
+    FetchParked { broker: BrokerId, key: u64, connection: Connection } => {
+        trace Detail format!("{broker} parks the fetch of {}", connection.from.label(cluster));
+        page none;
+    }
+
+    ProduceParked { broker: BrokerId, key: u64, connection: Connection } => {
+        trace Detail format!("{broker} parks the produce of {}", connection.from.label(cluster));
+        page none;
+    }
+
     /// A client sent a batch to a broker.
     ProduceSent {
         client: ClientId,
@@ -119,14 +236,40 @@ pub enum Change {
         records: u32,
         acks: Acks,
         attempt: u32,
-    },
+    } => {
+        moment ProduceSent("produce-sent", 4, "records sent") in partition;
+        trace Always format!(
+            "{} sends {} of {} to {to}",
+            client.label(cluster),
+            plural(u64::from(*records)),
+            partition.label(cluster)
+        );
+        page custom;
+        rule &SENT_TO_LEADER;
+        where {
+            SENT_TO_LEADER "sent-to-leader" "Sender.sendProducerData, RecordAccumulator.ready"
+                "A producer sends each batch to the broker that leads the partition, as far as its metadata says. Neither a controller nor a follower passes records on.";
+        }
+    }
+
     ProduceAnswered {
         broker: BrokerId,
         client: ClientId,
         partition: TopicPartition,
         base_offset: Offset,
         error: ErrorCode,
-    },
+    } => {
+        moment ProduceRefused("produce-refused", 7, "refused and tried again") in partition if error.is_error();
+        trace Always format!(
+            "{broker} answers the produce of {} to {}: {}",
+            client.label(cluster),
+            partition.label(cluster),
+            error.name()
+        );
+        page custom;
+        rule rules::of_error(*error);
+    }
+
     /// A leader has a batch already, and answers it as the first copy was answered.
     DuplicateRecognised {
         broker: BrokerId,
@@ -136,7 +279,29 @@ pub enum Change {
         last_sequence: i32,
         /// Of the first copy.
         base_offset: Offset,
-    },
+    } => {
+        moment DuplicateRecognised("duplicate-recognised", 7, "duplicate recognised") in partition;
+        trace Always {
+            let sequences = match base_sequence == last_sequence {
+                true => base_sequence.to_string(),
+                false => format!("{base_sequence}..{last_sequence}"),
+            };
+            format!(
+                "{broker} has {sequences} of producer {}, epoch {}, already: at {base_offset} of {}",
+                producer.id,
+                producer.epoch,
+                partition.label(cluster)
+            )
+        };
+        page custom;
+        rule &KNOWN_BATCH;
+        where {
+            KNOWN_BATCH "known-batch" "UnifiedLog.analyzeAndValidateProducerState, ProducerStateEntry.findDuplicateBatch; KIP-98"
+                "A leader remembers the last five batches of each producer. One that comes again, with the same epoch and sequence numbers, is answered with the offset of the first copy and not written."
+                - DuplicatesAreRecognised;
+        }
+    }
+
     /// A broker answered a fetch, of a follower or a consumer, with records, a divergence or an error.
     FetchAnswered {
         broker: BrokerId,
@@ -148,29 +313,59 @@ pub enum Change {
         high_watermark: Offset,
         diverging_epoch: Option<EpochEndOffset>,
         error: ErrorCode,
-    },
-    MetadataApplied {
-        broker: BrokerId,
-        from: i64,
-        to: i64,
-    },
+    } => {
+        moment FetchRefused("fetch-refused", 2, "fetch refused") in partition if error.is_error();
+        moment FetchAnswered("fetch-answered", 3, "fetch answered") in partition if *records > 0;
+        trace Detail format!(
+            "{broker} answers the fetch of {} with {} of {}",
+            reader.label(cluster),
+            plural(u64::from(*records)),
+            partition.label(cluster)
+        );
+        page custom;
+        rule if error.is_error() { rules::of_error(*error) } else { &FETCH_ANSWERED };
+        where {
+            FETCH_ANSWERED "fetch-answered" "DelayedFetch.tryComplete, ReplicaManager.readFromLog"
+                "A leader answers a fetch as soon as there are fetch.min.bytes to give, or empty when its wait is over. The answer carries the high watermark of that moment.";
+        }
+    }
+
+    MetadataApplied { broker: BrokerId, from: i64, to: i64 } => {
+        trace Detail format!("{broker} applies metadata {from} → {to}");
+        page none;
+    }
+
     /// A log was forced to disk up to here.
-    Flushed {
-        broker: BrokerId,
-        partition: TopicPartition,
-        to: Offset,
-    },
+    Flushed { broker: BrokerId, partition: TopicPartition, to: Offset } => {
+        trace Detail format!("{broker} flushes {} up to {to}", partition.label(cluster));
+        page none;
+    }
+
     // The controller's record.
-    IsrChanged {
-        partition: TopicPartition,
-        from: Vec<BrokerId>,
-        to: Vec<BrokerId>,
-    },
-    ElrChanged {
-        partition: TopicPartition,
-        from: Vec<BrokerId>,
-        to: Vec<BrokerId>,
-    },
+    IsrChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
+        moment IsrChanged("isr-changed", 8, "ISR changed") in partition;
+        trace Always format!("c1 {}: isr {} → {}", partition.label(cluster), ids(from), ids(to));
+        page custom;
+        rule &ISR_ON_RECORD;
+        where {
+            ISR_ON_RECORD "isr-on-record" "ReplicationControlManager.alterPartition; KIP-497, KIP-841"
+                "Only the controller writes the ISR: when a leader proposes another, and when a broker is fenced, shuts down or restarts."
+                - IsrMembersAreActive, IsrMembersAreCurrent, NewIncarnationLeavesIsr;
+        }
+    }
+
+    ElrChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
+        moment ElrChanged("elr-changed", 6, "ELR changed") in partition;
+        trace Always format!("c1 {}: elr {} → {}", partition.label(cluster), ids(from), ids(to));
+        page "elr-changed";
+        rule &ELR_ON_RECORD;
+        where {
+            ELR_ON_RECORD "elr-on-record" "PartitionChangeBuilder.maybePopulateTargetElr; KIP-966"
+                "Who leaves an ISR that has fallen below min.insync.replicas goes into the ELR: nothing is committed without it, so it may still lead. A full ISR empties the ELR, and an unclean shutdown takes a broker out of it."
+                - UncleanShutdownLeavesElr, FullIsrEmptiesElr;
+        }
+    }
+
     LeaderChanged {
         partition: TopicPartition,
         from: Option<BrokerId>,
@@ -179,87 +374,238 @@ pub enum Change {
         partition_epoch: PartitionEpoch,
         /// The new leader was neither in the ISR nor in the ELR.
         unclean: bool,
-    },
-    ReplicasChanged {
-        partition: TopicPartition,
-        from: Vec<BrokerId>,
-        to: Vec<BrokerId>,
-    },
-    BrokerRegistered {
-        broker: BrokerId,
-        epoch: BrokerEpoch,
-    },
-    BrokerFenced {
-        broker: BrokerId,
-    },
-    BrokerUnfenced {
-        broker: BrokerId,
-    },
-    BrokerUnregistered {
-        broker: BrokerId,
-    },
-    ControlledShutdownBegan {
-        broker: BrokerId,
-    },
+    } => {
+        moment LeaderChanged("leader-changed", 9, "leader changed") in partition;
+        trace Always {
+            let how = if *unclean { ", unclean" } else { "" };
+            format!(
+                "c1 {}: leader {} → {} in epoch {epoch}, partition epoch {}{how}",
+                partition.label(cluster),
+                leader_text(from),
+                leader_text(to),
+                partition_epoch.0
+            )
+        };
+        page custom;
+        rule if to.is_none() { &NOBODY_ELIGIBLE } else if *unclean { &UNCLEAN_ELECTION } else { &FIRST_IN_ASSIGNMENT };
+        where {
+            NOBODY_ELIGIBLE "nobody-eligible" "PartitionChangeBuilder.electLeader; KIP-966"
+                "When no member of the ISR or the ELR is active, nobody leads: the partition is offline until one of them comes back, or the topic allows an unclean election."
+                - UncleanElectionNeedsConsent, LastKnownLeaderIsActive;
+            UNCLEAN_ELECTION "unclean-election" "PartitionChangeBuilder.electAnyLeader; KIP-106, KIP-966"
+                "An unclean election takes a replica that may lack committed records, because it is the last known leader or the topic allows it. What it lacks is gone."
+                - UncleanElectionNeedsConsent, LastKnownLeaderIsActive;
+            FIRST_IN_ASSIGNMENT "first-in-assignment" "PartitionChangeBuilder.electLeader; KIP-966"
+                "The controller elects the first active ISR member in the order of the assignment; with an empty ISR the first of the ELR. Who has the longer log is not asked. Each election begins a new leader epoch."
+                - UncleanElectionNeedsConsent;
+        }
+    }
+
+    ReplicasChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
+        moment ReplicasChanged("replicas-changed", 6, "replicas changed") in partition;
+        trace Always format!("c1 {}: replicas {} → {}", partition.label(cluster), ids(from), ids(to));
+        page "replicas-changed";
+        rule &ADDS_THEN_REMOVES;
+        where {
+            ADDS_THEN_REMOVES "adds-then-removes" "ReplicationControlManager.alterPartitionReassignment, PartitionReassignmentReplicas.maybeCompleteReassignment; KIP-455"
+                "A reassignment first lists the new replicas beside the old ones. The old ones go once every added one is in the ISR; when a replica was dropped, the leader epoch rises.";
+        }
+    }
+
+    BrokerRegistered { broker: BrokerId, epoch: BrokerEpoch } => {
+        moment BrokerRegistered("broker-registered", 3, "broker registered");
+        trace Always format!("c1 registers {broker}, broker epoch {}", epoch.0);
+        page "broker-registered";
+        rule &REGISTERS;
+        where {
+            REGISTERS "registers" "ClusterControlManager.registerBroker; KIP-631"
+                "A broker that starts registers with the controller and is given a broker epoch. It stays fenced until it has caught up with the metadata."
+                - OldSessionEndsFirst, NewIncarnationLeavesIsr;
+        }
+    }
+
+    BrokerFenced { broker: BrokerId } => {
+        moment BrokerFenced("broker-fenced", 8, "broker fenced");
+        trace Always format!("c1 fences {broker}");
+        page "broker-fenced";
+        rule &FENCED;
+        where {
+            FENCED "fenced" "ReplicationControlManager.maybeFenceStaleBroker; KIP-631"
+                "The controller fences a broker of which it heard no heartbeat for broker.session.timeout.ms. A fenced broker is in no ISR and leads nothing.";
+        }
+    }
+
+    BrokerUnfenced { broker: BrokerId } => {
+        moment BrokerUnfenced("broker-unfenced", 4, "broker unfenced");
+        trace Always format!("c1 unfences {broker}");
+        page "broker-unfenced";
+        rule &UNFENCED;
+        where {
+            UNFENCED "unfenced" "BrokerHeartbeatManager.calculateNextBrokerState; KIP-631"
+                "The controller unfences a broker that asks for it once it has applied the metadata up to its own registration.";
+        }
+    }
+
+    BrokerUnregistered { broker: BrokerId } => {
+        moment BrokerUnregistered("broker-unregistered", 8, "broker unregistered");
+        trace Always format!("c1 forgets {broker}");
+        page "broker-unregistered";
+        rule &FORGOTTEN;
+        where {
+            FORGOTTEN "forgotten" "ReplicationControlManager.handleBrokerUnregistered"
+                "A controller that is told to forget a broker takes it out of every ISR first and gives its leaderships to others. It asks nobody whether the broker still runs; one that does registers anew.";
+        }
+    }
+
+    ControlledShutdownBegan { broker: BrokerId } => {
+        moment Process("process", 7, "process started or ended");
+        trace Always format!("c1 lets {broker} shut down");
+        page "controlled-shutdown-began";
+        rule &SHUTS_DOWN;
+        where {
+            SHUTS_DOWN "shuts-down" "BrokerHeartbeatManager.calculateNextBrokerState; KIP-631, KIP-841"
+                "A broker that wants to stop first gives up its leaderships and ISR memberships, and exits when every active broker has heard of it.";
+        }
+    }
+
     /// A topic that was there got more partitions, from this one on.
-    PartitionsAdded {
-        topic: TopicId,
-        first: i32,
-        count: u32,
-    },
-    TopicCreated {
-        topic: TopicId,
-        name: Arc<str>,
-        partitions: u32,
-    },
-    TopicDeleted {
-        topic: TopicId,
-    },
-    ConfigChanged {
-        resource: ConfigResource,
-        name: Arc<str>,
-        value: Option<Arc<str>>,
-    },
+    PartitionsAdded { topic: TopicId, first: i32, count: u32 } => {
+        moment PartitionsAdded("partitions-added", 6, "partitions added");
+        trace Always format!("c1 adds {count} partitions to {}, from {first} on", topic.label(cluster));
+        page "partitions-added";
+        rule &TOPIC_PLACED;
+        where {
+            TOPIC_PLACED "topic-placed" "ReplicationControlManager.createTopics; KIP-631"
+                "The controller assigns replicas when a topic is created. The first of each assignment leads, in epoch 0, and the active ones are the ISR.";
+        }
+    }
+
+    TopicCreated { topic: TopicId, name: Arc<str>, partitions: u32 } => {
+        moment TopicCreated("topic-created", 4, "topic created");
+        trace Always format!("c1 creates {name} with {partitions} partitions");
+        page custom;
+        rule &TOPIC_PLACED;
+    }
+
+    TopicDeleted { topic: TopicId } => {
+        trace Always "c1 deletes a topic".into();
+        page none;
+    }
+
+    ConfigChanged { resource: ConfigResource, name: Arc<str>, value: Option<Arc<str>> } => {
+        moment ConfigChanged("config-changed", 4, "config changed");
+        trace Always format!("c1 sets {name}={}", value.as_deref().unwrap_or_default());
+        page "config-changed";
+        rule &CONFIG_ON_RECORD;
+        where {
+            CONFIG_ON_RECORD "config-on-record" "ConfigurationControlManager.incrementalAlterConfigs"
+                "A setting is a record of the metadata. Brokers apply it when they have fetched it, so that two of them may disagree for a while.";
+        }
+    }
+
     // Clients.
     /// A producer numbers its batches anew in a later epoch; `None`: under an id that it has yet to be given.
-    ProducerEpochBumped {
-        client: ClientId,
-        producer: Option<ProducerIdAndEpoch>,
-    },
+    ProducerEpochBumped { client: ClientId, producer: Option<ProducerIdAndEpoch> } => {
+        moment ProducerEpochBumped("producer-epoch-bumped", 6, "producer's epoch raised");
+        trace Always {
+            let client = client.label(cluster);
+            match producer {
+                Some(producer) => format!("{client} begins epoch {} of producer {}", producer.epoch, producer.id),
+                None => format!("{client} needs a new producer id"),
+            }
+        };
+        page custom;
+        rule &NEW_PRODUCER_EPOCH;
+        where {
+            NEW_PRODUCER_EPOCH "new-producer-epoch" "TransactionManager.bumpIdempotentProducerEpoch; KIP-360"
+                "A producer that cannot know what became of some of its numbers raises its epoch, and numbers from 0 whatever it has not been answered. With the epochs used up it asks for a new id.";
+        }
+    }
+
     /// A client told its application something.
-    Told {
-        client: ClientId,
-        completion: Completion,
-    },
+    Told { client: ClientId, completion: Completion } => {
+        trace Always format!("{} {}", client.label(cluster), completion_text(cluster, completion));
+        page custom;
+        rule rules::of_completion(cluster, *client, completion);
+    }
+
     /// A consumer saved its position in its own store.
-    Saved {
-        client: ClientId,
-        partition: TopicPartition,
-        offset: Offset,
-    },
+    Saved { client: ClientId, partition: TopicPartition, offset: Offset } => {
+        moment ConsumerSaved("consumer-saved", 3, "position saved") in partition;
+        trace Always format!("{} saves {offset} of {}", client.label(cluster), partition.label(cluster));
+        page custom;
+        rule &SAVES_POSITION;
+        where {
+            SAVES_POSITION "saves-position" "ConsumerCoordinator.commitOffsetsAsync"
+                "A consumer saves the next offset that it would read after a restart. That is no property of the record, and nothing to do with the high watermark.";
+        }
+    }
+
     // The world.
-    ProcessStarted {
-        node: NodeId,
-    },
-    ProcessEnded {
-        node: NodeId,
-        end: End,
-    },
-    ProcessPaused {
-        node: NodeId,
-    },
-    ProcessResumed {
-        node: NodeId,
-    },
-    DiskSlowed {
-        broker: BrokerId,
-        per_append: Micros,
-    },
-    LinkChanged {
-        path: Path,
-        from: Condition,
-        to: Condition,
-    },
+    ProcessStarted { node: NodeId } => {
+        moment Process;
+        trace Always format!("{} starts", node.label(cluster));
+        page "process-started";
+        rule &READS_ITS_DISK;
+        where {
+            READS_ITS_DISK "reads-its-disk" "LogManager.loadLogs, ReplicaManager.becomeLeaderOrFollower"
+                "A process that starts knows what its disk holds and nothing else. A broker does not ask for the role it had: metadata tells it what it leads and follows.";
+        }
+    }
+
+    ProcessEnded { node: NodeId, end: End } => {
+        moment Process;
+        trace Always {
+            let how = match end {
+                End::Stopped => "stops",
+                End::Crashed => "crashes",
+                End::PowerLost => "loses power",
+                End::DiskLost => "loses its disk",
+            };
+            format!("{} {how}", node.label(cluster))
+        };
+        page custom;
+        rule if *end == End::Stopped { &ENDS_IN_ORDER } else { &ENDS_AT_ONCE };
+        where {
+            ENDS_IN_ORDER "ends-in-order" "LogManager.shutdown"
+                "A clean stop flushes every log and notes that it was clean, so that the next start need not doubt them.";
+            ENDS_AT_ONCE "ends-at-once" "LogManager.loadLogs, UnifiedLog.flush"
+                "A process that crashes tells nobody. What it wrote is in files that the operating system still holds; only a loss of power takes what was not flushed.";
+        }
+    }
+
+    ProcessPaused { node: NodeId } => {
+        moment Process;
+        trace Always format!("{} is paused", node.label(cluster));
+        page "process-paused";
+        rule &STANDS_STILL;
+        where {
+            STANDS_STILL "stands-still" "BrokerHeartbeatManager, Partition.maybeShrinkIsr"
+                "Nobody tells a process that it stood still, nor the others that it does. They go by time: its session at the controller, its lag at its leaders.";
+        }
+    }
+
+    ProcessResumed { node: NodeId } => {
+        moment Process;
+        trace Always format!("{} goes on", node.label(cluster));
+        page "process-resumed";
+        rule &STANDS_STILL;
+    }
+
+    DiskSlowed { broker: BrokerId, per_append: Micros } => {
+        trace Always format!("{broker}: {} more per append", print_duration(per_append.0));
+        page none;
+    }
+
+    LinkChanged { path: Path, from: Condition, to: Condition } => {
+        trace Always format!("{} is {}", path_text(cluster, path), condition_text(to));
+        page custom;
+        rule &CONNECTION;
+        where {
+            CONNECTION "connection" "NetworkClient, Selector"
+                "A live connection loses, doubles and reorders nothing. When it breaks, what was on its way is gone, and who waits for an answer learns nothing about what became of the request.";
+        }
+    }
 }
 
 /// Members of one list that are not in the other.

@@ -19,80 +19,7 @@ use crate::event::{Happening, Step};
 use crate::history::{Observed, Position};
 use crate::invariant::Finding;
 use crate::observe::Change;
-
-macro_rules! kinds {
-    ($($(#[$doc:meta])* $kind:ident $name:literal $weight:literal;)*) => {
-        /// What kind of moment it is.
-        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-        pub enum MomentKind { $($(#[$doc])* $kind),* }
-
-        impl MomentKind {
-            pub const ALL: &[MomentKind] = &[$(MomentKind::$kind),*];
-
-            pub fn name(self) -> &'static str { match self { $(MomentKind::$kind => $name),* } }
-
-            /// From 1 (routine) to 10 (most notable).
-            pub fn weight(self) -> u8 { match self { $(MomentKind::$kind => $weight),* } }
-        }
-    };
-}
-
-kinds! {
-    /// A client sent records to a broker.
-    ProduceSent "produce-sent" 4;
-    /// A broker answered a Produce with an error.
-    ProduceRefused "produce-refused" 7;
-    /// A leader had a batch already.
-    DuplicateRecognised "duplicate-recognised" 7;
-    /// A producer began a new epoch.
-    ProducerEpochBumped "producer-epoch-bumped" 6;
-    /// A leader wrote records.
-    Appended "appended" 6;
-    /// A broker answered a Fetch with an error.
-    FetchRefused "fetch-refused" 2;
-    /// A reader got records.
-    FetchAnswered "fetch-answered" 3;
-    /// Records reached a follower.
-    Pulled "pulled" 5;
-    /// A leader learnt from a Fetch that its follower got further.
-    Fetched "fetched" 4;
-    /// A leader's high watermark moved.
-    HighWatermarkMoved "high-watermark-moved" 7;
-    /// A follower learnt of a higher high watermark.
-    HighWatermarkLearnt "high-watermark-learnt" 2;
-    Acknowledged "acknowledged" 6;
-    /// A client was told that something failed.
-    Refused "refused" 8;
-    ConsumerRead "consumer-read" 4;
-    ConsumerSaved "consumer-saved" 3;
-    /// A leader asked the controller for another ISR.
-    IsrProposed "isr-proposed" 6;
-    IsrChanged "isr-changed" 8;
-    ElrChanged "elr-changed" 6;
-    LeaderChanged "leader-changed" 9;
-    /// A replica took up a role.
-    RoleChanged "role-changed" 3;
-    BrokerRegistered "broker-registered" 3;
-    BrokerFenced "broker-fenced" 8;
-    BrokerUnfenced "broker-unfenced" 4;
-    BrokerUnregistered "broker-unregistered" 8;
-    /// A process started, ended, was paused or resumed, or began its controlled shutdown.
-    Process "process" 7;
-    Truncated "truncated" 9;
-    /// Records were deleted at the start of a log.
-    LogStartMoved "log-start-moved" 6;
-    /// A message was lost.
-    ConnectionLost "connection-lost" 3;
-    /// A partition got other replicas.
-    ReplicasChanged "replicas-changed" 6;
-    TopicCreated "topic-created" 4;
-    PartitionsAdded "partitions-added" 6;
-    ConfigChanged "config-changed" 4;
-    /// Somebody did something.
-    Acted "acted" 10;
-    /// An invariant no longer holds.
-    Finding "finding" 10;
-}
+pub use crate::observe::MomentKind;
 
 /// A notable step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -328,46 +255,7 @@ pub(crate) fn moments_of(observed: &Observed) -> impl Iterator<Item = (MomentKin
         Completion::ReadFailed { partition, .. } => (MomentKind::Refused, Some(*partition)),
         Completion::Answered { .. } => (MomentKind::Acknowledged, None),
     });
-    own.into_iter().chain(told).chain(observed.changes.iter().filter_map(moment_of))
-}
-
-fn moment_of(change: &Change) -> Option<(MomentKind, Option<TopicPartition>)> {
-    use MomentKind as Kind;
-    Some(match *change {
-        Change::Appended { partition, as_leader: true, .. } => (Kind::Appended, Some(partition)),
-        Change::Appended { partition, .. } => (Kind::Pulled, Some(partition)),
-        Change::HighWatermarkMoved { partition, is_leader: true, .. } => (Kind::HighWatermarkMoved, Some(partition)),
-        Change::HighWatermarkMoved { partition, .. } => (Kind::HighWatermarkLearnt, Some(partition)),
-        Change::ProduceAnswered { partition, error, .. } if error.is_error() => (Kind::ProduceRefused, Some(partition)),
-        Change::FetchAnswered { partition, error, .. } if error.is_error() => (Kind::FetchRefused, Some(partition)),
-        Change::FetchAnswered { partition, records: 1.., .. } => (Kind::FetchAnswered, Some(partition)),
-        Change::FollowerHeard { partition, .. } => (Kind::Fetched, Some(partition)),
-        Change::Saved { partition, .. } => (Kind::ConsumerSaved, Some(partition)),
-        Change::ProduceSent { partition, .. } => (Kind::ProduceSent, Some(partition)),
-        Change::DuplicateRecognised { partition, .. } => (Kind::DuplicateRecognised, Some(partition)),
-        Change::IsrProposed { partition, .. } => (Kind::IsrProposed, Some(partition)),
-        Change::IsrChanged { partition, .. } => (Kind::IsrChanged, Some(partition)),
-        Change::ElrChanged { partition, .. } => (Kind::ElrChanged, Some(partition)),
-        Change::LeaderChanged { partition, .. } => (Kind::LeaderChanged, Some(partition)),
-        Change::ReplicasChanged { partition, .. } => (Kind::ReplicasChanged, Some(partition)),
-        Change::RoleChanged { partition, .. } => (Kind::RoleChanged, Some(partition)),
-        Change::Truncated { partition, .. } => (Kind::Truncated, Some(partition)),
-        Change::LogStartMoved { partition, .. } => (Kind::LogStartMoved, Some(partition)),
-        Change::ProducerEpochBumped { .. } => (Kind::ProducerEpochBumped, None),
-        Change::BrokerRegistered { .. } => (Kind::BrokerRegistered, None),
-        Change::BrokerFenced { .. } => (Kind::BrokerFenced, None),
-        Change::BrokerUnfenced { .. } => (Kind::BrokerUnfenced, None),
-        Change::BrokerUnregistered { .. } => (Kind::BrokerUnregistered, None),
-        Change::PartitionsAdded { .. } => (Kind::PartitionsAdded, None),
-        Change::TopicCreated { .. } => (Kind::TopicCreated, None),
-        Change::ConfigChanged { .. } => (Kind::ConfigChanged, None),
-        Change::ProcessStarted { .. }
-        | Change::ProcessEnded { .. }
-        | Change::ProcessPaused { .. }
-        | Change::ProcessResumed { .. }
-        | Change::ControlledShutdownBegan { .. } => (Kind::Process, None),
-        _ => return None,
-    })
+    own.into_iter().chain(told).chain(observed.changes.iter().filter_map(Change::moment))
 }
 
 impl Lane {

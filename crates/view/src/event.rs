@@ -1,6 +1,8 @@
 //! What happened, one fact each, for the running log, the time line and the pacing.
 
-use serde::Serialize;
+use serde::ser::SerializeStruct;
+use serde::{Serialize, Serializer};
+use simulation::observe::field::{Fields, Value};
 
 /// Something that happened at one step.
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -152,11 +154,6 @@ pub enum Event {
         /// Who is to come in.
         caught_up: Vec<i32>,
     },
-    ElrChanged {
-        partition: String,
-        from: Vec<i32>,
-        to: Vec<i32>,
-    },
     LeaderElected {
         partition: String,
         from: Option<i32>,
@@ -177,75 +174,15 @@ pub enum Event {
         leader: Option<i32>,
         epoch: i32,
     },
-    /// The controller wrote other replicas down; while a reassignment is under way, both the new and the old.
-    ReplicasChanged {
-        partition: String,
-        from: Vec<i32>,
-        to: Vec<i32>,
-    },
-    /// A broker threw away a replica that it is not to have any more.
-    ReplicaDeleted {
-        broker: i32,
-        partition: String,
-    },
-    /// A replica deleted records at the start of its log.
-    LogStartMoved {
-        broker: i32,
-        partition: String,
-        from: i64,
-        to: i64,
-    },
-    /// A follower found that its log is not a prefix of its leader's, and cut it.
-    Truncated {
-        broker: i32,
-        partition: String,
-        from: i64,
-        to: i64,
-    },
-    BrokerRegistered {
-        broker: i32,
-        epoch: i64,
-    },
-    BrokerFenced {
-        broker: i32,
-    },
-    BrokerUnfenced {
-        broker: i32,
-    },
-    ControlledShutdownBegan {
-        broker: i32,
-    },
-    ProcessStarted {
-        node: String,
-    },
     ProcessCrashed {
         node: String,
     },
     ProcessStopped {
         node: String,
     },
-    ProcessPaused {
-        node: String,
-    },
-    ProcessResumed {
-        node: String,
-    },
-    BrokerUnregistered {
-        broker: i32,
-    },
-    PartitionsAdded {
-        topic: String,
-        first: i32,
-        count: u32,
-    },
     TopicCreated {
         topic: String,
         partitions: u32,
-    },
-    ConfigChanged {
-        resource: String,
-        name: String,
-        value: Option<String>,
     },
     LinkCut {
         from: String,
@@ -270,6 +207,38 @@ pub enum Event {
         partition: Option<String>,
         text: String,
     },
+    /// Every event whose definition in `simulation::observe` hands its fields to the page unchanged.
+    #[serde(untagged)]
+    #[cfg_attr(test, ts(skip))]
+    Plain(PlainEvent),
+}
+
+/// Serialises like a variant of `Event`.
+#[derive(Clone, PartialEq, Debug)]
+pub struct PlainEvent(pub Fields<Value>);
+
+impl Event {
+    /// Whether it is a plain event of this kind about this broker.
+    pub fn is(&self, kind: &str, broker: i32) -> bool {
+        let field = ("broker", Value::Number(broker.into()));
+        matches!(self, Event::Plain(PlainEvent(event)) if event.kind == kind && event.fields.contains(&field))
+    }
+}
+
+impl Serialize for PlainEvent {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut object = serializer.serialize_struct("Event", self.0.fields.len() + 1)?;
+        object.serialize_field("kind", self.0.kind)?;
+        for (name, value) in &self.0.fields {
+            match value {
+                Value::Bool(flag) => object.serialize_field(name, flag),
+                Value::Number(number) => object.serialize_field(name, number),
+                Value::Brokers(ids) => object.serialize_field(name, ids),
+                Value::Text(text) => object.serialize_field(name, text),
+            }?;
+        }
+        object.end()
+    }
 }
 
 /// What a follower's fetch told its leader of how far it is.

@@ -1,11 +1,8 @@
-//! From what a step changed to what is said to have happened.
+//! The page's events of a step. Those defined as `page custom` are built here, with what their sentences need from the world.
 
-use replication::base::config::ConfigResource;
 use replication::base::config::ProcessConfig;
-use replication::base::error_code::ErrorCode;
-use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
-use replication::message::Response;
 use replication::message::application::{Answer, Completion, SendError, SendOutcome};
 use replication::partition::Partition;
 use simulation::act::Direction;
@@ -19,17 +16,21 @@ use simulation::network::{Condition, Path};
 use simulation::observe::Change;
 use simulation::world::World;
 
-use crate::event::{Event, Learnt, OutOfSyncView};
+use crate::event::{Event, Learnt, OutOfSyncView, PlainEvent};
 use crate::health;
 use crate::metadata::metadata;
 use crate::name::{self, numbers};
 use crate::read_board::{acks, held};
 use crate::read_message::{error_name, response_fields};
 
-/// The events of one step, given the world after it. A step that only keeps things going has none.
-pub fn events(observed: &Observed, after: &World) -> Vec<Event> {
+/// The events of one step with the names of their rules, given the world after it. A step that only keeps things going has none.
+pub fn events(observed: &Observed, after: &World) -> Vec<(Event, &'static str)> {
     let reading = Reading { observed, after: &after.cluster, ghosts: &after.ghosts };
-    observed.changes.iter().filter_map(|change| reading.event(change)).collect()
+    observed
+        .changes
+        .iter()
+        .filter_map(|change| Some((reading.event(change)?, change.rule(&after.cluster)?.name)))
+        .collect()
 }
 
 /// An invariant that no longer holds: what it says, whom it concerns, and the numbers that show it.
@@ -53,12 +54,6 @@ struct Reading<'a> {
 }
 
 impl Reading<'_> {
-    fn topic(&self, id: TopicId) -> String {
-        let image = metadata(self.after);
-        let name = image.as_deref().and_then(|image| image.topic_name(id));
-        name.map_or("?".into(), |name| name.to_string())
-    }
-
     fn partition(&self, id: TopicPartition) -> String {
         name::partition(metadata(self.after).as_deref(), id)
     }
@@ -102,18 +97,6 @@ impl Reading<'_> {
                         log_end_offset: next_offset.0,
                     },
                 }
-            }
-            Change::LogStartMoved { broker, partition, from, to } => {
-                Event::LogStartMoved { broker: broker.0, partition: self.partition(*partition), from: from.0, to: to.0 }
-            }
-            Change::Truncated { broker, partition, from, to } => {
-                Event::Truncated { broker: broker.0, partition: self.partition(*partition), from: from.0, to: to.0 }
-            }
-            Change::ReplicasChanged { partition, from, to } => {
-                Event::ReplicasChanged { partition: self.partition(*partition), from: numbers(from), to: numbers(to) }
-            }
-            Change::ReplicaDeleted { broker, partition } => {
-                Event::ReplicaDeleted { broker: broker.0, partition: self.partition(*partition) }
             }
             Change::HighWatermarkMoved { broker, partition, from, to, is_leader } => Event::HighWatermarkMoved {
                 broker: broker.0,
@@ -229,9 +212,6 @@ impl Reading<'_> {
                     under_min_isr: record.is_some_and(|record| health::is_under_min_isr(record, &config)),
                 }
             }
-            Change::ElrChanged { partition, from, to } => {
-                Event::ElrChanged { partition: self.partition(*partition), from: numbers(from), to: numbers(to) }
-            }
             Change::LeaderChanged { partition, from, to, epoch, unclean, .. } => Event::LeaderElected {
                 partition: self.partition(*partition),
                 from: from.map(|broker| broker.0),
@@ -239,40 +219,21 @@ impl Reading<'_> {
                 epoch: epoch.0,
                 unclean: *unclean,
             },
-            Change::BrokerRegistered { broker, epoch } => Event::BrokerRegistered { broker: broker.0, epoch: epoch.0 },
-            Change::BrokerFenced { broker } => Event::BrokerFenced { broker: broker.0 },
-            Change::BrokerUnfenced { broker } => Event::BrokerUnfenced { broker: broker.0 },
-            Change::ControlledShutdownBegan { broker } => Event::ControlledShutdownBegan { broker: broker.0 },
-            Change::BrokerUnregistered { broker } => Event::BrokerUnregistered { broker: broker.0 },
-            Change::PartitionsAdded { topic, first, count } => {
-                Event::PartitionsAdded { topic: self.topic(*topic), first: *first, count: *count }
-            }
             Change::TopicCreated { name, partitions, .. } => {
                 Event::TopicCreated { topic: name.to_string(), partitions: *partitions }
             }
-            Change::ConfigChanged { resource, name, value } => Event::ConfigChanged {
-                resource: match resource {
-                    ConfigResource::Topic(topic) => topic.to_string(),
-                    ConfigResource::Cluster => String::new(),
-                },
-                name: name.to_string(),
-                value: value.as_ref().map(ToString::to_string),
-            },
             Change::Told { client, completion } => self.told(*client, completion)?,
             Change::Saved { client, partition, offset } => Event::ConsumerSaved {
                 consumer: self.client(*client),
                 partition: self.partition(*partition),
                 offset: offset.0,
             },
-            Change::ProcessStarted { node, .. } => Event::ProcessStarted { node: self.node(*node) },
             Change::ProcessEnded { node, end } => match end {
                 End::Stopped => Event::ProcessStopped { node: self.node(*node) },
                 End::Crashed | End::PowerLost | End::DiskLost => Event::ProcessCrashed { node: self.node(*node) },
             },
-            Change::ProcessPaused { node } => Event::ProcessPaused { node: self.node(*node) },
-            Change::ProcessResumed { node } => Event::ProcessResumed { node: self.node(*node) },
             Change::LinkChanged { path, from, to } => self.link_changed(*path, *from, *to)?,
-            _ => return None,
+            _ => Event::Plain(PlainEvent(change.fields(self.after)?)),
         })
     }
 
@@ -335,7 +296,7 @@ impl Reading<'_> {
         let (error, fields) = match answer {
             Answer::Response(response) => {
                 let fields = response_fields(metadata(self.after).as_deref(), response);
-                (error_name(first_error(response)), fields)
+                (error_name(response.first_error()), fields)
             }
             Answer::Disconnected => (Some("disconnected".to_string()), Vec::new()),
             Answer::NotExpected => return None,
@@ -387,42 +348,4 @@ impl Reading<'_> {
             return None;
         })
     }
-}
-
-/// The first error of an answer, or none.
-pub fn first_error(response: &Response) -> ErrorCode {
-    let mut errors: Vec<ErrorCode> = match response {
-        Response::Produce(produce) => produce.partitions.iter().map(|part| part.error).collect(),
-        Response::Fetch(fetch) => fetch.partitions.iter().map(|part| part.error).collect(),
-        Response::DeleteRecords(delete) => delete.partitions.iter().map(|part| part.error).collect(),
-        Response::ListOffsets(list) => list.partitions.iter().map(|part| part.error).collect(),
-        Response::OffsetForLeaderEpoch(epochs) => epochs.partitions.iter().map(|part| part.error).collect(),
-        Response::Metadata(metadata) => metadata.topics.iter().map(|topic| topic.error).collect(),
-        Response::AlterPartition(alter) => {
-            std::iter::once(alter.error).chain(alter.partitions.iter().map(|part| part.error)).collect()
-        }
-        Response::AssignReplicasToDirs(assigned) => vec![assigned.error],
-        Response::BrokerRegistration(registration) => vec![registration.error],
-        Response::BrokerHeartbeat(heartbeat) => vec![heartbeat.error],
-        Response::CreateTopics(created) => created.topics.iter().map(|topic| topic.error).collect(),
-        Response::CreatePartitions(created) => vec![created.error],
-        Response::UnregisterBroker(forgotten) => vec![forgotten.error],
-        Response::ElectLeaders(elected) => {
-            let parts = elected.partitions.iter().map(|(_, error, _)| *error);
-            std::iter::once(elected.error).chain(parts).collect()
-        }
-        Response::AlterConfigs(altered) => vec![altered.error],
-        Response::AlterPartitionReassignments(altered) => {
-            altered.partitions.iter().map(|(_, error, _)| *error).collect()
-        }
-        Response::InitProducerId(given) => vec![given.error],
-        Response::AllocateProducerIds(given) => vec![given.error],
-        Response::WriteTxnMarkers(written) => {
-            let parts = written.markers.iter().flat_map(|marker| &marker.partitions);
-            parts.map(|(_, error)| *error).collect()
-        }
-        Response::ListPartitionReassignments(_) | Response::MetadataFetch(_) | Response::ApiVersions(_) => Vec::new(),
-    };
-    errors.retain(|error| error.is_error());
-    errors.first().copied().unwrap_or(ErrorCode::None)
 }

@@ -15,11 +15,11 @@ pub use scenario::session::opening::Opening;
 use scenario::story::Story;
 use simulation::act::Act;
 use simulation::invariant::Finding;
+use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::board::Board;
 use crate::config::{ConfigView, set_in};
 use crate::event::{Event, Happened};
-use crate::event_rule::rule_of;
 use crate::lane::{Columns, Lanes};
 use crate::ledger::Ledger;
 use crate::metric::{MetricView, metrics};
@@ -51,7 +51,7 @@ pub struct Showing {
     /// What had been carried when the story began.
     carried: Carried,
     /// Events by position, of steps asked for lately.
-    read: Map<u64, Vec<Event>>,
+    read: Map<u64, Vec<(Event, &'static str)>>,
     /// What was looked up for answers.
     past: Past,
     watched: Watched,
@@ -188,7 +188,8 @@ impl Showing {
             let some: Vec<(u64, i64)> = some.collect();
             self.read_events(some.iter().map(|(position, _)| *position));
             for (position, time) in some {
-                let at = |event: &Event| Happened { position, time, rule: rule_of(event).name, event: event.clone() };
+                let at =
+                    |(event, rule): &(Event, &'static str)| Happened { position, time, rule, event: event.clone() };
                 happened.extend(self.read.get(&position).into_iter().flatten().rev().map(at));
             }
         }
@@ -206,19 +207,19 @@ impl Showing {
             self.read.clear();
         }
         let unread: Vec<u64> = positions.rev().filter(|position| !self.read.contains_key(position)).collect();
-        let mut read: Vec<(u64, Vec<Event>)> = Vec::with_capacity(unread.len());
+        let mut read: Vec<(u64, Vec<(Event, &'static str)>)> = Vec::with_capacity(unread.len());
         self.session.history_mut().steps_at(&unread, &mut |observed, after| {
             read.push((observed.step.number, events(&observed, after)));
         });
         for (position, events) in read {
-            let mut list = Vec::from_iter(self.act_at(position));
+            let mut list = Vec::from_iter(self.act_at(position).map(|act| (act, BY_HAND.name)));
             list.extend(events);
             let found = self.session.history().track().findings().iter();
             let here: Vec<Finding> =
                 found.filter(|(at, _)| *at == position).map(|(_, finding)| finding.clone()).collect();
             if !here.is_empty() {
                 let after = self.session.history_mut().world_at(position);
-                list.extend(here.iter().map(|finding| finding_event(finding, &after)));
+                list.extend(here.iter().map(|finding| (finding_event(finding, &after), MUST_HOLD.name)));
             }
             self.read.insert(position, list);
         }

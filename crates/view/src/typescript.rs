@@ -1,5 +1,6 @@
 //! The TypeScript twin of these types, kept in `web/src/engine/view.ts` and compared by a test.
 
+use simulation::observe::{Change, MomentKind};
 use ts_rs::{Config, TS};
 
 use crate::{
@@ -44,7 +45,6 @@ fn declarations() -> String {
         LinkView,
         LinkState,
         Happened,
-        Event,
         Learnt,
         OutOfSyncView,
         Ledger,
@@ -103,7 +103,21 @@ fn declarations() -> String {
         StoryListing,
         StoryError,
     );
-    text
+    text + &events(&config) + &moment_labels()
+}
+
+/// The view's own events, and those that come straight from their definitions.
+fn events(config: &Config) -> String {
+    let plain = Change::field_types().map(|event| {
+        let fields = event.fields.iter().map(|(name, typescript)| format!(" {name}: {typescript},"));
+        format!("\n| {{ \"kind\": {:?},{} }}", event.kind, fields.collect::<String>())
+    });
+    format!("\nexport {}{};\n", Event::decl(config).trim_end_matches(';'), plain.collect::<String>())
+}
+
+fn moment_labels() -> String {
+    let labels = MomentKind::ALL.iter().map(|kind| format!("  {:?}: {:?},\n", kind.name(), kind.label()));
+    format!("\nexport const momentLabels: Record<string, string> = {{\n{}}};\n", labels.collect::<String>())
 }
 
 #[test]

@@ -13,7 +13,7 @@ use crate::language::value::{At, NodeName, PartitionName};
 use crate::printed::reassignment::{any_under_way, refused};
 use crate::printed::{Printout, Tool, admin, print};
 use crate::raw_request::raw_request;
-use crate::reading::{NamedRequest, told};
+use crate::reading::NamedRequest;
 
 /// The client that sends these requests.
 const ADMIN: &str = "admin";
@@ -110,11 +110,11 @@ fn refusal(answer: &Answer) -> Option<String> {
         return Some("the connection was lost".into());
     };
     // An election that is unnecessary or impossible for a partition is no error of the story.
-    let told = match &**response {
+    let errors = match &**response {
         Response::ElectLeaders(elected) => vec![(elected.error, None)],
-        response => told(response),
+        response => response.errors(),
     };
-    let (error, message) = told.first().filter(|(error, _)| error.is_error())?;
+    let (error, message) = errors.first().filter(|(error, _)| error.is_error())?;
     Some(match message {
         Some(message) => format!("{}: {message}", error.name()),
         None => error.name().to_string(),

@@ -1,7 +1,8 @@
 //! What a session answers to those who look at it: why, describe, and the futures that were left.
 
+use simulation::observe::field::{Fields, Value};
 use view::board::{Board, ReplicaRole};
-use view::event::Event;
+use view::event::{Event, PlainEvent};
 use view::seen::Seen;
 use view::showing::{Showing, story_text};
 use view::why::{Because, Question};
@@ -148,13 +149,16 @@ expect b3 state=running
     let end = showing.timeline(0).end.position;
     let happened = showing.happened(end, 200);
     let told = |event: &Event| happened.iter().any(|happened| happened.event == *event);
-    assert!(told(&Event::PartitionsAdded { topic: "t".into(), first: 1, count: 2 }));
-    assert!(told(&Event::BrokerUnregistered { broker: 3 }));
+    let plain = |kind, fields| Event::Plain(PlainEvent(Fields { kind, fields }));
+    let added =
+        vec![("topic", Value::Text(Some("t".into()))), ("first", Value::Number(1)), ("count", Value::Number(2))];
+    assert!(told(&plain("partitions-added", added)));
+    assert!(told(&plain("broker-unregistered", vec![("broker", Value::Number(3))])));
     // It still ran, and was heard no more; only its next process registers.
     let crashed = showing.timeline(0).acts[2].position;
     let mut registered = |position: u64| {
         let happened = showing.happened(position, 200);
-        let of_b3 = |event: &Event| matches!(event, Event::BrokerRegistered { broker: 3, .. });
+        let of_b3 = |event: &Event| event.is("broker-registered", 3);
         happened.iter().any(|happened| of_b3(&happened.event))
     };
     assert!(!registered(crashed));

@@ -241,7 +241,7 @@ fn a_paused_member_is_told_with_the_end_of_its_session_and_is_fenced_then() {
     });
     let (ends_in, every) = session.expect("its session is spoken of");
     assert_eq!(every, 1_125_000, "an eighth of broker.session.timeout.ms");
-    let fenced = when(&mut showing, board.position, |event| matches!(event, Event::BrokerFenced { broker: 3 }));
+    let fenced = when(&mut showing, board.position, |event| event.is("broker-fenced", 3));
     let ends = board.time + ends_in;
     assert!((ends..=ends + every).contains(&fenced), "{fenced} {ends}");
 }

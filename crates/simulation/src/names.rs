@@ -1,0 +1,97 @@
+//! How stories, traces and the page name processes, partitions, connections and times.
+
+use replication::base::id::{ClientId, NodeId, TopicId, TopicPartition};
+use replication::message::Purpose;
+use replication::message::application::SendError;
+
+use crate::cluster::Cluster;
+use crate::lens::Role;
+
+/// An id that has a name in a cluster.
+pub trait Label {
+    fn label(self, cluster: &Cluster) -> String;
+}
+
+impl Label for NodeId {
+    fn label(self, cluster: &Cluster) -> String {
+        node_name(cluster, self)
+    }
+}
+
+impl Label for ClientId {
+    fn label(self, cluster: &Cluster) -> String {
+        node_name(cluster, NodeId::Client(self))
+    }
+}
+
+impl Label for TopicId {
+    fn label(self, cluster: &Cluster) -> String {
+        cluster.metadata().and_then(|image| image.topic_name(self)).map_or("?".into(), ToString::to_string)
+    }
+}
+
+impl Label for TopicPartition {
+    fn label(self, cluster: &Cluster) -> String {
+        partition_name(cluster, self)
+    }
+}
+
+/// `orders.placed-0`
+pub fn partition_name(cluster: &Cluster, partition: TopicPartition) -> String {
+    format!("{}-{}", partition.topic.label(cluster), partition.partition)
+}
+
+/// How a story names a process.
+pub fn node_name(cluster: &Cluster, id: NodeId) -> String {
+    match id {
+        NodeId::Broker(id) => id.to_string(),
+        NodeId::Controller(id) => id.to_string(),
+        NodeId::Client(id) => cluster.clients.get(usize::from(id.0)).map_or("client".into(), ToString::to_string),
+    }
+}
+
+pub fn role(role: Role) -> &'static str {
+    match role {
+        Role::Leader => "leader",
+        Role::Follower => "follower",
+        Role::Offline => "offline",
+    }
+}
+
+/// What a Java application sees: Kafka's error, or the client's own time-out.
+pub fn send_error(error: SendError) -> &'static str {
+    match error {
+        SendError::Broker(code) => code.name(),
+        SendError::Timeout { .. } => "TimeoutException",
+    }
+}
+
+/// What a connection is for, as a story writes it.
+pub const PURPOSES: [(&str, Purpose); 6] = [
+    ("fetch", Purpose::Fetch),
+    ("heartbeat", Purpose::Heartbeat),
+    ("alter-partition", Purpose::AlterPartition),
+    ("metadata", Purpose::Metadata),
+    ("client", Purpose::Client),
+    ("forwarding", Purpose::Forwarding),
+];
+
+/// `fetch`, `alter-partition`, …
+pub fn purpose_name(purpose: Purpose) -> &'static str {
+    PURPOSES.iter().find(|(_, p)| *p == purpose).map_or("client", |(name, _)| name)
+}
+
+/// A length of time as a story writes it: exact, in the largest unit that needs at most three digits before the point.
+pub fn print_duration(micros: u64) -> String {
+    let (unit, name) = match micros {
+        0..1_000 => (1, "us"),
+        1_000..1_000_000 => (1_000, "ms"),
+        _ => (1_000_000, "s"),
+    };
+    let fraction = format!("{:06}", micros % unit * (1_000_000 / unit));
+    let fraction = fraction.trim_end_matches('0');
+    match fraction {
+        "" => format!("{}{name}", micros / unit),
+        _ => format!("{}.{fraction}{name}", micros / unit),
+    }
+}

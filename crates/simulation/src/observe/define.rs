@@ -1,0 +1,104 @@
+//! The macro that turns the table of events into `Change`, `MomentKind` and their methods.
+
+/// When an event has a line in a story's output.
+#[derive(PartialEq)]
+pub(super) enum Trace {
+    Always,
+    Detail,
+}
+
+macro_rules! events {
+    (
+        with $cluster:ident;
+        $(step_moment $step_kind:ident ($step_name:literal, $step_weight:literal, $step_label:literal);)*
+        ---
+        $(
+            $(#[$doc:meta])*
+            $event:ident { $($(#[$field_doc:meta])* $field:ident: $type:ty),* $(,)? } => {
+                $(moment $kind:ident $(($name:literal, $weight:literal, $label:literal))? $(in $of:ident)? $(if $guard:expr)?;)*
+                trace $level:ident $trace:expr;
+                page $page:tt;
+                $(rule $rule:expr;)?
+                $(where { $($rules:tt)* })?
+            }
+        )*
+    ) => {
+        /// One thing that a step changed.
+        #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+        pub enum Change {
+            $($(#[$doc])* $event { $($(#[$field_doc])* $field: $type),* }),*
+        }
+
+        #[allow(unused_variables, reason = "every clause has all fields of its event in scope")]
+        impl Change {
+            /// Its kind of moment and the partition it concerns, if it belongs on the time line.
+            pub fn moment(&self) -> Option<(MomentKind, Option<TopicPartition>)> {
+                match self {
+                    $(Change::$event { $($field),* } => {
+                        $(if events!(@first $($guard,)? true) {
+                            return Some((MomentKind::$kind, events!(@first $(Some(*$of),)? None)));
+                        })*
+                        None
+                    })*
+                }
+            }
+
+            /// Its line in a story's output.
+            pub fn trace(&self, $cluster: &Cluster, full: bool) -> Option<String> {
+                match self {
+                    $(Change::$event { $($field),* } if full || define::Trace::$level == define::Trace::Always => Some($trace),)*
+                    _ => None,
+                }
+            }
+
+            /// The rule of Kafka that it follows; `None` if the page does not show it.
+            pub fn rule(&self, $cluster: &Cluster) -> Option<&'static rules::EventRule> {
+                match self {
+                    $(Change::$event { $($field),* } => events!(@rule $page $($rule)?)),*
+                }
+            }
+
+            /// Its kind and fields, if the page gets them unchanged.
+            pub fn fields(&self, $cluster: &Cluster) -> Option<field::Fields<field::Value>> {
+                match self {
+                    $(Change::$event { $($field),* } => events!(@fields $page $($field: field::Field::value($field, $cluster)),*)),*
+                }
+            }
+
+            /// The TypeScript types of all that `fields` returns.
+            pub fn field_types() -> impl Iterator<Item = field::Fields<&'static str>> {
+                [$(events!(@fields $page $($field: <$type as field::Field>::TYPESCRIPT),*)),*].into_iter().flatten()
+            }
+        }
+
+        events!(@kinds $($($($kind $name $weight $label)?)*)* $($step_kind $step_name $step_weight $step_label)*);
+        rules::event_rules! { $($($($rules)*)?)* }
+    };
+    (@first $first:expr $(, $default:expr)?) => { $first };
+    (@rule none) => { None };
+    (@rule $page:tt $rule:expr) => { Some($rule) };
+    (@fields $kind:literal $($field:ident: $value:expr),*) => {
+        Some(field::Fields { kind: $kind, fields: vec![$((stringify!($field), $value)),*] })
+    };
+    (@fields custom $($unused:tt)*) => { None };
+    (@fields none $($unused:tt)*) => { None };
+    (@kinds $($kind:ident $name:literal $weight:literal $label:literal)*) => {
+        /// What makes a step notable.
+        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+        pub enum MomentKind { $($kind),* }
+
+        impl MomentKind {
+            pub const ALL: &[MomentKind] = &[$(MomentKind::$kind),*];
+
+            pub fn name(self) -> &'static str { match self { $(MomentKind::$kind => $name),* } }
+
+            /// Importance, from 1 to 10.
+            pub fn weight(self) -> u8 { match self { $(MomentKind::$kind => $weight),* } }
+
+            /// What the page calls it.
+            pub fn label(self) -> &'static str { match self { $(MomentKind::$kind => $label),* } }
+        }
+    };
+}
+
+pub(super) use events;

@@ -1,0 +1,61 @@
+//! How the fields of an event reach the page: brokers by id, other things by name, offsets and epochs as numbers.
+
+use std::sync::Arc;
+
+use replication::base::config::ConfigResource;
+use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicId, TopicPartition};
+use replication::base::offset::Offset;
+
+use crate::cluster::Cluster;
+use crate::names::Label;
+
+/// An event's kind, and a value or a type for each of its fields.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Fields<T> {
+    pub kind: &'static str,
+    pub fields: Vec<(&'static str, T)>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Value {
+    Bool(bool),
+    Number(i64),
+    Brokers(Vec<i32>),
+    Text(Option<String>),
+}
+
+/// A type that the page can be given.
+pub trait Field {
+    const TYPESCRIPT: &str;
+    fn value(&self, cluster: &Cluster) -> Value;
+}
+
+macro_rules! fields {
+    ($($($type:ty),+ => $typescript:literal, |$field:ident, $cluster:pat_param| $value:expr;)*) => {
+        $($(impl Field for $type {
+            const TYPESCRIPT: &str = $typescript;
+            fn value(&self, $cluster: &Cluster) -> Value {
+                let $field = self;
+                $value
+            }
+        })+)*
+    };
+}
+
+fields! {
+    bool => "boolean", |flag, _| Value::Bool(*flag);
+    i32, u32 => "number", |number, _| Value::Number(i64::from(*number));
+    BrokerId, LeaderEpoch => "number", |number, _| Value::Number(i64::from(number.0));
+    Offset, BrokerEpoch => "number", |number, _| Value::Number(number.0);
+    Vec<BrokerId> => "Array<number>", |ids, _| Value::Brokers(ids.iter().map(|id| id.0).collect());
+    NodeId, ClientId, TopicId, TopicPartition => "string", |id, cluster| Value::Text(Some(id.label(cluster)));
+    Arc<str> => "string", |text, _| Value::Text(Some(text.to_string()));
+    Option<Arc<str>> => "string | null", |text, _| Value::Text(text.as_deref().map(String::from));
+    ErrorCode => "string", |error, _| Value::Text(Some(error.name().into()));
+    ConfigResource => "string", |resource, _| Value::Text(Some(match resource {
+        ConfigResource::Topic(topic) => topic.to_string(),
+        ConfigResource::Cluster => String::new(),
+    }));
+}
