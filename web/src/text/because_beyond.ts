@@ -56,6 +56,8 @@ export type Beyond = Exclude<
 
 export function beyondSentence(because: Beyond): string {
   switch (because.kind) {
+    case 'replica-held-back':
+      return `Broker ${because.broker} is held back in ${because.partition}, as by a backlog or a throttle. It fetches again when you let the replica catch up.`;
     case 'record-committed':
       return `Offset ${because.offset} is below the high watermark, ${because.highWatermark}: it is committed, and consumers may read it.`;
     case 'record-not-committed':
