@@ -23,7 +23,7 @@ test('several brokers are chosen one by one, and one line acts on all of them', 
     await entry(page, /^Crash/).click();
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /\ncrash b1 b3\n/);
-    await page.getByRole('heading', { name: 'You crashed broker 1 and broker 3.' }).waitFor();
+    await page.getByRole('heading', { name: /^You crashed broker 1 and broker 3\./ }).waitFor();
     await control(page, 'Act on all of them').click();
     await entry(page, /^Start/).click();
     assert.match(await of(page, 'text'), /\nstart b1 b3\n/);
