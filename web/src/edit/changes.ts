@@ -1,5 +1,4 @@
-// What another value of a setting becomes: a line done now, or another text of the story. Whose settings there are, and what
-// they have, comes from the engine.
+// Reads the current values of settings, and turns a new value into a story line or an edit of the story's setup.
 
 import type { ConfigListing, ConfigScope, ConfigView } from '../engine/view';
 import { quoted } from '../text/story_line';
@@ -8,13 +7,13 @@ export type Whose = Readonly<Record<ConfigScope, string>>;
 
 export const scopes: readonly ConfigScope[] = ['topic', 'broker', 'controller', 'producer', 'consumer'];
 
-/** Whose settings of this kind can be looked at; all brokers together come first. */
+/** The topics or processes that have settings in this scope. For brokers the first entry, '', stands for all of them. */
 export function owners(views: readonly ConfigView[], scope: ConfigScope): string[] {
   const names = views.filter((view) => view.scope === scope).map(({ of }) => of);
   return scope === 'broker' && names.length > 0 ? ['', ...names] : names;
 }
 
-/** A topic's own settings stand over those of the cluster; of all brokers together each may have another value. */
+/** The distinct values in effect. A topic's value overrides the cluster's default; brokers may differ from each other. */
 export function valuesOf(
   views: readonly ConfigView[],
   { scope, name, default: initial }: ConfigListing,
@@ -25,18 +24,18 @@ export function valuesOf(
   if (scope === 'topic') return [valueIn(of) ?? valueIn('') ?? initial];
   if (of !== '') return [valueIn(of) ?? initial];
   const all = views.filter((view) => view.scope === scope).map((view) => valueIn(view.of) ?? initial);
-  // Racks are given for all brokers together, one each.
+  // Racks are shown as one list, with an entry per broker.
   if (name === 'broker.rack') return [all.every((rack) => rack === '') ? '' : all.join(',')];
   return [...new Set(all)];
 }
 
-/** It has a value of its own there, even if that is the default. */
+/** Whether the value was set explicitly, even if to the default. */
 export function isSet(views: readonly ConfigView[], { scope, name }: ConfigListing, of: string): boolean {
   const those = views.filter((view) => view.scope === scope && (view.of === of || (of === '' && scope !== 'topic')));
   return those.some(({ values }) => values.some((value) => value.name === name));
 }
 
-/** The line that changes it at this moment; none where nothing of Kafka or of the model could. */
+/** The story line that changes the setting now, or null if it cannot be changed while running. */
 export function lineNow({ scope, name }: ConfigListing, of: string, value: string): string | null {
   const change = `${name}=${value === '' ? '' : quoted(value)}`;
   if (scope === 'topic') return of === '' ? `config cluster ${change}` : `config topic ${of} ${change}`;
@@ -45,12 +44,12 @@ export function lineNow({ scope, name }: ConfigListing, of: string, value: strin
   return `config ${scope} ${of} ${change}`;
 }
 
-/** Whose line at the story's head has it. */
+/** The process whose setup line holds the setting; '' for the `cluster` line. */
 export function starterOf({ scope }: ConfigListing, of: string): string {
   return scope === 'controller' ? '' : of;
 }
 
-/** A single broker has no rack of its own to change. */
+/** Racks can only be changed for all brokers together. */
 export function isFixed({ name }: ConfigListing, of: string): boolean {
   return name === 'broker.rack' && of !== '';
 }

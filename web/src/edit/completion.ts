@@ -1,9 +1,9 @@
-// What a line of a story may go on with at the caret, read off the engine's list of commands and what is on the board.
+// Completions at the caret of the story editor, from the engine's commands and the names in the cluster.
 
 import type { ArgListing, Board, CommandListing } from '../engine/view';
 
 export interface Proposal {
-  /** What stands there from `from` up to the caret is replaced by this. */
+  /** Replaces the text between `from` and the caret. */
   text: string;
   from: number;
 }
@@ -70,7 +70,7 @@ export function helpFor(line: string, commands: readonly CommandListing[], board
   return { command, proposals: propose([...(arg === undefined ? [] : choicesOf(arg, board)), ...keys]) };
 }
 
-/** By its first two words, or the first. */
+/** Finds the command by its first two words, or else by the first. */
 function commandOf(words: readonly string[], commands: readonly CommandListing[]): CommandListing | null {
   const named = (name: string) => commands.find((command) => command.name === name);
   return named(words.slice(0, 2).join(' ')) ?? named(words[0] ?? '') ?? null;

@@ -1,4 +1,4 @@
-// The dialog that changes the run as a whole. It comes on demand and keeps what only it needs: what was typed and not done.
+// The dialog for settings, rules and story text. It is loaded on demand, and its only state is input not yet applied.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';

@@ -1,4 +1,4 @@
-// Kafka's rules as switches. Switching is a line of the story at the moment that is shown.
+// Kafka's safety rules as switches. Toggling one adds a story line at the current moment.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

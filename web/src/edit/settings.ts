@@ -1,5 +1,5 @@
-// Every setting with its value at the moment that is shown, and the ways to another one. What is entered stays until it is
-// done or given up; a mistake stands beside it.
+// The settings tab: each setting with its current value, and a form to change it. Input stays until it is applied, and
+// errors are shown beside it.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -13,7 +13,7 @@ import { mistake } from '../text/menu';
 import { sentenceCase } from '../text/quantity';
 import { isFixed, isSet, lineNow, matches, owners, scopes, starterOf, valuesOf, type Whose } from './changes';
 
-/** What is wrong with a value; and where the story could not be played with it, what was played. */
+/** Why a value was rejected. `written` is the changed story, if running that is what failed. */
 interface Fault {
   error: StoryError;
   written: Written | null;
@@ -26,7 +26,7 @@ export class Settings {
   #words = '';
   #scope: ConfigScope | 'all' = 'all';
   #whose: Partial<Whose> = {};
-  /** What was entered and is not done, by setting and owner. */
+  /** Input not yet applied, by setting and owner. */
   #entered = new Map<string, string>();
   #faults = new Map<string, Fault>();
   #said = '';
@@ -38,7 +38,7 @@ export class Settings {
     this.#asText = asText;
   }
 
-  /** Turns to one owner's settings. */
+  /** Shows the settings of one topic or process. */
   turnTo({ scope, of }: ConfigOf): void {
     this.#scope = scope;
     this.#whose = { ...this.#whose, [scope]: of };
@@ -105,7 +105,7 @@ export class Settings {
     </section>`;
   }
 
-  /** A topic of the story rather than the cluster's default; all brokers rather than one. */
+  /** The owner selected at first: a topic rather than the cluster's default, all brokers rather than one. */
   #usual(scope: ConfigScope, all: readonly string[]): string | undefined {
     return scope === 'topic' ? (all.find((of) => of !== '') ?? all[0]) : all[0];
   }
@@ -214,7 +214,7 @@ export class Settings {
     });
   }
 
-  /** The run is made anew from a text with the value at its head. What the story expects of the run may not be so any more. */
+  /** Reruns the story with the value in its setup. Its `expect` lines may no longer hold. */
   #again(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
     const written = store.read((run) => run.written());
     if (written === null) return;
@@ -244,7 +244,7 @@ export class Settings {
     });
   }
 
-  /** Where the story could not be played so: what a person did in it may be what does not fit. */
+  /** What to offer after a failed rerun. The user's own actions may be what no longer fits. */
   #waysOn({ error, written }: Fault, name: string, key: string, store: Store): TemplateResult | typeof nothing {
     if (written === null) return nothing;
     const alone = () => this.#rerun({ text: written.text, byHand: '' }, name, key, store);
@@ -268,7 +268,7 @@ export class Settings {
   }
 }
 
-/** The story of a run whose text is another one than the shipped one. */
+/** The title of a shipped story after its text was changed. */
 export function changedHead(story: StoryHead | null): StoryHead {
   if (story !== null && story.name === null) return { ...story };
   return { name: null, title: editWords.changed(story?.title ?? ''), summary: story?.summary ?? '' };

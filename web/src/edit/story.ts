@@ -1,5 +1,4 @@
-// The run as a text: open, change, run again. Mistakes are marked where they stand and said beside the text; whatever happens,
-// the text stays as it was typed.
+// The story editor. Errors are marked in the text and listed below it. What was typed is never discarded.
 
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
@@ -11,9 +10,9 @@ import { storyWords as words } from '../text/edit';
 import { type Help, helpFor, type Proposal } from './completion';
 import { fileText } from './file_text';
 
-/** A file is not read beyond this many bytes; what a story may have, the engine says. */
+/** Larger files are not read. The engine has its own, lower limit for a story. */
 const FILE_BYTES = 4 * 1_048_576;
-/** After the last key mistakes are looked for (ms). */
+/** Milliseconds after the last key until the text is checked. */
 const REST = 150;
 
 export class StoryText {
@@ -21,10 +20,10 @@ export class StoryText {
   readonly #done: () => void;
   #store: Store | null = null;
   #text = '';
-  /** The text of the run that was taken last. */
+  /** The run's text when it was last loaded into the editor. */
   #taken = '';
   #mistakes: readonly StoryError[] = [];
-  /** Came up while the text was run. */
+  /** An error that only running the text found. */
   #inRun: StoryError | null = null;
   #said = '';
   #help: Help = { command: null, proposals: [] };
@@ -32,20 +31,20 @@ export class StoryText {
   #resting: ReturnType<typeof setTimeout> | undefined;
   #over = false;
 
-  /** `done`: it runs, and there is nothing more to do here. */
+  /** `done` is called when the text has been run without an error. */
   constructor(redraw: () => void, done: () => void) {
     this.#redraw = redraw;
     this.#done = done;
   }
 
-  /** What was typed is kept; without anything typed, the text is that of the run. */
+  /** Loads the run's text, unless the editor holds unsaved changes. */
   open(store: Store): void {
     this.#store = store;
     this.#said = '';
     if (this.#text === this.#taken) this.#take();
   }
 
-  /** A text with a mistake in it. */
+  /** Loads a text that failed, and shows its error. */
   turnTo(text: string, error: StoryError): void {
     this.#text = text;
     this.#check();
@@ -105,7 +104,7 @@ export class StoryText {
     return html`<span class="editor-mark" ${ref((element) => place(element, line, column, word.length))}></span>`;
   }
 
-  /** Read from its beginning: a text that was put in leaves the caret at its end. */
+  /** Moves the caret to the top; setting the value leaves it at the end. */
   readonly #adopt = (element: Element | undefined): void => {
     this.#area = (element as HTMLTextAreaElement | undefined) ?? null;
     this.#area?.setSelectionRange(0, 0);
@@ -124,7 +123,7 @@ export class StoryText {
     }, REST);
   };
 
-  /** Numbers and marks stand still in their boxes and are moved with the text. */
+  /** Scrolls the line numbers and error marks with the text. */
   readonly #scrolled = (event: Event): void => {
     const area = event.target as HTMLTextAreaElement;
     const editor = area.closest<HTMLElement>('.editor');
@@ -276,13 +275,13 @@ export class StoryText {
   }
 }
 
-/** By the first comment line, which says what a story shows. */
+/** The first comment line is the story's summary. */
 function headOf(text: string): StoryHead {
   const summary = /^\s*#\s*(.*)/.exec(text)?.[1]?.trim() ?? '';
   return { name: null, title: words.own, summary };
 }
 
-/** Custom properties are set one by one: a `style` attribute may be forbidden. */
+/** Sets properties one by one, because a content security policy may forbid the `style` attribute. */
 function place(element: Element | undefined, line: number, column: number, letters: number): void {
   const { style } = (element as HTMLElement | undefined) ?? {};
   style?.setProperty('--line', String(line - 1));

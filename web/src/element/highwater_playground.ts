@@ -1,5 +1,4 @@
-// The element as an embedder meets it. Until somebody looks at it, it costs no more than this file, and it shows the
-// content it was given.
+// The custom element. Until it scrolls into view it loads nothing but this file, and shows its fallback content.
 
 import { stored } from '../engine/stored';
 import type { Intent } from '../model/intent';
@@ -8,7 +7,7 @@ import type { Mounted } from './mounted';
 /** Attributes that the page's address can set. */
 const inAddress = ['story', 'at', 'controls', 'theme'] as const;
 
-/** Where pages are made on a server there are no elements; the script may be imported there all the same. */
+/** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
 /** Our own page opens in free play, unless its address asks for something. Any other element waits at the first story. */
@@ -28,7 +27,7 @@ export class HighwaterPlayground extends Base {
   });
   #mounted: Mounted | null = null;
   #wanted = false;
-  /** What a script asked for before anybody looked. */
+  /** Method calls made before the element was mounted. */
   #early: Intent[] = [];
 
   connectedCallback(): void {
@@ -69,11 +68,11 @@ export class HighwaterPlayground extends Base {
     return this.#mounted?.text;
   }
 
-  /** The link it is to open: the one in its attribute, or for the element that is the page the one in the address. */
+  /** The link to open: the attribute `link`, or with `fragment` the one in the page's address. */
   get link(): string | null {
     const given = this.getAttribute('link');
     if (given) return given;
-    // Other fragments are somebody else's.
+    // Other fragments belong to the host page.
     return this.hasAttribute('fragment') && /^#v\d/i.test(location.hash) ? location.hash : null;
   }
 
@@ -82,7 +81,7 @@ export class HighwaterPlayground extends Base {
     else this.setAttribute('link', link);
   }
 
-  /** Which way it plays; nothing while it stands. */
+  /** The direction of play; undefined while paused. */
   get playing(): 'forwards' | 'backwards' | undefined {
     return this.#mounted?.playing;
   }
@@ -114,7 +113,7 @@ export class HighwaterPlayground extends Base {
     void this.#show();
   }
 
-  /** A block around the content it was given: a line of text has no place where its blocks are, and would not be seen. */
+  /** Makes the element a block. An inline element around blocks has no box, and would never be reported as visible. */
   #stand(): void {
     if (this.shadowRoot !== null) return;
     const style = new CSSStyleSheet();
@@ -124,7 +123,7 @@ export class HighwaterPlayground extends Base {
     root.append(document.createElement('slot'));
   }
 
-  /** The element that is the page takes what the page's address says for its attributes: a plain frame can choose a story. */
+  /** Copies query parameters to attributes, so that a plain iframe can choose a story. */
   #readAddress(): void {
     const said = new URLSearchParams(location.search);
     for (const name of inAddress) {
@@ -139,7 +138,7 @@ export class HighwaterPlayground extends Base {
     if (this.#wanted || !this.isConnected) return;
     this.#wanted = true;
     this.#seen.disconnect();
-    // The story is on its way while the page's own script still is.
+    // Fetch the reel while the main script is loading.
     const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || stored.first;
     const isOwn = this.matches('[src], :has(pre, script)');
     const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };

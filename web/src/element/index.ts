@@ -1,4 +1,4 @@
-// The library's entry: loading this script makes the element known to the page.
+// The entry point: registers the custom element.
 
 import { HighwaterPlayground } from './highwater_playground';
 

@@ -11,7 +11,7 @@ import { frameWords } from '../text/frame';
 import { partMissing, type TroubleText } from '../text/trouble';
 import { PageHistory } from './page_history';
 
-/** What is shown rests this long (ms) before the address says so: browsers allow a hundred changes in half a minute. */
+/** Delay (ms) before the address is updated. Some browsers allow only a hundred changes in half a minute. */
 const REST = 700;
 
 export interface LinkedElement extends HTMLElement {
@@ -51,13 +51,13 @@ export class Linking {
     clearTimeout(this.#timer);
   }
 
-  /** What a link leads to, or what is wrong with it. */
+  /** Decodes a link and finds its story, or says what is wrong with it. */
   async read(link: string, engine: Engine): Promise<OpenedLink | { trouble: TroubleText }> {
     const share = await import('../share/open').catch(() => null);
     return share === null ? { trouble: partMissing } : share.openLink(link, engine);
   }
 
-  /** Likewise, on the reel of the story that the link shows as it is; null where only the engine can show it. */
+  /** Like `read`, but on the story's reel. Null if the link needs the engine. */
   async readOnReel(link: string, reelOf: (story: string) => Promise<EngineRoom | null>): Promise<OnReel | null> {
     const share = await import('../share/open').catch(() => null);
     const story = (await share?.storyAsItIs(link)) ?? null;

@@ -1,5 +1,4 @@
-// Where an element's story comes from: a shipped one at once from its reel, all else from the engine, which takes over from
-// the reel when it is there.
+// Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
 
 import type { EngineRoom } from '../engine/engine';
 import { type EngineLoad, loadEngine } from '../engine/load';
@@ -9,7 +8,7 @@ import type { Stored } from '../engine/stored';
 import type { StoryListing } from '../engine/view';
 import { fetchBeyond } from '../text/beyond';
 
-/** What an element has asked for before its own script was there. */
+/** A reel that the element began to fetch before this script was loaded. */
 export interface Coming {
   story: string;
   reel: Promise<string | null>;
@@ -36,7 +35,7 @@ export class Supply {
     this.#coming = coming;
   }
 
-  /** A room in which a shipped story plays from its reel, the first one when none is named; none when it has no reel. */
+  /** The reel of a shipped story, by default of the first one. Null if there is none. */
   async reel(name: string | null): Promise<EngineRoom | null> {
     const story = name ?? this.#stored.first;
     const asked = this.#coming?.story === story ? this.#coming.reel : this.#stored.fetch(`${story}.reel`);
@@ -44,7 +43,7 @@ export class Supply {
     return text === null ? null : roomOf(readReel(text), this.#stories, this.#receiver);
   }
 
-  /** All shipped stories; none when they cannot be had without the engine. */
+  /** The cards of all shipped stories; empty if the server does not have them. */
   async stories(): Promise<StoryListing[]> {
     const text = this.#stories.length > 0 ? null : await this.#stored.fetch('all.stories');
     if (text !== null) this.#stories = JSON.parse(text) as StoryListing[];
@@ -63,7 +62,7 @@ export class Supply {
   }
 }
 
-/** Both are on their way at once: what the engine answers can be said only with its words. */
+/** Loads the engine together with the sentences for the answers that only it gives. */
 async function engineAndWords(): Promise<EngineLoad> {
   const words = fetchBeyond().then(
     () => null,

@@ -1,4 +1,4 @@
-// What an element tells the page that it stands in, as events.
+// Dispatches the element's DOM events.
 
 import type { State } from '../model/state';
 import { type Trouble, troubleText } from '../text/trouble';
@@ -12,12 +12,12 @@ export class Telling {
     this.#host = host;
   }
 
-  /** There is a story that can be played. */
+  /** A story is ready to be played. */
   ready(): void {
     this.#host.dispatchEvent(new Event('highwater-ready'));
   }
 
-  /** Tells what has changed. */
+  /** Dispatches an event for each change since the last call. */
   shows({ shown, trouble }: State): void {
     if (shown !== null && shown.position !== this.#position) {
       this.#position = shown.position;

@@ -1,7 +1,7 @@
-// What changed from one value to the next, applied. tools/reels/change.mjs writes it, and says how.
+// Applies the deltas that a reel's frames are stored as. tools/reels/change.mjs writes them and describes the format.
 
 export interface Clock {
-  /** Fields that hold a moment of model time, written as how long it lies after `now`. */
+  /** Fields that hold a model time. They are stored relative to `now`. */
   names: readonly string[];
   now: number;
 }
@@ -9,10 +9,10 @@ export interface Clock {
 type Value = null | boolean | number | string | Value[] | { [name: string]: Value };
 type Fields = { [name: string]: Value };
 
-/** What came into arrays so far; what is like something before it is written as a change to that. */
+/** The array items seen so far. A similar item is stored as a delta against one of them. */
 export type Slots = Value[];
 
-/** The value after a change. What did not change is the same object as before. */
+/** Applies a delta. Unchanged parts keep their identity. */
 export function changed<T>(before: T, change: unknown, clock: Clock, slots: Slots): T {
   return after(before as Value, change as Value, clock, slots) as T;
 }

@@ -1,4 +1,4 @@
-// The engine as the page meets it. crates/bindings implements it; web/test/fixtures has a small stand-in.
+// The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
 
 import type {
   Board,
@@ -30,64 +30,64 @@ export interface Engine {
   commands(): CommandListing[];
   /** Every setting of the model, by Kafka's name. */
   configs(): ConfigListing[];
-  /** All that is wrong with a story as far as it can be told without running it. */
+  /** All errors that can be found without running the story. */
   mistakes(text: string): StoryError[];
   /**
-   * A story with another setting at its head: of the process `whose`, of every broker and the controller when that is empty.
-   * An empty value goes back to the default. Throws a `StoryError`.
+   * Changes a setting in the story's setup: for the process `whose`, or for all brokers and the controller if that is empty.
+   * An empty value restores the default. Throws a `StoryError`.
    */
   withSetting(text: string, whose: string, name: string, value: string): string;
-  /** A story with what it expects of its run as comments. */
+  /** Comments out the story's `expect` lines. */
   withoutExpectations(text: string): string;
   /** Kafka's safety rules that a run may switch off. */
   rules(): RuleListing[];
   /** The rules that events follow; each event names its own. */
   eventRules(): EventRule[];
-  /** Every kind of moment, in the order by which a time line speaks of them. */
+  /** Every kind of moment. A time line refers to them by index. */
   momentKinds(): MomentKindView[];
-  /** What a connection may be narrowed to: `fetch`, `heartbeat`, … */
+  /** The kinds of traffic that a network fault can be limited to: `fetch`, `heartbeat`, … */
   purposes(): string[];
   /** Throws when no story has that name. */
   storyText(name: string): string;
   /**
-   * Runs the whole story once, then what a person did in it, as `Session.byHand` wrote it down, and on to a time (µs since
-   * its begin). Throws a `StoryError` when something is wrong, and when it comes to more work than is granted: a unit is a
-   * step of a small cluster, about 10 µs.
+   * Runs the story, then the user's actions as `Session.byHand` wrote them, then on to `until` (µs since `begin`). Throws a
+   * `StoryError` for a wrong story, or when the run needs more than `mostWork`. A unit of work is one step of a small
+   * cluster, about 10 µs.
    */
   open(text: string, byHand?: string, until?: number, mostWork?: number): Session;
 }
 
 /** One run. A position is the number of steps applied; several positions may share a microsecond. */
 export interface Session {
-  /** Only of a reel, which does not have every position: whether it has this one. */
+  /** Reels only: whether this position was recorded. */
   holds?(position: number): boolean;
-  /** Only of a reel: the time (µs) at which another position follows that it does not have. */
+  /** Reels only: the time (µs) of the next position, if that was not recorded. */
   lasts?(position: number): number;
-  /** The time line from a position on; `joined` keeps what is known from before. */
+  /** The time line from a position on. `joined` appends it to the earlier part. */
   timeline(from: number): TimelinePart;
   /**
-   * The lanes of some partitions, each by its place in the time line: some in full, of others who led and who was in sync.
-   * `edges` are pairs of time and position: where the columns begin that somebody draws, and where the last one ends; without
-   * any, all is told. Clients' marks of `perMark` columns become one.
+   * The lanes of the partitions with these indexes: everything for `full`, only leader and ISR for `others`. `edges` are the
+   * bounds of the drawn columns as pairs of time and position; changes within a column are merged, and without edges none
+   * are. Client marks within `perMark` columns are merged.
    */
   lanes(edges: Float64Array, perMark: number, full: Uint32Array, others: Uint32Array): Lanes;
-  /** What happens next by itself, at the position last asked for by `board`: the earliest of each kind, the next one first. */
+  /** The earliest pending timer of each kind, soonest first, at the position last passed to `board`. */
   scheduled(): Scheduled[];
-  /** The same run once more. Each goes its own way from here. */
+  /** An independent copy of the run. */
   fork(): Session;
-  /** Goes to a position and gives as much of it as is asked for. */
+  /** Seeks to a position and returns the requested part of its state. */
   board(position: number, seen: Seen): Board;
   /** The last position whose time is not after `time` (µs), within what has been played. */
   positionAt(time: number): Mark;
   /** The last `count` events up to and including the position, oldest first. */
   happened(position: number, count: number): Happened[];
-  /** What everything has set, at the position last asked for by `board`. */
+  /** All explicit settings at the position last passed to `board`. */
   configs(): ConfigView[];
   /** The partition that a record with this key goes to, by the hash of the key; nothing for an unknown topic. */
   partitionFor(topic: string, key: string): number | undefined;
-  /** The chain that answers, at the position last asked for by `board`. */
+  /** The chain of causes that answers a question, at the position last passed to `board`. */
   why(question: Question): Cause[];
-  /** What became of the records sent, there: a row for each of the `newest`, and for those lost or there twice. */
+  /** The fate of the `newest` records sent, and of all lost or duplicated ones. */
   ledger(newest: number): Ledger;
   /** What a broker or controller reports to JMX at the position last asked for by `board`; nothing while it is down. */
   metrics(process: string): MetricView[];
@@ -96,51 +96,48 @@ export interface Session {
    * far. Throws a `StoryError` when the line does not print. A long output keeps only its last lines, unless `inFull`.
    */
   print(line: string, inFull?: boolean): Printed[];
-  /**
-   * One story line done at a position by hand; what lay ahead is gone, and the run goes on from there. Gives the new end, or
-   * throws a `StoryError`.
-   */
+  /** Runs one story line at a position and drops everything after it. Returns the new end, or throws a `StoryError`. */
   act(position: number, line: string): Mark;
-  /** Goes back to a position, as if nothing had been done after it. Gives the new end. */
+  /** Drops everything after a position. Returns the new end. */
   undoTo(position: number): Mark;
   /** Plays on beyond the end by at most so much model time (µs), and a bounded number of steps. */
   runOn(micros: number): PlayedOn;
   /** Plays on until so many steps have been played, within the same bound. */
   reach(position: number): PlayedOn;
-  /** The run as story text, the person's acts included. */
+  /** The run as story text, including the user's actions. */
   text(): string;
-  /** What was done by hand: the story opened with it is this run again. Empty when nothing was. */
+  /** The user's actions as text, or ''. Opening the story with it reproduces this run. */
   byHand(): string;
-  /** What is on its way at a position or sent after it, up to another one; at most so many messages. */
+  /** Up to `most` messages that are in flight between two positions. */
   travelled(from: number, to: number, idle: boolean, most: number): Travelled[];
-  /** Of what came of the run up to the position last asked for by `board`; versions that play it alike agree. 16 hex digits. */
+  /** Digest of the outcome up to the position last passed to `board`, comparable across versions. 16 hex digits. */
   outcomeDigest(): string;
   /** The digest of the state at the position last asked for by `board`: 16 hex digits. */
   digest(): string;
   free(): void;
 }
 
-/** What of the board is asked for: only that is read, so that its cost follows the screen. */
+/** The part of the board to read, so that the cost depends on the screen and not on the cluster. */
 export interface Seen {
   /** Newest records of each replica of an open partition. */
   records: number;
-  /** A board of at most so many partitions is given whole; of a larger one its topics and the rows in sight. */
+  /** Up to this many partitions, all are returned. Above it, only the topics and the visible rows. */
   whole: number;
-  /** Rows in sight: the partitions of unfolded topics, numbered through. */
+  /** The visible rows, counted over the partitions of unfolded topics. */
   first: number;
   count: number;
   /** Partitions whose logs are shown, wherever their rows are. */
   open: readonly string[];
   unfolded: readonly string[];
-  /** Only partitions whose name has this in it; while something is sought, no topic is folded. */
+  /** Only partitions whose name contains this. No topic is folded during a search. */
   find: string;
   /** Only partitions that lack a leader or a member of the ISR. */
   troubled: boolean;
-  /** Messages of which nothing would be missed, too. */
+  /** Include heartbeats and empty fetches. */
   idle: boolean;
-  /** First fields of each message. */
+  /** How many fields of each message to return. */
   fields: number;
-  /** The message or waiting request that is opened: with all its fields, and given whatever it carries. */
+  /** The selected message or parked request. It is returned with all fields, even if idle. */
   message: string | null;
 }
 
@@ -176,17 +173,17 @@ export function isStoryError(error: unknown): error is StoryError {
   return typeof error === 'object' && error !== null && 'code' in error && 'message' in error && 'line' in error;
 }
 
-/** An engine, and a way to a fresh one after it has stopped on a mistake of its own. */
+/** An engine, or a reel that stands in for it, with the means to restart it after a panic. */
 export interface EngineRoom {
   engine: Engine;
-  /** There is no engine yet: one story plays from a reel, and what that does not hold waits. */
+  /** Present while a story plays from its reel. Whatever the reel lacks has to wait for the engine. */
   recorded?: {
     /** Something waits for the engine. */
     engineWanted(): void;
     /** Another story is chosen; it may have a reel too. */
     storyWanted(name: string): void;
   };
-  /** Starts a fresh instance. Every session of the page is lost; all who listen build theirs again. */
+  /** Starts a fresh instance. All sessions of the page are lost, and the listeners rebuild theirs. */
   restart(): void;
   onRestart(rebuild: () => void): () => void;
   /** Whether an error means that the instance is dead. */

@@ -1,5 +1,4 @@
-// The engine's module and its glue, fetched and started once per page however many elements ask for it, and started afresh
-// when it has stopped on a mistake of its own.
+// Loads the WebAssembly module and its glue once per page, for all elements, and restarts it after a panic.
 
 import type { Engine, EngineRoom } from './engine';
 import { engineModule } from './module';
@@ -27,7 +26,7 @@ export async function loadEngine(): Promise<EngineLoad> {
 }
 
 async function start(): Promise<EngineRoom> {
-  // Both are on their way at once; the glue takes the answer.
+  // Fetch the module while the glue is loading.
   const answer = engineModule();
   answer.catch(() => {});
   const glue = await import('../../engine/engine.js');

@@ -1,11 +1,11 @@
-// A reel as an engine: it has one story, and a session that shows what is on the reel. It answers what the page asks of itself
-// while it plays; whatever a person asks beyond that waits for the engine (`EngineRoom.recorded`).
+// Implements the engine's interface over a reel. That is enough to play one story; everything else waits for the real engine
+// (`EngineRoom.recorded`).
 
 import type { Engine, EngineRoom, Question, Seen, Session } from './engine';
 import type { Reel, ReelFrame } from './reel';
 import type { Board, Cause, Happened, Lanes, Mark, MetricView, StoryListing, TimelinePart } from './view';
 
-/** `stories` are all that there are, as far as that is known. */
+/** `stories` is the list of shipped stories, or empty until that is loaded. */
 export function roomOf(
   reel: Reel,
   stories: readonly StoryListing[],
@@ -39,7 +39,7 @@ function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
   };
 }
 
-/** Thrown for what only an engine can do. The store asks for the engine before it comes to that. */
+/** Thrown for what only the engine can do. The store loads the engine before it makes such a call. */
 const beyond = () => new Error('This is not on the reel; it needs the engine.');
 const beyondIt = (): never => {
   throw beyond();
@@ -58,7 +58,7 @@ export class RecordedSession implements Session {
     return this.#reel.timeline;
   }
 
-  /** A story is short: what falls into one column may as well be told. */
+  /** Shipped stories are short, so nothing needs to be merged by column. */
   lanes(_edges: Float64Array, _perMark: number, full: Uint32Array, others: Uint32Array): Lanes {
     const { lanes, clients } = this.#reel.lanes;
     const of = (place: number) => lanes.filter(({ partition }) => partition === place);
@@ -90,7 +90,7 @@ export class RecordedSession implements Session {
 
   happened(position: number, count: number): Happened[] {
     const upTo = this.#reel.happened.filter((one) => one.position <= position);
-    // As the engine: what happened at one time is not parted.
+    // Like the engine, never split the events of one instant.
     const oldest = upTo.at(-count)?.time;
     const first = count === 0 ? upTo.length : oldest === undefined ? 0 : upTo.findIndex(({ time }) => time === oldest);
     return upTo.slice(first);
@@ -168,7 +168,7 @@ export class RecordedSession implements Session {
     return this.#last((frame) => frame.position <= position);
   }
 
-  /** The last frame of those that come first. */
+  /** Binary search for the last frame that satisfies `isBefore`. */
   #last(isBefore: (frame: ReelFrame) => boolean): ReelFrame | undefined {
     const { frames } = this.#reel;
     let [low, high] = [0, frames.length];
@@ -181,7 +181,7 @@ export class RecordedSession implements Session {
   }
 }
 
-/** Of a whole board, as a reel has it, only what is asked for, as the engine gives it. */
+/** Trims a reel's full board to what the engine would return for this request. */
 export function asSeen(board: Board, { records, open, idle, fields, message: opened }: Seen): Board {
   return {
     ...board,

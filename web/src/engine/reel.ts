@@ -1,5 +1,5 @@
-// A shipped story on a reel: what the page needs to show and play it before the engine is there. The engine itself recorded
-// it when the page was built (tools/reels/record.mjs), so every fact on it is the engine's.
+// A reel is a recording of a shipped story, which lets the page play it before the engine has loaded. The engine records it
+// at build time (tools/reels/record.mjs).
 
 import { type Clock, changed, type Slots } from './change';
 import type { Board, Cause, Happened, Lanes, MomentKindView, StoryListing, TimelinePart } from './view';
@@ -13,13 +13,13 @@ export interface Reel {
   text: string;
   kinds: MomentKindView[];
   timeline: TimelinePart;
-  /** Of all partitions, with everything that happened in them. */
+  /** The full lanes of all partitions. */
   lanes: Lanes;
   happened: Happened[];
   frames: ReelFrame[];
 }
 
-/** One position. Those in which nothing happens are not all on the reel. */
+/** One recorded position. Most idle positions are left out. */
 export interface ReelFrame {
   position: number;
   time: number;
@@ -41,7 +41,7 @@ export function readReel(text: string): Reel {
   const clock: Clock = { names: times, now: 0 };
   const slots: Slots = [];
   let shown: unknown = { board: null, why: null };
-  // Each is a change to the one before it. The first picture needs the first of them only.
+  // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
   const develop = (nth: number) => {
     for (const [, time, change] of frames.slice(developed.length, nth + 1)) {
       clock.now = time;

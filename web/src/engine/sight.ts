@@ -1,4 +1,4 @@
-// A board of which as little as possible is read: for who only wants to be at a position, or adds what it asks for.
+// The cheapest request for a board: for callers that only need to seek, or as a base to extend.
 
 import type { Seen } from './engine';
 

@@ -1,7 +1,7 @@
-// What is known of shipped stories without the engine, and how it comes: the little that an element needs before its own
-// script is there. `NAME.reel` has one story (reel.ts), `all.stories` the list of all.
+// Fetches the files that describe shipped stories without the engine: `NAME.reel` for one story (reel.ts), `all.stories` for
+// the list. This is part of the entry script, so it is kept small.
 
-/** One object, so that the script that is loaded later is handed it and does not import it: a file less. */
+/** Passed to the script that is loaded later. If that imported it, the bundler would split off another file. */
 export const stored = {
   /** The story that is played when none is asked for. */
   first: 'the_life_of_a_batch',
@@ -10,14 +10,14 @@ export const stored = {
 
 export type Stored = typeof stored;
 
-/** A file beside the script, unpacked; nothing when there is none, or when this browser cannot unpack it. Never rejects. */
+/** Fetches and unzips a file beside the script. Gives null if it is missing or cannot be unzipped; never rejects. */
 async function fetchStored(file: string): Promise<string | null> {
   if (!/^\w+\.\w+$/.test(file)) return null;
   try {
     // In a variable, so that an embedder's bundler does not try to resolve it.
     const script = import.meta.url;
     if (script.startsWith('file:')) return null;
-    // Gzipped whatever the server does.
+    // The files are gzipped at build time, so that their size does not depend on the server.
     const answer = await fetch(new URL(`./stories/${file}`, script));
     if (!answer.ok || answer.body === null) return null;
     return await new Response(answer.body.pipeThrough(new DecompressionStream('gzip'))).text();

@@ -1,14 +1,14 @@
-// The time line of a run as the page keeps it. The engine sends a part from a position on, with moments as plain numbers,
-// because a long run has tens of thousands of them; what is known from before stays.
+// The page's copy of a run's time line. A long run has tens of thousands of moments, so the engine sends only the new part,
+// with moments as plain numbers.
 
 import type { ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart } from './view';
 
-/** Something worth an eye. */
+/** An event worth showing. */
 export interface Moment {
   position: number;
   time: number;
   kind: string;
-  /** 1 barely, 10 above all. */
+  /** Importance, from 1 to 10. */
   weight: number;
   partition: string | null;
 }
@@ -18,16 +18,16 @@ export interface Timeline {
   begin: Mark;
   /** Where what has been played so far ends. */
   end: Mark;
-  /** Lanes and marks of clients speak of a partition by its place here. */
+  /** Lanes and client marks refer to a partition by its index here. */
   partitions: readonly string[];
   moments: readonly Moment[];
   captions: readonly Caption[];
-  /** What the story and the person did. */
+  /** The actions of the story and of the user. */
   acts: readonly ActMark[];
   findings: readonly FindingMark[];
 }
 
-/** A time line with what the engine says of it from a position on. */
+/** Replaces the time line from position `from` on with the new part. */
 export function joined(
   known: Timeline | null,
   part: TimelinePart,

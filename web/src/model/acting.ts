@@ -1,5 +1,4 @@
-// What a person does to the run: story lines done at the place that is shown, undone and done again, and the way from one run
-// to another.
+// The user's actions: running a story line at the current position, undo and redo, and switching between branches.
 
 import { isStoryError } from '../engine/engine';
 import type { Board, Mark, StoryError } from '../engine/view';
@@ -51,7 +50,7 @@ export class Acting {
     this.#playing.play('forwards');
   }
 
-  /** Does a line here. Gives the mistake in it, and then everything is as it was. */
+  /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
     const { state } = this.#showing;
     const { shown } = state;
@@ -79,21 +78,21 @@ export class Acting {
     this.#arrive(this.#futures.goTo(branch));
   }
 
-  /** To just before the last act by hand. What it brought stays as a branch; what was there before is there again. */
+  /** Goes to just before the user's last action. The run with that action is kept as a branch. */
   undo(): void {
     this.#playing.halt();
     this.#arrive(this.#futures.undo());
   }
 
-  /** Does again what was undone last. */
+  /** Restores the action that was undone last. */
   redo(): void {
     this.#playing.halt();
     this.#arrive(this.#futures.redo());
   }
 
   /**
-   * Plays another text in the place of the run on screen, which stays as a branch: at the same time, or from its begin. Gives the
-   * mistake in it, and then everything is as it was.
+   * Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. On an error,
+   * returns it and changes nothing.
    */
   rerun({ text, byHand }: Written, story: StoryHead, at: 'here' | 'begin'): StoryError | null {
     const { shown } = this.#showing.state;
@@ -125,7 +124,7 @@ export class Acting {
     this.#showing.speak();
   }
 
-  /** The form that produces, for one partition. */
+  /** Opens the produce form for one partition. */
   produceTo(name: string): void {
     const partition = this.#showing.state.shown?.board.partitions.find((partition) => partition.name === name);
     if (partition === undefined) return;
@@ -140,7 +139,7 @@ export class Acting {
   }
 }
 
-/** The same time in another run, as far as it goes. */
+/** The position at this time in another run, clamped to that run. */
 function timeIn(run: Run, time: number): Mark {
   run.reachTime(time);
   const { begin, end } = run.timeline;
@@ -148,7 +147,7 @@ function timeIn(run: Run, time: number): Mark {
   return { position: run.positionAt(at, begin.position, end.position), time: at };
 }
 
-/** A producer of the story, so that no new one appears: one with these acks if there is one. */
+/** Reuses a producer of the story, preferably one with these acks, so that no new one appears. */
 function sender({ producers }: Board, acks: string): string | null {
   return (producers.find((producer) => producer.acks === acks) ?? producers[0])?.node ?? null;
 }

@@ -1,5 +1,5 @@
-// Beyond the end of what has been played. At event pace a clone of the run is played on in search of the next moment, and
-// where none comes within six minutes playing stops and says what is scheduled. At steady pace time just goes on.
+// Playing past the end of the run. At event pace a copy of the run searches for the next moment; if there is none within six
+// minutes, playing stops and reports the pending timers. At steady pace time just goes on.
 
 import type { Mark, Scheduled } from '../engine/view';
 import { groupsOf } from './grouping';
@@ -10,9 +10,9 @@ import type { Showing } from './showing';
 export interface Stopped {
   /** Model time at which it stopped. */
   at: number;
-  /** How far ahead was looked (µs); none where the run may not be longer, or nothing is scheduled. */
+  /** How far the search went (µs). Null if the run is at its limit or nothing is scheduled. */
   looked: number | null;
-  /** What happens next by itself, of each kind the earliest. */
+  /** The earliest pending timer of each kind. */
   scheduled: readonly Scheduled[];
 }
 
@@ -20,12 +20,12 @@ export interface Stopped {
 const STEADY_PIECE = 50;
 const LEAST_STEADY_PIECE = 1_000_000;
 
-/** One piece more at steady pace. False where a run ends for good. */
+/** Extends the run by one slice at steady pace. False if it cannot go on. */
 export function playOnSteadily(run: Run, rate: number): boolean {
   return run.playOn(Math.max(LEAST_STEADY_PIECE, STEADY_PIECE * rate * 1000)) || run.playOn(run.lookAheadFor);
 }
 
-/** One piece more of the search. `undefined` while there is nothing yet, null when there is nothing within its time. */
+/** Searches one more slice for the next moment. */
 export function searchOn(showing: Showing, run: Run): 'found' | 'not-yet' | 'nothing' {
   const { end } = run.timeline;
   const ahead = run.lookAhead();

@@ -1,5 +1,5 @@
-// Runs that one can go to: the one on screen, and those that were left by acting in their past, for another story or for a
-// link. What tells a branch from the others is what a person did in it first.
+// A branch is a run that the user can return to. One is left behind by acting in its past, or by opening another story or a
+// link. It is named after the user's first action in it.
 
 import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
@@ -7,15 +7,15 @@ import type { StoryHead } from './state';
 
 export interface Branch {
   id: number;
-  /** What it is a run of. */
+  /** The story it started from. */
   story: StoryHead | null;
-  /** What the person called it, in place of what it is called by itself. */
+  /** The name that the user gave it. */
   title: string | null;
-  /** The act by which it became another run; none where it is the story as told. */
+  /** The action that created it; null for the unchanged story. */
   act: { line: string; time: number } | null;
-  /** How many lines a person did after that. */
+  /** How many actions followed. */
   more: number;
-  /** Where it parted, and from which; none for the first run of a story. */
+  /** Where it forked, and from which branch; null for the first run of a story. */
   parted: Parting | null;
 }
 
@@ -27,19 +27,19 @@ export function isSameStory(one: StoryHead | null, other: StoryHead | null): boo
   return one === other || (one?.name != null && one.name === other?.name);
 }
 
-/** What a person did in a run after a position, or in the whole of it. */
+/** The user's actions after a position, by default all of them. */
 export function actsAfter({ acts }: Timeline, position = Number.NEGATIVE_INFINITY): ActMark[] {
   return acts.filter((act) => act.byHand && act.position > position);
 }
 
-/** What a person did last in a run. */
+/** The user's last action. */
 export function lastAct({ acts }: Timeline): ActMark | undefined {
   return acts.findLast(({ byHand }) => byHand);
 }
 
 /**
- * Something lies ahead of a position that is worth a branch: what somebody wrote, or what happened and was seen. `seen` is the
- * last position that was ever shown.
+ * Whether the run after a position deserves a branch: it has actions or captions, or events that the user has watched.
+ * `seen` is the furthest position shown.
  */
 export function isWorthKeeping({ acts, captions, moments }: Timeline, position: number, seen: number): boolean {
   const isAhead = (mark: Mark) => mark.position > position;

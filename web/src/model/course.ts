@@ -1,5 +1,5 @@
-// A course maps wall time to places of the run and back: a chain of legs, each linear. Whoever plays moves along it in
-// wall time, forwards or backwards; the scrubber and the lanes of the time bar are drawn along it too.
+// A course maps wall time to places in the run and back, as a chain of linear legs. Playback moves along it in either
+// direction, and the scrubber and the lanes are drawn along it.
 
 import type { Mark } from '../engine/view';
 import type { Group } from './grouping';
@@ -7,18 +7,18 @@ import type { Group } from './grouping';
 export type Gait =
   /** Model time passes: messages travel. */
   | 'travel'
-  /** Time stands at a moment, so that an eye can take it in. */
+  /** Time stands still, so that a moment can be read. */
   | 'hold'
-  /** Nothing worth an eye: a long wait in a short time, with a note. */
+  /** A long idle wait, shortened and labelled. */
   | 'fold';
 
 export interface Leg {
   gait: Gait;
   from: Mark;
   to: Mark;
-  /** While the leg lasts, the engine finds the position by the time, from `from.position` up to this. */
+  /** The highest position within the leg. The engine finds the exact one from the time. */
   most: number;
-  /** What stands still on a hold, where it is several moments in one. */
+  /** The moments that a hold shows as one. */
   group?: Group;
   /** ms of wall time from the begin of the course. */
   starts: number;
@@ -59,7 +59,7 @@ export class CourseBuilder {
     this.#place = to;
   }
 
-  /** Time stands, so that something can be taken in. */
+  /** Adds a pause at a moment. */
   hold(group: Group, wall: number): void {
     if (wall <= 0) return;
     const { place } = group;
@@ -90,9 +90,9 @@ export function placeAt(course: Course, wall: number): Place | undefined {
   return { time, least: leg.from.position, most: leg.most, leg };
 }
 
-/** The wall time at which a place is met: the first, or with `last` the end of a hold there. */
+/** The wall time at which a place is reached, or with `last` the time at which it is left. */
 export function wallOf({ legs, length }: Course, place: Mark, last = false): number {
-  // Legs begin and end ascending.
+  // Legs are sorted by both start and end.
   const i = last ? firstLeg(legs, ({ from }) => after(from, place)) - 1 : firstLeg(legs, ({ to }) => !after(place, to));
   const leg = legs[i];
   if (leg === undefined) return last ? 0 : length;
@@ -106,12 +106,12 @@ function wallWithin(leg: Leg, place: Mark, last: boolean): number {
   return leg.starts + Math.min(1, Math.max(0, share)) * (leg.ends - leg.starts);
 }
 
-/** By time; steps of one microsecond by position. */
+/** Compares by time, then by position. */
 function after(a: Mark, b: Mark): boolean {
   return a.time > b.time || (a.time === b.time && a.position > b.position);
 }
 
-/** The first leg for which something holds that holds for all after it, too. */
+/** Binary search for the first leg that satisfies a monotonic predicate. */
 function firstLeg(legs: readonly Leg[], holds: (leg: Leg) => boolean): number {
   let [low, high] = [0, legs.length];
   while (low < high) {

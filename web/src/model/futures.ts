@@ -1,6 +1,6 @@
-// The runs of a page: the one on screen and those that were left. Acting in the past parts a run in two, and both stay; going
-// from one to another keeps the time, so that they can be compared. A run that was left long ago is put to sleep: its story and
-// its acts are enough to wake it.
+// Keeps the branches: the run on screen and those left behind. Acting in the past forks a run, and both sides are kept.
+// Switching keeps the time, so that branches can be compared. Old branches free their memory in the engine and are replayed
+// from their story and actions when needed.
 
 import type { EngineRoom } from '../engine/engine';
 import type { ActMark, Mark } from '../engine/view';
@@ -9,7 +9,7 @@ import type { Run } from './run';
 import type { Showing } from './showing';
 import type { State, StoryHead } from './state';
 
-/** So many runs beside the one on screen hold on to their memory in the engine. */
+/** How many runs, besides the one on screen, stay in the engine's memory. */
 const AWAKE = 3;
 
 interface Kept {
@@ -18,18 +18,18 @@ interface Kept {
   title: string | null;
   parted: Parting | null;
   run: Run;
-  /** What a person did in it after it parted, as it was when it was left. */
+  /** The user's actions after the fork, as of when it was left. */
   acts: readonly ActMark[];
   /** Where it was left, and the last position that was shown of it. */
   at: Mark;
   seen: number;
-  /** Made by undoing: another one has the same acts and more, so that it need not be listed. */
+  /** Made by undo. It is a prefix of another branch, so it is not listed. */
   isPart: boolean;
 }
 
 type Listed = Pick<State, 'branches' | 'branch' | 'compared' | 'undone'>;
 
-/** Where to be in a run that comes on screen. */
+/** Where to show a run after switching to it. */
 export interface Arrival {
   place: Mark;
   story: StoryHead | null;
@@ -37,23 +37,20 @@ export interface Arrival {
 
 export class Futures {
   readonly #showing: Showing;
-  /** The one on screen is among them; those that were on screen last come last. */
+  /** Includes the run on screen. The most recently shown comes last. */
   #all: Kept[] = [];
   #here: Kept | null = null;
   #count = 0;
-  /** Runs from which acts were undone, the last one last. */
+  /** The redo stack: ids of the runs whose last action was undone. */
   #undone: number[] = [];
-  /** Runs live in the engine of the room they were begun in, whichever room the page is in now. */
+  /** A run belongs to the engine it was started in, so each engine is watched for restarts. */
   readonly #listening = new Map<EngineRoom, () => void>();
 
   constructor(showing: Showing) {
     this.#showing = showing;
   }
 
-  /**
-   * Another story, or another telling of it, comes on screen. The run before is kept if a person did something in it, or asked for
-   * it.
-   */
+  /** Puts a new run on screen. The previous one is kept if the user acted in it, or if `keepsBefore` is set. */
   begin(run: Run, story: StoryHead | null, keepsBefore = false): Listed {
     this.leave(keepsBefore);
     const isTheSame = (one: Kept) => isUntouched(one) && isSameStory(one.story, story) && one.run.story === run.story;
@@ -84,10 +81,7 @@ export class Futures {
     this.#lull();
   }
 
-  /**
-   * Does something to the run at the place that is shown; what lies ahead there stays as a branch. When it throws, everything is
-   * as it was.
-   */
+  /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
   parting<T>(change: (run: Run, position: number) => T): T {
     const { run, seen, state } = this.#showing;
     const here = this.#here;
@@ -104,7 +98,7 @@ export class Futures {
     this.#forgetUndone();
     here.isPart = false;
     if (left !== null) {
-      // The run that was left keeps its name; the one that goes on is another one.
+      // The old future keeps the branch's identity, and the changed run gets a new one.
       here.run = left;
       this.#noteWhereItIs();
       this.#all = [...this.#all.filter((one) => one !== here), here];
@@ -116,7 +110,7 @@ export class Futures {
     return result;
   }
 
-  /** Another run on screen, at the same time; of another story, where it was left. */
+  /** Switches to a branch: at the same time, or for another story where it was left. */
   goTo(id: number): Arrival | null {
     const to = this.#all.find((one) => one.id === id);
     const here = this.#here;
@@ -127,7 +121,7 @@ export class Futures {
     return this.#arrive(to, isSame && shown !== null ? placeIn(to, here, shown) : to.at);
   }
 
-  /** To just before the last act. The run that has it stays as a branch; what was there before is there again. */
+  /** Goes to just before the last action. The run with that action is kept as a branch. */
   undo(): Arrival | null {
     const here = this.#here;
     const act = here === null ? undefined : lastAct(here.run.timeline);
@@ -145,7 +139,7 @@ export class Futures {
     return this.#arrive(before, place);
   }
 
-  /** To the act that was undone last, done again. */
+  /** Returns to the action that was undone last. */
   redo(): Arrival | null {
     const id = this.#undone.pop();
     const whole = this.#all.find((one) => one.id === id);
@@ -167,7 +161,7 @@ export class Futures {
     this.#showing.set(this.listed());
   }
 
-  /** The engine stopped, and took every run with it; the one on screen is made again by the store. */
+  /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
   #lost(): void {
     for (const one of this.#all) if (one !== this.#here) one.run.lost();
   }
@@ -229,7 +223,7 @@ export class Futures {
     here.acts = actsAfter(here.run.timeline, here.parted?.position);
   }
 
-  /** What was undone is not done again any more; the run that has all of it stays. */
+  /** Clears the redo stack. The run with all the actions stays as a branch. */
   #forgetUndone(): void {
     this.#undone = [];
     for (const one of this.#all.filter(({ isPart }) => isPart)) if (one !== this.#here) this.#drop(one);
@@ -246,14 +240,14 @@ export class Futures {
   }
 }
 
-/** The story as told. */
+/** Whether this is the unchanged story. */
 function isUntouched({ parted, title, acts }: Kept): boolean {
   return parted === null && title === null && acts.length === 0;
 }
 
 /**
- * The same time in another run: where one was there at that time; before they part the same position; else the last one of that
- * time.
+ * The matching place in another branch: where it was left, if that has the same time; before the fork, the same position;
+ * otherwise the last position at that time.
  */
 function placeIn(to: Kept, here: Kept, { position, time }: Mark): Mark {
   if (to.at.time === time) return to.at;

@@ -1,14 +1,14 @@
-// Which moments of a run get an eye's time, and which of them are shown as one. A cluster does most things several times:
-// for every replica, for every partition, again and again until it works. Each of these is one moment with a count.
+// Chooses the moments worth showing and groups the repeated ones. A cluster does most things once per replica, per partition
+// or per retry; each such series is shown as one moment with a count.
 
 import type { Moment, Timeline } from '../engine/timeline';
 import type { ActMark, Caption, Mark } from '../engine/view';
 
 /** Moments that are shown as one. */
 export interface Group {
-  /** Where it is shown: right after the last of them, or of a retry loop after the first. */
+  /** Where it is shown: after its last moment, or for a retry loop after the first. */
   place: Mark;
-  /** Of the weightiest of them. */
+  /** The kind of its most important moment. */
   kind: string;
   weight: number;
   partition: string | null;
@@ -20,12 +20,12 @@ export interface Group {
 
 /** Moments below this weight pass unseen: an idle fetch, a heartbeat. */
 const LEAST_WEIGHT = 3;
-/** A change of leadership, an act, a finding are seen wherever they are; all else only in the rows in focus. */
+/** From this weight on (leader changes, actions, findings) a moment is shown even outside the rows in focus. */
 export const ALWAYS_SEEN = 9;
-/** With more partitions than this only the row that is open is in focus, where nobody says what to look at. */
+/** With more partitions than this, the default focus is only the open row. */
 const FEW_ROWS = 8;
 const MILLISECOND = 1000;
-/** One try after another is one retry loop, up to this far apart: a client backs off for up to 1.2 s. */
+/** Attempts up to this far apart (µs) are one retry loop. A client backs off for up to 1.2 s. */
 const RETRY_APART = 2_000_000;
 /** A loop begins when something is refused or lost … */
 const FAILS: ReadonlySet<string> = new Set(['produce-refused', 'connection-lost']);
@@ -69,7 +69,7 @@ class Grouping {
   /** By partition: a retry loop that goes on, and the time of its last try. */
   readonly #loops = new Map<string | null, { group: Group; since: number; last: number }>();
 
-  /** What one step did: one group, or part of one. */
+  /** Adds the moments of one step, as a new group or to an existing one. */
   add(step: readonly Moment[]): void {
     const [first] = step;
     if (first === undefined) return;
@@ -98,7 +98,7 @@ class Grouping {
   }
 }
 
-/** The rows in focus, asked for ascending positions. */
+/** Tracks the rows in focus. Must be queried with ascending positions. */
 class Focus {
   readonly #timeline: Timeline;
   readonly #byHand: readonly ActMark[];
@@ -106,9 +106,9 @@ class Focus {
   readonly #partitions: ReadonlySet<string>;
   #caption = -1;
   #act = -1;
-  /** Of the caption in force; none where it speaks of no partition. */
+  /** The rows of the current caption; null if it names no partition. */
   #rows: ReadonlySet<string> | null;
-  /** Of the act that was done last. */
+  /** The rows of the latest action. */
   #acted: ReadonlySet<string> | null = null;
 
   constructor(timeline: Timeline, open: string | null) {
@@ -119,7 +119,7 @@ class Focus {
     this.#rows = this.#open;
   }
 
-  /** None for all rows. */
+  /** Null means all rows. */
   rowsAt(position: number): ReadonlySet<string> | null {
     const { captions } = this.#timeline;
     while ((captions[this.#caption + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
@@ -163,7 +163,7 @@ export function captionAt({ captions }: Timeline, position: number): Caption | n
   return captions.findLast((caption) => caption.position <= position) ?? null;
 }
 
-/** What the person did after the caption in force, if anything: from then on the story no longer says what to look at. */
+/** The user's action since the current caption, if any. After it the caption's focus no longer applies. */
 export function actSince(timeline: Timeline, position: number): ActMark | null {
   const act = timeline.acts.findLast((act) => act.byHand && act.position <= position);
   return act !== undefined && act.position >= (captionAt(timeline, position)?.position ?? 0) ? act : null;
@@ -186,7 +186,7 @@ function reachedBy({ moments }: Timeline, act: ActMark): string | null {
   return null;
 }
 
-/** The place of the first of ascending marks that is not before a position. */
+/** The index of the first mark at or after a position. The marks are sorted. */
 export function firstFrom(marks: readonly { position: number }[], position: number): number {
   let [low, high] = [0, marks.length];
   while (low < high) {

@@ -1,4 +1,4 @@
-// Everything a person can want of the page.
+// Everything the user can ask the store to do.
 
 import type { Question } from '../engine/engine';
 import type { StoryListing } from '../engine/view';
@@ -28,7 +28,7 @@ export interface Draft {
   rate: string;
 }
 
-/** Where on the screen (px). */
+/** A rectangle on the screen (px). */
 export interface Place {
   left: number;
   top: number;
@@ -58,18 +58,18 @@ export type Intent =
   | { want: 'faster' }
   | { want: 'slower' }
   | { want: 'pace'; pace: Pace }
-  /** With `add`, beside what is selected already, or no longer. */
+  /** With `add`, toggles the thing within the current selection. */
   | { want: 'select'; thing: Thing | null; add?: boolean }
-  /** Whoever is chosen next is selected beside what is: for those who have no shift key. */
+  /** The next click adds to the selection, as with Shift. For touch screens. */
   | { want: 'select-more' }
   | { want: 'ask'; question: Question }
-  /** Opens the menu of something, beside where it stands; none closes it. */
+  /** Opens a thing's menu beside it; null closes it. */
   | { want: 'menu'; target: Target | null; at?: Place | null }
-  /** One entry of the menu, to enter what it needs; none goes back to the list. */
+  /** Opens the form of a menu entry; null returns to the list. */
   | { want: 'offer'; key: string | null }
-  /** Put into a field of a menu. */
+  /** Input in a menu's field. */
   | { want: 'enter'; key: string; value: string }
-  /** Does a story line here. */
+  /** Runs a story line at the current position. */
   | { want: 'act'; line: string }
   /** Opens the console on a tool. */
   | { want: 'console'; of: OpenConsole }
@@ -104,7 +104,7 @@ export type Intent =
   /** Opens the rule of this name beside where it was asked for; none closes it. */
   | { want: 'rule'; rule: { name: string; at: Place } | null }
   | { want: 'share'; open: boolean }
-  /** Settings, rules, the run as a text; none closes it. */
+  /** Opens the dialog for settings, rules and story text; null closes it. */
   | { want: 'edit'; editing: Editing | null }
   | { want: 'idle-messages'; shown: boolean }
   | { want: 'disk-layer'; shown: boolean }

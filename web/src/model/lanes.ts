@@ -1,19 +1,18 @@
-// The lanes of the time line, asked of the engine for the course along which they are drawn: of the partition that is open on
-// the board in full, of the others those whose rows are in sight.
+// Fetches the lanes of the time line for a course: in full for the open partition, and in short for the other visible ones.
 
 import type { Lanes } from '../engine/view';
 import { type Course, placeAt } from './course';
 import type { Run } from './run';
 
-/** What falls into one column of so many is not told apart … */
+/** The resolution: changes within one of this many columns are merged. */
 const COLUMNS = 640;
-/** … and marks of clients not within so many. */
+/** Client marks within this many columns are merged. */
 const PER_MARK = 4;
-/** Rows of other partitions that are in sight at once, and those beside them, so that scrolling finds them there. */
+/** How many other partitions are visible at once. Their neighbours are fetched too, for scrolling. */
 export const IN_SIGHT = 3;
 const BESIDE = 3;
 
-/** Partitions by their places in the time line. */
+/** Partitions by their index in the time line. */
 export interface Rows {
   /** Drawn in full. */
   open: number | null;
@@ -32,7 +31,7 @@ export function rowsOf(partitions: readonly string[], open: string | null, first
   return { open: place < 0 ? null : place, others, first: Math.max(0, Math.min(first, others.length - IN_SIGHT)) };
 }
 
-/** The places of the others whose lanes are drawn, with where each stands among them. */
+/** The other partitions whose lanes are drawn, each with its row. */
 export function drawn({ others, first }: Rows): readonly { place: number; row: number }[] {
   const from = Math.max(0, first - BESIDE);
   return others.slice(from, first + IN_SIGHT + BESIDE).map((place, i) => ({ place, row: from + i }));

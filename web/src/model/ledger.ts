@@ -1,15 +1,15 @@
-// The ledger while it is open: which part of it is shown, which of its rows is open to its chain.
+// The state of the open ledger: its tab, and the expanded row.
 
 import type { LedgerRow } from '../engine/view';
 import type { Thing } from './thing';
 
 export interface OpenLedger {
   part: 'records' | 'costs';
-  /** Of the row that is open. */
+  /** The name of the expanded row. */
   row: string | null;
 }
 
-/** The newest records that have a row. */
+/** How many of the newest records are listed. */
 export const ROWS = 200;
 
 /** The same record has the same name at every moment of a run. */

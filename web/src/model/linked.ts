@@ -1,5 +1,4 @@
-// What a link says: inputs, never state. Whoever opens it plays the same story, does in it what was done, and looks at the
-// same moment.
+// The content of a link: inputs, never state. Opening it replays the story and the user's actions up to the same moment.
 
 import type { Timeline } from '../engine/timeline';
 import type { StoryError } from '../engine/view';
@@ -8,15 +7,15 @@ import type { Pace } from './pacing';
 import type { StoryHead } from './state';
 import type { Thing } from './thing';
 
-/** A story of the engine with the hash of its text, or a text. */
+/** A shipped story with its hash, or a story's text. */
 export type LinkedStory = { name: string; hash: string } | { text: string };
 
 /** A moment: µs since the story's begin, and which of the positions that share it. */
 export interface LinkedPlace {
   time: number;
-  /** So many positions of that very time come after it. */
+  /** How many later positions have the same time. */
   back: number;
-  /** The caption that begins there: its place when another engine takes its own time. */
+  /** The caption that begins here. It locates the moment if another engine version has different timing. */
   caption: string | null;
 }
 
@@ -41,15 +40,15 @@ export interface OpenedLink {
   linked: Linked;
   head: StoryHead;
   text: string;
-  /** By this very engine, in this very story: only what comes out is still to be seen. */
+  /** Engine version and story are those of the link, so only the outcome is left to check. */
   isAsMade: boolean;
-  /** What there is to say once the outcome at the moment is known. */
+  /** The notice to show for the actual outcome, if any. */
   judge: (outcome: string) => TroubleText | null;
-  /** What there is to say when the engine refuses the story, or when it comes to more work than a link is granted. */
+  /** The message for a story that the engine refuses, or that needs more work than a link may take. */
   broken: (mistake: StoryError) => TroubleText;
 }
 
-/** Where a link leads in a run. Another engine may take its own time: then a caption is the better place. */
+/** Where a link points in a run. With another engine version timing may differ, so its caption is preferred. */
 export function placeOf(
   { at, engine }: Linked,
   { begin, captions }: Timeline,

@@ -1,4 +1,4 @@
-// Opening what a link leads to. What was done in the run on screen is kept as a branch, and a link that is wrong ends nothing.
+// Opens links. A run that the user acted in is kept as a branch, and a bad link leaves it on screen.
 
 import { type Engine, isStoryError } from '../engine/engine';
 import type { Mark } from '../engine/view';
@@ -12,8 +12,8 @@ import type { Showing } from './showing';
 import { initialState, openedViews } from './state';
 
 /**
- * Units of work that a link may take without asking: about two seconds of a browser, ten minutes of a small cluster. Whoever
- * made it is a stranger, and a page that stands still cannot be left.
+ * Units of work that a link may take without asking: about two seconds in a browser, or ten minutes of a small cluster.
+ * Links are untrusted, and must not freeze the page.
  */
 export const LINK_WORK = 150_000;
 
@@ -33,7 +33,7 @@ export class Links {
     this.#futures = futures;
   }
 
-  /** Whether a link waits for a word that it may take long. */
+  /** Whether the user is being asked to confirm a long run. */
   get asks(): boolean {
     const { trouble } = this.#showing.state;
     return this.#waiting !== null && trouble?.kind === 'link' && trouble.words.way === 'play-anyway';
@@ -60,7 +60,7 @@ export class Links {
     }
   }
 
-  /** Shows a link on a reel, and judges it when the engine has taken over. False when the reel has not that very moment. */
+  /** Shows a link on a reel; `settle` checks its outcome later. False if the reel lacks that exact moment. */
   openOnReel(engine: Engine, link: OpenedLink, found: () => void): boolean {
     const { linked, text, isAsMade } = link;
     if (!isAsMade || linked.byHand !== '') return false;
@@ -76,7 +76,7 @@ export class Links {
     return true;
   }
 
-  /** The engine has taken over from a reel: what comes of the link is seen now, unless the person has gone elsewhere. */
+  /** Checks the link's outcome once the engine has taken over, unless the user has moved on. */
   settle(): void {
     const { run, state } = this.#showing;
     const unjudged = this.#unjudged;
@@ -111,14 +111,14 @@ export class Links {
     this.#showing.set({ trouble: words === null ? null : { kind: 'link', words } });
   }
 
-  /** A link that leads nowhere: said over what is on screen, or in its place. */
+  /** Reports a bad link, above the current run if there is one. */
   refuse(words: TroubleText): void {
     if (this.#showing.run === null) {
       this.#showing.set(listsOf(this.#showing.room.engine));
       this.#opening.broken({ kind: 'link', words });
       return;
     }
-    // The way to the first story would lead away from what is on screen.
+    // Do not offer the first story while a run is on screen.
     const way = words.way === 'first-story' ? null : words.way;
     this.#showing.set({ trouble: { kind: 'link', words: { ...words, way } } });
   }

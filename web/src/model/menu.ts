@@ -1,5 +1,4 @@
-// What a menu offers for a thing of the board, and the story line an entry becomes. All entries come from the engine's list
-// of commands; here they are only matched with what they can be done to.
+// Builds a thing's menu from the engine's list of commands, and turns a chosen entry into a story line.
 
 import type { ArgListing, Board, CommandListing, ProcessState, SettingListing } from '../engine/view';
 import { quoted } from '../text/story_line';
@@ -15,26 +14,26 @@ interface Subject {
 
 export interface Field {
   name: string;
-  /** What belongs there. */
+  /** Describes the expected input. */
   describe: string;
   help: string;
   choices: readonly string[];
   must: boolean;
-  /** What it holds before anything is entered. */
+  /** The default value. */
   initial: string;
 }
 
 export interface Offer {
-  /** The same for the same command on the same subject. */
+  /** Identifies the pair of command and subject. */
   key: string;
   label: string;
-  /** The choice that is part of the entry, when one entry stands for each: `preferred`. */
+  /** The argument that this entry fixes, where each choice has an entry of its own: `preferred`. */
   choice: string;
   command: CommandListing;
   subject: Subject;
-  /** Of several subjects those that it makes sense for; none where there is one subject. */
+  /** With several subjects, those that the command applies to. Empty with one subject. */
   only: readonly string[];
-  /** What the subject, or the choice, settles. */
+  /** The arguments that follow from the subject or the choice. */
   filled: Readonly<Record<string, string>>;
   fields: readonly Field[];
   settings: readonly SettingListing[];
@@ -53,7 +52,7 @@ export interface Known {
 
 export interface Menu {
   sections: readonly Section[];
-  /** Menus one gets to from here. */
+  /** The submenus for connections. */
   connections: readonly Connection[];
 }
 
@@ -76,7 +75,7 @@ export function menuOf(known: Known, commands: readonly CommandListing[], target
   return { sections, connections: connectionsOf(board, target) };
 }
 
-/** What the person has put into the forms of menus, by offer and field. */
+/** The user's input in menu forms, by entry and field. */
 export type Entered = Readonly<Record<string, string>>;
 
 export const enteredKey = (offer: string, field: string): string => `${offer} | ${field}`;
@@ -85,12 +84,12 @@ export function enteredOr(entered: Entered, offer: Offer, field: Field): string 
   return entered[enteredKey(offer.key, field.name)] ?? field.initial;
 }
 
-/** The line of a story that does it. */
+/** The story line for a menu entry. */
 export function lineOf({ key, command, filled, fields, settings }: Offer, entered: Entered): string {
   const given = (name: string) => entered[enteredKey(key, name)];
   const value = ({ name }: ArgListing) =>
     (filled[name] ?? given(name) ?? fields.find((field) => field.name === name)?.initial ?? '').trim();
-  // What may be written either way is written as a key.
+  // An argument that may be positional or named is written named.
   const only = command.words.filter(({ name }) => !command.keys.some((key) => key.name === name));
   const words = only.flatMap((arg) => (arg.many ? value(arg).split(' ') : value(arg))).filter((word) => word !== '');
   const keys = command.keys.filter((arg) => value(arg) !== '').map((arg) => `${arg.name}=${quoted(value(arg))}`);
@@ -99,14 +98,14 @@ export function lineOf({ key, command, filled, fields, settings }: Offer, entere
   return [command.name, ...words.map(quoted), ...keys, ...change].join(' ');
 }
 
-/** A command that is about settings alone begins with the first one; elsewhere none need be given. */
+/** A command that only changes settings preselects the first. For other commands a setting is optional. */
 export function initialSetting(command: CommandListing, settings: readonly SettingListing[]): string {
   const alone =
     command.keys.every(({ name }) => name === own.asked) && !command.words.some(({ name }) => name === 'name');
   return alone ? (settings[0]?.name ?? '') : '';
 }
 
-/** Nothing to enter and nothing to choose: done at once. */
+/** Whether the entry needs no form and runs at once. */
 export function isPlain({ fields, settings }: Offer): boolean {
   return fields.length === 0 && settings.length === 0;
 }
@@ -159,7 +158,7 @@ export function connectionName({ from, to }: { from: string; to: string | null }
 
 type Connection = Thing & { kind: 'connection' };
 
-/** With every process it may talk to, and at last all of them at once. */
+/** One connection per possible peer, then one for all of them. */
 function connectionsOf(board: Board, target: Target): Connection[] {
   const node = nodeOf(board, target);
   if (node === null) return [];
@@ -183,7 +182,7 @@ function offersOf(known: Known, commands: readonly CommandListing[], subject: Su
     .filter(({ command, subject }) => accepts(board, command, subject));
 }
 
-/** What can be done to several in one line, to all of them or to those for which it makes sense. */
+/** The commands that take several processes, each applied to those it fits. */
 function offersOfSeveral(known: Known, commands: readonly CommandListing[], { nodes }: Several): Offer[] {
   const { board } = known;
   return commands.flatMap((command) => {
@@ -223,7 +222,7 @@ const needs: Readonly<Record<string, (state: ProcessState) => boolean>> = {
   'lose-disk': (state) => state !== 'down',
 };
 
-/** Start what is down, crash what is up. What else is possible or not, the engine says. */
+/** Offers start only for what is down, and crash only for what is up. The engine checks the rest. */
 function makesSense(board: Board, command: CommandListing, { of, name }: Subject): boolean {
   const state = [...board.brokers, ...board.controllers].find(({ node }) => node === name)?.state;
   if (of !== 'broker' || state === undefined) return true;
@@ -251,7 +250,7 @@ function offers(known: Known, command: CommandListing, label: string, subject: S
   return [{ ...offer, key, choice: '', fields: open.map((arg) => field(known, arg)) }];
 }
 
-/** Which arguments the subject settles: by what they are, and of clients by the name of the argument. */
+/** The arguments that the subject fills: matched by type, and for clients by the argument's name. */
 function filledBy(board: Board, command: CommandListing, { of, name }: Subject): Record<string, string> {
   const partition = of === 'partition' ? board.partitions.find((partition) => partition.name === name) : undefined;
   const filled: Record<string, string> = {};

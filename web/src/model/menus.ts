@@ -1,4 +1,4 @@
-// A menu as it is used: opened at a standstill, filled in, and done as a story line.
+// Handles the open menu: opening it, its form input, and running the chosen line.
 
 import type { Acting } from './acting';
 import type { Intent } from './intent';
@@ -18,7 +18,7 @@ export class Menus {
     this.#acting = acting;
   }
 
-  /** Time stands while a menu is open: what is done there is done at the moment one has seen. */
+  /** Pauses, so that the chosen action applies to the moment that the user saw. */
   open({ target, at = null }: Intent & { want: 'menu' }): void {
     if (target === null) {
       this.#showing.set({ menu: null });
@@ -38,7 +38,7 @@ export class Menus {
       this.#showing.select(about);
   }
 
-  /** The menu of one of several that are selected is that of all of them. */
+  /** The menu of one of several selected processes applies to all of them. */
   #several(target: Target): Target | null {
     const { selected, also, shown } = this.#showing.state;
     if (selected === null || also.length === 0 || shown === null) return null;
@@ -64,7 +64,7 @@ export class Menus {
     this.#playing.play('forwards');
   }
 
-  /** Turns to one entry of the open menu; to none goes back to the list. */
+  /** Opens an entry's form; null returns to the list. */
   offer(key: string | null): void {
     const { menu } = this.#showing.state;
     if (menu !== null) this.#showing.set({ menu: { ...menu, offer: key, error: null } });

@@ -1,4 +1,4 @@
-// Opening a story by name or text, at a moment of it; and the way on where that fails.
+// Opens a story by name or text, at a given moment, and recovers when that fails.
 
 import { type Engine, isStoryError } from '../engine/engine';
 import type { Timeline } from '../engine/timeline';
@@ -15,7 +15,7 @@ import { initialState, openedViews, type State } from './state';
 
 export type Wanted = { name: string } | { text: string } | null;
 
-/** What the engine has whichever story is played. */
+/** The engine's lists that do not depend on the story. */
 export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'purposes' | 'rules'> {
   return {
     stories: engine.stories(),
@@ -29,7 +29,7 @@ export class Opening {
   readonly #showing: Showing;
   readonly #playing: Playing;
   readonly #futures: Futures;
-  /** Where the story was asked to stand, when a reel has only a position near it. */
+  /** The requested place, while the reel can only show a position near it. */
   #exactly: { at: string; near: number } | null = null;
 
   constructor(showing: Showing, playing: Playing, futures: Futures) {
@@ -108,7 +108,7 @@ export class Opening {
     if (this.#exactly !== null) this.#showing.room.recorded?.engineWanted();
   }
 
-  /** The engine has taken over from a reel: it finds the place that was asked for, unless the person has gone elsewhere. */
+  /** Goes to the exact place once the engine has taken over, unless the user has moved on. */
   settle(): void {
     const { run, state } = this.#showing;
     const exactly = this.#exactly;

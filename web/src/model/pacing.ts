@@ -1,6 +1,6 @@
-// How long each part of a run is shown. In Kafka a fetch takes a millisecond and a session ends after nine seconds: at
-// no fixed speed can both be watched. Event pace gives what matters the time an eye needs and folds the waiting; steady
-// pace keeps one ratio between model time and wall time. Both are courses, so both run backwards.
+// How long each part of a run is shown. In Kafka a fetch takes a millisecond and a session ends after nine seconds, so no
+// fixed speed shows both. Event pace gives each event time to be seen and shortens the waits. Steady pace keeps one ratio of
+// model time to wall time. Both produce a course, so both can run backwards.
 
 import type { Timeline } from '../engine/timeline';
 import type { Caption, Mark } from '../engine/view';
@@ -9,22 +9,22 @@ import { ALWAYS_SEEN, type Group } from './grouping';
 
 export type Pace = { kind: 'event'; speed: number } | { kind: 'steady'; rate: number };
 
-/** At event pace: times of wall time. */
+/** Speed factors of event pace. */
 export const eventSpeeds: readonly number[] = [0.25, 0.5, 1, 2, 4];
-/** At steady pace: model time in wall time. */
+/** Rates of steady pace, in model seconds per second. */
 export const steadyRates: readonly number[] = [0.001, 0.01, 0.1, 1, 10, 100, 1000];
 
 const MILLISECOND = 1000;
 const SECOND = 1_000_000;
 
-/** Waiting longer than this is folded, but for what is on its way at its two ends. */
+/** Longer waits are shortened, except for the messages in flight at either end. */
 const FOLD_ABOVE = 40 * MILLISECOND;
 const KEPT_BEFORE_FOLD = 3 * MILLISECOND;
 const KEPT_AFTER_FOLD = 4 * MILLISECOND;
 const FOLD_WALL = 900;
 /** A group and the way to it take at least this long: at most two in a second. */
 const LEAST_WALL = 500;
-/** With more groups than this in five seconds, one after another is no longer seen: steady pace. */
+/** Where this window has more than `DENSE_GROUPS` groups, they are played at a steady pace. */
 const DENSE_WINDOW = 5 * SECOND;
 const DENSE_GROUPS = 100;
 /** Slow enough to see that messages flow, not to follow one. */
@@ -80,7 +80,7 @@ export function glide(from: Mark, to: Mark): Course {
   return course.build();
 }
 
-/** A crowd rushes by, but not a new leader, nor what the story has to say. */
+/** Even a dense stretch pauses for a new leader or a caption. */
 function isSeenInACrowd({ weight, captions }: Group): boolean {
   return weight >= ALWAYS_SEEN || captions > 0;
 }
@@ -92,7 +92,7 @@ function holdFor(group: Group, caption: Caption | undefined): number {
   return Math.max(seen, Math.min(5000, 1200 + 20 * letters));
 }
 
-/** Longer ways take longer, but far less than in proportion. */
+/** Wall time grows with the logarithm of model time. */
 function travelWall(micros: number): number {
   return Math.min(1600, 300 + 350 * Math.log2(1 + micros / MILLISECOND));
 }

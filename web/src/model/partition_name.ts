@@ -1,7 +1,6 @@
-// A partition's name, taken apart: the topic before the last hyphen, its number after it. A board shows the partitions in sight;
-// the time line names all of them.
+// Splits partition names: the topic comes before the last hyphen, the number after it.
 
-/** Of more than these, one is found by a part of its name. */
+/** With more choices than this, a form has a text field instead of a list. */
 export const MOST_TO_CHOOSE = 12;
 
 export function topicsOf(partitions: readonly string[]): string[] {

@@ -1,11 +1,11 @@
-// Moves along a course in wall time. The only place that knows what time it is for the person who watches.
+// Moves along a course in wall time.
 
 import type { Mark } from '../engine/view';
 import { type Course, type Place, placeAt, wallOf } from './course';
 
 export type Direction = 'forwards' | 'backwards';
 
-/** After a pause of the page itself (a hidden tab, a long task) playing goes on from where it was. */
+/** Caps the time of a frame (ms), so that playback does not jump after a hidden tab or a long task. */
 const LONGEST_FRAME = 100;
 
 export class Playback {
@@ -20,7 +20,7 @@ export class Playback {
     return this.#course === null ? null : this.#direction;
   }
 
-  /** Starts from a place, leaving what is held there behind, and ends at `until` or where the course ends. */
+  /** Plays from a place, skipping any hold there, up to `until` or the end of the course. */
   start(course: Course, from: Mark, direction: Direction, until?: Mark): void {
     const forwards = direction === 'forwards';
     this.#course = course;
@@ -30,7 +30,7 @@ export class Playback {
     this.#before = null;
   }
 
-  /** The course has another shape now; the place and the direction stay. */
+  /** Switches to a rebuilt course, keeping place and direction. */
   follow(course: Course, at: Mark): void {
     if (this.#course === null) return;
     const before = this.#before;
@@ -61,7 +61,7 @@ export class Playback {
   }
 }
 
-/** Calls back once before the next picture, however often it is asked to. */
+/** Merges any number of requests into one callback per animation frame. */
 export class Frames {
   readonly #work: (now: number) => void;
   #asked: number | null = null;

@@ -1,4 +1,4 @@
-// Which question the page asks for the person: about what is selected, else about the high watermark.
+// Chooses the default question for the Why panel: about the selection, or else about the high watermark.
 
 import type { Question } from '../engine/engine';
 import type { Board, PartitionView } from '../engine/view';
@@ -15,7 +15,7 @@ function questionAbout(board: Board, thing: Thing): Question | null {
   return questionsAbout(board, thing)[0] ?? null;
 }
 
-/** All that can be asked about a thing, the question that lies nearest first. */
+/** All questions about a thing, the most relevant first. */
 export function questionsAbout(board: Board, thing: Thing): Question[] {
   switch (thing.kind) {
     case 'record':
@@ -66,7 +66,7 @@ export function questionsAbout(board: Board, thing: Thing): Question[] {
   }
 }
 
-/** Of a thing that has to do with many partitions, so many are asked about. */
+/** Limits the questions about a thing that touches many partitions. */
 const MOST_PARTITIONS = 4;
 
 function aboutRecord(board: Board, { partition, broker, offset }: Extract<Thing, { kind: 'record' }>): Question[] {

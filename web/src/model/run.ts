@@ -1,4 +1,4 @@
-// One run of the engine with what a page remembers of it: enough to build it again in a fresh engine.
+// An engine session, with the story and actions needed to rebuild it in a fresh engine.
 
 import { type Engine, isStoryError, type Question, type Seen, type Session } from '../engine/engine';
 import { nothingSeen } from '../engine/sight';
@@ -21,7 +21,7 @@ import type {
 
 export interface Act {
   position: number;
-  /** None for going back to the position. */
+  /** Null for an undo to this position. */
   line: string | null;
 }
 
@@ -31,22 +31,22 @@ export interface Written {
   byHand: string;
 }
 
-/** What the engine was asked to do and has not done yet: a line at a position, or to play on until a time (µs). */
+/** The engine call in progress: a line at a position, or playing until a time (µs). */
 export type Tried = TriedLine | { until: number };
 type TriedLine = { position: number; line: string };
 
-/** What an event pace looks ahead in search of the next moment (µs of model time). */
+/** How far event pace searches for the next moment (µs of model time). */
 const LOOK_AHEAD = 360_000_000;
-/** One piece of it: short at first, because a moment is mostly near, but long enough to tell a crowd. */
+/** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
 const LEAST_PIECE = 5_000_000;
 const MOST_PIECE = 20_000_000;
 
 export class Run {
   #engine: Engine;
   story: string;
-  /** What was done in the story before it was opened here. */
+  /** Actions that came with the story, as from a link. */
   readonly #byHand: string;
-  /** None while it sleeps. */
+  /** Null while the run sleeps. */
   #awake: Session | null;
   /** How far it had been played when it went to sleep. */
   #played = 0;
@@ -59,7 +59,7 @@ export class Run {
   #seen: Seen | null = null;
   #acts: readonly Act[] = [];
   #kinds: readonly MomentKindView[] | null = null;
-  /** It may not be longer, or nothing is scheduled. */
+  /** The run has reached its limit, or nothing is scheduled. */
   #over = false;
   #tried: Tried | null = null;
   readonly lookAheadFor = LOOK_AHEAD;
@@ -71,7 +71,7 @@ export class Run {
     this.#awake = session;
   }
 
-  /** The same run once more. Each goes its own way from here. */
+  /** An independent copy of the run. */
   fork(): Run {
     const fork = new Run(this.#engine, this.story, this.#byHand, this.#session.fork());
     fork.#acts = this.#acts;
@@ -96,7 +96,7 @@ export class Run {
     return this.#timeline;
   }
 
-  /** The same object until the position changes, or what is seen of it. */
+  /** Cached until the position or the request changes. */
   board(position: number, seen: Seen): Board {
     if (this.#board?.position !== position || this.#seen !== seen) {
       this.#board = this.#session.board(position, seen);
@@ -121,7 +121,7 @@ export class Run {
     return this.#session.holds?.(position) ?? true;
   }
 
-  /** A time as far as a position shows what was so then: on a reel the next position may be missing. */
+  /** Clamps a time to the span that a position covers. On a reel the next position may be missing. */
   within(position: number, time: number): number {
     const lasts = this.#session.lasts?.(position);
     return lasts === undefined ? time : Math.min(time, lasts - 1);
@@ -151,7 +151,7 @@ export class Run {
     return this.#session.partitionFor(topic, key);
   }
 
-  /** Nothing when the line means something that is not there at this position. */
+  /** Empty if the line names something that does not exist at this position. */
   print(line: string): Printed[] {
     try {
       return this.#session.print(line);
@@ -171,7 +171,7 @@ export class Run {
     return this.#session.lanes(edges, perMark, Uint32Array.from(full), Uint32Array.from(others));
   }
 
-  /** What happens next by itself after a position. */
+  /** The pending timers at a position. */
   scheduledAfter(position: number): Scheduled[] {
     this.board(position, this.#seen ?? nothingSeen);
     this.#board = null;
@@ -182,10 +182,10 @@ export class Run {
     return this.#session.digest();
   }
 
-  /** What has come of the run up to a place, and how many positions of that very time come after it. */
+  /** The outcome digest at a place, and how many later positions have the same time. */
   outcomeAt({ position, time }: Mark): { outcome: string; back: number } {
     const last = this.#session.positionAt(Math.floor(time)).position;
-    // To the place itself, also when its board is known already.
+    // `positionAt` moved the session, so seek back even if the board is cached.
     this.#session.board(position, nothingSeen);
     return { outcome: this.#session.outcomeDigest(), back: Math.max(0, last - position) };
   }
@@ -240,7 +240,7 @@ export class Run {
 
   // ── what stops the engine ──
 
-  /** What it was asked for when it stopped, for as long as nothing else is tried. */
+  /** The call during which the engine panicked. The next call replaces it. */
   get tried(): Tried | null {
     return this.#tried;
   }
@@ -258,10 +258,10 @@ export class Run {
     }
   }
 
-  /** What was done by hand, and after it the line that was tried. */
+  /** The user's actions, followed by the line that caused the panic. */
   byHandWith({ position, line }: TriedLine): string {
     const fork = this.#session.fork();
-    // A line that does nothing takes its place: it leads there.
+    // Run a harmless line instead, to get the `run to` line that leads to the position.
     fork.act(position, 'label tried-here');
     const lines = fork.byHand().split('\n');
     fork.free();
@@ -270,7 +270,7 @@ export class Run {
 
   // ── beyond the end ──
 
-  /** Plays on by so much model time. False when there is nothing more: nothing is scheduled, or a run may not be longer. */
+  /** Extends the run by this much model time. False if nothing is scheduled or the run is at its limit. */
   playOn(micros: number): boolean {
     this.forgetAhead();
     const before = this.timeline.end.position;
@@ -298,8 +298,8 @@ export class Run {
   }
 
   /**
-   * One more piece of a search beyond the end, each longer than the one before; the run itself stays as it is. Gives the
-   * time line as it would be, or nothing when all the time of a search is played.
+   * Searches one more, longer slice past the end, on a copy of the run. Returns the copy's time line, or null when the
+   * search is exhausted.
    */
   lookAhead(): Timeline | null {
     const { end } = this.timeline;
@@ -314,7 +314,7 @@ export class Run {
     return this.#read(session, this.timeline, end.position);
   }
 
-  /** What was looked at ahead becomes the run. */
+  /** Adopts the copy that searched ahead as the run. */
   keepAhead(): void {
     if (this.#ahead === null) return;
     const before = this.timeline.end.position;
@@ -340,14 +340,14 @@ export class Run {
     this.rebuild([]);
   }
 
-  /** Does everything again in a fresh engine, after the old one stopped. */
+  /** Replays the story and its actions in a fresh engine. */
   rebuild(acts: readonly Act[] = this.#acts): void {
     this.lost();
     this.#acts = acts;
     this.#wake();
   }
 
-  /** The engine stopped, and the session went with it. */
+  /** Forgets the session without freeing it, as after a panic. */
   lost(): void {
     this.#ahead = null;
     this.#awake = null;
@@ -355,7 +355,7 @@ export class Run {
     this.#timeline = null;
   }
 
-  /** Holds on to nothing in the engine until it is asked for something. */
+  /** Frees the session. It is replayed when next needed. */
   sleep(): void {
     if (this.#awake === null) return;
     this.#played = this.timeline.end.position;
@@ -386,7 +386,7 @@ export class Run {
     if (this.#awake !== null) free(this.#awake);
   }
 
-  /** Up to this position all is as it was. */
+  /** Invalidates what is cached after this position. */
   #changedFrom(position: number): void {
     this.#over = false;
     this.#known = Math.min(this.#known, position);
@@ -403,6 +403,6 @@ function free(session: Session): void {
   try {
     session.free();
   } catch {
-    // The engine stopped, and its sessions went with it.
+    // The engine panicked, so the session is gone already.
   }
 }

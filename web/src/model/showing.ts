@@ -1,5 +1,4 @@
-// What is on screen of the run: the state that every panel reads, made anew for each place that is shown. Whoever acts or
-// plays changes it through here.
+// Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
 
 import type { EngineRoom, Question, Seen } from '../engine/engine';
 import { nothingSeen } from '../engine/sight';
@@ -21,7 +20,7 @@ import { sameThing, type Thing } from './thing';
 /** Lines of the running log. */
 const LOG_LINES = 12;
 
-/** Before the stage has said what it shows. */
+/** Used until the picture has said what it needs. */
 const firstSight: Seen = { ...nothingSeen, records: 16, whole: 40, fields: 8 };
 
 export class Showing {
@@ -35,10 +34,10 @@ export class Showing {
   /** The last position of this run that was ever shown. */
   seen = 0;
   #furthest: Mark = { position: 0, time: 0 };
-  /** The last place of this run that somebody went to, however little happens there. */
+  /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visited: Mark | null = null;
   #drawn: (Pick<Shown, 'rows' | 'lanes'> & { telling: Telling; open: string | null; first: number }) | null = null;
-  /** What the stage shows of the board; another object as soon as it shows something else. */
+  /** The part of the board that the picture needs. Compared by identity. */
   sight: Seen = firstSight;
 
   constructor(room: EngineRoom, show: (state: State) => void, reducedMotion: boolean) {
@@ -53,7 +52,7 @@ export class Showing {
     else this.#show(this.state);
   }
 
-  /** However often the state changes meanwhile, it is shown once. */
+  /** Batches all state changes within `work` into one redraw. */
   together<T>(work: () => T): T {
     this.#together += 1;
     try {
@@ -121,7 +120,7 @@ export class Showing {
       this.set({ spoken: `${told.headline} ${told.text}` });
   }
 
-  /** The same until the run is told anew, or other rows are in sight. */
+  /** Cached until the course or the visible rows change. */
   #lanes(run: Run, telling: Telling, board: Board, focus: readonly string[]): Pick<Shown, 'rows' | 'lanes'> {
     const { selected, openPartition, firstLane } = this.state;
     const open = partitionInView(board, selected, openPartition, focus)?.name ?? null;
@@ -132,7 +131,7 @@ export class Showing {
     return this.#drawn;
   }
 
-  /** The same place again, with another size of the board or something more to tell. */
+  /** Derives the state again at the same place. */
   refresh(): void {
     const { shown } = this.state;
     if (shown !== null) this.place({ position: shown.position, time: shown.time });
@@ -145,7 +144,7 @@ export class Showing {
     this.ask();
   }
 
-  /** Puts a process to those that are selected, or takes it from them. Only processes can be several. */
+  /** Toggles a process in the selection. Only brokers and controllers can be selected together. */
   selectAlso(thing: Thing): void {
     const { selected, also } = this.state;
     if (selected === null || !isServer(selected) || !isServer(thing)) {
@@ -159,7 +158,7 @@ export class Showing {
     this.ask();
   }
 
-  /** After the person has turned to something else, at the same place. */
+  /** Updates answers and lanes after the selection or the question changed. */
   ask(): void {
     const { run, telling } = this;
     const { shown } = this.state;
@@ -168,7 +167,7 @@ export class Showing {
     const { rows, lanes } = this.#lanes(run, telling, board, focus);
     this.set({ shown: { ...shown, rows, lanes, ...this.#answer(board, position) } });
     if (telling.open !== this.openRow && hasManyRows(telling.timeline)) {
-      // With so many rows, only what happens in the open one gets an eye's time.
+      // With many rows only the open one is paced, so the course depends on it.
       this.retell();
       this.refresh();
     }
@@ -206,7 +205,7 @@ export class Showing {
     return line === null ? [] : this.run.print(line);
   }
 
-  /** At the position that the board was asked for last; `known` is what it is already known to be. */
+  /** At the position of the last board. `known` is a cached result. */
   #ledger(known: Ledger | null): Ledger | null {
     return this.state.ledger === null || this.run === null ? null : (known ?? this.run.ledger(ROWS));
   }

@@ -1,4 +1,4 @@
-// What the page knows: written by the store alone, read by every panel.
+// The page's state. Only the store writes it; every panel reads it.
 
 import type { Question } from '../engine/engine';
 import type {
@@ -41,13 +41,13 @@ export interface StoryHead {
   summary: string;
 }
 
-/** What is on screen of the run; there is none before the engine is there and when the story is broken. */
+/** The run at the position on screen. Absent while loading and when the story is broken. */
 export interface Shown extends Telling {
   board: Board;
   position: number;
   /** µs, between the time of this position and that of the next. */
   time: number;
-  /** How far along the course. */
+  /** Milliseconds along the course. */
   wall: number;
   /** The furthest that was ever shown, along the course. */
   reached: number;
@@ -81,26 +81,26 @@ export interface OpenMenu {
   error: StoryError | null;
 }
 
-/** What is changed, and of settings whose. */
+/** The tab of the edit dialog, and whose settings it shows. */
 export interface Editing {
   tab: 'settings' | 'rules' | 'story';
   of: ConfigOf | null;
 }
 
-/** Whose settings: `b1`, `orders.placed`, `order-service`; of topics the cluster-wide default when it is empty. */
+/** The owner of settings: `b1`, `orders.placed`, `order-service`. An empty topic name means the cluster's default. */
 export type ConfigOf = Pick<ConfigView, 'scope' | 'of'>;
 
 export interface State {
   stories: StoryListing[];
   commands: CommandListing[];
-  /** What a connection may be narrowed to. */
+  /** The kinds of traffic that a network fault can be limited to. */
   purposes: string[];
   /** The rules that events follow, and those of them that can be switched off. */
   rules: { statement: EventRule[]; switches: RuleListing[] };
   story: StoryHead | null;
   shown: Shown | null;
   trouble: Trouble | null;
-  /** After the engine stopped: an address that has it do the same again. It comes a little later. */
+  /** A link that reproduces the engine's panic. It is set shortly after the panic is reported. */
   faultLink: string | null;
   playing: Direction | null;
   pace: Pace;
@@ -114,7 +114,7 @@ export interface State {
   also: readonly Thing[];
   /** The next process that is chosen on the board is selected as well, instead of opening its menu. */
   adding: boolean;
-  /** Asked instead of what the page would ask about the selection. */
+  /** The user's question, which replaces the default one. */
   asked: Question | null;
   openPartition: string | null;
   /** The first of the other partitions that is in sight in the time line. */
@@ -128,15 +128,15 @@ export interface State {
   /** What was put into menus' forms; it stays when a menu closes. */
   entered: Entered;
   console: OpenConsole | null;
-  /** The rule that is open, and beside what. */
+  /** The rule whose popover is open, and its anchor. */
   rule: { name: string; at: Place } | null;
   ledger: OpenLedger | null;
   /** The runs that one can go to, the one on screen among them. */
   branches: Branch[];
-  /** The one on screen, and the one that was there last. */
+  /** The branch on screen; `compared` is the one shown before it. */
   branch: number | null;
   compared: number | null;
-  /** The branch that has what was undone, to do it again. */
+  /** The branch that redo returns to. */
   undone: number | null;
   draft: Draft;
   draftError: StoryError | null;

@@ -1,5 +1,5 @@
-// The one writer: takes intents, has them done by those below, and hands a new state to whoever shows it. When the engine
-// stops on a mistake of ours, it builds the run again.
+// The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
+// panics, it rebuilds the run.
 
 import type { Engine, EngineRoom, Seen } from '../engine/engine';
 import type { StoryError } from '../engine/view';
@@ -62,7 +62,7 @@ export class Store {
     return this.#guarded(() => this.#showing.run?.text() ?? null) ?? null;
   }
 
-  /** The stage shows something else of the board. */
+  /** The picture needs another part of the board. */
   see(sight: Seen): void {
     if (this.#showing.sight === sight) return;
     this.#showing.sight = sight;
@@ -73,7 +73,7 @@ export class Store {
     this.#guarded(() => this.#opening.open(wanted, at));
   }
 
-  /** Opens a story in another room: on its reel, or in the engine. */
+  /** Opens a story on a reel or in the engine. */
   openIn(room: EngineRoom, wanted: Wanted, at: string | null = null): void {
     this.#enter(room);
     this.#guarded(() => {
@@ -82,12 +82,12 @@ export class Store {
     });
   }
 
-  /** All shipped stories, while the engine that has them is not there. */
+  /** Sets the list of stories while a reel is playing. */
   set stories(stories: State['stories']) {
     if (this.#showing.room.recorded !== undefined) this.#showing.set({ stories });
   }
 
-  /** The engine's room is entered when the link leads somewhere: until then the run on screen stays where it is. */
+  /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
   openLink(room: EngineRoom, link: OpenedLink): void {
     const found = () => {
       this.#enter(room);
@@ -96,7 +96,7 @@ export class Store {
     this.#guarded(() => this.#links.open(room.engine, link, found), room);
   }
 
-  /** Shows a link on the reel of its story; false when that has not the moment, and then nothing has changed. */
+  /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
   openLinkOnReel(room: EngineRoom, link: OpenedLink): boolean {
     const found = () => {
       this.#enter(room);
@@ -109,7 +109,7 @@ export class Store {
     this.#guarded(() => this.#links.refuse(words));
   }
 
-  /** What the engine was asked for when it stopped. */
+  /** The call during which the engine panicked. */
   get tried(): Tried | null {
     return this.#tried;
   }
@@ -118,19 +118,19 @@ export class Store {
     this.#showing.set({ faultLink });
   }
 
-  /** Reads of the run on screen what no panel shows; nothing while there is none, or no engine. */
+  /** Queries the current run directly. Null while there is no run or no engine. */
   read<T>(work: (run: Run, state: State) => T): T | null {
     const { run, room, state } = this.#showing;
     if (run === null || room.recorded !== undefined) return null;
     return this.#guarded(() => work(run, state)) ?? null;
   }
 
-  /** Does a line here, and gives the mistake in it. */
+  /** Runs a line at the current position. Returns its error, if any. */
   act(line: string): StoryError | null {
     return this.#guarded(() => this.#acting.act(line)) ?? null;
   }
 
-  /** Plays another text in the place of the run on screen, which is kept as a branch, and gives the mistake in it. */
+  /** Runs another text and keeps the current run as a branch. Returns its error, if any. */
   rerun(written: Written, story: StoryHead, at: 'here' | 'begin'): StoryError | null {
     return this.#guarded(() => this.#acting.rerun(written, story, at)) ?? null;
   }
@@ -149,7 +149,7 @@ export class Store {
     this.#showing.set({ reducedMotion });
   }
 
-  /** The engine is there, after a story was shown from its reel; it takes over as soon as nothing moves. */
+  /** The engine has loaded. It takes over from the reel when playback pauses. */
   engineIsThere(room: EngineRoom): void {
     this.#handover.offer(room);
     this.#takeOver();
@@ -160,7 +160,7 @@ export class Store {
     this.#handover.refuse(trouble);
   }
 
-  /** The board has another size and shows another number of cells. */
+  /** Reads the current position from the engine again. */
   refresh(): void {
     this.#guarded(() => this.#showing.refresh());
   }

@@ -12,7 +12,7 @@ export interface Several {
   nodes: readonly string[];
 }
 
-/** Of a message or a waiting request it is its connection that something can be done to. */
+/** The menu of a message or parked request is that of its connection. */
 export function targetOf(board: Board, target: Target): Target {
   if (target.kind === 'message') {
     const message = board.messages.find(({ key }) => key === target.key);

@@ -1,5 +1,5 @@
-// How a run is told at a pace: up to where, along which course, with which moments to stop at. Made once for each change of
-// the run or the pace, and only read while playing.
+// The plan for playing a run at a pace: its end, its course, and the moments to stop at. It is rebuilt when the run or the
+// pace changes, and only read during playback.
 
 import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
@@ -11,7 +11,7 @@ import type { Run } from './run';
 
 export interface Telling {
   timeline: Timeline;
-  /** Where what is worth showing of the run ends. */
+  /** The end of the part worth showing. */
   end: Mark;
   course: Course;
   groups: readonly Group[];
@@ -52,7 +52,7 @@ function tellLive(run: Run, open: string | null, visited: Mark | null): Telling 
   return { timeline, end, course: liveCourse(begin, end, groups), groups, open, live: true };
 }
 
-/** A step may have played on to where nothing happened: that is not drawn, unless somebody went there. */
+/** Trims an idle tail from the run, unless the user went there. */
 function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timeline, visited: Mark | null): Mark {
   const marks = [moments.at(-1), captions.at(-1), acts.at(-1), begin];
   const last = Math.max(...marks.map((mark) => mark?.time ?? begin.time)) + TAIL;
@@ -68,7 +68,7 @@ export function nextStop({ timeline, groups }: Telling, position: number): Mark 
   return groups.find(({ place }) => place.position > position)?.place ?? null;
 }
 
-/** What the story does on the way there. */
+/** The story's actions up to the next stop. */
 export function actsAhead(telling: Telling, position: number): readonly ActMark[] {
   const stop = nextStop(telling, position);
   if (stop === null) return [];
@@ -76,8 +76,8 @@ export function actsAhead(telling: Telling, position: number): readonly ActMark[
 }
 
 /**
- * What the story does beyond the way there. Offered only once a producer has been told that its records are stored: earlier
- * it would distract from that.
+ * The story's actions after the next stop. They are offered only after the first acknowledgement, so as not to distract from
+ * it.
  */
 export function actsBeyond(telling: Telling, position: number): readonly ActMark[] {
   const { acts, begin, moments } = telling.timeline;

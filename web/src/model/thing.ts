@@ -10,7 +10,7 @@ export type Thing =
   | { kind: 'producer'; node: string }
   | { kind: 'consumer'; node: string }
   | { kind: 'partition'; name: string }
-  /** Between two processes; all connections of the one when there is no other. */
+  /** Between two processes, or with `to` null all connections of `from`. */
   | { kind: 'connection'; from: string; to: string | null };
 
 export function sameThing(a: Thing | null, b: Thing | null): boolean {

@@ -8,7 +8,7 @@ export function pageAddress(host: HTMLElement): string {
   if (!host.hasAttribute('fragment')) return beside('./');
   const address = new URL(location.href);
   address.hash = '';
-  // What the address says for the element's attributes, the link says better.
+  // The link replaces these parameters.
   for (const name of ['story', 'at', 'controls', 'theme']) address.searchParams.delete(name);
   return address.href;
 }

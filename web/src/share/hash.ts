@@ -1,5 +1,5 @@
-// FNV-1a, 64 bits: tells one text from another and a whole one from a damaged one. Not for adversaries: whoever wants can
-// write a link that says anything, and what it says is bounded and read with care.
+// 64-bit FNV-1a, to detect changed stories and damaged links. It is no protection against forgery: a link's content is
+// validated separately.
 
 /** 16 hex digits. */
 export function hash(of: string | Uint8Array): string {

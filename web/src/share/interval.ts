@@ -9,11 +9,11 @@ export interface Interval {
   captions: Caption[];
   events: Happened[];
   travelled: Travelled[];
-  /** There was more than is told. */
+  /** Whether the interval was truncated. */
   more: boolean;
 }
 
-/** Events, and messages, at most: a diagram of more cannot be read. */
+/** The limit for events and for messages. A larger diagram is unreadable. */
 const MOST = 300;
 
 export function intervalOf(run: Run, from: number, to: number, idleMessages: boolean): Interval {
