@@ -19,8 +19,12 @@ import { asciidoc, markdown, mdx, vue, withFrontMatter } from './pages.mjs';
  * @property {(page: string) => string} [target] How a link names a page, if not by its source file.
  * @property {string[]} [dark] What to click for the dark theme. Without it, the site follows the system.
  * @property {boolean} [clientSide] It changes pages without loading a new document.
- * @property {number} [port]
+ * @property {number} [port] MkDocs navigates on the client only at the address that its configuration names.
+ * @property {RegExp} [tolerated] Known errors in the browser's console.
  */
+
+/** Where a page is published as a folder, `src` is looked for in that folder first. */
+const firstTry = /second\/payments\.story/;
 
 /** @type {Record<string, Generator>} */
 export const generators = {
@@ -32,6 +36,7 @@ export const generators = {
     assets: 'docs',
     output: 'site',
     port: 4380,
+    tolerated: firstTry,
     numbered: 'highwater linenums="1"',
     dark: ['label[title=Dark]'],
     clientSide: true,
@@ -81,6 +86,7 @@ export const generators = {
     clientSide: true,
   },
   starlight: {
+    tolerated: firstTry,
     dialect: mdx,
     tool: 'astro',
     build: 'astro build',
@@ -91,6 +97,7 @@ export const generators = {
     output: 'dist',
   },
   astro: {
+    tolerated: firstTry,
     dialect: withFrontMatter('layout: ../Page.astro'),
     tool: 'astro',
     build: 'astro build',
@@ -112,6 +119,7 @@ export const generators = {
     dark: ['.quarto-color-scheme-toggle'],
   },
   hugo: {
+    tolerated: firstTry,
     dialect: withFrontMatter(),
     tool: 'conda',
     build: 'hugo',

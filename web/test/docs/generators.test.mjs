@@ -1,0 +1,173 @@
+// @ts-check
+// The installed package in each site generator, and in plain pages under strict conditions.
+// With HIGHWATER_RECORD=1 this also keeps each generator's HTML in fixtures/generated_html, for the quick tests.
+
+import assert from 'node:assert/strict';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { generators } from './generators.mjs';
+import { installPackage } from './installed.mjs';
+import { formsOf, story } from './pages.mjs';
+import { looksAt, playsAStep, visit } from './reader.mjs';
+import { serve } from './serve.mjs';
+import { buildSite } from './sites.mjs';
+import { shell } from './tools.mjs';
+
+/** @import { Locator, Page } from 'playwright-core' */
+/** @import { Generator } from './generators.mjs' */
+
+const project = installPackage();
+const files = join(project, 'highwater');
+shell('npx highwater-playground copy highwater', project);
+cpSync(join(import.meta.dirname, 'sites/html'), project, { recursive: true });
+
+/** @type {Record<string, string>} */
+const formats = { mdx: 'MDX', adoc: 'HTML' };
+
+/** By generator, the code that Share → Embed gives for one moment. */
+const shared = await visit(files, {}, async (page, address) => {
+  await page.goto(`${address}?story=replication_factor_one&at=gone`);
+  const { position } = await looksAt(page.locator('highwater-playground'));
+  await page.getByRole('button', { name: 'Share' }).first().click();
+  await page.getByRole('tab', { name: 'Embed' }).click();
+  await page.locator('.share-preview').waitFor();
+  const code = new Map();
+  for (const [name, { dialect, served = 'highwater' }] of Object.entries(generators)) {
+    await page.getByRole('radio', { name: formats[dialect.extension] ?? 'Markdown fence' }).check();
+    await page.getByLabel('Where does your site serve the files?').fill(`/${served}`);
+    await page.getByLabel('With the script tag').setChecked(name !== 'vitepress');
+    code.set(name, await page.locator('.share textarea').inputValue());
+  }
+  return { position, code };
+});
+
+for (const [name, generator] of Object.entries(generators)) {
+  test(name, async () => {
+    const { pages, output } = buildSite(name, generator, { files, pasted: shared.code.get(name) });
+    const forms = formsOf(generator);
+    const checked = shell(`npx highwater-playground check "${pages}/*.${generator.dialect.extension}"`, project);
+    assert.equal(checked, `${forms.length + 2} stories in 4 files, 0 problems\n`);
+
+    await visit(output, generator, async (page, address) => {
+      const isSlides = name === 'reveal';
+      const nextSlide = () => page.getByRole('button', { name: 'next slide' }).click();
+      /** @param {string} link */
+      const follow = (link) => (isSlides ? nextSlide() : page.getByRole('link', { name: link }).click());
+      await page.goto(address);
+      await playsAStep(page.locator('#shipped'));
+      assert.ok(!(await page.locator('#shipped').evaluate(showsFallback)));
+      await page.evaluate('window.sameDocument = true');
+
+      await follow('To the examples');
+      for (const form of forms) {
+        const element = page.locator(`highwater-playground#${form}`);
+        while (isSlides && (await page.locator(`.present #${form}`).count()) === 0) await nextSlide();
+        assert.equal((await playsAStep(element)).trim(), story, form);
+      }
+      assert.equal(await page.evaluate('window.sameDocument'), generator.clientSide, 'client-side navigation');
+      if (process.env.HIGHWATER_RECORD === '1') await record(name, page);
+      await followsThemeAndPrints(page.locator('#src'), generator);
+
+      if (!isSlides) {
+        await page.goBack();
+        await looksAt(page.locator('#shipped'));
+      }
+      await follow('To the pasted code');
+      const pasted = page.locator('highwater-playground:not([id])');
+      assert.equal((await looksAt(pasted)).position, shared.position);
+      assert.equal(await pasted.evaluate((element) => element.querySelectorAll('img, svg[role=img]').length), 1);
+
+      const opened = page.context().waitForEvent('page');
+      await pasted.getByRole('button', { name: 'Open in full' }).click();
+      assert.equal((await looksAt((await opened).locator('highwater-playground'))).position, shared.position);
+    });
+  });
+}
+
+/** @param {Element} element */
+function showsFallback(element) {
+  return element.shadowRoot?.querySelector('slot') !== null;
+}
+
+/**
+ * @param {Locator} element
+ * @param {Generator} generator
+ */
+async function followsThemeAndPrints(element, { dark }) {
+  const page = element.page();
+  const node = await element.elementHandle();
+  /** @param {boolean} isDark */
+  const paperIsDark = (isDark) =>
+    page.waitForFunction(
+      ({ node, isDark }) => node && Number(getComputedStyle(node).backgroundColor.match(/\d+/)) < 128 === isDark,
+      { node, isDark },
+    );
+  await paperIsDark(false);
+  if (dark === undefined) await page.emulateMedia({ colorScheme: 'dark' });
+  for (const control of dark ?? []) await page.locator(`${control}:visible`).first().click();
+  await paperIsDark(true);
+
+  await page.emulateMedia({ media: 'print' });
+  await paperIsDark(false);
+  assert.ok(await element.getByRole('heading', { name: 'Two copies.' }).isVisible());
+  assert.ok(await element.locator('.st-row').last().isVisible());
+  assert.ok(!(await element.locator('.time-bar').isVisible()));
+  await page.emulateMedia({ media: 'screen' });
+}
+
+/**
+ * Keeps the examples as the server sent them. Slides are made in the browser, so there it keeps what the browser has.
+ * @param {string} name
+ * @param {Page} page
+ */
+async function record(name, page) {
+  const html = name === 'reveal' ? await page.content() : await (await fetch(page.url())).text();
+  const examples = html.match(
+    /(<p>)?<highwater-playground id="?(fence|numbered|script)[\s\S]*?<\/highwater-playground>(<\/p>)?/g,
+  );
+  const head = '<!-- Generated by HIGHWATER_RECORD=1 npm run test:docs. -->';
+  writeFileSync(`web/test/fixtures/generated_html/${name}.html`, `${head}\n${examples?.join('\n')}\n`);
+}
+
+const policy = [
+  ...["default-src 'none'", "script-src 'self' 'wasm-unsafe-eval'", "style-src 'self'", "connect-src 'self'"],
+  ...['img-src data:', "base-uri 'none'", "form-action 'none'", "require-trusted-types-for 'script'"],
+].join('; ');
+
+for (const form of ['highwater-playground.js', 'highwater-playground.inline.js']) {
+  test(`plain HTML with a strict content security policy, ${form}`, () =>
+    visit(project, { headers: { 'content-security-policy': policy } }, async (page, address) => {
+      const path = join(project, 'node_modules/highwater-playground', form);
+      // The one-file form has to do without any other file.
+      if (form.includes('inline')) await page.route('**/highwater/**', (route) => route.abort());
+      await page.route('**/highwater-playground.js', (route) => route.fulfill({ path }));
+      const element = page.locator('highwater-playground');
+      await page.goto(address);
+      await playsAStep(element);
+      await page.goto(`${address}second.html`);
+      await playsAStep(element);
+      await element.getByRole('tab', { name: 'Produce' }).click();
+      await element.getByRole('button', { name: 'Send', exact: true }).click();
+      await element
+        .locator('.log')
+        .getByText(/appended/)
+        .first()
+        .waitFor();
+    }));
+}
+
+test('plain HTML with the files on another origin, which has no type for the engine', async (context) => {
+  const other = await serve(project, {
+    headers: { 'access-control-allow-origin': '*' },
+    wasm: 'application/octet-stream',
+  });
+  context.after(other.close);
+  const elsewhere = readFileSync(join(project, 'second.html'), 'utf8').replace('src="', `src="${other.address}`);
+  writeFileSync(join(project, 'elsewhere.html'), elsewhere);
+  await visit(project, {}, async (page, address) => {
+    const engine = page.waitForResponse(`${other.address}highwater/highwater-playground.wasm`);
+    await page.goto(`${address}elsewhere.html`);
+    await Promise.all([engine, playsAStep(page.locator('highwater-playground'))]);
+  });
+});
