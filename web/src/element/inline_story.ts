@@ -35,7 +35,7 @@ export function unindented(text: string): string {
     .split(/\r?\n/);
   const indents = lines.map((line) => line.search(/\S/)).filter((indent) => indent >= 0);
   const common = indents.reduce((least, indent) => Math.min(least, indent), text.length);
-  return lines.map((line) => line.slice(common)).join('\n');
+  return lines.map((line) => line.slice(common).trimEnd()).join('\n');
 }
 
 /** Line numbers may have a `<pre>` of their own before the code; it reads as empty. */

@@ -22,6 +22,7 @@ import { containKeys } from './contain_keys';
 import { type Dialogs, dialogsOf } from './dialogs';
 import { type LinkedElement, Linking } from './linking';
 import { canOpenInFull, openInFull } from './open_in_full';
+import { followPageTheme } from './page_theme';
 import { Picturing } from './picturing';
 import { rememberDetails, wereDetailsOpen } from './remembered';
 import { type Coming, Supply } from './supply';
@@ -46,6 +47,7 @@ export class Mounted {
   readonly #supply: Supply;
   readonly #linking: Linking;
   readonly #dialogs: Dialogs;
+  readonly #stopFollowingTheme: () => void;
   readonly #releaseKeys: () => void;
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
@@ -71,6 +73,7 @@ export class Mounted {
     this.#root.adoptedStyleSheets = [sheet(tokens + style)];
     this.#dress();
     this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
+    this.#stopFollowingTheme = followPageTheme(this.#root);
     this.#releaseKeys = containKeys(this.#root);
     this.#reducedMotion.addEventListener('change', this.#motionChanged);
     host.addEventListener('fullscreenchange', this.#redraw);
@@ -122,6 +125,7 @@ export class Mounted {
     removeEventListener('keydown', this.#pageKey);
     this.#store?.close();
     this.#linking.end();
+    this.#stopFollowingTheme();
     this.#releaseKeys();
     for (const dialog of this.#dialogs) dialog.end();
     render(html``, this.#root);

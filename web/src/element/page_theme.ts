@@ -1,0 +1,28 @@
+// The element inherits light or dark from the page's `color-scheme`. Some sites go dark without declaring one (Sphinx with Furo,
+// reveal.js); there, light text around the element means a dark page.
+
+/** Keeps a style sheet of the root in step with the page. Returns the function that stops it. */
+export function followPageTheme(root: ShadowRoot): () => void {
+  const dark = new CSSStyleSheet({ media: 'screen', disabled: true });
+  dark.replaceSync(':host(:not([theme])){color-scheme:dark}');
+  root.adoptedStyleSheets.push(dark);
+  const update = () => {
+    const { colorScheme, color } = getComputedStyle(root.host.parentElement ?? document.body);
+    const channels = /^rgba?\((\d+), (\d+), (\d+)/.exec(color)?.slice(1) ?? [0];
+    dark.disabled = colorScheme !== 'normal' || channels.some((channel) => Number(channel) < 160);
+  };
+  update();
+
+  // A theme switch sets an attribute or follows the system, and may then load a style sheet or fade its colours.
+  const observer = new MutationObserver(update);
+  for (const element of [document.documentElement, document.body]) observer.observe(element, { attributes: true });
+  const stop = new AbortController();
+  const options = { signal: stop.signal, capture: true };
+  matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => requestAnimationFrame(update), options);
+  document.head.addEventListener('load', update, options);
+  document.addEventListener('transitionend', ({ target }) => (target as Node).contains(root.host) && update(), options);
+  return () => {
+    observer.disconnect();
+    stop.abort();
+  };
+}
