@@ -24,6 +24,8 @@ export default defineConfig({
       output: {
         chunkFileNames: 'highwater-playground.[name].js',
         minify: true,
+        // Without our `@vite-ignore`, an embedder's Vite finds the engine's file and publishes it.
+        comments: { annotation: false },
         codeSplitting: { groups: [{ name: firstPicture }, { name: beyond }] },
       },
     },
