@@ -93,13 +93,14 @@ export class ShareDialog {
     const missing = this.#missing(text);
     return html`<div class="share-scroll"><p class="share-about">${words.about[tab]}</p>
       ${this.#choices()}
-      ${missing === null ? this.#preview(text) : nothing}
+      ${tab === 'picture' ? this.#preview(text) : nothing}
       ${
         missing === null
           ? html`<label class="share-content ${tab}"><span class="unseen">${words.content[tab]}</span>
               <textarea readonly spellcheck="false" rows=${tab === 'link' ? 3 : 6} .value=${text} @focus=${selectAll}></textarea></label>`
           : html`<p>${missing}</p>`
-      }</div>
+      }
+      ${tab === 'embed' ? this.#preview(text) : nothing}</div>
       <div class="share-ways">
         <button type="button" class="primary" ?disabled=${missing !== null || text === ''} @click=${() => this.#copy(text)}>${words.copy[tab]}</button>
         ${tab === 'picture' ? html`<button type="button" class="quiet-button" @click=${() => this.#download(text)}>${words.download}</button>` : nothing}

@@ -30,7 +30,7 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
   const script = withScript
     ? [`<script type="module" async src="${escaped(folder)}highwater-playground.js"></script>`, '']
     : [];
-  const image = `<img alt="${inert(words)}" src="${dataUrl(picture)}" />`;
+  const image = `<img alt="${inert(words)}" width="100%" src="${dataUrl(picture)}" />`;
   const lines = {
     // The div makes it a block for Markdown converters that do not know the tag.
     html: [

@@ -1,6 +1,7 @@
 // What is shared: read once when the dialog opens, for time stands as long as it is open.
 
 import type { Mark } from '../engine/view';
+import { pictureOf } from '../model/picture';
 import type { Run } from '../model/run';
 import type { Shown, State } from '../model/state';
 import type { Store } from '../model/store';
@@ -56,7 +57,7 @@ export class Subject {
   }
 
   picture(theme: Theme): string {
-    return picture(this.#moment, theme);
+    return picture(this.#moment, theme, pictureOf(this.#store.state));
   }
 
   /** A sentence or two on this moment: its caption, else what happened last. */

@@ -57,6 +57,20 @@ describe('a picture of a moment', () => {
     }
   });
 
+  it('draws the stage with a row for each broker, and copies below their originals', () => {
+    for (const board of told)
+      expect(picture(moment(board), 'dark', 'stage')).not.toMatch(/NaN|undefined| (style|class|id)=/);
+    const all = everything(parse(picture(moment(boards.oneOfTwo), 'light', 'stage')));
+    const places = (words: RegExp, axis: string) =>
+      new Set(
+        all
+          .filter(({ name, text }) => name === 'text' && words.test(text))
+          .map(({ attributes }) => attributes.get(axis)),
+      ).size;
+    expect([places(/^broker \d$/, 'x'), places(/^broker \d$/, 'y')]).toEqual([1, 3]);
+    expect([places(/^41$/, 'x'), places(/^41$/, 'y')]).toEqual([1, 3]);
+  });
+
   it('says what the table says', () => {
     const said = textsOf(parse(picture(moment(boards.oneOfTwo), 'light')));
     for (const words of [

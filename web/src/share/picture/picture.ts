@@ -1,7 +1,8 @@
-// The moment on screen as a picture that stands alone: an SVG with the board's words and signs, its caption, and all of it in
+// The moment on screen as a picture that stands alone: an SVG of the stage or the board, its caption, and all of it in
 // words for who cannot see it. No style sheet, no script, no id, nothing fetched.
 
 import type { Caption } from '../../engine/view';
+import type { Picture } from '../../model/picture';
 import { hasOverview, wantedOpen } from '../../scene/detail';
 import type { Frame } from '../../scene/frame';
 import { motionScene } from '../../scene/motion';
@@ -15,7 +16,8 @@ import { element, type Markup } from './markup';
 import { type Overview, overviewOf } from './overview';
 import { font, type Palette, palette, type Theme } from './palette';
 import { Signs } from './signs';
-import { lines, type Word } from './words';
+import { stageDrawing } from './stage';
+import { lines, textElement, type Word } from './words';
 
 export interface Moment {
   frame: Frame;
@@ -52,17 +54,49 @@ function openRowOf(frame: Frame): Frame {
   };
 }
 
-export function picture({ frame: whole, caption, story }: Moment, theme: Theme): string {
-  const colour = palette(theme);
+/** The stage or the board below the caption. `bottom` is where it ends. */
+interface Body {
+  width: number;
+  bottom: number;
+  shapes: Markup[];
+  words: Word[];
+}
+
+function stageBody({ frame, caption }: Moment, colour: Palette): Body {
+  const { width, height, shapes } = stageDrawing(frame, colour);
+  const head = heading(caption, width);
+  return {
+    width: width + 2 * margin,
+    bottom: head.height + height,
+    shapes: [element('g', { transform: `translate(${margin} ${round(head.height)})` }, ...shapes)],
+    words: head.words,
+  };
+}
+
+function boardBody({ frame: whole, caption }: Moment, frame: Frame, table: TableScene, colour: Palette): Body {
   const isMany = hasOverview(whole.board);
-  const frame = isMany ? openRowOf(whole) : whole;
   const width = Math.max(isMany ? wide : least, boardWidth(frame.board)) + 2 * margin;
   const head = heading(caption, width - 2 * margin);
-  const table = tableScene(frame, 'wide');
   const layout = layoutOf(table, frame.board, margin, head.height);
   const below = layout.geometry.height + (isMany && table.rows.length > 0 ? 1.5 * em : 0);
   const overview = isMany ? overviewOf(whole, colour, margin, below, width - 2 * margin) : nothing;
-  const height = Math.ceil(below + overview.height + 2 * em + margin / 2);
+  return {
+    width,
+    bottom: below + overview.height,
+    shapes: [...structure(layout, colour), ...signs(frame, layout, colour), ...overview.shapes],
+    words: [...head.words, ...layout.words, ...overview.words],
+  };
+}
+
+export function picture(moment: Moment, theme: Theme, kind: Picture = 'board'): string {
+  const { frame: whole, caption, story } = moment;
+  const colour = palette(theme);
+  const isMany = hasOverview(whole.board);
+  const frame = isMany ? openRowOf(whole) : whole;
+  const table = tableScene(frame, 'wide');
+  const { width, bottom, shapes, words } =
+    kind === 'stage' ? stageBody(moment, colour) : boardBody(moment, frame, table, colour);
+  const height = Math.ceil(bottom + 2 * em + margin / 2);
   const foot: Word = {
     ...{ x: width - margin, y: height - em, anchor: 'end', fill: 'quiet', size: 0.85 * em },
     text: pictureWords.foot(story, frame.time),
@@ -74,10 +108,8 @@ export function picture({ frame: whole, caption, story }: Moment, theme: Theme):
   ];
   const drawing = [
     element('rect', { width, height, fill: colour('paper') }),
-    ...structure(layout, colour),
-    ...signs(frame, layout, colour),
-    ...overview.shapes,
-    ...[...head.words, ...layout.words, ...overview.words, foot].map((word) => text(word, colour)),
+    ...shapes,
+    ...[...words, foot].map((word) => textElement(word, colour)),
   ];
   return element(
     'svg',
@@ -171,20 +203,4 @@ function signs(frame: Frame, { geometry }: Layout, colour: Palette): Markup[] {
     ...motion.docks.map((dock) => drawn.dock(dock, frame.time)),
     ...motion.tokens.map((token) => drawn.token(token, frame.time, still)),
   ];
-}
-
-function text({ x, y, text, fill, size, bold, mono, anchor }: Word, colour: Palette): Markup {
-  return element(
-    'text',
-    {
-      x: round(x),
-      y: round(y + 0.35 * size),
-      fill: colour(fill),
-      'font-size': size === em ? null : round(size),
-      'font-weight': bold ? 650 : null,
-      'font-family': mono ? font('mono') : null,
-      'text-anchor': anchor === undefined || anchor === 'start' ? null : anchor,
-    },
-    text,
-  );
 }

@@ -159,6 +159,12 @@ export class Signs {
   /** `still` puts it in the middle of its way: at the very moment of a step, what is sent stands where it starts. */
   token(token: TokenScene, time: number, still: boolean): Markup {
     const at = spot(token, time, still);
+    const colour = this.#colour(token.glyph === 'error' ? 'error' : 'accent');
+    const label = token.labelShown ? [this.#beside(token.label, token.place, colour)] : [];
+    return element('g', { transform: `translate(${at.x} ${at.y})` }, this.glyph(token, at.turn), ...label);
+  }
+
+  glyph(token: Pick<TokenScene, 'glyph' | 'records' | 'tone'>, turn: number): Markup {
     const turns = token.glyph === 'request' || token.glyph === 'proposal';
     const colour = this.#colour(token.glyph === 'error' ? 'error' : 'accent');
     const looks: Record<Look, Attributes> = {
@@ -176,9 +182,7 @@ export class Signs {
     const shapes = glyphShapes(token.glyph, token.records).map(({ tag, look, at }: Shape) =>
       element(tag, { ...at, ...looks[look] }),
     );
-    const glyph = element('g', { transform: turns ? `rotate(${Math.round(at.turn)})` : null }, ...shapes);
-    const label = token.labelShown ? [this.#beside(token.label, token.place, colour)] : [];
-    return element('g', { transform: `translate(${at.x} ${at.y})` }, glyph, ...label);
+    return element('g', { transform: turns ? `rotate(${Math.round(turn)})` : null }, ...shapes);
   }
 
   dock(dock: DockScene, time: number): Markup {

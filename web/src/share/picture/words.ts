@@ -2,6 +2,9 @@
 // estimated on the long side, and what may be too long is cut.
 
 import { lengthOf } from '../../scene/length';
+import { round } from '../../scene/route';
+import { element, type Markup } from './markup';
+import { font, type Palette } from './palette';
 
 export interface Word {
   x: number;
@@ -34,4 +37,20 @@ export function lines(text: string, width: number, size: number, look: { bold?: 
     else all.push(cut(word, width, size, look));
   }
   return all;
+}
+
+export function textElement({ x, y, text, fill, size, bold, mono, anchor }: Word, colour: Palette): Markup {
+  return element(
+    'text',
+    {
+      x: round(x),
+      y: round(y + 0.35 * size),
+      fill: colour(fill),
+      'font-size': round(size),
+      'font-weight': bold ? 650 : null,
+      'font-family': mono ? font('mono') : null,
+      'text-anchor': anchor === undefined || anchor === 'start' ? null : anchor,
+    },
+    text,
+  );
 }

@@ -1,0 +1,236 @@
+// The stage as elements of a picture. The scene places everything; this gives it the looks that the page takes from its styles.
+
+import type { Frame } from '../../scene/frame';
+import { type Point, type Rect, right } from '../../scene/geometry';
+import { lengthOf } from '../../scene/length';
+import { spot } from '../../scene/message';
+import { along, path, round } from '../../scene/route';
+import { linkSigns } from '../../scene/sign';
+import { heightsFor, smallText } from '../../scene/stage/layout';
+import type { PanelScene } from '../../scene/stage/replica';
+import { castOf, type RowScene, type StageScene, stageScene } from '../../scene/stage/scene';
+import { boardText } from '../../text/board';
+import { stageText } from '../../text/stage';
+import { type Attributes, element, type Markup } from './markup';
+import type { Palette } from './palette';
+import { Signs } from './signs';
+import { cut, lines, textElement, type Word } from './words';
+
+const TEXT = 16;
+const SMALL = smallText(TEXT);
+const LINE = 1.25 * SMALL;
+const DASHED = { 'stroke-dasharray': '5 4' };
+
+export function stageDrawing(shown: Frame, colour: Palette): { width: number; height: number; shapes: Markup[] } {
+  // A picture has no buttons.
+  const frame = { ...shown, canAct: false };
+  const cast = castOf(frame);
+  const room = { width: cast.partitions > 1 ? 880 : 680, height: 0, text: TEXT };
+  const scene = stageScene(frame, { ...room, height: heightsFor(room, cast).liked });
+  const pen = new StagePen(colour, frame.time);
+  const shapes = [
+    ...scene.headings.map((heading) => pen.heading(heading)),
+    ...scene.rows.map((row) => pen.row(row)),
+    ...scene.arrows.map((arrow) => pen.arrow(arrow)),
+    // After the arrows, so that no line crosses a word.
+    ...scene.rows.flatMap(({ replicas }) => replicas.map((panel) => (panel === null ? [] : pen.panelWords(panel)))),
+    ...scene.waits.map((wait) => pen.wait(wait)),
+    ...scene.movers.map((mover) => pen.mover(mover, room.width)),
+    ...scene.clients.map((client) => pen.client(client)),
+  ];
+  return { width: scene.layout.width, height: scene.layout.height, shapes: shapes.flat() };
+}
+
+const centre = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 });
+const moved = ({ x, y }: Point) => `translate(${round(x)} ${round(y)})`;
+const groundOf = ({ replica }: PanelScene) => (replica.standing === 'leads' ? 'panel' : 'raised');
+
+class StagePen {
+  constructor(
+    readonly colour: Palette,
+    readonly time: number,
+  ) {}
+
+  heading({ partition, rect, facts, warns }: StageScene['headings'][number]): Markup[] {
+    const at = { x: rect.x + 12, y: centre(rect).y };
+    const name = cut(partition.name, rect.width - lengthOf(facts, SMALL) - 24, SMALL, { mono: true });
+    return [
+      this.#text(name, at, { fill: 'ink', mono: true, bold: true }),
+      this.#text(
+        facts,
+        { ...at, x: at.x + lengthOf(name, SMALL, { mono: true }) + 12 },
+        warns ? { fill: 'warning' } : {},
+      ),
+    ];
+  }
+
+  row({ broker, card, name, panels, replicas, state, rack }: RowScene): Markup[] {
+    const below = lines(`${rack} ${state}`, name.width - 24, SMALL).slice(0, 3);
+    const line = (i: number) => ({ x: name.x + 16, y: centre(name).y + (i - below.length / 2) * LINE });
+    return [
+      this.#box(card, 16, 'paper', 'wire', broker.state === 'down' ? DASHED : { 'stroke-width': 0.5 }),
+      this.#text(boardText.broker(broker.id), line(0), { fill: 'ink', size: TEXT, bold: true }),
+      ...below.map((words, i) => this.#text(words, line(i + 1), state === '' ? {} : { fill: 'warning' })),
+      ...replicas.flatMap((panel, i) =>
+        panel === null
+          ? this.#text(boardText.noReplica, centre(panels[i] ?? card), { anchor: 'middle' })
+          : this.#panel(panel),
+      ),
+    ];
+  }
+
+  #panel(scene: PanelScene): Markup[] {
+    const { panel, grid, replica, records, flag, stable } = scene;
+    const top = panel.y + grid.top;
+    const cell = (x: number) => ({ x, y: top, width: grid.cellWidth, height: grid.cellHeight });
+    const pole = (x: number) => `M${round(x)} ${round(top + grid.cellHeight + 4)}V${round(top - 10)}`;
+    const [ink, warning] = [this.colour('ink'), this.colour('warning')];
+    return [
+      this.#box(panel, 11, groundOf(scene), replica.standing === 'leads' ? `epoch-${scene.tone}` : 'raised'),
+      ...records.flatMap(({ offset, tone, state, doomed }) =>
+        this.#record(
+          String(offset),
+          cell(grid.x(offset)),
+          doomed ? 'error' : state === 'unknown' ? 'quiet' : `epoch-${tone}`,
+          state === 'below' && !doomed,
+        ),
+      ),
+      ...scene.cut.flatMap((offset, i) =>
+        this.#record(String(offset), cell(grid.x(scene.cut[0] ?? 0) + i * grid.cellWidth), 'error', false),
+      ),
+      ...(stable === null ? [] : [element('path', { d: pole(stable), stroke: warning, 'stroke-width': 3, ...DASHED })]),
+      ...(flag === null
+        ? []
+        : [element('path', { d: `${pole(flag)}l10 4-10 4`, fill: ink, stroke: ink, 'stroke-width': 2.5 })]),
+    ];
+  }
+
+  panelWords(scene: PanelScene): Markup[] {
+    const { panel, grid, role, marks, notes } = scene;
+    const tone = scene.warns ? 'warning' : scene.replica.standing === 'leads' ? `epoch-${scene.tone}` : 'quiet';
+    const words = [
+      this.#text(
+        cut(role + marks, panel.width - 24, SMALL, { bold: true }),
+        { x: panel.x + 12, y: panel.y + 14 },
+        { fill: tone, bold: true },
+      ),
+      ...notes.map(({ words, x, ends, warns }) =>
+        this.#text(
+          words,
+          { x: x + (ends ? -6 : 6), y: panel.y + grid.top + grid.cellHeight + 10 },
+          { fill: warns ? 'warning' : 'quiet', anchor: ends ? 'end' : 'start' },
+        ),
+      ),
+    ];
+    return [this.#halo(groundOf(scene), ...words)];
+  }
+
+  arrow({ way, phase, link, label, labelRect }: StageScene['arrows'][number]): Markup[] {
+    const tone = link === null ? 'quiet' : link === 'cut' ? 'error' : 'warning';
+    const line = { fill: 'none', stroke: this.colour(tone), 'stroke-width': 1.75 };
+    const tip = along(way, 1);
+    const sign = (d: string) =>
+      element(
+        'g',
+        { ...line, transform: moved(along(way, 0.2)) },
+        element('circle', { r: 11, fill: this.colour('paper') }),
+        element('path', { d }),
+      );
+    return [
+      element('path', { d: path(way), ...line, ...(phase === 'resting' || link !== null ? DASHED : {}) }),
+      element('path', {
+        d: 'M2 0L-10 -6V6Z',
+        fill: line.stroke,
+        transform: `${moved(tip)} rotate(${round(tip.turn)})`,
+      }),
+      ...(link === null ? [] : [sign(linkSigns[link])]),
+      this.#box(labelRect, labelRect.height / 2, 'paper', tone),
+      this.#text(label, centre(labelRect), { fill: tone, bold: true, anchor: 'middle' }),
+    ];
+  }
+
+  wait({ kind, x, y, radius, label, until }: StageScene['waits'][number]): Markup[] {
+    const [fill, words] =
+      kind === 'timer' ? ['warning', `${label} ${stageText.seconds(until - this.time)}`] : ['quiet', label];
+    return [
+      element('circle', {
+        transform: moved({ x, y }),
+        r: round(radius),
+        fill: 'none',
+        stroke: this.colour(fill),
+        'stroke-width': 2,
+      }),
+      this.#text(words, { x: x + 1.7 * radius, y }, { fill }),
+    ];
+  }
+
+  /** In the middle of its way, where a still picture shows best that it travels. */
+  mover(mover: StageScene['movers'][number], stageWidth: number): Markup[] {
+    const { cargo, cell, label } = mover;
+    const at = spot(mover, this.time, true);
+    const left = Math.min(at.x - cell.width / 2, stageWidth - cargo.length * cell.width);
+    const records = cargo.flatMap((words, i) =>
+      this.#record(
+        words,
+        { ...cell, x: left + i * cell.width, y: at.y - cell.height / 2 },
+        `epoch-${mover.tone}`,
+        mover.committed,
+      ),
+    );
+    const sign = element(
+      'g',
+      { transform: `${moved(at)} scale(1.4)` },
+      new Signs(this.colour).glyph({ ...mover, records: 0 }, at.turn),
+    );
+    const isBefore = left > lengthOf(label, SMALL);
+    const x = isBefore ? left : left + Math.max(1, cargo.length) * cell.width;
+    return [
+      ...(cargo.length > 0 ? records : [sign]),
+      this.#halo('paper', this.#text(label, { ...at, x }, { fill: 'ink', anchor: isBefore ? 'end' : 'start' })),
+    ];
+  }
+
+  client({ kind, name, lines, rect }: StageScene['clients'][number]): Markup[] {
+    const [x, anchor] = kind === 'consumer' ? [right(rect) - 8, 'end' as const] : [rect.x + 8, 'start' as const];
+    const rows = kind === 'controller' ? [[name, ...lines].join(' ')] : [name, lines.join(' · ')];
+    return rows.map((words, i) => {
+      const look = i === 0 ? { fill: 'ink', bold: true } : {};
+      return this.#text(
+        cut(words, rect.width - 8, SMALL, look),
+        { x, y: rect.y + (i + 0.6) * LINE },
+        { anchor, ...look },
+      );
+    });
+  }
+
+  #record(words: string, cell: Rect, tone: string, isFilled: boolean): Markup[] {
+    const inner = { x: cell.x + 3, y: cell.y + 3, width: cell.width - 6, height: cell.height - 6 };
+    return [
+      this.#box(inner, 7, isFilled ? tone : 'paper', tone, tone === 'error' ? DASHED : {}),
+      this.#text(words, centre(cell), { fill: isFilled ? 'on-epoch' : tone, size: TEXT, bold: true, anchor: 'middle' }),
+    ];
+  }
+
+  #box({ x, y, width, height }: Rect, radius: number, fill: string, stroke: string, more: Attributes = {}): Markup {
+    const place = { x: round(x), y: round(y), width: round(width), height: round(height), rx: round(radius) };
+    return element('rect', {
+      ...place,
+      fill: this.colour(fill),
+      stroke: this.colour(stroke),
+      'stroke-width': 2,
+      ...more,
+    });
+  }
+
+  #text(text: string, { x, y }: Point, look: Partial<Word>): Markup {
+    return textElement({ text, x, y, fill: 'quiet', size: SMALL, ...look }, this.colour);
+  }
+
+  #halo(ground: string, ...words: Markup[]): Markup {
+    return element(
+      'g',
+      { stroke: this.colour(ground), 'stroke-width': 4, 'stroke-linejoin': 'round', 'paint-order': 'stroke' },
+      ...words,
+    );
+  }
+}
