@@ -28,13 +28,13 @@ export function galleryFiles(stories: ListedStory[]): Record<string, string> {
 }
 
 /** The code that is offered for copying is the code that plays beside it. */
-function entry({ name, title, question = title, summary, minutes, picture = '' }: ListedStory): string {
-  const fallback = summary.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+function entry({ name, title, question = title, minutes, picture = '' }: ListedStory): string {
+  const fallback = title.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
   const code = `<highwater-playground story="${name}" controls="minimal">\n  <span>${fallback}</span>\n</highwater-playground>`;
   return `<article id="${name}">
 <div>
 <h3><a href="#${name}">${escaped(question)}</a></h3>
-<p>${escaped(title)}${minutes === undefined ? '' : ` · ${minutes} min`}<br><code>${name}</code></p>
+<p>${escaped(title)}${minutes === undefined ? '' : ` · ${minutes}&nbsp;min`}<br><code>${name}</code></p>
 ${picture}
 ${copyable(code)}
 </div>
