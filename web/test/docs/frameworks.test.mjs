@@ -26,7 +26,7 @@ for (const [bundler, command] of Object.entries(bundlers)) {
       writeFileSync(join(project, 'main.js'), `import '${entry}';`);
       shell(`rm -rf dist && ${command}`, project, 'frameworks');
       // A bundle has no recordings beside it, so the engine plays the story.
-      const tolerated = lacksEngine ? /\.(reel|wasm)/ : /\.reel/;
+      const tolerated = lacksEngine ? /\/stories\/|\.wasm/ : /\/stories\//;
       return visit(join(project, 'dist'), { tolerated }, async (page, address) => {
         await page.goto(address);
         if (lacksEngine) return page.getByRole('alert').getByText("import 'highwater-playground/inline'").waitFor();

@@ -36,7 +36,8 @@ export const generators = {
     assets: 'docs',
     output: 'site',
     port: 4380,
-    tolerated: firstTry,
+    // Instant navigation runs the story's script as JavaScript.
+    tolerated: new RegExp(`${firstTry.source}|SyntaxError.*replaceWith`),
     numbered: 'highwater linenums="1"',
     dark: ['label[title=Dark]'],
     clientSide: true,
@@ -86,7 +87,8 @@ export const generators = {
     clientSide: true,
   },
   starlight: {
-    tolerated: firstTry,
+    // A click cancels Starlight's prefetch of the page.
+    tolerated: new RegExp(`${firstTry.source}|(second|pasted)/ failed`),
     dialect: mdx,
     tool: 'astro',
     build: 'astro build',

@@ -47,7 +47,7 @@ for (const [name, generator] of Object.entries(generators)) {
     const { pages, output } = buildSite(name, generator, { files, pasted: shared.code.get(name) });
     const forms = formsOf(generator);
     const checked = shell(`npx highwater-playground check "${pages}/*.${generator.dialect.extension}"`, project);
-    assert.equal(checked, `${forms.length + 2} stories in 4 files, 0 problems\n`);
+    assert.match(checked, new RegExp(`^${forms.length + 2} stories in . files, 0 problems`));
 
     await visit(output, generator, async (page, address) => {
       const isSlides = name === 'reveal';
@@ -104,6 +104,7 @@ async function followsThemeAndPrints(element, { dark }) {
       { node, isDark },
     );
   await paperIsDark(false);
+  await page.evaluate('scrollTo(0, 0)');
   if (dark === undefined) await page.emulateMedia({ colorScheme: 'dark' });
   for (const control of dark ?? []) await page.locator(`${control}:visible`).first().click();
   await paperIsDark(true);

@@ -11,7 +11,7 @@ import { serve } from './serve.mjs';
 /** @import { Locator, Page } from 'playwright-core' */
 /** @import { HighwaterPlayground } from '../../package/highwater-playground' */
 
-const browser = await chromium.launch(launchOptions());
+const browser = await chromium.launch(/** @type {import('playwright-core').LaunchOptions} */ (launchOptions()));
 after(() => browser.close());
 
 /**
