@@ -10,6 +10,7 @@ use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch};
 use replication::message::Request;
 use replication::message::delete_records::DeleteRecordsRequest;
 use replication::message::fetch::{FetchPartition, FetchRequest, Reader};
+use replication::message::fetch_session::FetchMetadata;
 use replication::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest};
 use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
@@ -56,7 +57,8 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
                 max_wait: Millis(*max_wait),
                 min_bytes: *min_bytes as i32,
                 max_bytes: NO_LIMIT,
-                begins_session: true,
+                session: FetchMetadata::SESSIONLESS,
+                forgotten: Vec::new(),
                 partitions: vec![FetchPartition {
                     partition,
                     fetch_offset: Offset(*offset),

@@ -13,6 +13,8 @@ use replication::broker::lifecycle::BrokerState;
 use replication::log::disk::Disk;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
+use replication::message::fetch::{FetchPartition, FetchRequest};
+use replication::message::fetch_session::FetchSessionHandler;
 use replication::message::{Connection, Purpose};
 use replication::node::Node;
 use replication::partition::{self, Partition};
@@ -180,26 +182,35 @@ impl Cluster {
     /// Whether a follower has been told the leader's high watermark and log start, could make nothing of the answer, and will not
     /// be told again until one of them moves or records come.
     pub fn is_told_no_more(&self, leader: BrokerId, follower: BrokerId, partition: TopicPartition) -> bool {
-        let broker = |id| match self.node(NodeId::Broker(id)) {
-            Some(Node::Broker(broker)) => Some(broker),
-            _ => None,
-        };
-        // A session that begins is told all anew.
-        let fetcher = broker(follower).and_then(|broker| broker.fetchers.get(&leader));
-        let held = broker(leader).and_then(|broker| broker.partitions.get(&partition));
-        let (Some(held), Some(log), true) =
-            (held, self.log(leader, partition), fetcher.is_some_and(|fetcher| fetcher.in_session))
+        let connection =
+            Connection { from: NodeId::Broker(follower), to: NodeId::Broker(leader), purpose: Purpose::Fetch };
+        let (Some(Node::Broker(process)), Some(replica)) = (self.node(connection.to), self.replica(leader, partition))
         else {
             return false;
         };
-        let told = held.as_leader().and_then(|led| led.replica(follower)?.told);
-        let link = self.network.find(Connection {
-            from: NodeId::Broker(follower),
-            to: NodeId::Broker(leader),
-            purpose: Purpose::Fetch,
-        });
-        let is_on_its_way = link.is_some_and(|link| !self.network.link(link).responses.parcels.is_empty());
-        told == Some((held.high_watermark, log.log_start_offset())) && !is_on_its_way
+        let session = self.fetch_session(connection).and_then(|handler| process.fetch_sessions.get(handler.id()?));
+        let told = session.and_then(|session| session.partitions.get(&partition)?.told);
+        let is_on_its_way =
+            self.network.find(connection).is_some_and(|link| !self.network.link(link).responses.parcels.is_empty());
+        told == Some((replica.high_watermark, replica.log_start_offset)) && !is_on_its_way
+    }
+
+    /// The fetch session on a connection, as the follower or consumer has it.
+    pub fn fetch_session(&self, connection: Connection) -> Option<&FetchSessionHandler> {
+        let source = connection.to.broker()?;
+        match self.node(connection.from)? {
+            Node::Broker(follower) => Some(&follower.fetchers.get(&source)?.session),
+            Node::Consumer(consumer) => consumer.fetch_session(source),
+            _ => None,
+        }
+    }
+
+    /// Everything that a Fetch in flight asks for, including what its session lets it leave unnamed.
+    pub fn asked_by(&self, connection: Connection, fetch: &FetchRequest) -> Vec<FetchPartition> {
+        match self.fetch_session(connection) {
+            Some(session) if session.id() == Some(fetch.session.id) => session.partitions().values().copied().collect(),
+            _ => fetch.partitions.clone(),
+        }
     }
 
     /// A replica's log as it lies on the disk, whether or not its process is up.

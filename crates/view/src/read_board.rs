@@ -188,7 +188,8 @@ impl Reading<'_> {
         let leading = self.leading(id, record);
         let known = leading.and_then(|leader| leader.replica(broker));
         let diverges_at = self.diverges_at(id, record, broker, log);
-        let caught_up = known.and_then(|replica| replica.last_caught_up);
+        let leader = record.leader.and_then(|leader| as_broker(self.cluster.slot(NodeId::Broker(leader))?));
+        let caught_up = leader.and_then(|leader| leader.remote_replica(id, broker)?.last_caught_up);
         ReplicaView {
             broker: broker.0,
             standing: standing(record, held, broker),
@@ -420,9 +421,8 @@ impl Reading<'_> {
                     from: self.requester(fetch.requester),
                     since: self.clock.time(fetch.since),
                     until: self.clock.time(fetch.until),
-                    parts: fetch
-                        .request
-                        .partitions
+                    parts: broker
+                        .awaited_by(fetch)
                         .iter()
                         .filter(|asked| self.shown.has(asked.partition))
                         .map(|asked| ParkedPartView {

@@ -5,6 +5,7 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, CorrelationId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::set::Set;
 use replication::log::record_batch::TransactionResult;
 use replication::message::fetch::Reader;
 use replication::message::{Body, Envelope, Purpose, Request, Response};
@@ -61,7 +62,7 @@ fn message(
     }
     let image = metadata(cluster);
     let image = image.as_deref();
-    let (parts, out_of_sight) = parts(image, envelope, shown);
+    let (parts, out_of_sight) = parts(cluster, image, envelope, shown);
     if parts.is_empty() && out_of_sight && !opened {
         return None;
     }
@@ -140,9 +141,14 @@ fn kind(envelope: &Envelope) -> MessageKind {
 }
 
 /// What a message carries for the partitions that are shown, and whether it carries something for others.
-fn parts(image: Option<&MetadataImage>, envelope: &Envelope, shown: &Shown<'_>) -> (Vec<MessagePartView>, bool) {
+fn parts(
+    cluster: &Cluster,
+    image: Option<&MetadataImage>,
+    envelope: &Envelope,
+    shown: &Shown<'_>,
+) -> (Vec<MessagePartView>, bool) {
     let mut gathered = Gathered { image, shown, list: Vec::new(), out_of_sight: false };
-    gathered.gather(envelope);
+    gathered.gather(cluster, envelope);
     (gathered.list, gathered.out_of_sight)
 }
 
@@ -172,7 +178,7 @@ impl Gathered<'_> {
         self.list.push(part);
     }
 
-    fn gather(&mut self, envelope: &Envelope) {
+    fn gather(&mut self, cluster: &Cluster, envelope: &Envelope) {
         let known = |offset: Offset| (offset >= Offset::ZERO).then_some(offset.0);
         match &envelope.body {
             Body::Request(Request::Produce(produce)) => {
@@ -189,7 +195,7 @@ impl Gathered<'_> {
                 }
             }
             Body::Request(Request::Fetch(fetch)) => {
-                for asked in &fetch.partitions {
+                for asked in cluster.asked_by(envelope.connection, fetch) {
                     self.add(asked.partition, |part| {
                         part.fetch_offset = Some(asked.fetch_offset.0);
                         part.leader_epoch = asked.current_leader_epoch.map(|epoch| epoch.0);
@@ -205,6 +211,14 @@ impl Gathered<'_> {
                         part.high_watermark = known(answer.high_watermark);
                         part.error = error_name(answer.error);
                     });
+                }
+                // It also answers for the partitions of its session that it omits: they have no news.
+                let named: Set<_> = fetch.partitions.iter().map(|answer| answer.partition).collect();
+                let session = cluster.fetch_session(envelope.connection).into_iter();
+                for partition in
+                    session.flat_map(|session| session.partitions().keys()).filter(|id| !named.contains(*id))
+                {
+                    self.add(*partition, |part| part.error = error_name(fetch.error));
                 }
             }
             Body::Request(Request::AlterPartition(alter)) => {
@@ -265,14 +279,15 @@ fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
                 return false;
             };
             let asker = envelope.receiver().broker();
-            fetch.partitions.iter().all(|part| {
-                let knows = asker.and_then(|broker| held(cluster, broker, part.partition));
-                part.error == ErrorCode::None
-                    && part.records.is_empty()
-                    && part.diverging_epoch.is_none()
-                    && part.preferred_read_replica.is_none()
-                    && knows.is_none_or(|replica| replica.high_watermark >= part.high_watermark)
-            })
+            !fetch.error.is_error()
+                && fetch.partitions.iter().all(|part| {
+                    let knows = asker.and_then(|broker| held(cluster, broker, part.partition));
+                    part.error == ErrorCode::None
+                        && part.records.is_empty()
+                        && part.diverging_epoch.is_none()
+                        && part.preferred_read_replica.is_none()
+                        && knows.is_none_or(|replica| replica.high_watermark >= part.high_watermark)
+                })
         }
         _ => false,
     }
@@ -358,6 +373,11 @@ impl Fields<'_> {
                 self.add("maxWaitMs", fetch.max_wait.0);
                 self.add("minBytes", fetch.min_bytes);
                 self.add("maxBytes", fetch.max_bytes);
+                self.add("sessionId", fetch.session.id.0);
+                self.add("sessionEpoch", fetch.session.epoch);
+                for partition in &fetch.forgotten {
+                    self.add("forgottenTopicsData", name::partition(self.image, *partition));
+                }
                 for part in &fetch.partitions {
                     self.partition(part.partition);
                     self.epoch("currentLeaderEpoch", part.current_leader_epoch);
@@ -449,6 +469,10 @@ impl Fields<'_> {
                 }
             }
             Response::Fetch(fetch) => {
+                if fetch.error.is_error() {
+                    self.add("errorCode", fetch.error.name());
+                }
+                self.add("sessionId", fetch.session_id.0);
                 for part in &fetch.partitions {
                     self.partition(part.partition);
                     self.add("errorCode", part.error.name());

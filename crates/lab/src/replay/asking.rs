@@ -10,6 +10,7 @@ use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch};
 use replication::message::application::{Answer, Command};
 use replication::message::delete_records::DeleteRecordsRequest;
 use replication::message::fetch::{FetchPartition, FetchRequest, FetchedPartition, Reader};
+use replication::message::fetch_session::FetchMetadata;
 use replication::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, OffsetSpec};
 use replication::message::offset_for_leader_epoch::{EpochQuestion, OffsetForLeaderEpochRequest};
 use replication::message::produce::ProduceRequest;
@@ -173,7 +174,7 @@ impl Replay {
     }
 
     /// Asks and waits; None if the connection was lost.
-    fn ask(&mut self, to: NodeId, request: Request) -> Option<Response> {
+    pub(super) fn ask(&mut self, to: NodeId, request: Request) -> Option<Response> {
         let client = self.client();
         let tag = self.send(client, to, request);
         self.run_until_answered(tag, super::PATIENCE);
@@ -224,7 +225,8 @@ impl Replay {
             max_wait: Millis((*max_wait_ms).into()),
             min_bytes: *min_bytes,
             max_bytes: i32::MAX,
-            begins_session: true,
+            session: FetchMetadata::SESSIONLESS,
+            forgotten: Vec::new(),
             partitions: vec![FetchPartition {
                 partition: self.partition(partition)?,
                 fetch_offset: Offset(*offset),

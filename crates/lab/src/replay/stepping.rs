@@ -2,6 +2,7 @@
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::TopicPartition;
+use replication::message::fetch::FetchPartition;
 use replication::message::{Body, Envelope, Purpose, Request, Response};
 use serde_json::{Value, json};
 use simulation::act::{Direction, Links, Operation};
@@ -21,6 +22,10 @@ impl Replay {
             return Err(Unsupported("no message came to be stepped".into()));
         };
         let is_request = matches!(envelope.body, Body::Request(_));
+        let asked = match &envelope.body {
+            Body::Request(Request::Fetch(fetch)) => self.cluster().asked_by(envelope.connection, fetch),
+            _ => Vec::new(),
+        };
         self.stepped = Some((envelope, None));
         self.operate(Operation::StepLink(link))?;
         self.note_sent(self.cluster().steps);
@@ -39,7 +44,7 @@ impl Replay {
         if !back_is_held {
             self.until(|replay| replay.held(link).is_some());
         }
-        let (asked, answered) = self.stepped.take().ok_or_else(|| Unsupported("the step was lost".into()))?;
+        let (_, answered) = self.stepped.take().ok_or_else(|| Unsupported("the step was lost".into()))?;
         let mut dialogue = serde_json::Map::new();
         for (name, id) in &self.partitions {
             let asked = asked_of(&asked, *id);
@@ -113,11 +118,8 @@ impl Replay {
     }
 }
 
-fn asked_of(envelope: &Envelope, partition: TopicPartition) -> Value {
-    let Body::Request(Request::Fetch(fetch)) = &envelope.body else {
-        return Value::Null;
-    };
-    let Some(part) = fetch.partitions.iter().find(|part| part.partition == partition) else {
+fn asked_of(asked: &[FetchPartition], partition: TopicPartition) -> Value {
+    let Some(part) = asked.iter().find(|part| part.partition == partition) else {
         return Value::Null;
     };
     let number = |epoch: Option<LeaderEpoch>| epoch.map_or(-1, |epoch| epoch.0);
@@ -135,9 +137,6 @@ fn answered_of(envelope: &Envelope, partition: TopicPartition) -> Value {
     let Some(part) = fetch.partitions.iter().find(|part| part.partition == partition) else {
         return Value::Null;
     };
-    if part.told_before {
-        return Value::Null;
-    }
     let mut answer = json!({
         "error": part.error.name(),
         "hw": part.high_watermark.0,

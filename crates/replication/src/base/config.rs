@@ -266,6 +266,7 @@ settings! {
         initial_registration_timeout: Millis = "60000" "initial.broker.registration.timeout.ms" INT_MS, "A broker that could not register for this long ends.";
         replica_lag_time_max: Millis = "30000" "replica.lag.time.max.ms" MS, "A follower that has not caught up for this long leaves the ISR.";
         replica_fetch_wait_max: Millis = "500" "replica.fetch.wait.max.ms" INT_MS_OR_ZERO, "Longest time a follower's Fetch is parked at the leader.";
+        fetch_session_cache_slots: i32 = "1000" "max.incremental.fetch.session.cache.slots" COUNT_OR_ZERO, "Fetch sessions that a broker keeps, in eight equal shards.";
         replica_fetch_min_bytes: i32 = "1" "replica.fetch.min.bytes" COUNT_OR_ZERO, "Bytes that answer a parked Fetch of a follower early.";
         replica_fetch_max_bytes: i32 = "1048576" "replica.fetch.max.bytes" COUNT_OR_ZERO, "Bytes per partition in one answer to a follower; the first batch always goes.";
         replica_fetch_response_max_bytes: i32 = "10485760" "replica.fetch.response.max.bytes" COUNT_OR_ZERO, "Bytes in one answer to a follower; the first batch always goes.";

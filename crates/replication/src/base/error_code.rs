@@ -70,6 +70,8 @@ error_codes! {
     KafkaStorageError = 56 "KAFKA_STORAGE_ERROR",
     UnknownProducerId = 59 "UNKNOWN_PRODUCER_ID",
     ReassignmentInProgress = 60 "REASSIGNMENT_IN_PROGRESS",
+    FetchSessionIdNotFound = 70 "FETCH_SESSION_ID_NOT_FOUND",
+    InvalidFetchSessionEpoch = 71 "INVALID_FETCH_SESSION_EPOCH",
     FencedLeaderEpoch = 74 "FENCED_LEADER_EPOCH",
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH",

@@ -26,6 +26,7 @@ use crate::log::record_batch::{EndTransactionMarker, Record, RecordBatch, Transa
 use crate::message::alter_partition::*;
 use crate::message::broker_lifecycle::*;
 use crate::message::fetch::*;
+use crate::message::fetch_session::FetchMetadata;
 use crate::message::list_offsets::*;
 use crate::message::metadata_fetch::MetadataFetchResponse;
 use crate::message::produce::*;
@@ -98,7 +99,8 @@ pub struct Fetch {
     pub max_wait: i64,
     /// The follower's own log start offset.
     pub log_start: i64,
-    pub begins_session: bool,
+    pub session: FetchMetadata,
+    pub forgotten: Vec<i32>,
     /// Partition and offset.
     pub at: Vec<(i32, i64)>,
 }
@@ -111,7 +113,8 @@ pub fn follower(broker: i32, offset: i64) -> Fetch {
         min_bytes: 0,
         max_wait: 500,
         log_start: 0,
-        begins_session: true,
+        session: FetchMetadata::SESSIONLESS,
+        forgotten: Vec::new(),
         at: vec![(0, offset)],
     }
 }
@@ -456,6 +459,11 @@ impl Bench {
     }
 
     pub fn fetch_all(&mut self, fetch: Fetch) -> (u64, Option<Vec<FetchedPartition>>) {
+        let (number, answer) = self.send_fetch(fetch);
+        (number, answer.map(fetched))
+    }
+
+    pub fn send_fetch(&mut self, fetch: Fetch) -> (u64, Option<Response>) {
         let asked = |&(partition, offset): &(i32, i64)| FetchPartition {
             partition: id(partition),
             fetch_offset: Offset(offset),
@@ -464,15 +472,15 @@ impl Bench {
             log_start_offset: Offset(fetch.log_start),
             partition_max_bytes: 1 << 20,
         };
-        let (number, answer) = self.request(Request::Fetch(FetchRequest {
+        self.request(Request::Fetch(FetchRequest {
             reader: fetch.reader,
             max_wait: Millis(fetch.max_wait),
             min_bytes: fetch.min_bytes,
             max_bytes: 10 << 20,
-            begins_session: fetch.begins_session,
+            session: fetch.session,
+            forgotten: fetch.forgotten.iter().copied().map(id).collect(),
             partitions: fetch.at.iter().map(asked).collect(),
-        }));
-        (number, answer.map(fetched))
+        }))
     }
 
     /// Answered at once.
@@ -506,20 +514,26 @@ impl Bench {
 
     // As a leader that the broker follows.
 
+    pub fn last_fetch_to(&self, source: i32) -> Option<&FetchRequest> {
+        match self.asked.get(&(NodeId::Broker(BrokerId(source)), Purpose::Fetch)) {
+            Some((_, Request::Fetch(request))) => Some(request),
+            _ => None,
+        }
+    }
+
     /// The last Fetch sent to this source: offset, leader epoch, last fetched epoch, of partition 0.
     pub fn asked_of(&self, source: i32) -> Option<(i64, i32, Option<i32>)> {
-        let key = (NodeId::Broker(BrokerId(source)), Purpose::Fetch);
-        let Some((_, Request::Fetch(request))) = self.asked.get(&key) else {
-            return None;
-        };
-        let asked = request.partitions.iter().find(|asked| asked.partition == id(0))?;
+        let asked = self.last_fetch_to(source)?.partitions.iter().find(|asked| asked.partition == id(0))?;
         let epoch = asked.current_leader_epoch.map_or(-1, |epoch| epoch.0);
         Some((asked.fetch_offset.0, epoch, asked.last_fetched_epoch.map(|epoch| epoch.0)))
     }
 
     pub fn answer_fetch(&mut self, source: i32, answer: FetchedPartition) {
-        let response = Response::Fetch(FetchResponse { partitions: vec![answer] });
-        self.answer((NodeId::Broker(BrokerId(source)), Purpose::Fetch), response);
+        self.answer_fetch_with(source, FetchResponse::sessionless(vec![answer]));
+    }
+
+    pub fn answer_fetch_with(&mut self, source: i32, response: FetchResponse) {
+        self.answer((NodeId::Broker(BrokerId(source)), Purpose::Fetch), Response::Fetch(response));
     }
 
     /// Answers the last ListOffsets sent to this source.
@@ -573,7 +587,7 @@ impl Bench {
 
     /// LEO and time of the last catch-up in ms since the bench began, as the leader remembers them.
     pub fn remote(&self, broker: i32) -> (i64, Option<i64>) {
-        let replica = self.led().replica(BrokerId(broker)).expect("a replica");
+        let replica = self.broker.remote_replica(id(0), BrokerId(broker)).expect("a replica");
         let since = |at: SimTime| at.as_millis() - 1_000_000;
         (replica.log_end_offset.0, replica.last_caught_up.map(since))
     }
@@ -652,6 +666,5 @@ pub fn answer(high_watermark: i64, records: Vec<Arc<RecordBatch>>) -> FetchedPar
         current_leader: None,
         aborted_transactions: Vec::new(),
         records,
-        told_before: false,
     }
 }

@@ -12,7 +12,7 @@ use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::base::timer::{CorrelationKey, Timer};
-use crate::message::fetch::{FetchPartition, FetchRequest, FetchedPartition, Reader};
+use crate::message::fetch::{FetchPartition, FetchRequest, Reader};
 use crate::message::produce::{ProduceResponse, ProducedPartition};
 use crate::message::transaction::{WriteTxnMarkersResponse, WrittenTxnMarker};
 use crate::message::{Connection, Response};
@@ -59,9 +59,10 @@ pub struct ParkedFetch {
     pub requester: Requester,
     pub since: SimTime,
     pub until: SimTime,
+    /// With the partitions that are read for it. `Broker::awaited_by` also gives the idle ones of its session.
     pub request: FetchRequest,
     /// Errors for partitions that the broker did not know when the fetch came; `request` is without them.
-    pub unknown: Vec<FetchedPartition>,
+    pub unknown: Vec<(FetchPartition, ErrorCode)>,
 }
 
 /// A kind of request that can be parked.
@@ -141,6 +142,13 @@ impl<T: Parked> Purgatory<T> {
         key
     }
 
+    /// Makes a parked request watch one more partition, which the caller adds to the request.
+    pub(super) fn also_watch(&mut self, key: u64, partition: TopicPartition) -> Option<&mut T> {
+        let keys = self.watchers.entry(partition).or_default();
+        keys.insert(keys.partition_point(|&other| other < key), key);
+        self.parked.get_mut(&key)
+    }
+
     pub(super) fn take(&mut self, key: u64) -> Option<T> {
         let request = self.parked.remove(&key)?;
         for partition in request.watched() {
@@ -189,6 +197,7 @@ impl Broker {
     /// All that is looked at when the broker stops leading: a DeleteRecords is not told, and runs into its time-out.
     /// Source: ReplicaManager.completeDelayedOperationsWhenNotPartitionLeader.
     pub(super) fn complete_produces_and_fetches(&mut self, context: &mut Context<'_>, partition: TopicPartition) {
+        self.wake(partition);
         self.note_high_watermark(context, partition);
         self.complete_delayed_produces(context, partition);
         self.complete_delayed_fetches(context, partition);
@@ -364,7 +373,7 @@ impl Broker {
     /// Reads once more, without effect on the partitions, and answers. Source: DelayedFetch.onComplete.
     fn complete_fetch(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(fetch) = self.fetches.take(key) else { return };
-        let response = self.read_again(context, &fetch);
+        let response = self.read_again(context, fetch.request, &fetch.unknown);
         answer(context, fetch.requester, Response::Fetch(response));
     }
 }

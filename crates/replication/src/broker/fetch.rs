@@ -5,7 +5,6 @@
 //!
 //! Source: KafkaApis.handleFetchRequest, ReplicaManager.fetchMessages, readFromLog.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use super::delayed::{ParkedFetch, Requester};
@@ -28,9 +27,18 @@ impl Broker {
         correlation: CorrelationId,
         request: &FetchRequest,
     ) {
-        let (request, unknown) = self.split_off_unknown(request);
+        let mut request = match self.enter_session(request, context.at) {
+            Ok(request) => request,
+            Err(error) => {
+                let response = FetchResponse { error, ..FetchResponse::sessionless(Vec::new()) };
+                return context.out.reply(connection, correlation, Response::Fetch(response));
+            }
+        };
+        let unknown = self.split_off_unknown(&mut request);
+        self.wake_for_replica_selector(&request);
+        let has_partitions = !request.partitions.is_empty() || self.has_idle_partitions(request.session.id);
         let mut limit = ReadLimit::of(&request);
-        let mut at_once = request.max_wait <= Millis(0) || request.partitions.is_empty();
+        let mut at_once = request.max_wait <= Millis(0) || !has_partitions;
         let mut bytes = 0;
         let mut partitions = Vec::with_capacity(request.partitions.len());
         for asked in &request.partitions {
@@ -45,31 +53,41 @@ impl Broker {
             partitions.push(self.fetched(asked, read));
         }
         if at_once || bytes >= i64::from(request.effective_min_bytes()) {
-            partitions.extend(unknown);
-            self.leave_out_what_was_told(&request, &mut partitions);
-            let response = Response::Fetch(FetchResponse { partitions });
+            let response = Response::Fetch(self.answer_fetch(context, request, partitions, &unknown));
             return context.out.reply(connection, correlation, response);
         }
         let parked = ParkedFetch {
             requester: Requester { connection, correlation, lost: false },
             since: context.at,
             until: context.at + request.max_wait,
-            request: request.into_owned(),
+            request,
             unknown,
         };
         self.park_fetch(context, parked);
     }
 
-    /// What is to be read, and the errors for partitions missing from this broker's metadata. These errors do not hurry the
-    /// answer: they go out with it. Source: KafkaApis.handleFetchRequest (`interesting`, `erroneous`).
-    fn split_off_unknown<'a>(&self, request: &'a FetchRequest) -> (Cow<'a, FetchRequest>, Vec<FetchedPartition>) {
-        let refuse = |asked: &FetchPartition| Some(self.fetched(asked, Err(self.check_known(asked.partition).err()?)));
-        let unknown: Vec<FetchedPartition> = request.partitions.iter().filter_map(refuse).collect();
-        let mut request = Cow::Borrowed(request);
-        if !unknown.is_empty() {
-            request.to_mut().partitions.retain(|asked| self.check_known(asked.partition).is_ok());
+    /// Takes out the partitions missing from this broker's metadata. Their errors do not hurry the answer: they go out with it.
+    /// Source: KafkaApis.handleFetchRequest (`interesting`, `erroneous`).
+    fn split_off_unknown(&self, request: &mut FetchRequest) -> Vec<(FetchPartition, ErrorCode)> {
+        let mut unknown = Vec::new();
+        request
+            .partitions
+            .retain(|asked| self.check_known(asked.partition).map_err(|error| unknown.push((*asked, error))).is_ok());
+        unknown
+    }
+
+    fn answer_fetch(
+        &mut self,
+        context: &Context<'_>,
+        mut request: FetchRequest,
+        mut partitions: Vec<FetchedPartition>,
+        unknown: &[(FetchPartition, ErrorCode)],
+    ) -> FetchResponse {
+        for (asked, error) in unknown {
+            request.partitions.push(*asked);
+            partitions.push(self.fetched(asked, Err(*error)));
         }
-        (request, unknown)
+        self.fetch_response(context, &request, partitions)
     }
 
     /// Reads one partition, then does what a follower's fetch does to its leader: first the read, then the effect.
@@ -126,33 +144,15 @@ impl Broker {
         Ok(())
     }
 
-    /// What the last answer of a follower's session said already is not said again.
-    /// Source: FetchSession.CachedPartition.maybeUpdateResponseData; KIP-227.
-    fn leave_out_what_was_told(&mut self, request: &FetchRequest, partitions: &mut [FetchedPartition]) {
-        let Reader::Replica { broker, .. } = request.reader else {
-            return;
-        };
-        for fetched in partitions {
-            let Some(hosted) = self.partitions.get_mut(&fetched.partition) else {
-                continue;
-            };
-            let Some(replica) = hosted.as_leader().and_then(|leader| leader.replica(broker)) else {
-                continue;
-            };
-            // After an error it is all news.
-            let tells = (!fetched.error.is_error()).then_some((fetched.high_watermark, fetched.log_start_offset));
-            let same = !request.begins_session && tells.is_some() && tells == replica.told;
-            fetched.told_before = same && fetched.records.is_empty() && fetched.diverging_epoch.is_none();
-            if tells != replica.told {
-                Arc::make_mut(hosted).has_told(broker, tells);
-            }
-        }
-    }
-
     /// The answer to a parked fetch. Source: DelayedFetch.onComplete.
-    pub(super) fn read_again(&mut self, context: &Context<'_>, parked: &ParkedFetch) -> FetchResponse {
-        let request = &parked.request;
-        let mut limit = ReadLimit::of(request);
+    pub(super) fn read_again(
+        &mut self,
+        context: &Context<'_>,
+        request: FetchRequest,
+        unknown: &[(FetchPartition, ErrorCode)],
+    ) -> FetchResponse {
+        self.wake_for_replica_selector(&request);
+        let mut limit = ReadLimit::of(&request);
         let read = |asked| {
             let read = self.read_partition(context, asked, &request.reader, limit);
             if let Ok(found) = &read {
@@ -160,10 +160,8 @@ impl Broker {
             }
             self.fetched(asked, read)
         };
-        let mut partitions: Vec<FetchedPartition> = request.partitions.iter().map(read).collect();
-        partitions.extend_from_slice(&parked.unknown);
-        self.leave_out_what_was_told(request, &mut partitions);
-        FetchResponse { partitions }
+        let partitions = request.partitions.iter().map(read).collect();
+        self.answer_fetch(context, request, partitions, unknown)
     }
 
     fn fetched(&self, asked: &FetchPartition, read: Result<LogReadInfo, ErrorCode>) -> FetchedPartition {
@@ -180,7 +178,6 @@ impl Broker {
                 current_leader: None,
                 aborted_transactions: found.aborted_transactions,
                 records: found.records,
-                told_before: false,
             },
             Err(error) => FetchedPartition {
                 partition,
@@ -193,7 +190,6 @@ impl Broker {
                 current_leader: self.current_leader(partition, error),
                 aborted_transactions: Vec::new(),
                 records: Vec::new(),
-                told_before: false,
             },
         }
     }

@@ -10,18 +10,18 @@
 
 use std::sync::Arc;
 
-use super::fetcher::{Awaited, FetchState, Fetcher, Question};
+use super::fetcher::{Awaited, FetchSettings, FetchState, Fetcher, Question};
 use super::storage::write_recovery_points;
 use super::{Broker, Context};
 use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, CorrelationId, NodeId, TopicPartition};
-use crate::base::offset::Offset;
 use crate::base::rule::{Rule, Rules};
 use crate::base::timer::Timer;
 use crate::log::leader_epoch_cache::EpochEndOffset;
 use crate::log::log::Log;
-use crate::message::fetch::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition, Reader};
+use crate::message::fetch::{FetchRequest, FetchResponse, FetchedPartition, Reader};
+use crate::message::fetch_session::FetchRequestData;
 use crate::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, ListOffsetsResponse, OffsetSpec};
 use crate::message::{Connection, Purpose, Request};
 use crate::outbox::Delay;
@@ -53,9 +53,10 @@ impl Broker {
             reported_lag: 0,
             delayed_until: None,
             was_delayed: false,
+            turn: 0,
         };
         let fetcher = self.fetchers.entry(source).or_default();
-        fetcher.partitions.push((partition, state));
+        fetcher.add(partition, state);
         fetcher.sleeps_until = None;
     }
 
@@ -130,30 +131,20 @@ impl Broker {
         }
         let config = context.config.broker();
         let compares_epochs = knows_epochs(&context.config.rules);
-        let begins_session = !fetcher.in_session;
-        let requested = fetcher.request(context.at).len();
-        if requested == 0 {
+        let settings = FetchSettings { partition_max_bytes: config.replica_fetch_max_bytes, compares_epochs };
+        let Some(FetchRequestData { session, partitions, forgotten }) =
+            fetcher.build_fetch(context.disk, context.at, settings)
+        else {
             return sleep(context, source, fetcher);
-        }
-        let mut partitions = Vec::with_capacity(requested);
-        for (partition, state) in fetcher.partitions.iter().filter(|(_, state)| state.delayed_until.is_none()) {
-            let log_start_offset = context.disk.log(*partition).map_or(Offset::ZERO, Log::log_start_offset);
-            partitions.push(FetchPartition {
-                partition: *partition,
-                fetch_offset: state.fetch_offset,
-                current_leader_epoch: Some(state.current_leader_epoch),
-                last_fetched_epoch: state.last_fetched_epoch.filter(|_| compares_epochs),
-                log_start_offset,
-                partition_max_bytes: config.replica_fetch_max_bytes,
-            });
-        }
+        };
         let request = FetchRequest {
             reader: self.as_replica(),
             max_wait: config.replica_fetch_wait_max,
             min_bytes: config.replica_fetch_min_bytes,
             max_bytes: config.replica_fetch_response_max_bytes,
-            begins_session,
+            session,
             partitions,
+            forgotten,
         };
         self.ask(context, source, Question::Records, Request::Fetch(request));
     }
@@ -212,9 +203,8 @@ impl Broker {
         let until = context.at + context.config.broker().replica_fetch_backoff;
         match awaited.question {
             Question::Records => {
-                fetcher.in_session = false;
-                let all: Vec<TopicPartition> = fetcher.partitions.iter().map(|(id, _)| *id).collect();
-                all.into_iter().for_each(|partition| fetcher.delay(partition, context.at, until));
+                fetcher.session.start_over();
+                fetcher.delay_all(context.at, until);
             }
             Question::LeaderEnd { partition, .. } | Question::LeaderStart { partition, .. } => {
                 fetcher.delay(partition, context.at, until);
@@ -238,7 +228,8 @@ impl Broker {
             return;
         }
         fetcher.awaited = None;
-        fetcher.in_session = true;
+        // After an error of the session there are no partitions, and a full Fetch follows at once.
+        fetcher.session.handle_response(response);
         let until = context.at + context.config.broker().replica_fetch_backoff;
         let mut diverging = Vec::new();
         let mut high_watermarks_changed = Vec::new();
@@ -440,9 +431,6 @@ fn process_partition(
     }
     if let Some(end) = fetched.diverging_epoch {
         return Reaction::Diverging(end);
-    }
-    if fetched.told_before {
-        return Reaction::Nothing;
     }
     let id = fetched.partition;
     let (Some(partition), Some(log)) = (partitions.get_mut(&id), context.disk.logs.get_mut(&id)) else {

@@ -9,6 +9,7 @@
 //! | `metadata.rs` | MetadataLoader, BrokerMetadataPublisher, ReplicaManager.applyDelta |
 //! | `produce.rs`, `fetch.rs`, `offsets.rs`, `topics.rs` | KafkaApis, ReplicaManager |
 //! | `producer_ids.rs`, `transaction_markers.rs` | TransactionCoordinator, RPCProducerIdManager; KafkaApis |
+//! | `fetch_context.rs`, `fetch_session_cache.rs`, `idle_partitions.rs` | FetchManager, FetchContext, FetchSessionCache |
 //! | `delayed.rs` | DelayedOperationPurgatory, DelayedProduce, DelayedFetch |
 //! | `fetcher.rs`, `follow.rs` | ReplicaFetcherManager, AbstractFetcherThread, ReplicaFetcherThread |
 //! | `alter_partition.rs` | AlterPartitionManager |
@@ -23,9 +24,12 @@ pub mod delayed;
 pub mod delete_records;
 mod directory;
 mod fetch;
+mod fetch_context;
+pub mod fetch_session_cache;
 pub mod fetcher;
 mod follow;
 mod held_back;
+mod idle_partitions;
 pub mod lifecycle;
 pub mod metadata;
 pub mod metrics;
@@ -61,6 +65,7 @@ use crate::partition::{Partition, Surroundings};
 use alter_partition::AlterPartitionQueue;
 use delayed::{ParkedFetch, ParkedProduce, Purgatory};
 use delete_records::ParkedDelete;
+use fetch_session_cache::FetchSessionCache;
 use fetcher::Fetcher;
 use lifecycle::{BrokerState, Lifecycle};
 use metadata::MetadataLoader;
@@ -82,6 +87,7 @@ pub struct Broker {
     pub produces: Purgatory<ParkedProduce>,
     /// Fetches that wait for records.
     pub fetches: Purgatory<ParkedFetch>,
+    pub fetch_sessions: FetchSessionCache,
     /// DeleteRecords that wait for other replicas.
     pub deletes: Purgatory<ParkedDelete>,
     /// When the timer for parked fetches runs out.
@@ -137,6 +143,7 @@ impl Broker {
             failed_partitions: Set::new(),
             produces: Purgatory::default(),
             fetches: Purgatory::default(),
+            fetch_sessions: FetchSessionCache::new(incarnation),
             deletes: Purgatory::default(),
             fetch_expiry: None,
             checkpoints_coincide: true,
@@ -163,6 +170,7 @@ impl Broker {
         }
         let mut context = Context { disk, at, config, out };
         let context = &mut context;
+        self.wake_before(context, &input);
         match input {
             Input::Message(envelope) => match &envelope.body {
                 Body::Request(request) => self.handle_request(context, envelope, request),
@@ -171,7 +179,10 @@ impl Broker {
             Input::Timer(timer) => self.handle_timer(context, timer),
             Input::Disconnected(connection) => self.handle_disconnect(context, connection),
             Input::Stop => self.begin_controlled_shutdown(context),
-            Input::Retention(partition, below) => self.delete_old_records(context, partition, below),
+            Input::Retention(partition, below) => {
+                self.delete_old_records(context, partition, below);
+                self.fetchers.values_mut().for_each(|fetcher| fetcher.mark_changed(partition));
+            }
             Input::HeldBack(changed) => self.apply_held_back(context, changed),
             Input::Command(_) | Input::Connected(_) | Input::WriteMetadata(_) => {}
         }

@@ -22,7 +22,7 @@ impl Broker {
             Input::Timer(timer) => {
                 !matches!(timer, Timer::IsrExpiration | Timer::InitialRegistration | Timer::ControlledShutdown)
             }
-            Input::Disconnected(_) => true,
+            Input::Disconnected(_) | Input::Connected(_) => true,
             _ => false,
         };
         if !is_bounded {
@@ -40,7 +40,11 @@ impl Broker {
     fn reach_of_message(&self, body: &Body, reached: &mut Vec<TopicPartition>) -> bool {
         match body {
             Body::Request(Request::Produce(produce)) => reached.extend(produce.batches.iter().map(|(id, _)| *id)),
-            Body::Request(Request::Fetch(fetch)) => reached.extend(fetch.partitions.iter().map(|p| p.partition)),
+            Body::Request(Request::Fetch(fetch)) => {
+                reached.extend(fetch.partitions.iter().map(|p| p.partition));
+                reached
+                    .extend(self.fetch_sessions.get(fetch.session.id).into_iter().flat_map(|session| &session.active));
+            }
             Body::Response(Response::Fetch(fetch)) => reached.extend(fetch.partitions.iter().map(|p| p.partition)),
             Body::Response(Response::AlterPartition(altered)) => {
                 reached.extend(altered.partitions.iter().map(|p| p.partition));

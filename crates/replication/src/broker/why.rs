@@ -80,6 +80,6 @@ impl Broker {
             fetch_offset: asked.fetch_offset,
             until: fetch.until,
         };
-        fetch.request.partitions.iter().map(waits).collect()
+        self.awaited_by(fetch).iter().map(waits).collect()
     }
 }

@@ -1,8 +1,6 @@
 //! Fetch: followers and consumers pull records.
 //!
-//! Simplified: of incremental fetch sessions (KIP-227) there is what they change for a follower: a leader does not say again
-//! what it said before (`FetchedPartition::told_before`). Requests name every partition, consumers have no sessions, and a leader
-//! that forgot a session begins another without asking for it.
+//! Within a fetch session (`fetch_session.rs`), request and answer name only the partitions that have changed.
 
 use std::sync::Arc;
 
@@ -15,6 +13,7 @@ use crate::base::time::Millis;
 use crate::log::leader_epoch_cache::EpochEndOffset;
 use crate::log::record_batch::RecordBatch;
 
+use super::fetch_session::{FetchMetadata, SessionId};
 use super::metadata::CurrentLeader;
 
 /// On whose behalf a Fetch or ListOffsets is sent.
@@ -34,12 +33,13 @@ pub struct FetchRequest {
     pub max_wait: Millis,
     pub min_bytes: i32,
     pub max_bytes: i32,
-    /// The first of a follower's session, or one after a failure: whatever the leader told before, it tells again.
-    pub begins_session: bool,
+    pub session: FetchMetadata,
     pub partitions: Vec<FetchPartition>,
+    /// To be removed from the session.
+    pub forgotten: Vec<TopicPartition>,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct FetchPartition {
     pub partition: TopicPartition,
     pub fetch_offset: Offset,
@@ -53,6 +53,9 @@ pub struct FetchPartition {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FetchResponse {
+    /// An error of the session; no partitions come with it.
+    pub error: ErrorCode,
+    pub session_id: SessionId,
     pub partitions: Vec<FetchedPartition>,
 }
 
@@ -75,9 +78,6 @@ pub struct FetchedPartition {
     pub aborted_transactions: Vec<AbortedTransaction>,
     /// Whole batches; the first may begin below the offset asked for.
     pub records: Vec<Arc<RecordBatch>>,
-    /// Kafka leaves such a partition out of the answer: no records, no error, and high watermark and log start are as in the
-    /// answer before, even if the follower could make nothing of that one. Source: FetchSession.CachedPartition.maybeUpdateResponseData.
-    pub told_before: bool,
 }
 
 /// A producer's transactional batches from here to its next marker were aborted.
@@ -88,6 +88,10 @@ pub struct AbortedTransaction {
 }
 
 impl FetchResponse {
+    pub fn sessionless(partitions: Vec<FetchedPartition>) -> Self {
+        FetchResponse { error: ErrorCode::None, session_id: SessionId::NONE, partitions }
+    }
+
     pub fn records(&self) -> usize {
         self.partitions.iter().flat_map(|p| &p.records).map(|batch| batch.records.len()).sum()
     }

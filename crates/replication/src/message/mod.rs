@@ -10,6 +10,7 @@ pub mod application;
 pub mod broker_lifecycle;
 pub mod delete_records;
 pub mod fetch;
+pub mod fetch_session;
 pub mod list_offsets;
 pub mod metadata;
 pub mod metadata_fetch;

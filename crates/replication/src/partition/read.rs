@@ -8,7 +8,7 @@
 use std::cmp::Ordering;
 use std::sync::Arc;
 
-use super::replica::FollowerFetch;
+use super::replica::{FollowerFetch, Replica};
 use super::{Partition, Role, Surroundings};
 use crate::base::config::Isolation;
 use crate::base::epoch::{BrokerEpoch, LeaderEpoch};
@@ -173,12 +173,11 @@ impl Partition {
         })
     }
 
-    /// High watermark and log start that a follower's session has been told; none after an error.
-    pub fn has_told(&mut self, follower: BrokerId, told: Option<(Offset, Offset)>) {
-        if let Role::Leader(leader) = &mut self.role
-            && let Some(replica) = leader.replica_mut(follower)
-        {
-            replica.told = told;
+    /// None on a follower.
+    pub(crate) fn remote_replicas_mut(&mut self) -> impl Iterator<Item = &mut Replica> {
+        match &mut self.role {
+            Role::Leader(leader) => leader.remote_replicas.iter_mut(),
+            Role::Follower(_) => [].iter_mut(),
         }
     }
 

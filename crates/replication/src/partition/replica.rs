@@ -11,6 +11,7 @@ use crate::base::id::BrokerId;
 use crate::base::offset::Offset;
 use crate::base::rule::{Rule, Rules};
 use crate::base::time::{Millis, SimTime};
+use crate::message::fetch_session::SessionId;
 
 /// One remote replica. Offsets are -1 and times `None` until its first fetch from this leader.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -26,8 +27,9 @@ pub struct Replica {
     pub last_caught_up: Option<SimTime>,
     /// Broker epoch of its last fetch; a fetch may leave it unknown (-1).
     pub broker_epoch: Option<BrokerEpoch>,
-    /// High watermark and log start in the last answer of its session. Source: FetchSession.CachedPartition.
-    pub told: Option<(Offset, Offset)>,
+    /// The fetch session that skips this partition because nothing happens in it. Meanwhile the two timestamps above stand
+    /// still; `Broker::remote_replica` gives their current values.
+    pub idle_in: Option<SessionId>,
 }
 
 /// A fetch of a follower, as far as its leader's memory of it is concerned.
@@ -51,7 +53,7 @@ impl Replica {
             last_fetch_time: None,
             last_caught_up: None,
             broker_epoch: None,
-            told: None,
+            idle_in: None,
         }
     }
 
@@ -81,6 +83,13 @@ impl Replica {
         self.last_fetch_time = Some(fetch.at);
         self.broker_epoch = Some(fetch.broker_epoch);
         Ok(())
+    }
+
+    /// Ends an idle stretch, in which every fetch up to `last_fetch` found the follower at the log end.
+    pub fn wake(&mut self, last_fetch: SimTime) {
+        self.idle_in = None;
+        self.last_fetch_time = Some(last_fetch);
+        self.last_caught_up = Some(last_fetch);
     }
 
     /// A leadership begins. A new leader knows nothing yet; one elected again keeps the offsets.

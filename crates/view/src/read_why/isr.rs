@@ -74,12 +74,12 @@ impl<'a> Asking<'a> {
         if !on_record {
             return Because::NotInIsr { broker: replica.0, partition };
         }
-        let known = self.led(id).and_then(|led| led.leader.replica(replica));
+        let known = self.led(id).and_then(|led| led.broker.remote_replica(id, replica));
         let log_end_offset = self.cluster.log(replica, id).map_or(0, |log| log.log_end_offset().0);
         Because::InIsr {
             broker: replica.0,
             partition,
-            log_end_offset: known.map_or(log_end_offset, |known| known.log_end_offset.0),
+            log_end_offset: known.as_ref().map_or(log_end_offset, |known| known.log_end_offset.0),
             caught_up_ago: known.and_then(|known| known.last_caught_up).map(|at| self.ago(at)),
         }
     }

@@ -180,7 +180,7 @@ impl Asking<'_> {
         }
         if parked.requester.connection.purpose == Purpose::Fetch
             && let Some(follower) = parked.requester.connection.from.broker()
-            && let Some(asked) = parked.request.partitions.first()
+            && let Some(asked) = process.awaited_by(parked).first()
         {
             let end = |id| slot.disk.log(id).map(|log| log.log_end_offset());
             let has_some = |asked: &FetchPartition| end(asked.partition).is_some_and(|end| end > asked.fetch_offset);

@@ -465,7 +465,9 @@ fn one_fetch_covers_all_partitions_of_a_source_in_turn() {
     bench.metadata((0..3).map(|n| registration(n, &[1, 2], &[1, 2], Some(2), 0, 0)).collect());
     let asked = |bench: &Bench| {
         let fetcher = &bench.broker.fetchers[&BrokerId(2)];
-        fetcher.partitions.iter().map(|(id, _)| id.partition).collect::<Vec<_>>()
+        let by_turn: crate::base::map::Map<_, _> =
+            fetcher.partitions.iter().map(|(id, state)| (state.turn, id.partition)).collect();
+        Vec::from_iter(by_turn.into_values())
     };
     assert_eq!(asked(&bench), [0, 1, 2]);
     bench.answer_fetch(2, answer(0, vec![batch(0, 1, 0)]));

@@ -163,7 +163,7 @@ fn answer_is_for_present_offset() {
         let log = bench.disk.log_mut(id(0)).expect("a log");
         log.truncate_to(Offset(4), NOTHING_EXPIRES);
         let fetcher = bench.broker.fetchers.get_mut(&BrokerId(2)).expect("a fetcher");
-        fetcher.partitions[0].1.fetch_offset = crate::base::offset::Offset(4);
+        fetcher.state_mut(id(0)).expect("a fetch state").fetch_offset = crate::base::offset::Offset(4);
         bench.answer_fetch(2, answer(3, vec![batch(10, 1, 5)]));
         let gap = bench.log().batch_at(crate::base::offset::Offset(10)).map_or(0, |_| 1);
         (bench.log_end_offset(), gap)

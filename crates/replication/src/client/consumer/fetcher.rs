@@ -21,6 +21,7 @@ use crate::message::admin::NamedPartition;
 use crate::message::application::{Completion, ReadError};
 use crate::message::fetch::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition};
 
+use crate::message::fetch_session::FetchSessionHandler;
 use crate::outbox::Outbox;
 
 /// What a consumer does about a partition's error in a Fetch answer.
@@ -82,6 +83,10 @@ impl Consumer {
         self.target(name, self.assigned.get(name)?, at)
     }
 
+    pub fn fetch_session(&self, node: BrokerId) -> Option<&FetchSessionHandler> {
+        self.fetch_sessions.get(&node)
+    }
+
     fn is_online(&self, name: &NamedPartition, replica: BrokerId) -> bool {
         let snapshot = self.client.metadata.snapshot();
         let entry = self.id_of(name).and_then(|id| snapshot.partitions.get(&id));
@@ -89,7 +94,7 @@ impl Consumer {
             && entry.is_none_or(|entry| !entry.offline_replicas.contains(&replica))
     }
 
-    /// One Fetch, with all its partitions, to each broker that has none on its way.
+    /// One Fetch, for all its partitions, to each broker that has none on its way.
     /// Source: AbstractFetch.prepareFetchRequests.
     pub(super) fn send_fetches(
         &mut self,
@@ -119,23 +124,26 @@ impl Consumer {
             if self.client.ready(node, at, settings, out).is_err() {
                 continue;
             }
+            let wanted = partitions.iter().map(|(asked, position)| FetchPartition {
+                partition: asked.id,
+                fetch_offset: position.offset,
+                current_leader_epoch: position.current_leader.epoch,
+                last_fetched_epoch: None,
+                log_start_offset: Offset::UNKNOWN,
+                partition_max_bytes: config.max_partition_fetch_bytes,
+            });
+            let session = self.fetch_sessions.entry(node).or_default();
+            let ids: Set<TopicPartition> = partitions.iter().map(|(asked, _)| asked.id).collect();
+            let unwanted = session.partitions().keys().filter(|id| !ids.contains(id)).copied().collect();
+            let built = session.build(wanted.collect(), unwanted);
             let request = Request::Fetch(FetchRequest {
                 reader: reader(config),
                 max_wait: config.fetch_max_wait,
                 min_bytes: config.fetch_min_bytes,
                 max_bytes: config.fetch_max_bytes,
-                begins_session: true,
-                partitions: partitions
-                    .iter()
-                    .map(|(asked, position)| FetchPartition {
-                        partition: asked.id,
-                        fetch_offset: position.offset,
-                        current_leader_epoch: position.current_leader.epoch,
-                        last_fetched_epoch: None,
-                        log_start_offset: Offset::UNKNOWN,
-                        partition_max_bytes: config.max_partition_fetch_bytes,
-                    })
-                    .collect(),
+                session: built.session,
+                partitions: built.partitions,
+                forgotten: built.forgotten,
             });
             let asked = partitions.into_iter().map(|(asked, _)| asked).collect();
             self.client.send(node, request, Asked::Fetch(asked), at, settings, out);
@@ -235,7 +243,8 @@ impl Consumer {
     }
 
     /// Source: AbstractFetch.handleFetchFailure.
-    pub(super) fn handle_lost_fetch(&mut self, asked: &[AskedPartition<Offset>]) {
+    pub(super) fn handle_lost_fetch(&mut self, node: BrokerId, asked: &[AskedPartition<Offset>]) {
+        self.fetch_sessions.entry(node).or_default().start_over();
         for one in asked {
             if let Some(partition) = self.assigned.get_mut(&one.name) {
                 partition.preferred_read_replica = None;

@@ -33,6 +33,7 @@ use crate::input::Input;
 use crate::message::admin::NamedPartition;
 use crate::message::application::{Command, StartPosition};
 use crate::message::fetch::Reader;
+use crate::message::fetch_session::FetchSessionHandler;
 
 use crate::message::{Body, Envelope, Response};
 use crate::outbox::Outbox;
@@ -65,6 +66,7 @@ pub struct Consumer {
     client: NetworkClient<Asked>,
     assigned: Map<NamedPartition, AssignedPartition>,
     saved: Map<NamedPartition, SavedOffset>,
+    fetch_sessions: Map<BrokerId, FetchSessionHandler>,
     /// The metadata with which positions were compared last.
     validated_version: u32,
 }
@@ -82,6 +84,7 @@ impl Consumer {
             client: NetworkClient::new(id, Metadata::new(bootstrap, false)),
             assigned: Map::new(),
             saved: Map::new(),
+            fetch_sessions: Map::new(),
             validated_version: 0,
         }
     }
@@ -196,6 +199,11 @@ impl Consumer {
         };
         match (asked, response) {
             (Asked::Fetch(asked), Response::Fetch(response)) => {
+                if let Some(session) =
+                    envelope.connection.to.broker().and_then(|node| self.fetch_sessions.get_mut(&node))
+                {
+                    session.handle_response(response);
+                }
                 self.handle_fetch_response(&asked, response, at, config, out);
             }
             (Asked::ListOffsets(asked), Response::ListOffsets(response)) => {
@@ -211,7 +219,7 @@ impl Consumer {
     fn handle_lost_requests(&mut self, lost: Lost<Asked>, at: SimTime, config: &ConsumerConfig, out: &mut Outbox) {
         for (_, asked) in lost.requests {
             match asked {
-                Asked::Fetch(asked) => self.handle_lost_fetch(&asked),
+                Asked::Fetch(asked) => self.handle_lost_fetch(lost.broker, &asked),
                 Asked::ListOffsets(asked) => {
                     asked.iter().for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
                 }

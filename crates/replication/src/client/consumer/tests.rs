@@ -72,7 +72,6 @@ fn empty(index: i32) -> FetchedPartition {
         current_leader: None,
         aborted_transactions: Vec::new(),
         records: Vec::new(),
-        told_before: false,
     }
 }
 
@@ -92,7 +91,7 @@ fn batch(base_offset: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
 
 fn answer_fetch(stand: &mut ConsumerStand, partitions: Vec<FetchedPartition>) {
     let request = stand.next_request().expect("a Fetch in flight");
-    stand.answer(&request, Response::Fetch(FetchResponse { partitions }));
+    stand.answer(&request, Response::Fetch(FetchResponse::sessionless(partitions)));
 }
 
 fn answer_list_offsets(stand: &mut ConsumerStand, error: ErrorCode, offset: i64, epoch: i32) {

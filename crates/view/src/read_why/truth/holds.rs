@@ -104,7 +104,13 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
         }
         ToldWithDivergence { broker, partition, high_watermark, .. } => {
             let acts = look.leader(look.partition(partition)).unwrap();
-            let told = acts.known(*broker).and_then(|follower| follower.told);
+            let told = acts
+                .process
+                .fetch_sessions
+                .get(look.process(*broker)?.fetchers.get(&acts.broker)?.session.id()?)?
+                .partitions
+                .get(&acts.held.id)?
+                .told;
             told.is_some_and(|(told, _)| told.0 == *high_watermark) && acts.high_watermark() == *high_watermark
         }
         FollowerHasHighWatermark { broker, partition, high_watermark } => {
@@ -223,11 +229,12 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             let id = look.partition(partition);
             let at = |one: &FetchPartition| one.partition == id && one.fetch_offset.0 == *fetch_offset;
             let nothing = |one: &FetchPartition| look.end(*leader, one.partition) <= one.fetch_offset.0;
-            look.process(*leader)?.fetches.iter().any(|(_, parked)| {
+            let process = look.process(*leader)?;
+            process.fetches.iter().any(|(_, parked)| {
                 parked.requester.connection.from == NodeId::Broker(BrokerId(*broker))
                     && look.in_time(parked.until, *ends_in)
-                    && parked.request.partitions.iter().any(at)
-                    && parked.request.partitions.iter().all(nothing)
+                    && process.awaited_by(parked).iter().any(at)
+                    && process.awaited_by(parked).iter().all(nothing)
             })
         }
         FetchWaits { partition, fetch_offset, ends_in } => {
@@ -236,7 +243,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
             brokers.any(|(broker, slot)| {
                 let Some(process) = as_broker(slot) else { return false };
                 process.fetches.iter().any(|(_, parked)| {
-                    let mut asked = parked.request.partitions.iter();
+                    let mut asked = process.awaited_by(parked).into_iter();
                     look.in_time(parked.until, *ends_in)
                         && look.end(broker.0, id) <= *fetch_offset
                         && asked.any(|one| one.partition == id && one.fetch_offset == Offset(*fetch_offset))

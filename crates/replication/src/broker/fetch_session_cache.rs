@@ -1,0 +1,162 @@
+//! The fetch sessions that a broker keeps (KIP-227), and which of them gives way when there are too many.
+//!
+//! The cache has eight shards of equal size, which take new sessions in turn. Sessions live in memory: a restart forgets them all.
+//!
+//! Differs: Kafka draws session ids at random; here they count up, so among equal sessions the oldest is evicted.
+//!
+//! Source: FetchSession, FetchSessionCacheShard.
+
+use std::sync::Arc;
+
+use crate::base::id::{IncarnationId, TopicPartition};
+use crate::base::map::Map;
+use crate::base::offset::Offset;
+use crate::base::set::Set;
+use crate::base::time::{Millis, SimTime};
+use crate::message::fetch::{FetchPartition, FetchedPartition};
+use crate::message::fetch_session::SessionId;
+
+/// Source: KafkaBroker.NumFetchSessionCacheShards, MIN_INCREMENTAL_FETCH_SESSION_EVICTION_MS.
+const SHARDS: i32 = 8;
+const MIN_EVICTION_AGE: Millis = Millis(120_000);
+/// Each life of a broker has its own range of ids, so that an id from before a restart is not found.
+const IDS_PER_INCARNATION: i32 = 1_000_000;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct FetchSessionCache {
+    sessions: Map<SessionId, Arc<FetchSession>>,
+    /// Advances with every request for a session, granted or not. An id modulo `SHARDS` is its shard.
+    last_id: SessionId,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct FetchSession {
+    /// It belongs to a follower, and outranks the sessions of consumers.
+    privileged: bool,
+    created: SimTime,
+    /// When its last request arrived.
+    pub(super) last_used: SimTime,
+    /// The epoch that the next request must have.
+    pub(super) epoch: i32,
+    pub partitions: Map<TopicPartition, CachedPartition>,
+    /// The partitions that the next Fetch reads. The others are idle: see `idle_partitions.rs`.
+    pub(super) active: Set<TopicPartition>,
+    last_turn: u64,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct CachedPartition {
+    pub asked: FetchPartition,
+    /// High watermark and log start offset as last sent; `None` before that, and after an error.
+    pub told: Option<(Offset, Offset)>,
+    /// Partitions are read in ascending order of this.
+    pub(super) turn: u64,
+}
+
+impl FetchSession {
+    pub(super) fn new(privileged: bool, at: SimTime) -> Self {
+        FetchSession {
+            privileged,
+            created: at,
+            last_used: at,
+            epoch: 1,
+            partitions: Map::new(),
+            active: Set::new(),
+            last_turn: 0,
+        }
+    }
+
+    /// Source: FetchSession.update.
+    pub(super) fn update(&mut self, named: &[FetchPartition], forgotten: &[TopicPartition]) {
+        for &asked in named {
+            self.last_turn += 1;
+            let added = CachedPartition { asked, told: None, turn: self.last_turn };
+            self.partitions.entry(asked.partition).or_insert_with(|| added).asked = asked;
+            self.active.insert(asked.partition);
+        }
+        for id in forgotten {
+            self.partitions.remove(id);
+            self.active.remove(id);
+        }
+    }
+
+    /// What the session asks of these partitions, in the order in which they are read.
+    pub(super) fn in_turn<'a>(&self, ids: impl Iterator<Item = &'a TopicPartition>) -> Vec<FetchPartition> {
+        let by_turn: Map<_, _> = ids.map(|id| &self.partitions[id]).map(|cached| (cached.turn, cached.asked)).collect();
+        by_turn.into_values().collect()
+    }
+
+    /// Remembers what an answer says of a partition, and returns whether that is news. A high watermark counts as told even
+    /// when it came with a divergence, from which the follower does not take it.
+    /// Source: CachedPartition.maybeUpdateResponseData.
+    pub(super) fn tell(&mut self, fetched: &FetchedPartition) -> bool {
+        let Some(cached) = self.partitions.get_mut(&fetched.partition) else { return false };
+        let told = (!fetched.error.is_error()).then_some((fetched.high_watermark, fetched.log_start_offset));
+        std::mem::replace(&mut cached.told, told) != told
+            || told.is_none()
+            || !fetched.records.is_empty()
+            || fetched.diverging_epoch.is_some()
+            || fetched.preferred_read_replica.is_some()
+    }
+
+    /// A partition that returned records is read last next time, so that it cannot starve the others.
+    pub(super) fn move_to_end(&mut self, id: TopicPartition) {
+        if let Some(cached) = self.partitions.get_mut(&id) {
+            self.last_turn += 1;
+            cached.turn = self.last_turn;
+        }
+    }
+
+    fn rank(&self) -> (bool, usize) {
+        (self.privileged, self.partitions.len())
+    }
+}
+
+/// A place for a new session.
+pub(super) struct Vacancy {
+    pub id: SessionId,
+    pub evict: Option<SessionId>,
+}
+
+impl FetchSessionCache {
+    pub(super) fn new(incarnation: IncarnationId) -> Self {
+        let range = incarnation.0 as i32 % (i32::MAX / IDS_PER_INCARNATION);
+        FetchSessionCache { sessions: Map::new(), last_id: SessionId(range * IDS_PER_INCARNATION) }
+    }
+
+    pub fn get(&self, id: SessionId) -> Option<&FetchSession> {
+        self.sessions.get(&id).map(Arc::as_ref)
+    }
+
+    pub(super) fn get_mut(&mut self, id: SessionId) -> Option<&mut FetchSession> {
+        self.sessions.get_mut(&id).map(Arc::make_mut)
+    }
+
+    pub(super) fn insert(&mut self, id: SessionId, session: FetchSession) {
+        self.sessions.insert(id, Arc::new(session));
+    }
+
+    pub(super) fn remove(&mut self, id: SessionId) {
+        self.sessions.remove(&id);
+    }
+
+    /// Finds room in the next shard. A full shard gives up a session unused for two minutes, or else its lowest-ranked one if
+    /// the newcomer outranks it. A young session is safe, except a consumer's from a follower.
+    /// Source: FetchSessionCacheShard.maybeCreateSession, tryEvict, touch.
+    pub(super) fn find_vacancy(&mut self, new: &FetchSession, slots: i32) -> Option<Vacancy> {
+        self.last_id.0 += 1;
+        let id = self.last_id;
+        let shard = self.sessions.iter().filter(|(other, _)| other.0 % SHARDS == id.0 % SHARDS);
+        if (shard.clone().count() as i32) < slots / SHARDS {
+            return Some(Vacancy { id, evict: None });
+        }
+        let is_long = |from: SimTime, to: SimTime| to.since(from) > MIN_EVICTION_AGE.micros();
+        let stale =
+            shard.clone().min_by_key(|(_, old)| old.last_used).filter(|(_, old)| is_long(old.last_used, new.created));
+        let outranked = shard
+            .filter(|(_, old)| is_long(old.created, old.last_used) || (new.privileged && !old.privileged))
+            .min_by_key(|(_, old)| old.rank())
+            .filter(|(_, old)| old.rank() < new.rank());
+        stale.or(outranked).map(|(evicted, _)| Vacancy { id, evict: Some(*evicted) })
+    }
+}

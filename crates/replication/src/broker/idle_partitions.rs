@@ -1,0 +1,134 @@
+//! Skips the partitions of a follower's fetch session in which nothing happens.
+//!
+//! Kafka reads every partition of a session on every Fetch. If the follower is in sync, has everything and has been told
+//! everything, the only effect is that two timestamps advance. Such a partition is marked idle and not visited. Before anything
+//! changes it, it is woken: it takes its timestamps from the session's last request and joins that request if it is still parked.
+//! The result is the same as in Kafka, and a Fetch costs what has changed.
+
+use std::sync::Arc;
+
+use super::{Broker, Context};
+use crate::base::id::{BrokerId, TopicPartition};
+use crate::base::rule::Rules;
+use crate::input::Input;
+use crate::message::fetch::{FetchPartition, FetchRequest, Reader};
+use crate::message::fetch_session::SessionId;
+use crate::message::{Body, Envelope, Request, Response};
+use crate::partition::replica::Replica;
+
+impl Broker {
+    /// What this broker, as leader, knows of a follower, with timestamps that are current even if the partition is idle.
+    pub fn remote_replica(&self, id: TopicPartition, follower: BrokerId) -> Option<Replica> {
+        let mut replica = self.partitions.get(&id)?.as_leader()?.replica(follower)?.clone();
+        if let Some(session) = replica.idle_in.and_then(|session| self.fetch_sessions.get(session)) {
+            replica.wake(session.last_used);
+        }
+        Some(replica)
+    }
+
+    pub(super) fn has_idle_partitions(&self, session: SessionId) -> bool {
+        self.fetch_sessions.get(session).is_some_and(|session| session.active.len() < session.partitions.len())
+    }
+
+    /// Called when an incremental request has been answered.
+    pub(super) fn mark_idle_partitions(&mut self, context: &Context<'_>, request: &FetchRequest) {
+        let Reader::Replica { broker: follower, .. } = request.reader else { return };
+        for asked in &request.partitions {
+            if self.is_idle(context, request.session.id, follower, asked) == Some(true)
+                && let Some(session) = self.fetch_sessions.get_mut(request.session.id)
+                && let Some(partition) = self.partitions.get_mut(&asked.partition)
+                && let Some(replica) =
+                    Arc::make_mut(partition).remote_replicas_mut().find(|replica| replica.broker == follower)
+            {
+                session.active.remove(&asked.partition);
+                replica.idle_in = Some(request.session.id);
+            }
+        }
+    }
+
+    /// Whether repeating this fetch would do nothing but advance the follower's timestamps, whichever rules are switched on.
+    fn is_idle(
+        &self,
+        context: &Context<'_>,
+        session: SessionId,
+        follower: BrokerId,
+        asked: &FetchPartition,
+    ) -> Option<bool> {
+        let log = context.disk.log(asked.partition).filter(|log| log.log_end_offset() == asked.fetch_offset)?;
+        let partition = self.partitions.get(&asked.partition)?;
+        let leader = partition.as_leader()?;
+        let replica = leader.replica(follower)?;
+        let session = self.fetch_sessions.get(session)?;
+        let last_fetch_counted = replica.log_end_offset == asked.fetch_offset
+            && replica.last_fetch_time == Some(session.last_used)
+            && replica.idle_in.is_none();
+        let next_fetch_counts = asked.current_leader_epoch == Some(partition.leader_epoch)
+            && replica.broker_epoch == Some(self.metadata.image.brokers.get(&follower)?.broker_epoch)
+            && !partition.has_diverged(log, asked, &Rules::default());
+        let is_in_sync = leader.isr_state.isr().contains(&follower) && leader.isr_state.sent().is_none();
+        // An immediate answer has the high watermark from before the fetch moved it.
+        let is_told =
+            session.partitions.get(&asked.partition)?.told == Some((partition.high_watermark, log.log_start_offset()));
+        Some(last_fetch_counted && next_fetch_counts && is_in_sync && is_told)
+    }
+
+    /// Wakes the partitions that an input may change.
+    pub(super) fn wake_before(&mut self, context: &Context<'_>, input: &Input<'_>) {
+        match input {
+            // A Fetch wakes a partition for other followers only if it moves the high watermark, or two followers would keep
+            // each other busy for ever. Answers concern partitions followed here, and no timer affects a follower that has everything.
+            Input::Message(Envelope {
+                body: Body::Request(Request::Fetch(_)) | Body::Response(Response::Fetch(_)),
+                ..
+            })
+            | Input::Timer(_) => {}
+            _ => {
+                let mut reached = Vec::new();
+                self.reach(context.disk, input, &mut reached);
+                reached.into_iter().for_each(|id| self.wake(id));
+            }
+        }
+    }
+
+    /// The replica selector compares the followers' timestamps, so they must be current before a read with a rack.
+    pub(super) fn wake_for_replica_selector(&mut self, request: &FetchRequest) {
+        if matches!(request.reader, Reader::Consumer { rack: Some(_), .. }) {
+            request.partitions.iter().for_each(|asked| self.wake(asked.partition));
+        }
+    }
+
+    pub(super) fn wake_session(&mut self, id: SessionId) {
+        let partitions = self.fetch_sessions.get(id).into_iter().flat_map(|session| session.partitions.keys());
+        for partition in Vec::from_iter(partitions.copied()) {
+            self.wake_for(partition, |replica| replica.idle_in == Some(id));
+        }
+    }
+
+    pub(super) fn wake(&mut self, id: TopicPartition) {
+        self.wake_for(id, |_| true);
+    }
+
+    /// Wakes a partition in the sessions of some of its followers.
+    pub(super) fn wake_for(&mut self, id: TopicPartition, is_meant: impl Fn(&Replica) -> bool) {
+        let is_due = |replica: &Replica| replica.idle_in.is_some() && is_meant(replica);
+        let Some(partition) = self.partitions.get_mut(&id) else { return };
+        if !partition.as_leader().is_some_and(|leader| leader.remote_replicas.iter().any(is_due)) {
+            return;
+        }
+        for replica in Arc::make_mut(partition).remote_replicas_mut().filter(|replica| is_due(replica)) {
+            let Some(session_id) = replica.idle_in else { continue };
+            let Some(session) = self.fetch_sessions.get_mut(session_id) else { continue };
+            replica.wake(session.last_used);
+            session.active.insert(id);
+            let parked =
+                self.fetches.iter().find(|(_, parked)| parked.request.session.id == session_id).map(|(key, _)| key);
+            if let Some(parked) = parked.and_then(|key| self.fetches.also_watch(key, id)) {
+                let (asked, cached) = (&mut parked.request.partitions, session.partitions[&id]);
+                let is_earlier = |other: &FetchPartition| {
+                    session.partitions.get(&other.partition).is_none_or(|other| other.turn < cached.turn)
+                };
+                asked.insert(asked.partition_point(is_earlier), cached.asked);
+            }
+        }
+    }
+}
