@@ -56,7 +56,7 @@ const allowed = {
     ['inSight(lastStableOffset) === flag', 'two signs in one place have one label'],
     ['leaderKnows === logEndOffset', 'two numbers that are the same are said once'],
   ],
-  'web/src/scene/stage/traffic.ts': [['offset === base', found]],
+  'web/src/scene/stage/movers.ts': [['offset === base', found]],
   'web/src/scene/replica.ts': [['readsFrom === broker', found]],
   'web/src/scene/window.ts': [
     ['const longest = Math.max(', drawn],

@@ -76,3 +76,11 @@ function bend(a: Point, corner: Point, b: Point, t: number): Point {
     y: u * u * a.y + 2 * u * t * corner.y + t * t * b.y,
   };
 }
+
+/** The same way without its first and last so many px, or as much of that as leaves its middle. */
+export function trimmed(way: Route, start: number, end: number): Route {
+  const total = way.lengths.at(-1) || 1;
+  const [from, to] = [Math.min(start, total * 0.45), Math.max(total - end, total * 0.55)];
+  const between = way.points.filter((_, index) => (way.lengths[index] ?? 0) > from && (way.lengths[index] ?? 0) < to);
+  return route([along(way, from / total), ...between, along(way, to / total)], 0);
+}

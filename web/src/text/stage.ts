@@ -21,9 +21,9 @@ export const stageText = {
   eligible: 'may lead (ELR)',
 
   /** From the longest to the shortest; the first that fits is shown. */
-  flag: ['safe up to here: high watermark', 'high watermark'],
+  flag: ['safe up to here: high watermark', 'safe: high watermark', 'high watermark'],
   flagAt: (offset: number) => `high watermark ${offset}`,
-  flagOutOfSight: (offset: number) => `← high watermark ${offset}`,
+
   endsOutOfSight: (offset: number) => `← its log ends at ${offset}`,
   leaderKnows: (offset: number) => `leader knows ${offset}`,
   lastStable: 'last stable offset',

@@ -249,7 +249,7 @@ describe('playing', () => {
     pass(() => at(store) === 6);
     // Half a millisecond before an arrival its message is seen on the way.
     const times = new Set(states.flatMap(({ shown }) => (shown === null ? [] : [shown.time])));
-    expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 3_500, 4_000, 5_000, 5_500, 6_000]);
+    expect([...times].filter((time) => time < 7_000)).toEqual([0, 3_000, 3_500, 4_000, 5_000, 6_000, 6_500]);
   });
 });
 

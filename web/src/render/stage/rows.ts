@@ -71,7 +71,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   const of = { partition: partition.name, broker: replica.broker };
   const thing: Thing = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
-  const sizes = `--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
+  const sizes = `--indent:${scene.indent}px;--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = ({ offset, tone, state, doomed, said }: PanelScene['records'][number]) => {
     const thing: Thing = { kind: 'record', ...of, offset };
     return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${at(grid.x(offset))} ${means({ thing })}>${offset}</span>`;

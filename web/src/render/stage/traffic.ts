@@ -6,8 +6,10 @@ import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
 import { spot } from '../../scene/message';
 import { along, path, round } from '../../scene/route';
 import { glyphShapes, linkSigns } from '../../scene/sign';
+import type { ArrowScene } from '../../scene/stage/arrows';
+import type { MoverScene } from '../../scene/stage/movers';
 import type { StageScene } from '../../scene/stage/scene';
-import type { ArrowScene, MoverScene, WaitScene } from '../../scene/stage/traffic';
+import type { WaitScene } from '../../scene/stage/waits';
 import { remaining } from '../../scene/timer';
 import { stageText as text } from '../../text/stage';
 import { shapeNode } from '../nodes';
@@ -41,7 +43,7 @@ export function motion({ movers, waits, layout }: StageScene, drawing: Drawing):
 function mover(scene: MoverScene, stageWidth: number, { frame, stops }: Drawing): TemplateResult {
   const { key, glyph, cargo, cell, label } = scene;
   const { x, y, turn } = spot(scene, frame.time, frame.reducedMotion);
-  const left = Math.min(x, stageWidth - Math.max(0, cargo.length - 0.5) * cell.width);
+  const left = Math.min(x, scene.edge - Math.max(0, cargo.length - 0.5) * cell.width);
   const thing = { kind: 'message', key: scene.message } as const;
   const records = () =>
     html`<span class="st-cargo" .style=${`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`}>${cargo.map((words) => html`<span class="st-record" data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;

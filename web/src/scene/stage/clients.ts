@@ -6,7 +6,7 @@ import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
-import { CLIENTS_HEIGHT, PRODUCERS_WIDTH, type StageLayout } from './layout';
+import { CLIENTS_HEIGHT, type StageLayout } from './layout';
 import type { Subjects } from './subjects';
 
 interface Client {
@@ -102,7 +102,7 @@ function beside(
   consumers: Client[],
   leaderRow: number,
 ): Arranged {
-  const column = (y: number, height: number) => ({ x: 0, y, width: (PRODUCERS_WIDTH - 1.1) * em, height });
+  const column = (y: number, height: number) => ({ x: 0, y, width: body.x - 1.1 * em, height });
   const stack = (clients: Client[], within: Rect) => {
     const each = Math.max(2 * em, Math.min(CLIENT * em, within.height / clients.length));
     return clients.slice(0, Math.max(0, Math.floor(within.height / each + 0.01))).map((client, index) => ({
@@ -135,7 +135,7 @@ function beside(
 function below(hasButton: boolean, { body, em, width, height }: StageLayout, clients: Client[]): Arranged {
   const y = bottom(body) + 0.2 * em;
   const line = hasButton ? (CLIENTS_HEIGHT - 0.3) * em : height - y;
-  const room = hasButton ? 7.4 * em : width;
+  const room = hasButton ? 8.2 * em : width;
   const shown = clients.slice(-Math.max(1, Math.floor(room / (5 * em))));
   const each = room / shown.length;
   const buttons = bottom(body) + CLIENTS_HEIGHT * em;

@@ -5,7 +5,7 @@ import { stageText } from '../../text/stage';
 import { type Rect, right } from '../geometry';
 import { lengthOf } from '../length';
 import { extentOf } from '../window';
-import { smallText } from './layout';
+import { type StageLayout, smallText } from './layout';
 
 /** px. */
 export interface Grid {
@@ -27,12 +27,17 @@ export interface Grid {
   x(offset: number): number;
 }
 
-export function gridOf(partition: PartitionView, panel: Rect, em: number): Grid {
+export function gridOf(partition: PartitionView, panel: Rect, { em, shape }: StageLayout): Grid {
   const { start, end } = extentOf(partition);
-  const hasNotes = panel.height >= 5.6 * em;
-  const [above, below] = hasNotes ? [2.05 * em, 1.45 * em] : [1.65 * em, 0.3 * em];
+  const hasNotes = panel.height >= 5.7 * em;
+  const [above, below] = hasNotes ? [2.05 * em, 1.55 * em] : [1.65 * em, 0.3 * em];
   const free = panel.height - above - below;
-  const cellHeight = Math.round(Math.min(free, 4.2 * em, Math.max(3.25 * em, panel.width / 10)));
+  // A narrow stage shrinks its cells until four of them fit.
+  const widest =
+    shape === 'narrow'
+      ? Math.max(2 * em, Math.min(3.6 * em, (panel.width - 8.2 * em) / 4))
+      : Math.max(3.25 * em, panel.width / 10);
+  const cellHeight = Math.floor(Math.min(free, 4.4 * em, widest));
   const text = Math.max(smallText(em), cellHeight * 0.34);
   const cellWidth = Math.round(Math.max(cellHeight, lengthOf(String(end), text, { mono: true }) + em));
   const labelWidth = lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + 1.2 * em;

@@ -23,7 +23,7 @@ export interface Cast {
   live: boolean;
 }
 
-/** Wide: clients stand beside the brokers. Medium: below them. Narrow: a broker's name stands above its log, too. */
+/** Wide: clients stand beside the brokers. Medium: below them. Narrow: a broker's name and button get little room, too. */
 export type Shape = 'wide' | 'medium' | 'narrow';
 
 export interface RowPlace {
@@ -55,11 +55,9 @@ const USUAL_WIDTH = 76;
 const LEAST_WIDTH = 21;
 const LEAST_PANEL = 17.5;
 const HEADING = 2.1;
-const NAME_LINE = 3.3;
-export const PRODUCERS_WIDTH = 12.4;
 export const CLIENTS_HEIGHT = 3.2;
 
-const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
+const shapeOf = (ems: number): Shape => (ems >= 59 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
 
 function footOf(shape: Shape, { live, canAct }: Cast): number {
   if (shape === 'wide') return 0;
@@ -67,12 +65,21 @@ function footOf(shape: Shape, { live, canAct }: Cast): number {
   return CLIENTS_HEIGHT + (shape === 'narrow' ? 6.9 : 3.4);
 }
 
-const nameLineOf = (shape: Shape, { canAct }: Cast): number => (shape !== 'narrow' ? 0 : canAct ? NAME_LINE : 1.8);
+/** A name without a button takes less room above a narrow log than beside it. */
+const nameLineOf = (shape: Shape, { canAct }: Cast): number => (shape === 'narrow' && !canAct ? 1.8 : 0);
+
+function nameWidthOf(shape: Shape, { canAct }: Cast, flat: boolean): number {
+  if (shape === 'narrow') return canAct ? 6.5 : 0;
+  if (!canAct) return 9;
+  return flat ? 15.5 : 10.2;
+}
 
 /** px, with `row` em for the log of each broker. */
 function heightFor(width: number, em: number, cast: Cast, row: number): number {
   const shape = shapeOf(width / em);
-  return (HEADING + cast.brokers * (row + nameLineOf(shape, cast)) + footOf(shape, cast)) * em;
+  // On a narrow stage a button stands below the broker's name.
+  const each = Math.max(row + nameLineOf(shape, cast), shape === 'narrow' ? 5.6 : 0);
+  return (HEADING + cast.brokers * each + footOf(shape, cast)) * em;
 }
 
 const LEAST_ROW = 4.5;
@@ -98,8 +105,8 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const height = Math.max(room.height, heightsFor(room, cast).least);
   const em = emFor(room, cast);
   const shape = shapeOf(width / em);
-  const left = shape === 'wide' ? PRODUCERS_WIDTH * em : 0;
-  const right = shape === 'wide' && cast.hasConsumers ? 7.6 * em : 0;
+  const left = shape === 'wide' ? 14 * smallText(em) : 0;
+  const right = shape === 'wide' && cast.hasConsumers ? 8.7 * smallText(em) : 0;
   const body = {
     x: left,
     y: HEADING * em,
@@ -113,7 +120,7 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const gap = (isTight ? 0.4 : 0.8) * em;
   const inset = (isTight ? 0.2 : 0.4) * em;
   const rowHeight = Math.min(share - gap + gap / Math.max(1, cast.brokers), 17 * em);
-  const nameWidth = shape === 'narrow' ? inset : (cast.canAct ? (flat ? 15.5 : 10.2) : 9) * em;
+  const nameWidth = Math.max(inset, nameWidthOf(shape, cast, flat) * em);
   const nameHeight = Math.max(inset, nameLineOf(shape, cast) * em);
 
   const logs = body.width - nameWidth;
@@ -128,7 +135,7 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
     const card = { ...body, y: body.y + index * (rowHeight + gap), height: rowHeight };
     return {
       card,
-      name: shape === 'narrow' ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
+      name: nameWidth === inset ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
       panels: headings.map((heading) => ({
         ...heading,
         y: card.y + nameHeight,

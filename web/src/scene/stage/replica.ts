@@ -42,6 +42,8 @@ export interface PanelScene extends Placed {
   tone: number;
   role: string;
   marks: string;
+  /** px by which the role gives way to an arrow in the first column. */
+  indent: number;
   warns: boolean;
   lit: boolean;
   records: RecordScene[];
@@ -69,11 +71,21 @@ export function panelScene(frame: Frame, placed: Placed, subjects: Subjects, em:
   const note = stable === null ? logNote(frame, placed, flag, em) : noteAt(placed, [text.lastStable], stable, em);
   // Two notes share the line only where the first ends before the second begins.
   const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
-  const marks = [...marksOf(frame, replica, subjects), ...(window.hasNotes ? [] : notes.map(({ words }) => words))];
+  const role = roleWords(replica, broker);
+  // Arrows run up and down right after the end of the log.
+  const free = window.x(replica.logEndOffset) - window.x(window.first);
+  const isCrossed = free < lengthOf(`${role} · ${text.membership.in}`, smallText(em));
+  const isUnlabelled = replica.role === 'leader' && highWatermark !== null && note === null;
+  const marks = [
+    ...marksOf(frame, replica, subjects).filter((mark) => !isCrossed || mark !== text.membership.in),
+    ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
+    ...(window.hasNotes ? [] : notes.map(({ words }) => words)),
+  ];
   return {
     ...placed,
     tone: Math.max(0, replica.leaderEpoch) % epochTones,
-    role: roleWords(replica, broker),
+    role,
+    indent: free === 0 && replica.role !== 'offline' ? window.cellWidth : 0,
     marks: marks.map((mark) => ` · ${mark}`).join(''),
     warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
     lit: replica.role === 'follower' && subjects.lights('followers'),
@@ -121,8 +133,9 @@ function logNote({ live }: Frame, placed: Placed, flag: number | null, em: numbe
   const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
   if (logEndOffset < window.first) return atLeft(text.endsOutOfSight(logEndOffset));
   if (replica.role === 'leader' && highWatermark !== null) {
-    if (flag === null) return atLeft(text.flagOutOfSight(highWatermark));
-    return noteAt(placed, window.hasNotes ? text.flag : [text.flagAt(highWatermark)], flag, em);
+    // Right of the flag the words would hide the heads of the arrows; then they join the role instead.
+    const note = flag === null || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);
+    return note?.ends ? note : null;
   }
   if (live || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
   return noteAt(placed, [text.leaderKnows(leaderKnows)], window.x(leaderKnows), em);

@@ -10,12 +10,14 @@ import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import { lengthOf } from '../length';
 import { brokerState } from '../replica';
+import { type ArrowScene, arrowsOf } from './arrows';
 import { type ClientsScene, clientsScene } from './clients';
 import { gridOf } from './grid';
 import { type Cast, type Room, type RowPlace, type StageLayout, smallText, stageLayout } from './layout';
+import { type MoverScene, moversOf } from './movers';
 import { type PanelScene, panelScene } from './replica';
 import { type Subjects, subjectsOf } from './subjects';
-import { type ArrowScene, arrowsOf, type MoverScene, moversOf, type WaitScene, waitsOf } from './traffic';
+import { type WaitScene, waitsOf } from './waits';
 
 export interface HeadingScene {
   partition: PartitionView;
@@ -99,7 +101,7 @@ export function stageScene(frame: Frame, room: Room): StageScene {
       if (replica === undefined) return null;
       return panelScene(
         frame,
-        { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout.em) },
+        { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout) },
         subjects,
         layout.em,
       );

@@ -1,0 +1,126 @@
+// Each follower's fetch arrow. It stays while the fetch travels, waits and is answered, so a still picture shows who asks whom.
+
+import type { Board, LinkState } from '../../engine/view';
+import type { Thing } from '../../model/thing';
+import { boardText } from '../../text/board';
+import { stageText as text } from '../../text/stage';
+import { bottom, middle, type Rect, right } from '../geometry';
+import { linkState } from '../message';
+import { type Route, route } from '../route';
+import type { PanelScene } from './replica';
+import { cellOf, panelOf, type Setting } from './setting';
+
+/** From a follower's label to the column of the leader's log that it asks for. */
+export interface ArrowScene {
+  key: string;
+  from: PanelScene;
+  to: PanelScene;
+  way: Route;
+  /** The same way between the middles of the two cells, for the records that come back. */
+  cargoWay: Route;
+  label: string;
+  labelRect: Rect;
+  phase: 'asking' | 'waiting' | 'answered' | 'resting';
+  link: LinkState | null;
+  thing: Thing;
+  said: string;
+}
+
+export function arrowsOf({ frame, layout, panels }: Setting): ArrowScene[] {
+  const { board } = frame;
+  return panels.flatMap((from) => {
+    const fetch = fetchOf(board, from, panels);
+    const to = panelOf(panels, fetch?.node, from.partition.name);
+    if (fetch === null || to === undefined || to === from || to.replica.role === 'offline') return [];
+    const link = linkState(board, { hub: to.broker.node, asker: from.broker.node, partition: from.partition.name });
+    const label = text.fetch(fetch.offset);
+    return {
+      key: `${from.partition.name}|${from.broker.node}`,
+      from,
+      to,
+      ...arrowWay(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em),
+      label,
+      phase: fetch.phase,
+      // Every connection of free play is slow.
+      link: frame.live && link === 'slow' ? null : link,
+      thing: { kind: 'connection', from: from.broker.node, to: to.broker.node },
+      said: `${label}: ${boardText.between(boardText.broker(from.broker.id), boardText.broker(to.broker.id))}`,
+    };
+  });
+}
+
+/** Whom a follower fetches from, at which offset, and how far that fetch has come. */
+function fetchOf(
+  board: Board,
+  { broker, partition, replica }: PanelScene,
+  panels: readonly PanelScene[],
+): { node: string; offset: number; phase: ArrowScene['phase'] } | null {
+  const isOurs = (part: { partition: string }) => part.partition === partition.name;
+  const offset = replica.logEndOffset;
+  if (replica.role !== 'follower') return null;
+  for (const { kind, from, to, parts } of board.messages) {
+    const part = parts.find(isOurs);
+    if (part === undefined) continue;
+    if (kind === 'fetch' && from === broker.node)
+      return { node: to, offset: part.fetchOffset ?? offset, phase: 'asking' };
+    if (kind === 'fetch-answer' && to === broker.node) return { node: from, offset, phase: 'answered' };
+  }
+  const parked = board.parked.find(
+    ({ kind, from, parts }) => kind === 'fetch' && from === broker.node && parts.some(isOurs),
+  );
+  const leader = panels.find(
+    (panel) =>
+      panel.partition === partition && (parked === undefined ? panel.replica.named : panel.broker.id === parked.broker),
+  );
+  if (leader === undefined) return null;
+  const { node } = leader.broker;
+  if (parked !== undefined) return { node, offset: parked.parts.find(isOurs)?.offset ?? offset, phase: 'waiting' };
+  // An answer without news leaves the partition out (KIP-227).
+  const isAnswered = board.messages.some(
+    ({ kind, from, to }) => kind === 'fetch-answer' && from === node && to === broker.node,
+  );
+  return replica.standing === 'follows' ? { node, offset, phase: isAnswered ? 'answered' : 'resting' } : null;
+}
+
+/** Straight between neighbouring rows; otherwise round the rows between, because no follower passes records on. */
+function arrowWay(
+  from: PanelScene,
+  to: PanelScene,
+  offset: number,
+  cut: number,
+  em: number,
+): Pick<ArrowScene, 'way' | 'cargoWay' | 'labelRect'> {
+  const { grid } = from;
+  const [own, asked] = [cellOf(from, offset), cellOf(to, offset)];
+  const height = Math.max(24, Math.min(own.height, 1.9 * em));
+  const afterLog = grid.x(from.replica.logEndOffset) + from.cut.length * own.width + 0.35 * em;
+  const labelRect = {
+    x: Math.min(afterLog, right(from.panel) - grid.labelWidth),
+    y: middle(own).y - height / 2,
+    width: grid.labelWidth,
+    height,
+  };
+  const goesUp = to.row < from.row;
+  const tip = goesUp ? bottom(asked) + 1 : asked.y - 1;
+  const between = goesUp
+    ? Math.max(bottom(to.panel) + 0.7 * em, tip + 1.4 * em)
+    : Math.min(to.panel.y + 0.3 * em, tip - 1.4 * em);
+  if (Math.abs(to.row - from.row) === 1) {
+    const x = asked.x + Math.max(asked.width * 0.45, 1.1 * em);
+    const start = { x: Math.max(x, labelRect.x + 0.7 * em), y: goesUp ? labelRect.y : bottom(labelRect) };
+    const way = route([start, { x: start.x, y: between }, { x, y: between }, { x, y: tip }], em);
+    return { labelRect, way, cargoWay: route([middle(own), middle(asked)], 0) };
+  }
+  const x = asked.x + Math.max(asked.width * 0.8, 2 * em);
+  const lane = Math.max(Math.min(grid.lane + cut * own.width, right(from.panel)), right(labelRect) + 0.4 * em);
+  const round = [
+    { x: lane, y: middle(own).y },
+    { x: lane, y: between },
+    { x, y: between },
+  ];
+  return {
+    labelRect,
+    way: route([{ x: right(labelRect), y: middle(own).y }, ...round, { x, y: tip }], 1.4 * em),
+    cargoWay: route([middle(own), ...round, middle(asked)], 2 * em),
+  };
+}

@@ -1,0 +1,96 @@
+// What waits on the stage: parked requests, and the time that a silent or late broker has left.
+
+import type { Thing } from '../../model/thing';
+import { boardText } from '../../text/board';
+import { stageText as text } from '../../text/stage';
+import { middle, type Point, right } from '../geometry';
+import { lengthOf } from '../length';
+import { nameOf } from '../name';
+import { lagRuns, sessionRuns } from '../timer';
+import { smallText } from './layout';
+import type { PanelScene } from './replica';
+import { cellOf, type Setting } from './setting';
+
+/** A ring that runs out. */
+export interface WaitScene extends Point {
+  key: string;
+  kind: 'fetch' | 'produce' | 'timer';
+  thing: Thing;
+  radius: number;
+  since: number;
+  until: number;
+  /** A timer's seconds follow it. */
+  label: string;
+  said: string;
+}
+
+export function waitsOf(setting: Setting): WaitScene[] {
+  return setting.panels.flatMap((panel) => [...parkedAt(setting, panel), ...timerAt(setting, panel)]);
+}
+
+function fitting(words: string, x: number, { panel }: PanelScene, em: number): boolean {
+  return x + lengthOf(words, smallText(em)) + em < right(panel);
+}
+
+/** Fetches wait as rings where the next record will be; a produce request waits at the corner of its last record. */
+function parkedAt({ frame: { board }, layout: { em } }: Setting, at: PanelScene): WaitScene[] {
+  const here = board.parked.flatMap((parked) => {
+    const part = parked.parts.find(({ partition }) => partition === at.partition.name);
+    return part !== undefined && parked.broker === at.broker.id && parked.kind !== 'consumer-fetch'
+      ? { parked, part }
+      : [];
+  });
+  const fetches = here.filter(({ parked }) => parked.kind === 'fetch');
+  return here.map((one): WaitScene => {
+    const { key, since, until, from, kind } = one.parked;
+    const { offset } = one.part;
+    const cell = cellOf(at, offset);
+    const what = kind === 'fetch' ? boardText.waitsForRecord(offset) : boardText.waitsForHighWatermark(offset);
+    const wait = {
+      key: `${key}|${at.partition.name}`,
+      thing: { kind: 'parked', key } as const,
+      since,
+      until,
+      said: boardText.parkedSaid(nameOf(board, from), at.broker.id, what),
+    };
+    if (kind === 'produce')
+      return { ...wait, kind, x: cell.x - 0.3 * em, y: cell.y + 0.2 * em, radius: 0.4 * em, label: '' };
+    const index = fetches.indexOf(one);
+    const words = text.fetchesWait(fetches.length);
+    const radius = cell.height * (0.34 - (0.26 * index) / Math.max(2, fetches.length));
+    return {
+      ...wait,
+      kind: 'fetch',
+      ...middle(cell),
+      radius,
+      label: index === 0 && fitting(words, right(cell), at, em) ? words : '',
+    };
+  });
+}
+
+/** The session of a silent broker, or else the time that a late follower has left in the ISR. */
+function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: PanelScene): WaitScene[] {
+  const { broker, replica, grid, partition } = at;
+  const isSession = sessionRuns(board, broker);
+  const [since, until] = isSession ? [broker.lastHeartbeat, broker.sessionEnds] : [replica.caughtUpAt, replica.lagEnds];
+  const isShown = isSession ? panels.find((panel) => panel.broker === broker) === at : lagRuns(board, replica);
+  if (!isShown || since === null || until === null) return [];
+  const words = isSession ? text.session : text.lagTime;
+  const cell = cellOf(at, replica.logEndOffset);
+  const x = (replica.named && replica.role === 'offline' ? cell.x : grid.lane) + 1.7 * em;
+  const hasRoom = fitting('00 s', x + em, at, em);
+  return [
+    {
+      key: `timer|${broker.node}|${partition.name}`,
+      kind: 'timer',
+      thing: { kind: 'replica', partition: partition.name, broker: broker.id },
+      ...(hasRoom
+        ? { x, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) }
+        : { x: right(at.panel) - 3.8 * em, y: at.panel.y + em, radius: 0.5 * em }),
+      since,
+      until,
+      label: fitting(`${words} 00 s`, x + em, at, em) ? words : '',
+      said: `${boardText.broker(broker.id)}: ${words} ${text.seconds(until - board.time)}`,
+    },
+  ];
+}
