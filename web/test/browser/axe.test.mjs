@@ -27,10 +27,10 @@ async function faults(page, place) {
   }, node);
 }
 
-/** A button of the header; where that has no room, behind "More". */
+/** A button of the header, or of its Tools menu. */
 async function inHeader(page, name) {
-  const more = page.getByRole('button', { name: 'More' });
-  if (await more.isVisible()) await more.click();
+  if (!(await page.getByRole('button', { name, exact: true }).isVisible()))
+    await page.getByRole('button', { name: 'Tools' }).click();
   await page.getByRole('button', { name, exact: true }).click();
 }
 
@@ -68,7 +68,7 @@ const openings = [
   {
     name: 'inspector of a broker with its metrics',
     open: async (page) => {
-      await page.getByRole('columnheader', { name: 'broker 1' }).press('Enter');
+      await page.getByRole('button', { name: 'broker 1', exact: true }).press('Enter');
       await page.getByRole('dialog').waitFor();
       await page.keyboard.press('Escape');
       const tab = page.getByRole('tab', { name: 'Inspector' });
@@ -103,7 +103,7 @@ const openings = [
   },
   {
     name: 'ledger',
-    open: (page) => page.getByRole('button', { name: 'Ledger' }).click(),
+    open: (page) => inHeader(page, 'Ledger'),
     place: (page) => page.getByRole('region', { name: 'Durability ledger' }),
     close: (page) => page.keyboard.press('Escape'),
   },
@@ -112,21 +112,29 @@ const openings = [
 for (const colorScheme of ['light', 'dark']) {
   for (const [name, [width, height]] of Object.entries(sizes)) {
     test(`axe finds nothing, whatever is open, ${colorScheme}, ${name}`, async () => {
-      await withPage(site, { viewport: { width, height }, colorScheme, reducedMotion: 'reduce' }, async (page) => {
-        page.setDefaultTimeout(10_000);
-        await engineThere(page);
-        await page.getByLabel('Place in the run').press('Shift+ArrowRight');
-        await page.addScriptTag({ path: axe });
-        assert.deepEqual(await faults(page), []);
-        for (const { name, open, place, close } of openings) {
-          await open(page);
-          await place(page).waitFor();
-          assert.deepEqual(await faults(page, place(page)), [], name);
-          if (close === undefined) continue;
-          await close(page);
-          await place(page).waitFor({ state: 'hidden' });
-        }
-      });
+      await withPage(
+        site,
+        { viewport: { width, height }, colorScheme, reducedMotion: 'reduce', driven: true },
+        async (page) => {
+          await engineThere(page);
+          await page.getByLabel('Place in the run').press('Shift+ArrowRight');
+          await page.addScriptTag({ path: axe });
+          assert.deepEqual(await faults(page), []);
+          for (const { name, open, place, close } of openings) {
+            await open(page);
+            await place(page).waitFor();
+            assert.deepEqual(await faults(page, place(page)), [], name);
+            if (close === undefined) continue;
+            await close(page);
+            await place(page).waitFor({ state: 'hidden' });
+          }
+          await page.getByRole('button', { name: 'Details', exact: true }).click();
+          await page.getByRole('button', { name: 'Free play' }).click();
+          await page.getByRole('button', { name: 'Send a record' }).click();
+          await page.getByRole('button', { name: 'Crash: broker 3' }).click();
+          assert.deepEqual(await faults(page), [], 'free play with its details');
+        },
+      );
     });
   }
 }

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
+import { playFor, playUntil } from './clock.mjs';
 import { engineThere, openSite, withPage } from './site.mjs';
 
 let site;
@@ -11,8 +12,8 @@ before(async () => {
 });
 after(() => site.close());
 
-const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' };
-const stopped = (page) => page.getByRole('button', { name: 'Play', exact: true }).waitFor();
+const desktop = { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', driven: true };
+const stopped = (page) => playUntil(page, page.getByRole('button', { name: 'Play', exact: true }));
 
 /** Presses Tab until the focus is on a button of this name. */
 async function tabTo(page, name) {
@@ -27,7 +28,7 @@ async function tabTo(page, name) {
 test('the first story is done by keyboard alone, to its end, and a replica is opened', async () => {
   await withPage(site, desktop, async (page) => {
     await engineThere(page);
-    await page.getByLabel('Pace').selectOption('event pace 4×');
+
     await tabTo(page, 'Next step');
     let presses = 0;
     while ((await page.getByRole('button', { name: 'Next story' }).count()) === 0) {
@@ -42,8 +43,8 @@ test('the first story is done by keyboard alone, to its end, and a replica is op
     // The focus has stayed on the one button, under each of its names.
     await tabTo(page, 'Next story');
 
-    await page.getByRole('columnheader', { name: 'broker 1' }).focus();
-    await page.keyboard.press('ArrowDown');
+    await page.getByRole('button', { name: 'broker 1', exact: true }).focus();
+    await page.keyboard.press('ArrowRight');
     await page.keyboard.press('Enter');
     await page.getByRole('region', { name: 'orders.placed-0 on broker 1' }).waitFor();
     await page.keyboard.press('Escape');
@@ -99,7 +100,7 @@ class Tree {
     for (let i = 0; i < 100; i++) {
       const spoken = await this.spoken();
       if (says.test(spoken)) return spoken;
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      await playFor(this.#page, 2000);
     }
     return assert.fail(`never said: ${says}; but: ${await this.spoken()}`);
   }
@@ -110,7 +111,7 @@ test('the first story is followed from the accessibility tree alone', async () =
     const tree = await Tree.of(page);
     const cell = async (broker) =>
       (await tree.names('gridcell', new RegExp(`^orders.placed-0 on broker ${broker}:`)))[0];
-    assert.equal((await tree.find('grid', /a row for each partition, a column for each broker/)).length, 1);
+    assert.equal((await tree.find('grid', /a row for each broker, a column for each partition/)).length, 1);
     assert.match(await cell(1), /leader, epoch 0, preferred, in ISR\. .*high watermark 42, log end offset 42\./);
 
     const told = [
@@ -127,11 +128,11 @@ test('the first story is followed from the accessibility tree alone', async () =
       await tree.until(says);
       assert.match(await cell(broker), holds);
     }
-    assert.match((await tree.names('button', /^order-service/)).join(), /acked 45/);
+    assert.match((await tree.names('button', /^order-service/)).join(), /45 acknowledged/);
 
     await tree.press('button', /^Or at once: crash broker 1$/);
     await tree.until(/Nobody knows yet that broker 1 is gone/);
-    assert.match((await tree.names('columnheader', /^broker 1/)).join(), /down/);
+    assert.match((await tree.names('rowheader', /^broker 1/)).join(), /down/);
     await tree.press('button', /^Next step$/);
     await tree.until(/An order comes in, and waits/);
     await tree.press('button', /^Next step$/);
@@ -143,6 +144,7 @@ test('the first story is followed from the accessibility tree alone', async () =
 test('in forced colours every control has a frame or is seen by its text, and no sign is lost', async () => {
   await withPage(site, desktop, async (page) => {
     await page.emulateMedia({ forcedColors: 'active' });
+    await page.getByRole('button', { name: 'Details', exact: true }).click();
     await page.getByLabel('Place in the run').press('Shift+ArrowRight');
     // Text that is painted in the colour of what is under it; a frame that takes no system colour.
     const lost = await page.evaluate(() => {
@@ -155,7 +157,7 @@ test('in forced colours every control has a frame or is seen by its text, and no
         if (color === backgroundColor) faults.push(`${button.className}: ${color} on itself`);
       }
       for (const framed of root.querySelectorAll(
-        '.control, .send, .primary, .acks span, .field input, .field select',
+        '.st-record, .st-verb, .st-send, .st-fetch, .control, .send, .primary, .acks span, .field input, .field select',
       )) {
         if (!seen(framed)) continue;
         const { borderTopStyle, borderTopWidth, borderTopColor, backgroundColor } = getComputedStyle(framed);

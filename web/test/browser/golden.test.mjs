@@ -43,13 +43,13 @@ function without(name, [left, top, right, bottom]) {
   return PNG.sync.write(picture);
 }
 
-test('a picture without its side, its log or its time line, of another moment, or in the other theme is another picture', () => {
+test('a picture without its caption, a log or its producer, of another moment, or in the other theme is another picture', () => {
   const name = 'desktop-light-committed';
   assert.equal(difference(golden(name), golden(name)), 0);
   for (const [what, other] of Object.entries({
-    side: without(name, [0.78, 0.07, 1, 0.82]),
-    'first row of the board': without(name, [0, 0.31, 0.76, 0.6]),
-    'time line': without(name, [0.2, 0.84, 1, 1]),
+    caption: without(name, [0, 0.06, 1, 0.16]),
+    'first row of the stage': without(name, [0.17, 0.21, 0.9, 0.45]),
+    producer: without(name, [0, 0.2, 0.17, 0.92]),
     'another moment': golden('desktop-light-elected'),
     'the other theme': golden('desktop-dark-committed'),
     'another size': golden('tablet-light-committed'),

@@ -1,8 +1,10 @@
-// The first minute of somebody who has never seen the page: only what is written on it is used, and no other reading.
+// The first minute of somebody who has never seen the page. Only what is in sight is used, and times are those on the screen.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { engineThere, openPage, openSite, withPage } from './site.mjs';
+import { playFor } from './clock.mjs';
+import { headline, isInSight, recordOn, rowOf, textsInSight } from './sight.mjs';
+import { engineThere, of, openPage, openSite } from './site.mjs';
 
 let site;
 
@@ -11,88 +13,152 @@ before(async () => {
 });
 after(() => site.close());
 
-const sizes = {
-  desktop: { viewport: { width: 1280, height: 800 } },
-  phone: { viewport: { width: 390, height: 844 }, hasTouch: true },
+const desktop = { viewport: { width: 1280, height: 800 } };
+const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
+
+const click = (target) => target.click();
+const tap = (target) => target.tap();
+
+/** Tab to the control and Enter; among radio buttons the arrow keys choose. */
+async function type(target) {
+  const { keyboard } = target.page();
+  for (let presses = 0; presses < 60; presses++) {
+    const key = await target.evaluate((wanted) => {
+      if (wanted.matches(':focus')) return 'Enter';
+      return wanted.closest('[role=radiogroup]:focus-within') ? 'ArrowDown' : 'Tab';
+    });
+    await keyboard.press(key);
+    if (key === 'Enter') return;
+  }
+  assert.fail(`the keyboard never reaches ${target}`);
+}
+
+const newcomers = {
+  'with a mouse': { options: desktop, use: click },
+  'on a phone by touch': { options: phone, use: tap },
+  'by keyboard alone': { options: desktop, use: type },
+  'with text at 200 %': { options: desktop, use: click, hasLargeText: true },
+  'on a phone with text at 200 %': { options: phone, use: tap, hasLargeText: true },
+  'with reduced motion': { options: { ...desktop, reducedMotion: 'reduce' }, use: click },
 };
 
-/** What there is to see, in this order: the headline, and the line of what happened. */
-const toSee = [
-  ['The leader has the records. Nobody may read them yet.', 'Broker 1 appended offsets 42–44.'],
-  [
-    'Broker 2 has copied them, but broker 1 cannot know that yet.',
-    'Broker 2 appended offsets 42–44, copied from broker 1.',
-  ],
-  ['Now all three are committed.', 'High watermark 42 → 45'],
-  ['The producer is told.', 'order-service was told offsets 42–44'],
-];
+for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
+  test(`the first minute ${how}`, async (t) => {
+    const { page, problems } = await openPage(site, { ...options, driven: true });
+    t.after(() => page.close());
+    await page.goto(site.address);
+    if (hasLargeText) await page.addStyleTag({ content: 'html { font-size: 200% }' });
+    await engineThere(page);
 
-const headline = (page) => page.getByRole('heading', { level: 2 }).first();
-
-for (const [name, options] of Object.entries(sizes)) {
-  test(`within a minute one has seen append, pull, high watermark, acknowledgement, and may crash the leader, ${name}`, async () => {
-    await withPage(site, options, async (page) => {
-      await page.getByText('A simulated Apache Kafka cluster').waitFor();
-      await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();
-      assert.equal(await page.getByRole('button', { name: 'Next step' }).count(), 1, 'one button goes on');
-      assert.equal(await page.getByText('crash broker 1').count(), 0, 'nothing else asks for a click');
-      if (name === 'desktop') await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
-
-      // Four words a second is slow for a headline.
-      const reading = async () => (await headline(page).textContent()).split(' ').length / 4;
-      const seen = [];
-      let seconds = await reading();
-      const suggestion = page.getByRole('button', { name: 'Or at once: crash broker 1' });
-      for (let clicks = 0; !(await suggestion.isVisible()); clicks++) {
-        assert.ok(clicks < 8, `after ${clicks} clicks: ${seen.join(' ')}`);
-        const before = await headline(page).textContent();
-        const clicked = performance.now();
-        await page.getByRole('button', { name: 'Next step' }).click();
-        await page.getByRole('heading', { name: before, exact: true }).waitFor({ state: 'detached' });
-        await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-        seconds += (performance.now() - clicked) / 1000 + (await reading());
-        const now = await headline(page).textContent();
-        const line = toSee.find(([said]) => said === now)?.[1];
-        if (line === undefined) continue;
-        seen.push(now);
-        await page.getByText(line).first().waitFor();
+    const press = async (name, role = 'button') => {
+      const target = page.getByRole(role, { name, exact: true });
+      assert.ok(await isInSight(target), `${name} is in sight`);
+      await use(target);
+    };
+    const within = async (seconds, locator) => {
+      for (let ms = 0; !(await isInSight(locator)); ms += 200) {
+        assert.ok(ms < seconds * 1000, `not seen within ${seconds} s: ${locator}`);
+        await playFor(page, 200);
       }
-      assert.deepEqual(
-        seen,
-        toSee.map(([said]) => said),
-      );
-      assert.ok(seconds < 60, `it takes ${Math.round(seconds)} s`);
+    };
+    const committed = (broker, offset) => recordOn(page, broker, offset).and(page.locator('[data-state="below"]'));
 
-      await suggestion.click();
-      await page.getByRole('heading', { name: 'Nobody knows yet that broker 1 is gone.' }).waitFor();
-      await page.getByText('Broker 1 crashed').first().waitFor();
+    await t.test('the first screen has few words, all of them readable, and it moves', async () => {
+      const texts = await page.locator('.playground').evaluate(textsInSight);
+      const words = texts.flatMap(({ words }) => words.split(/\s+/)).filter((word) => /\p{L}/u.test(word));
+      t.diagnostic(`${words.length} words, the smallest ${Math.min(...texts.map(({ size }) => size))} px`);
+      assert.ok(words.length > 40 && words.length <= 90, words.join(' '));
+      assert.deepEqual(
+        texts.filter(({ size }) => size < 14),
+        [],
+      );
+      assert.deepEqual(await page.locator('.st-fetch').allTextContents(), ['fetch 6', 'fetch 6']);
+      if (options.viewport.width === 1280 && !hasLargeText)
+        assert.ok((await recordOn(page, 1, 5).boundingBox()).width >= 48);
+      const messages = () =>
+        page.locator('.st-mover').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().y));
+      const first = await messages();
+      assert.ok(first.length > 0);
+      await playFor(page, 2000);
+      assert.notDeepEqual(await messages(), first);
     });
+
+    await t.test('a record is seen at the leader, at the followers, and then below the flag', async () => {
+      await press('Send a record');
+      await within(2, recordOn(page, 1, 6));
+      assert.equal(await recordOn(page, 2, 6).count(), 0);
+      for (const follower of [2, 3]) await within(6, recordOn(page, follower, 6));
+      assert.equal(await committed(1, 6).count(), 0, 'the leader has not heard of the copies yet');
+      await within(3, committed(1, 6));
+      await within(0, headline(page, 'Record 6 is safe.'));
+      assert.match(await rowOf(page, 1).getByRole('gridcell').textContent(), /high watermark 7, log end offset 7/);
+      await within(2, page.getByText('acks=all: done, waited for all in sync.'));
+    });
+
+    await t.test('five quick clicks are five committed records within 10 s', async () => {
+      for (let clicks = 0; clicks < 5; clicks++) {
+        await press('Send a record');
+        await playFor(page, 200);
+      }
+      await within(3, recordOn(page, 1, 11));
+      await within(6, committed(1, 11));
+    });
+
+    await t.test('with acks=0 the producer waits for nobody', async () => {
+      await press('nobody acks=0', 'radio');
+      await press('Send a record');
+      await within(1, page.getByText('acks=0: done, waited for nobody.'));
+      await within(10, committed(1, 12));
+    });
+
+    await t.test(
+      'a crash up to 2 s after the answer to acks=1 loses the record, and the new leader is named',
+      async () => {
+        await press('the leader acks=1', 'radio');
+        await press('Send a record');
+        await within(3, page.getByText('acks=1: done, waited for the leader.'));
+        await playFor(page, 2000);
+        await press('Crash: broker 1');
+        await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));
+        await within(8, headline(page, 'Broker 2 leads now. Record 13 is lost.'));
+        assert.ok(await isInSight(page.locator('.st-panel')), 'every log is in sight');
+      },
+    );
+
+    await t.test('the old leader comes back, and its own tail goes', async () => {
+      await press('Start it again: broker 1');
+      await within(0, recordOn(page, 1, 13));
+      await within(6, rowOf(page, 1).locator('[data-state="truncated"]', { hasText: '13' }));
+      assert.equal(await recordOn(page, 1, 13).count(), 0);
+      await within(6, headline(page, 'Broker 1 is in sync again.'));
+    });
+
+    await t.test('Play plays when everything has come to rest', async () => {
+      await press('Pause');
+      await press('Play');
+      for (let times = 0; times < 2; times++) {
+        const position = await of(page, 'position');
+        await playFor(page, 10_000);
+        assert.ok((await of(page, 'position')) > position);
+      }
+      assert.equal(await of(page, 'playing'), 'forwards');
+    });
+    assert.deepEqual(problems, []);
   });
 }
 
-test('step by step the button says when the leader is about to be crashed', async () => {
-  await withPage(site, { ...sizes.desktop, reducedMotion: 'reduce' }, async (page) => {
-    await page.getByLabel('Pace').selectOption('event pace 4×');
-    for (let clicks = 0; !(await page.getByRole('button', { name: 'Next: crash broker 1' }).isVisible()); clicks++) {
-      assert.ok(clicks < 14);
-      await page.getByRole('button', { name: 'Next step' }).click();
-      await page.getByRole('button', { name: 'Play', exact: true }).waitFor();
-    }
-    await page.getByRole('heading', { name: 'Three logs, one history.' }).waitFor();
-    await page.getByRole('button', { name: 'Next: crash broker 1' }).click();
-    await page.getByRole('heading', { name: 'Nobody knows yet that broker 1 is gone.' }).waitFor();
-  });
-});
-
-test('on a phone the button is whole, however long the name of what comes next', async () => {
-  const { page, problems } = await openPage(site, sizes.phone);
-  await page.goto(`${site.address}?story=unclean_election_loses_committed_records&at=5s`);
-  const button = page.getByRole('button', { name: 'Next: crash broker 1' });
-  await button.waitFor();
-  const { x, width } = await button.boundingBox();
-  assert.ok(x >= 0 && x + width <= sizes.phone.viewport.width, `from ${x}, ${width} wide`);
-  assert.ok(await button.evaluate((button) => button.scrollWidth <= button.clientWidth), 'nothing is cut off');
-  await engineThere(page);
+test('free play moves before the engine is there; a click is answered at once and carried out later', async () => {
+  const { page, problems } = await openPage(site, { ...desktop, driven: true });
+  const held = new Promise((resolve) => page.route('**/*.wasm', resolve));
+  await page.goto(site.address);
+  await recordOn(page, 1, 5).waitFor();
+  const position = await of(page, 'position');
+  await playFor(page, 2000);
+  assert.ok((await of(page, 'position')) > position);
+  await page.getByRole('button', { name: 'Crash: broker 1' }).click();
+  assert.ok(await isInSight(page.getByText('Loading the engine')));
+  await (await held).continue();
+  await headline(page, 'You crashed the leader.').waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });

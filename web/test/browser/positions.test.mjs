@@ -26,6 +26,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
   });
   await page.goto(`${site.address}?story=unclean_election_loses_committed_records`);
   await shown(page);
+  await page.getByRole('button', { name: 'Details', exact: true }).click();
   const slider = page.getByLabel('Place in the run');
   const tops = new Set();
   let [moments, before] = [0, -1];
@@ -53,6 +54,7 @@ test('on a phone it follows the answer, and can be scrolled to above the control
   });
   await page.goto(`${site.address}?story=every_replica_down_then_back`);
   await shown(page);
+  await page.getByRole('button', { name: 'Details', exact: true }).click();
   const slider = page.getByLabel('Place in the run');
   for (let i = 0; i < 30; i++) await slider.press('Shift+ArrowRight');
   await page.getByRole('tab', { name: 'Why' }).tap();

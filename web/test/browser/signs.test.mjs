@@ -49,6 +49,9 @@ for (const [width, height] of [
       viewport: { width, height },
     });
     await shown(page);
+    if (width < 640) await page.getByRole('button', { name: 'Tools' }).click();
+    await page.getByRole('button', { name: 'Board' }).click();
+    await page.locator('.hw-board').waitFor();
     const all = await page.evaluate(labels);
     assert.ok(
       all.some(({ words }) => words.includes('42')),

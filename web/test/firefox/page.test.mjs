@@ -1,4 +1,4 @@
-// The page's main path in Firefox: the first story stands, plays forwards and backwards before and after the engine is there, a
+// The page's main path in Firefox: free play; the first story stands, plays forwards and backwards before and after the engine is there, a
 // record is produced, a broker is crashed by its menu, and the reason is asked for.
 
 import assert from 'node:assert/strict';
@@ -35,8 +35,30 @@ const button = (name) =>
 const within = (selector) =>
   `() => document.querySelector('highwater-playground').shadowRoot.querySelector('${selector}')`;
 
-test('the main path of the page', async () => {
+test('free play: a record becomes safe, the leader is replaced and comes back', async () => {
+  const told = (headline) => until(async () => (await text('#headline')) === headline, headline);
   await firefox.goto(server.resolvedUrls.local[0]);
+  await until(() => of('digest'), 'the engine is there');
+  assert.equal(await of('playing'), 'forwards');
+  await firefox.click(button('Send a record'));
+  await told('Record 6 is safe.');
+  await firefox.click(button('Crash: broker 1'));
+  await told('Broker 2 leads now.');
+  await firefox.click(button('Start it again: broker 1'));
+  await told('Broker 1 is in sync again.');
+  const copies = await firefox.run(() =>
+    [...document.querySelector('highwater-playground').shadowRoot.querySelectorAll('[aria-label^="Offset 6,"]')].map(
+      (record) => {
+        const { x, width, bottom } = record.getBoundingClientRect();
+        return { x, isInSight: width >= 40 && bottom < innerHeight };
+      },
+    ),
+  );
+  assert.deepEqual(copies, Array(3).fill({ x: copies[0].x, isInSight: true }), 'three copies in one column');
+});
+
+test('the main path of the page', async () => {
+  await firefox.goto(`${server.resolvedUrls.local[0]}?story=the_life_of_a_batch`);
   await firefox.run(() => {
     // The driver's scripts have a window of their own; the document is the same.
     const { dataset } = document.documentElement;
@@ -54,6 +76,7 @@ test('the main path of the page', async () => {
   await until(async () => (await of('playing')) === null, 'it stops at the next caption');
   await until(() => of('digest'), 'the engine is there');
 
+  await firefox.click(button('Details'));
   const [position, digest] = [await of('position'), await of('digest')];
   await firefox.click(button('Step'));
   await until(async () => (await of('position')) === position + 1, 'one step on');
@@ -70,9 +93,9 @@ test('the main path of the page', async () => {
   assert.match(await of('text'), /produce orders\.placed key=ord-1045x/);
   assert.match(await text('.why'), /orders\.placed-0/);
 
-  await firefox.click(within('.hw-head'));
+  await firefox.click(within('.st-who'));
   await until(async () => /Crash/.test(await text('dialog.menu')), 'the menu of broker 1');
-  await firefox.click(button('Crash[^]*'));
+  await firefox.click(button('Crash .kill[^]*'));
   await until(async () => /Leader 1 → 2/.test(await text('.log')), 'another leader is elected', 120_000);
   await firefox.run(() => document.querySelector('highwater-playground').pause());
   assert.equal(await firefox.run(() => document.documentElement.dataset.problems), '');

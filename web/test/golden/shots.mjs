@@ -1,4 +1,4 @@
-// What is photographed: the first story at five moments in three sizes and both themes, and what else a page may show.
+// What is photographed: the first story at five moments and free play in three sizes and both themes, and what else a page may show.
 
 import { engineThere, openEmbed, openPage, shown } from '../browser/site.mjs';
 
@@ -10,9 +10,14 @@ async function settled(page) {
   await page.waitForTimeout(300);
 }
 
-async function open(site, [width, height], colorScheme) {
-  const { page } = await openPage(site, { viewport: { width, height }, colorScheme, reducedMotion: 'reduce' });
-  await page.goto(site.address);
+async function open(site, [width, height], colorScheme, address = site.firstStory) {
+  const { page } = await openPage(site, {
+    viewport: { width, height },
+    colorScheme,
+    reducedMotion: 'reduce',
+    driven: true,
+  });
+  await page.goto(address);
   await shown(page);
   await engineThere(page);
   return page;
@@ -32,6 +37,10 @@ export async function takeAll(site, shot) {
         await settled(page);
         await shot(`${name}-${colorScheme}-${moment}`, await page.screenshot());
       }
+      await page.getByRole('button', { name: 'Free play' }).click();
+      await page.locator('[data-live]').waitFor();
+      await settled(page);
+      await shot(`${name}-${colorScheme}-free-play`, await page.screenshot());
       await page.close();
     }
   }
@@ -68,6 +77,7 @@ run 1s`;
     { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' },
   );
   await shown(page);
+  await page.locator('.hw-tile-row').first().waitFor();
   await settled(page);
   const picture = await page.screenshot();
   await page.close();
@@ -75,10 +85,13 @@ run 1s`;
 }
 
 async function ledger(site) {
-  const page = await open(site, sizes.desktop, 'light');
-  await page
-    .getByRole('combobox', { name: 'Story' })
-    .selectOption({ label: 'acks=1 record is lost when its leader dies' });
+  const page = await open(
+    site,
+    sizes.desktop,
+    'light',
+    `${site.address}?story=acks_1_record_is_lost_when_its_leader_dies`,
+  );
+  await page.getByRole('button', { name: 'Tools' }).click();
   await page.getByRole('button', { name: 'Ledger' }).click();
   await page.getByLabel('Place in the run').press('End');
   await page.getByRole('region', { name: 'Durability ledger' }).getByRole('button', { name: 'm1' }).click();

@@ -57,7 +57,7 @@ const LEAST_PANEL = 17.5;
 const HEADING = 2.1;
 export const CLIENTS_HEIGHT = 3.2;
 
-const shapeOf = (ems: number): Shape => (ems >= 59 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
+const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
 
 function footOf(shape: Shape, { live, canAct }: Cast): number {
   if (shape === 'wide') return 0;
@@ -143,7 +143,16 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
       })),
     };
   });
-  return { shape, em, width, height, flat, headings, rows, body };
+  return {
+    shape,
+    em,
+    width,
+    height,
+    flat,
+    headings: shape === 'narrow' ? [{ x: 0, y: 0, width, height: body.y }] : headings,
+    rows,
+    body,
+  };
 }
 
 /** px of the stage's smaller text. */

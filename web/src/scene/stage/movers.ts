@@ -6,6 +6,7 @@ import { middle, right } from '../geometry';
 import { endsOf, type Flight, type Glyph, glyphOf, isAnswer, messageLabel, messageSaid } from '../message';
 import { type Route, route, trimmed } from '../route';
 import type { ArrowScene } from './arrows';
+import { LEAST_TEXT } from './layout';
 import type { PanelScene } from './replica';
 import { cellOf, panelOf, type Setting } from './setting';
 
@@ -62,8 +63,8 @@ function clientMover(setting: Setting, message: MessageView, part: MessagePartVi
   const at = panelOf(panels, hub, part.partition);
   if (at === undefined) return [];
   const door = clients.door(asker);
-  const isPlaced = isAnswer(message) && part.error === null;
-  const cell = middle(cellOf(at, (isPlaced ? part.baseOffset : part.fetchOffset) ?? at.replica.logEndOffset));
+  const isRead = message.kind === 'consumer-fetch-answer';
+  const cell = middle(cellOf(at, (isRead ? part.baseOffset : part.fetchOffset) ?? at.replica.logEndOffset));
   // Along the edge of the broker's card or up its right side, so that it crosses no log.
   const y = at.panel.y - 0.4 * layout.em;
   const x = Math.min(right(at.panel) - 1.2 * layout.em, at.grid.lane + 3 * layout.em);
@@ -123,6 +124,8 @@ function moverOf(
   at: PanelScene | null,
   way: Route,
 ): MoverScene {
+  // What a consumer reads is drawn smaller than a copy, which it is not.
+  const scale = message.kind === 'consumer-fetch-answer' && layout.shape === 'wide' ? 0.7 : 1;
   const glyph = glyphOf(message.kind, part);
   const count = glyph === 'records' ? (part?.records ?? 0) : 0;
   // A record has no offset before a leader has appended it.
@@ -136,7 +139,11 @@ function moverOf(
     message: message.key,
     glyph,
     cargo,
-    cell: { width: at?.grid.cellWidth ?? 0, height: at?.grid.cellHeight ?? 0, text: at?.grid.text ?? 0 },
+    cell: {
+      width: (at?.grid.cellWidth ?? 0) * scale,
+      height: (at?.grid.cellHeight ?? 0) * scale,
+      text: Math.max(LEAST_TEXT, (at?.grid.text ?? 0) * scale),
+    },
     tone: at?.records.find(({ offset }) => offset === base)?.tone ?? at?.tone ?? 0,
     edge: at !== null && message.kind === 'fetch-answer' ? right(at.panel) : layout.width,
     committed: message.kind === 'consumer-fetch-answer',

@@ -1,3 +1,5 @@
+// What stands still on the stage, for those who draw between it: arrows, messages and rings.
+
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import type { ClientsScene } from './clients';

@@ -1,0 +1,249 @@
+// The stage in stories and in other people's pages: what is in sight, where it is drawn, and what it says.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { gunzipSync } from 'node:zlib';
+import { playFor, playUntil } from './clock.mjs';
+import { collisions, headline, isInSight, recordOn, rowOf } from './sight.mjs';
+import { engineThere, of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
+
+let site;
+
+before(async () => {
+  site = await openSite();
+});
+after(() => site.close());
+
+const desktop = { viewport: { width: 1280, height: 800 }, driven: true };
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const THREE =
+  'cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders k count=3\nsettle';
+
+/** A page that holds one element, with a story of its own if one is given. */
+async function embed(t, { story, attributes = 'style="height:100vh"', width = 1280, height = 800 }) {
+  const script = story === undefined ? '' : `<script type="text/x-highwater">${story}\nbegin\nrun 1ms</script>`;
+  const body = `<body style="margin:0"><highwater-playground ${attributes}>${script}</highwater-playground>`;
+  const { page, problems } = await openEmbed(site, body, { viewport: { width, height }, driven: true });
+  t.after(async () => {
+    await page.close();
+    assert.deepEqual(problems, []);
+  });
+  await shown(page);
+  return page;
+}
+
+/** Runs in the page: the stage's markup without what an eye would miss, such as labels for the ear and how far a ring has run. */
+const looks = (stage) =>
+  stage.outerHTML
+    .replace(/<!--.*?-->/g, '')
+    .replace(/<span class="unseen">.*?<\/span>| (aria-\w+|title|tabindex|stroke-dasharray)="[^"]*"/g, '');
+
+for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
+  test(`in every story each Next changes the picture, and no label covers another, ${viewport.width} px`, async () => {
+    await withPage(site, { viewport, driven: true }, async (page) => {
+      const faults = [];
+      const stage = page.locator('.st-stage');
+      for (const { name } of JSON.parse(gunzipSync(readFileSync('dist/stories/all.stories')))) {
+        await page.locator('highwater-playground').evaluate(async (element, name) => {
+          if (element.story === name) return;
+          element.story = name;
+          await new Promise((resolve) => element.addEventListener('highwater-ready', resolve, { once: true }));
+        }, name);
+        if ((await stage.count()) === 0) continue;
+        for (let before = null; ; ) {
+          const [step, now, found] = await Promise.all([
+            page.locator('.fold-note').textContent(),
+            stage.evaluate(looks),
+            collisions(page),
+          ]);
+          faults.push(
+            ...[...found, ...(now === before ? ['the same picture'] : [])].map((fault) => `${name}, ${step}: ${fault}`),
+          );
+          if (/^(\d+) of \1$/.test(step)) break;
+          before = now;
+          // The second press skips the way there.
+          await page.locator('.caption-way .primary').evaluate((next) => [next.click(), next.click()]);
+        }
+      }
+      assert.deepEqual(faults, []);
+    });
+  });
+}
+
+test("a clicker's keys go on and back on the full page, whatever has the focus", async () => {
+  await withPage(site, desktop, async (page) => {
+    for (const [on, back] of [
+      ['PageDown', 'PageUp'],
+      ['ArrowRight', 'ArrowLeft'],
+      ['ArrowDown', 'ArrowUp'],
+    ]) {
+      await page.keyboard.press(on);
+      await playUntil(page, headline(page, 'Two fetches are already waiting.'));
+      await page.keyboard.press(back);
+      await headline(page, 'Three copies, one leader.').waitFor();
+      await button(page, 'Next step').focus();
+    }
+  });
+});
+
+test('following the suggestions of free play shows a failover, a loss and a refusal; Start over undoes it all', async () => {
+  const { page, problems } = await openPage(site, desktop);
+  await page.goto(site.address);
+  await engineThere(page);
+  await button(page, 'Send a record').click();
+  for (const [suggestion, told] of [
+    ['crash the leader', 'Broker 2 leads now.'],
+    ['start broker 1 again', 'Broker 1 is in sync again.'],
+    ['risk a record with acks=1', 'Only broker 2 has record 7.'],
+    ['crash the leader now', 'Broker 1 leads now. Record 7 is lost.'],
+    ['start broker 2 again', 'Broker 2 cuts off what only it had.'],
+    ['crash the followers', 'Brokers 2 and 3 are not in sync any more.'],
+    ['send with acks=all', 'Refused: too few copies are in sync.'],
+  ]) {
+    await playUntil(page, button(page, `Try: ${suggestion}`));
+    await button(page, `Try: ${suggestion}`).click();
+    await playUntil(page, headline(page, told));
+  }
+  await button(page, 'Start over').click();
+  await headline(page, 'Kafka keeps three copies of this log.').waitFor();
+  assert.equal(await recordOn(page, 1, 6).count(), 0);
+  assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test('after an act in a story has come to rest, Play and Play on show the routine, and the notice says so', async (t) => {
+  const page = await embed(t, { story: THREE });
+  await button(page, 'Crash: broker 3').click();
+  await playUntil(page, page.getByText('The cluster has come to rest.'));
+  assert.doesNotMatch(await page.locator('.note').textContent(), /\d/);
+  for (const name of ['Play', 'Play on']) {
+    const position = await of(page, 'position');
+    await button(page, name).click();
+    await playUntil(
+      page,
+      async () => (await of(page, 'position')) > position && (await page.locator('.st-mover').count()) > 0,
+    );
+    await playFor(page, 8000);
+    await button(page, 'Pause').click();
+  }
+});
+
+test('the headline says that a record is refused, and in the end that the producer gave up', async (t) => {
+  const page = await embed(t, { story: `${THREE}\nstop b2 b3\nrun 10s` });
+  await button(page, 'Send a record').click();
+  await playUntil(page, headline(page, 'Refused: too few copies are in sync.'));
+  assert.equal(await recordOn(page, 1, 3).count(), 0);
+  await playUntil(page, headline(page, /given up|was refused/));
+});
+
+test('with acks=0 nothing is called acknowledged, on the stage or on the board', async (t) => {
+  const page = await embed(t, { story: `${THREE}\nproduce orders k acks=0 from=sensor\nsettle` });
+  const sensor = page.getByRole('button', { name: /^sensor/ });
+  assert.match(await sensor.innerText(), /acks=0\s+1 sent, unconfirmed$/);
+  await button(page, 'Board').click();
+  await page.locator('.hw-board').waitFor();
+  assert.match(await sensor.innerText(), /acks=0\s+sent 1$/);
+  await button(page, 'Stage').click();
+  await recordOn(page, 1, 3).waitFor();
+});
+
+for (const [width, size] of [
+  [320, 'height:600px'],
+  [760, 'height:480px'],
+  [760, ''],
+]) {
+  test(`every log is in sight at the key moment, in an embed ${width} px wide ${size}`, async (t) => {
+    const page = await embed(t, { attributes: `at="pulled" style="${size}"`, width });
+    for (const [broker, offset] of [
+      [1, 44],
+      [2, 44],
+      [3, 41],
+    ])
+      assert.ok(await isInSight(recordOn(page, broker, offset)), `broker ${broker}`);
+    assert.deepEqual(await collisions(page), []);
+  });
+}
+
+test('minimal controls neither offer nor promise acting and asking', async (t) => {
+  const page = await embed(t, { attributes: 'controls="minimal"' });
+  assert.doesNotMatch(await page.locator('.playground').innerText(), /\b(produce|send|crash|why)\b/i);
+  await button(page, 'Next step').waitFor();
+});
+
+for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) {
+  test(`logs and arrows are drawn in their rows under ${scaled}`, async (t) => {
+    const page = await embed(t, { story: THREE, attributes: `style="width:1280px;height:800px;${scaled}"` });
+    const assertWithin = async (inner, outer) => {
+      const [a, b] = [await inner.boundingBox(), await outer.boundingBox()];
+      assert.ok(
+        a.x >= b.x && a.y >= b.y && a.x + a.width <= b.x + b.width && a.y + a.height <= b.y + b.height,
+        `${inner}`,
+      );
+    };
+    for (const part of [recordOn(page, 3, 2), page.locator('.st-fetch').last()])
+      await assertWithin(part, rowOf(page, 3));
+    assert.ok((await rowOf(page, 3).boundingBox()).width > 0.6 * 950, 'the stage fills its place');
+    await button(page, 'Board').click();
+    await assertWithin(page.locator('.hw-record').last(), page.locator('.hw-replica').last());
+  });
+}
+
+for (const picture of ['stage', 'board']) {
+  test(`a new topic comes into sight on the ${picture}`, async (t) => {
+    const page = await embed(t, {
+      story: `cluster brokers=3\ntopic orders partitions=${picture === 'stage' ? 3 : 2} replication-factor=3`,
+      height: 600,
+    });
+    if (picture === 'board') await button(page, 'Board').click();
+    await button(page, 'Tools').click();
+    await button(page, 'Cluster').click();
+    await page.getByRole('button', { name: /^Create a topic/ }).click();
+    await page.getByRole('dialog').getByRole('textbox').first().fill('payments');
+    await page.keyboard.press('Enter');
+    await playUntil(page, button(page, 'payments-0'));
+    assert.ok(await isInSight(button(page, 'payments-0')));
+  });
+}
+
+test('a reassignment shows which replica comes and which goes', async (t) => {
+  const story = `${THREE.replace('brokers=3', 'brokers=4')}\ncut b4-b1\nreassign orders-0 replicas=1,2,4\nrun 1s`;
+  const page = await embed(t, { story });
+  const roles = await page.locator('.st-role').allTextContents();
+  assert.deepEqual(
+    roles.map((role) => role.match(/being \w+/)?.[0]),
+    [undefined, undefined, 'being removed', 'being added'],
+  );
+});
+
+for (const brokers of [6, 8]) {
+  test(`${brokers} brokers and a long name are in sight, and no label covers another`, async (t) => {
+    const topic = 'long'.repeat(62);
+    const story = `cluster brokers=${brokers}\ntopic ${topic} partitions=2 replication-factor=${brokers}\nproduce ${topic} k{n} count=300\nsettle\ncrash b2\nrun 1s`;
+    const page = await embed(t, { story });
+    assert.equal(await page.locator('.st-row').count(), brokers);
+    assert.ok(await isInSight(page.locator('.st-panel')));
+    assert.deepEqual(await collisions(page), []);
+  });
+}
+
+test('a large cluster opens on the board, and one click puts a partition of it on the stage', async (t) => {
+  const page = await embed(t, { story: 'cluster brokers=12\ntopic events partitions=60 replication-factor=3' });
+  await page.locator('.hw-board').waitFor();
+  await button(page, 'Stage').click();
+  await page.getByRole('button', { name: /Show events-1$/ }).click();
+  assert.equal(await page.locator('.st-panel[data-partition="events-1"]').count(), 3);
+  assert.equal(await page.locator('.st-row').count(), 3);
+});
+
+test('the details are closed at first, and stay open for who has opened them', async () => {
+  await withPage(site, desktop, async (page) => {
+    assert.equal(await page.locator('.side, .lanes').count(), 0);
+    await button(page, 'Details').click();
+    await engineThere(page);
+    await page.waitForLoadState('networkidle');
+    await page.reload();
+    await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
+    await page.locator('.lanes').waitFor();
+  });
+});
