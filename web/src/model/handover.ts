@@ -72,7 +72,8 @@ export class Handover {
 
   /** The engine is there. Gives it back once nothing is played any more, or when something waits for it. */
   offer(room: EngineRoom): void {
-    this.#next = room;
+    // Each caller that waited for the engine offers it. A second takeover would drop the acts done after the first.
+    if (this.#showing.room.recorded !== undefined) this.#next = room;
   }
 
   get due(): EngineRoom | null {

@@ -32,7 +32,7 @@ export class Playing {
   #jumped = 0;
   /** Factor on the speed, for this stretch of playing. */
   #haste = 1;
-  /** Play was pressed where the run ends: if nothing more happens, the routine is shown instead of stopping again. */
+  /** Play was pressed after the last moment: if nothing more happens, the routine is shown instead of stopping again. */
   #mustMove = false;
   #showsRoutine = false;
 
@@ -56,7 +56,7 @@ export class Playing {
     this.#toEnd = direction === 'forwards' && until === undefined;
     const wall = wallOf(shown.course, from, true);
     const isAtEnd = this.#toEnd && wall >= shown.course.length;
-    this.#mustMove = isAtEnd;
+    this.#mustMove = this.#toEnd && nextStop(shown, shown.position) === null;
     this.#showsRoutine = false;
     this.#haste = until === undefined ? 1 : Math.max(1, (wallOf(shown.course, until) - wall) / LONGEST_STEP);
     this.#showing.set({ playing: direction, stopped: null, touched: true });

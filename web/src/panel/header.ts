@@ -21,6 +21,7 @@ export function header(state: State, send: Send): TemplateResult {
       ${way('stories', { want: 'find-story', open: true })}
       ${way('yourCluster', { want: 'your-cluster', open: true })}
     </div>
+    <span class="story-title">${current === 'stories' ? state.story?.title : nothing}</span>
     <button type="button" class="way tools-button" popovertarget="tools">${frameWords.tools}</button>
     <div id="tools" class="tools" popover @beforetoggle=${placeTools} @click=${closeTools}>
       ${state.shown === null ? nothing : tools(state, send)}

@@ -93,15 +93,14 @@ function leaderless({ partition: { elr, lastKnownElr } }: Facts): Caption {
   );
 }
 
-function leaderDown(leader: ReplicaView, { touched, command, board }: Facts): Caption {
+function leaderDown(leader: ReplicaView, { touched, command, board, act }: Facts): Caption {
+  const crashed = touched.length > 1 ? actedCaption(act.line).headline : 'You crashed the leader.';
   const what =
-    command === 'crash' && touched.includes(leader)
-      ? 'You crashed the leader.'
-      : `The leader, broker ${leader.broker}, is down.`;
+    command === 'crash' && touched.includes(leader) ? crashed : `The leader, broker ${leader.broker}, is down.`;
   const why = board.controllers.some(({ state }) => state === 'running')
     ? 'The controller misses its heartbeats, and waits until its session ends. That wait is shortened here.'
     : 'Only the controller can name one, and it is not running.';
-  return say(`${what} No new one is named yet.`, why);
+  return say(`${what} No new ${touched.length > 1 ? 'leader' : 'one'} is named yet.`, why);
 }
 
 function elected(leader: ReplicaView, facts: Facts): Caption {

@@ -33,13 +33,12 @@ export function recordCaption(record: LedgerRow, facts: Facts): Caption {
   const { leader, partition } = facts;
   const name = sentenceCase(recordName(record));
   if (loss !== null) {
-    const cause =
-      loss.cause.kind === 'not-copied' ? `Only broker ${loss.cause.appendedBy} had it.` : causeSentence(loss.cause);
+    if (loss.cause.kind !== 'not-copied') return say(`${name} is lost.`, causeSentence(loss.cause));
     const belief =
       acks === '0'
         ? ' With acks=0 the producer never finds out.'
         : ` The producer was told success (acks=${acks}), and never finds out.`;
-    return say(`${name} is lost.`, cause + (loss.promised ? belief : ''));
+    return say(`${name} is lost.`, `Only broker ${loss.cause.appendedBy} had it.${loss.promised ? belief : ''}`);
   }
   if (fate === 'committed')
     return say(

@@ -1,7 +1,7 @@
 // What is said of time: what is passed over while playing, why playing stopped, and what is scheduled next.
 
 import type { Scheduled } from '../engine/view';
-import { duration, nodeName, plural } from './quantity';
+import { duration, nodeName } from './quantity';
 
 export function folded(micros: number, backwards: boolean): string {
   return `${duration(micros)} ${backwards ? 'earlier' : 'later'}`;
@@ -151,13 +151,7 @@ export function scheduledWords(
 }
 
 export const stoppedWords = {
-  quiet: (looked: number) =>
-    `Playing stopped: for the next ${duration(looked)} nothing happens that would change what you see.`,
-  routine: (kinds: number) =>
-    `Until then only routine: ${plural(kinds, 'kind')} of heartbeats, idle fetches and checks.`,
-  next: 'Scheduled next:',
   goThere: 'Go there',
   nothingAtAll: 'Playing stopped: nothing is scheduled any more. Start a process, or produce a record.',
   atItsEnd: "Playing stopped: a run is at most an hour of the cluster's time, or a million steps, long.",
-  act: 'Produce a record, or do something to the cluster, and it goes on from here.',
 } as const;

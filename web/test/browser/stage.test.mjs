@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
 import { playFor, playUntil } from './clock.mjs';
-import { collisions, headline, isInSight, recordOn, rowOf } from './sight.mjs';
+import { collisions, headline, isInSight, recordOn, rowOf, textsInSight } from './sight.mjs';
 import { engineThere, of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
 
 let site;
@@ -17,6 +17,7 @@ after(() => site.close());
 
 const desktop = { viewport: { width: 1280, height: 800 }, driven: true };
 const button = (page, name) => page.getByRole('button', { name, exact: true });
+const wordsOf = async (locator) => (await locator.evaluate(textsInSight)).map(({ words }) => words).join(' ');
 const THREE =
   'cluster brokers=3\ntopic orders assignment=1,2,3 min.insync.replicas=2\nproduce orders k count=3\nsettle';
 
@@ -138,12 +139,12 @@ test('the headline says that a record is refused, and in the end that the produc
 });
 
 test('with acks=0 nothing is called acknowledged, on the stage or on the board', async (t) => {
-  const page = await embed(t, { story: `${THREE}\nproduce orders k acks=0 from=sensor\nsettle` });
+  const page = await embed(t, { story: `${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle` });
   const sensor = page.getByRole('button', { name: /^sensor/ });
-  assert.match(await sensor.innerText(), /acks=0\s+1 sent, unconfirmed$/);
+  assert.match(await wordsOf(sensor), /acks=0\s+1 sent, unconfirmed$/);
   await button(page, 'Board').click();
   await page.locator('.hw-board').waitFor();
-  assert.match(await sensor.innerText(), /acks=0\s+sent 1$/);
+  assert.match(await wordsOf(sensor), /acks=0\s+sent 1$/);
   await button(page, 'Stage').click();
   await recordOn(page, 1, 3).waitFor();
 });
@@ -167,7 +168,7 @@ for (const [width, size] of [
 
 test('minimal controls neither offer nor promise acting and asking', async (t) => {
   const page = await embed(t, { attributes: 'controls="minimal"' });
-  assert.doesNotMatch(await page.locator('.playground').innerText(), /\b(produce|send|crash|why)\b/i);
+  assert.doesNotMatch(await wordsOf(page.locator('.playground')), /\b(produce|send|crash|why)\b/i);
   await button(page, 'Next step').waitFor();
 });
 

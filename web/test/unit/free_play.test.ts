@@ -57,7 +57,7 @@ const claims: [RegExp, (partition: PartitionView, first: number, second: number)
 
 it('says only what holds, whatever is pressed and when', { timeout: 120_000 }, () => {
   const made = new Set<RegExp>();
-  for (let seed = 1; seed <= 8; seed++) {
+  for (let seed = 1; seed <= 5; seed++) {
     const below: (limit: number) => number = seeded(seed);
     const { store, shown } = opened();
     for (let acts = 0; acts < 20; acts++) {

@@ -49,18 +49,18 @@ function mover(scene: MoverScene, stageWidth: number, { frame, stops }: Drawing)
     html`<span class="st-cargo" .style=${`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`}>${cargo.map((words) => html`<span class="st-record" data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;
   const sign = () =>
     html`<svg viewBox="-10 -10 20 20" .style=${glyph === 'request' ? `rotate:${Math.round(turn)}deg` : ''}>${guard([glyph], () => glyphShapes(glyph, 0).map(shapeNode))}</svg>`;
-  return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" aria-label=${scene.said} data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}
+  return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}
     .style=${`translate:${round(left)}px ${y}px`} ${means({ thing }, stops, `way|${key}`)}>
-    ${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > stageWidth * 0.55}>${label}</span>`}
+    <span class="unseen">${scene.said}</span>${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > stageWidth * 0.55}>${label}</span>`}
   </span>`;
 }
 
 function ring(wait: WaitScene, { frame: { time }, stops }: Drawing): TemplateResult {
   const { key, kind, x, y, radius, thing, said } = wait;
   const label = kind === 'timer' ? `${wait.label} ${text.seconds(wait.until - time)}` : wait.label;
-  return html`<span class="st-wait" role="button" tabindex="-1" aria-label=${said} data-kind=${kind}
+  return html`<span class="st-wait" role="button" tabindex="-1" data-kind=${kind}
     .style=${box({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius })} ${means({ thing }, stops, `way|${key}`)}>
-    <svg><circle cx="50%" cy="50%" r="50%" /><circle cx="50%" cy="50%" r="50%" pathLength="100" stroke-dasharray="${Math.round(remaining(wait, time) * 100)} 100" /></svg>
+    <span class="unseen">${said}</span><svg><circle cx="50%" cy="50%" r="50%" /><circle cx="50%" cy="50%" r="50%" pathLength="100" stroke-dasharray="${Math.round(remaining(wait, time) * 100)} 100" /></svg>
     ${label === '' ? nothing : html`<span class="st-label">${label}</span>`}
   </span>`;
 }

@@ -70,7 +70,9 @@ export function clientsScene(frame: Frame, layout: StageLayout, subjects: Subjec
 
   const clients = placed.map((client) => {
     const isOnlyOne = placed.filter(({ kind }) => kind === client.kind).length === 1;
-    const lit = subjects.names(client.node, client.name) || (isOnlyOne && subjects.lights(client.kind));
+    // Among several producers a headline may name one by its acks.
+    const names = client.kind === 'producer' ? [client.name, client.lines[0] ?? ''] : [client.name];
+    const lit = names.some((name) => subjects.names(client.node, name)) || (isOnlyOne && subjects.lights(client.kind));
     return { ...client, lines: client.lines.filter(Boolean), lit };
   });
   return {

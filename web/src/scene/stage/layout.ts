@@ -69,7 +69,7 @@ function footOf(shape: Shape, { live, canAct }: Cast): number {
 const nameLineOf = (shape: Shape, { canAct }: Cast): number => (shape === 'narrow' && !canAct ? 1.8 : 0);
 
 function nameWidthOf(shape: Shape, { canAct }: Cast, flat: boolean): number {
-  if (shape === 'narrow') return canAct ? 6.5 : 0;
+  if (shape === 'narrow') return canAct ? 6.3 : 0;
   if (!canAct) return 9;
   return flat ? 15.5 : 10.2;
 }

@@ -41,20 +41,34 @@ export function moversOf(setting: Setting, arrows: readonly ArrowScene[]): Mover
 
 function fetchMovers(setting: Setting, message: MessageView, arrows: readonly ArrowScene[]): MoverScene[] {
   const { asker, hub } = endsOf(message);
-  return arrows
-    .filter(({ from, to, phase }) => from.broker.node === asker && to.broker.node === hub && phase !== 'resting')
-    .map((arrow) => {
-      const part = message.parts.find(({ partition }) => partition === arrow.from.partition.name) ?? null;
-      const mover = moverOf(
-        setting,
-        message,
-        part,
-        arrow.to,
-        trimmed(arrow.way, setting.layout.em, 1.5 * setting.layout.em),
+  const own = arrows.filter(
+    ({ from, to, phase }) => from.broker.node === asker && to.broker.node === hub && phase !== 'resting',
+  );
+  // A follower may have turned to another leader while the old one's answer is still on its way.
+  const strays = message.parts
+    .filter(({ partition }) => !own.some(({ from }) => from.partition.name === partition))
+    .flatMap((part) => {
+      const [from, to] = [asker, hub].map((node) => panelOf(setting.panels, node, part.partition));
+      if (from === undefined || to === undefined || !isAnswer(message) || message.idle) return [];
+      const way = route(
+        [from, to].map((end) => ({ x: end.grid.lane, y: middle(cellOf(end, 0)).y })),
+        0,
       );
-      if (mover.cargo.length > 0) return { ...mover, way: arrow.cargoWay };
-      return isAnswer(message) && (message.idle || part === null) ? { ...mover, glyph: 'question' } : mover;
+      return { ...moverOf(setting, message, part, to, way), hasTrail: true };
     });
+  const onArrows = own.map((arrow): MoverScene => {
+    const part = message.parts.find(({ partition }) => partition === arrow.from.partition.name) ?? null;
+    const mover = moverOf(
+      setting,
+      message,
+      part,
+      arrow.to,
+      trimmed(arrow.way, setting.layout.em, 1.5 * setting.layout.em),
+    );
+    if (mover.cargo.length > 0) return { ...mover, way: arrow.cargoWay };
+    return isAnswer(message) && (message.idle || part === null) ? { ...mover, glyph: 'question' } : mover;
+  });
+  return [...onArrows, ...strays];
 }
 
 function clientMover(setting: Setting, message: MessageView, part: MessagePartView): MoverScene[] {

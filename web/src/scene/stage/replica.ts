@@ -169,6 +169,7 @@ function cutOffsets({ board, happened }: Frame, { partition, replica, grid, pane
   );
   if (last?.event.kind !== 'truncated' || board.time - last.time > CUT_SHOWN) return [];
   const { from, to } = last.event;
-  const room = Math.floor((panel.x + panel.width - grid.x(to)) / grid.cellWidth);
+  // The label of its fetch stands after them.
+  const room = Math.max(1, Math.floor((panel.x + panel.width - grid.labelWidth - grid.x(to)) / grid.cellWidth));
   return Array.from({ length: Math.min(from - to, room) }, (_, index) => to + index);
 }

@@ -77,7 +77,7 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
   if (!isShown || since === null || until === null) return [];
   const words = isSession ? text.session : text.lagTime;
   const cell = cellOf(at, replica.logEndOffset);
-  const x = (replica.named && replica.role === 'offline' ? cell.x : grid.lane) + 1.7 * em;
+  const x = (replica.named && replica.role === 'offline' ? cell.x + at.cut.length * cell.width : grid.lane) + 1.7 * em;
   const hasRoom = fitting('00 s', x + em, at, em);
   return [
     {
