@@ -53,10 +53,15 @@ const allowed = {
   ],
   'web/src/render/stage/clients.ts': [['acks === frame.acks', chosen]],
   'web/src/scene/stage/replica.ts': [
+    ['const free =', drawn],
     ['inSight(lastStableOffset) === flag', 'two signs in one place have one label'],
     ['leaderKnows === logEndOffset', 'two numbers that are the same are said once'],
   ],
-  'web/src/scene/stage/movers.ts': [['offset === base', found]],
+  'web/src/scene/stage/movers.ts': [
+    ['offset === base', found],
+    ['Math.max(LEAST_TEXT', drawn],
+  ],
+  'web/src/scene/stage/waits.ts': [['const isLast =', drawn]],
   'web/src/scene/replica.ts': [['readsFrom === broker', found]],
   'web/src/scene/window.ts': [
     ['const longest = Math.max(', drawn],

@@ -15,7 +15,7 @@ import { withTerms } from './terms';
 
 export function caption(state: State, send: Send): TemplateResult {
   const { shown, story } = state;
-  const headline = shown?.caption?.headline ?? story?.title ?? '';
+  const headline = shown?.caption?.headline ?? (story?.title || frameWords.untitled);
   const text = shown?.caption?.text ?? story?.summary ?? '';
   return html`<section class="caption" part="caption" aria-labelledby="headline">
     <div class="caption-words">

@@ -14,8 +14,13 @@ const quietShare = 1 / 3;
 /** So much of its time has passed before a follower's arc is drawn: every follower is behind for a moment. */
 const behindShare = 0.05;
 
-export function sessionRuns({ time }: Board, { state, fenced, lastHeartbeat, sessionEnds }: BrokerView): boolean {
+export function sessionRuns(
+  { time, controllers }: Board,
+  { state, fenced, lastHeartbeat, sessionEnds }: BrokerView,
+): boolean {
   if (fenced || lastHeartbeat === null || sessionEnds === null) return false;
+  // Only a running controller ends a session.
+  if (!controllers.some((controller) => controller.state === 'running')) return false;
   if (state === 'down' || state === 'paused') return true;
   return time - lastHeartbeat > (sessionEnds - lastHeartbeat) * quietShare;
 }

@@ -5,6 +5,7 @@ export const frameWords = {
   freePlay: 'Free play',
   stories: 'Stories',
   yourCluster: 'Your cluster',
+  untitled: 'A simulated Kafka cluster.',
   tools: 'Tools',
   settings: 'Settings',
   details: 'Details',

@@ -18,6 +18,7 @@ export const stageText = {
   stillNamed: 'still named leader',
   down: 'down',
   membership: { in: 'in sync', out: 'not in sync', joining: 'joining the ISR', leaving: 'leaving the ISR' },
+  stillInIsr: 'still in the ISR',
   eligible: 'may lead (ELR)',
 
   /** From the longest to the shortest; the first that fits is shown. */
@@ -34,6 +35,7 @@ export const stageText = {
 
   fetch: (offset: number) => `fetch ${offset}`,
   fetchesWait: (count: number) => (count === 1 ? '1 fetch waits' : `${count} fetches wait`),
+  ackWaits: 'ack waits',
   session: 'session ends in',
   lagTime: 'out of sync in',
   seconds: (micros: number) => `${micros > 0 ? Math.ceil(micros / 1e6) : 0} s`,

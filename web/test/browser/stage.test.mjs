@@ -228,6 +228,17 @@ for (const brokers of [6, 8]) {
   });
 }
 
+for (const width of [1280, 390]) {
+  test(`brokers keep their own ids, ${width} px`, async (t) => {
+    const story = 'cluster ids=0,1003,44256\ntopic orders assignment=44256,0,1003\nproduce orders k\nsettle';
+    const page = await embed(t, { story, width });
+    await button(page, 'Crash: broker 44256').click();
+    await playUntil(page, headline(page, 'Broker 0 leads now.'));
+    assert.match(await wordsOf(rowOf(page, 0)), /★ leader/);
+    assert.deepEqual(await collisions(page), []);
+  });
+}
+
 test('a large cluster opens on the board, and one click puts a partition of it on the stage', async (t) => {
   const page = await embed(t, { story: 'cluster brokers=12\ntopic events partitions=60 replication-factor=3' });
   await page.locator('.hw-board').waitFor();

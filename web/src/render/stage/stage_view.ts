@@ -88,7 +88,9 @@ export class StageView {
     if (this.#frame === null || room.width === 0 || JSON.stringify(room) === JSON.stringify(this.#room)) return;
     this.#room = room;
     this.#scene = null;
-    this.update(this.#frame);
+    this.update({ ...this.#frame, glides: false });
+    // Applies the new places before the next frame turns gliding on again.
+    this.#measure();
   }
 
   #ask(frame: Frame, { rows }: StageScene): void {

@@ -7,6 +7,7 @@ import { spot } from '../../scene/message';
 import { along, path, round } from '../../scene/route';
 import { glyphShapes, linkSigns } from '../../scene/sign';
 import type { ArrowScene } from '../../scene/stage/arrows';
+import type { StageLayout } from '../../scene/stage/layout';
 import type { MoverScene } from '../../scene/stage/movers';
 import type { StageScene } from '../../scene/stage/scene';
 import type { WaitScene } from '../../scene/stage/waits';
@@ -37,10 +38,10 @@ function arrow({ way, phase, link, thing }: ArrowScene, scale: number) {
 }
 
 export function motion({ movers, waits, layout }: StageScene, drawing: Drawing): TemplateResult {
-  return html`${repeat(waits, byKey, (one) => ring(one, drawing))}${repeat(movers, byKey, (one) => mover(one, layout.width, drawing))}`;
+  return html`${repeat(waits, byKey, (one) => ring(one, drawing))}${repeat(movers, byKey, (one) => mover(one, layout, drawing))}`;
 }
 
-function mover(scene: MoverScene, stageWidth: number, { frame, stops }: Drawing): TemplateResult {
+function mover(scene: MoverScene, layout: StageLayout, { frame, stops }: Drawing): TemplateResult {
   const { key, glyph, cargo, cell, label } = scene;
   const { x, y, turn } = spot(scene, frame.time, frame.reducedMotion);
   const left = Math.min(x, scene.edge - Math.max(0, cargo.length - 0.5) * cell.width);
@@ -51,7 +52,7 @@ function mover(scene: MoverScene, stageWidth: number, { frame, stops }: Drawing)
     html`<svg viewBox="-10 -10 20 20" .style=${glyph === 'request' ? `rotate:${Math.round(turn)}deg` : ''}>${guard([glyph], () => glyphShapes(glyph, 0).map(shapeNode))}</svg>`;
   return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}
     .style=${`translate:${round(left)}px ${y}px`} ${means({ thing }, stops, `way|${key}`)}>
-    <span class="unseen">${scene.said}</span>${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > stageWidth * 0.55}>${label}</span>`}
+    <span class="unseen">${scene.said}</span>${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
   </span>`;
 }
 

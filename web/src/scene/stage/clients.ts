@@ -14,6 +14,8 @@ interface Client {
   node: string;
   name: string;
   lines: string[];
+  /** Of a consumer: the broker that it asks. */
+  source?: string;
 }
 
 export interface ClientScene extends Client {
@@ -35,7 +37,12 @@ const CLIENT = 5.8;
 const BUTTON = 3.4;
 const SEND = 14.6;
 
-export function clientsScene(frame: Frame, layout: StageLayout, subjects: Subjects, leaderRow: number): ClientsScene {
+export function clientsScene(
+  frame: Frame,
+  layout: StageLayout,
+  subjects: Subjects,
+  cards: ReadonlyMap<string, Rect>,
+): ClientsScene {
   const { board, live, canAct } = frame;
   const hasButton = live && canAct;
   const producers = board.producers
@@ -60,7 +67,7 @@ export function clientsScene(frame: Frame, layout: StageLayout, subjects: Subjec
     );
   const { placed, send, outcome, door } =
     layout.shape === 'wide'
-      ? beside(frame, layout, producers, consumers, leaderRow)
+      ? beside(frame, layout, producers, consumers, cards)
       : below(hasButton, layout, [...producers, ...(layout.shape === 'narrow' ? controllers : []), ...consumers]);
   const { body, em } = layout;
   if (layout.shape !== 'narrow')
@@ -96,13 +103,13 @@ interface Arranged extends Pick<ClientsScene, 'send' | 'outcome'> {
   door: Point;
 }
 
-/** Producers on the left, consumers on the right at the height of the leader. */
+/** Producers on the left, consumers on the right beside the broker that each reads from. */
 function beside(
   { live, canAct }: Frame,
-  { body, em, width, rows }: StageLayout,
+  { body, em, width }: StageLayout,
   producers: Client[],
   consumers: Client[],
-  leaderRow: number,
+  cards: ReadonlyMap<string, Rect>,
 ): Arranged {
   const column = (y: number, height: number) => ({ x: 0, y, width: body.x - 1.1 * em, height });
   const stack = (clients: Client[], within: Rect) => {
@@ -112,13 +119,17 @@ function beside(
       rect: { ...within, y: within.y + index * each, height: each - 0.3 * em },
     }));
   };
-  const level = middle(rows[leaderRow]?.card ?? body).y - 1.4 * em;
-  const top = Math.max(body.y, Math.min(level, bottom(body) - consumers.length * CLIENT * em));
-  const readers = stack(consumers, {
-    x: right(body) + 0.4 * em,
-    y: top,
-    width: width - right(body) - 0.4 * em,
-    height: bottom(body) - top,
+  const levelOf = ({ source = '' }: Client) => middle(cards.get(source) ?? body).y - 1.4 * em;
+  const side = { ...body, x: right(body) + 0.4 * em, width: width - right(body) - 0.4 * em };
+  let free = body.y;
+  const readers = stack(
+    consumers.toSorted((a, b) => levelOf(a) - levelOf(b)),
+    side,
+  ).map((client, index, all) => {
+    const step = client.rect.height + 0.3 * em;
+    const y = Math.max(free, Math.min(levelOf(client), bottom(body) - (all.length - index) * step));
+    free = y + step;
+    return { ...client, rect: { ...client.rect, y } };
   });
   const door = { x: body.x - 1.1 * em, y: body.y + (BUTTON / 2) * em };
   if (live && canAct) {
@@ -166,5 +177,11 @@ function producerOf({ node, acks, waiting, inFlight, acknowledged, failed }: Pro
 function consumerOf({ node, partitions }: ConsumerView, subjects: Subjects): Client {
   const saved = subjects.mentions('saved') ? partitions.flatMap(({ saved }) => saved ?? []).map(boardText.saved) : [];
   const next = text.readsNext(partitions.flatMap(({ position }) => position ?? []));
-  return { kind: 'consumer', node, name: node, lines: [node === text.consumer ? '' : text.consumer, next, ...saved] };
+  return {
+    kind: 'consumer',
+    node,
+    source: `b${partitions[0]?.readsFrom}`,
+    name: node,
+    lines: [node === text.consumer ? '' : text.consumer, next, ...saved],
+  };
 }

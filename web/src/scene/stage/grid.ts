@@ -39,11 +39,12 @@ export function gridOf(partition: PartitionView, panel: Rect, { em, shape }: Sta
       : Math.max(3.25 * em, panel.width / 10);
   const cellHeight = Math.floor(Math.min(free, 4.4 * em, widest));
   const text = Math.max(smallText(em), cellHeight * 0.34);
-  const cellWidth = Math.round(Math.max(cellHeight, lengthOf(String(end), text, { mono: true }) + em));
-  const labelWidth = lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + 1.1 * em;
+  const cellWidth = Math.round(Math.max(cellHeight, lengthOf(String(end), text, { mono: true }) + 0.7 * em));
+  const labelWidth =
+    lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
 
   const left = panel.x + 0.65 * em;
-  const reserved = labelWidth + (panel.width > 34 * em ? 6 : 1.1) * em;
+  const reserved = labelWidth + (panel.width > 34 * em ? 6 : 0.9) * em;
   const count = Math.max(1, Math.floor((right(panel) - left - reserved) / cellWidth));
   // A long row moves on by several cells at once, so that most records land in a picture that stands still.
   const stride = Math.max(1, Math.floor(count / 3));

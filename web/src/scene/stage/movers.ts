@@ -31,12 +31,15 @@ const MOST_CARGO = 3;
 
 export function moversOf(setting: Setting, arrows: readonly ArrowScene[]): MoverScene[] {
   const { frame } = setting;
-  return frame.board.messages.flatMap((message) => {
+  const movers = frame.board.messages.flatMap((message) => {
     if (!/^(produce|fetch|consumer-fetch)/.test(message.kind)) return otherMover(setting, message);
     if (message.kind.startsWith('fetch')) return fetchMovers(setting, message, arrows);
     const isRoutine = message.idle || message.kind === 'consumer-fetch';
     return isRoutine && !frame.idleMessages ? [] : message.parts.flatMap((part) => clientMover(setting, message, part));
   });
+  // The same words are said once.
+  const labels = movers.map(({ label }) => label);
+  return movers.map((mover, index) => (labels.indexOf(mover.label) < index ? { ...mover, label: '' } : mover));
 }
 
 function fetchMovers(setting: Setting, message: MessageView, arrows: readonly ArrowScene[]): MoverScene[] {

@@ -114,7 +114,12 @@ function marksOf({ diskLayer }: Frame, replica: ReplicaView, subjects: Subjects)
   return [
     replica.adding && boardText.adding,
     replica.removing && boardText.removing,
-    replica.inElr ? text.eligible : !replica.named && text.membership[replica.membership],
+    replica.inElr
+      ? text.eligible
+      : !replica.named &&
+        (replica.role === 'offline' && replica.membership === 'in'
+          ? text.stillInIsr
+          : text.membership[replica.membership]),
     replica.standing === 'leads' && subjects.mentions('epoch') && boardText.epoch(replica.leaderEpoch),
     replica.preferred && subjects.mentions('preferred') && boardText.preferred,
     (diskLayer || subjects.mentions('disk')) && boardText.flushed(replica.flushed),
@@ -131,7 +136,7 @@ function logNote({ live }: Frame, placed: Placed, flag: number | null, em: numbe
   const { replica, grid: window } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
   const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
-  if (logEndOffset < window.first) return atLeft(text.endsOutOfSight(logEndOffset));
+  if (logEndOffset <= window.first && replica.records.length > 0) return atLeft(text.endsOutOfSight(logEndOffset));
   if (replica.role === 'leader' && highWatermark !== null) {
     // Right of the flag the words would hide the heads of the arrows; then they join the role instead.
     const note = flag === null || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);

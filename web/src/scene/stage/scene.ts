@@ -109,22 +109,9 @@ export function stageScene(frame: Frame, room: Room): StageScene {
     return { ...place, ...brokerWords(frame, broker, subjects), broker, replicas };
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
-  const clients = clientsScene(
-    frame,
-    layout,
-    subjects,
-    Math.max(
-      0,
-      rows.findIndex(({ replicas }) => replicas[0]?.replica.named),
-    ),
-  );
-  const setting = {
-    frame,
-    layout,
-    panels,
-    clients,
-    cards: new Map(rows.map(({ broker, card }) => [broker.node, card])),
-  };
+  const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
+  const clients = clientsScene(frame, layout, subjects, cards);
+  const setting = { frame, layout, panels, clients, cards };
   const arrows = arrowsOf(setting);
   const all = allPartitions(frame);
   const next = all[(all.indexOf(names.at(-1) ?? '') + 1) % all.length];

@@ -53,8 +53,17 @@ function parkedAt({ frame: { board }, layout: { em } }: Setting, at: PanelScene)
       until,
       said: boardText.parkedSaid(nameOf(board, from), at.broker.id, what),
     };
+    // Further left its words would lie over records.
+    const isLast = fetches.length === 0 && at.grid.x(at.replica.logEndOffset) === cell.x;
     if (kind === 'produce')
-      return { ...wait, kind, x: cell.x - 0.3 * em, y: cell.y + 0.2 * em, radius: 0.4 * em, label: '' };
+      return {
+        ...wait,
+        kind,
+        x: cell.x - 0.3 * em,
+        y: cell.y + 0.2 * em,
+        radius: 0.4 * em,
+        label: isLast && at.grid.top > 2.6 * em && fitting(text.ackWaits, cell.x, at, em) ? text.ackWaits : '',
+      };
     const index = fetches.indexOf(one);
     const words = text.fetchesWait(fetches.length);
     const radius = cell.height * (0.34 - (0.26 * index) / Math.max(2, fetches.length));
@@ -77,7 +86,7 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
   if (!isShown || since === null || until === null) return [];
   const words = isSession ? text.session : text.lagTime;
   const cell = cellOf(at, replica.logEndOffset);
-  const x = (replica.named && replica.role === 'offline' ? cell.x + at.cut.length * cell.width : grid.lane) + 1.7 * em;
+  const x = (replica.role === 'offline' ? cell.x + at.cut.length * cell.width : grid.lane) + 1.7 * em;
   const hasRoom = fitting('00 s', x + em, at, em);
   return [
     {
