@@ -10,6 +10,7 @@ use replication::base::offset::Offset;
 use replication::message::Purpose;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
+pub use simulation::names::{PURPOSES, print_duration, purpose_name};
 
 use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
@@ -77,21 +78,6 @@ impl fmt::Display for LinkName {
             None => Ok(()),
         }
     }
-}
-
-/// What a connection is for, as a story writes it.
-pub const PURPOSES: [(&str, Purpose); 6] = [
-    ("fetch", Purpose::Fetch),
-    ("heartbeat", Purpose::Heartbeat),
-    ("alter-partition", Purpose::AlterPartition),
-    ("metadata", Purpose::Metadata),
-    ("client", Purpose::Client),
-    ("forwarding", Purpose::Forwarding),
-];
-
-/// `fetch`, `alter-partition`, …
-pub fn purpose_name(purpose: Purpose) -> &'static str {
-    PURPOSES.iter().find(|(_, p)| *p == purpose).map_or("client", |(name, _)| name)
 }
 
 /// What an argument is.
@@ -460,21 +446,6 @@ pub fn duration(text: &str) -> Option<u64> {
         micros = micros.checked_add(u64::from(digit.checked_sub(b'0').filter(|d| *d < 10)?) * scale)?;
     }
     (!number.ends_with('.')).then_some(micros)
-}
-
-/// A length of time as `duration` reads it: exact, in the largest unit that needs at most three digits before the point.
-pub fn print_duration(micros: u64) -> String {
-    let (unit, name) = match micros {
-        0..1_000 => (1, "us"),
-        1_000..1_000_000 => (1_000, "ms"),
-        _ => (1_000_000, "s"),
-    };
-    let fraction = format!("{:06}", micros % unit * (1_000_000 / unit));
-    let fraction = fraction.trim_end_matches('0');
-    match fraction {
-        "" => format!("{}{name}", micros / unit),
-        _ => format!("{}.{fraction}{name}", micros / unit),
-    }
 }
 
 fn headers(text: &str) -> Option<Vec<(String, String)>> {
