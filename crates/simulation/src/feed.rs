@@ -27,6 +27,8 @@ pub struct Feed {
     pub partition: Option<i32>,
     /// Number of the next record.
     pub next: i64,
+    /// Numbers are padded with zeros to this width.
+    pub digits: u8,
     /// Records still to be sent, more than none.
     pub left: u64,
     /// From one record to the next; `None` while it stands still.
@@ -42,9 +44,9 @@ pub struct Feeding {
     due: Option<Due>,
 }
 
-/// A text with its number put in.
-pub fn numbered(text: &str, n: i64) -> String {
-    text.replace("{n}", &n.to_string())
+/// A text with its number put in, padded with zeros to `digits`.
+pub fn numbered(text: &str, n: i64, digits: u8) -> String {
+    text.replace("{n}", &format!("{n:00$}", usize::from(digits)))
 }
 
 impl Feed {
@@ -52,7 +54,7 @@ impl Feed {
         // Records without a number in their text share it, however many they are.
         let text = |text: &Option<Arc<str>>| {
             text.as_ref().map(|text| match text.contains("{n}") {
-                true => numbered(text, self.next).into(),
+                true => numbered(text, self.next, self.digits).into(),
                 false => Arc::clone(text),
             })
         };

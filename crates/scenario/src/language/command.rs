@@ -251,13 +251,15 @@ pub struct Records {
     pub count: i64,
     /// Number of the first one.
     pub first: i64,
+    /// Numbers are padded with zeros to this width.
+    pub digits: u8,
 }
 
 impl Records {
     /// Key and value of each record.
     pub fn texts(&self) -> impl Iterator<Item = (Option<String>, Option<String>)> {
         (self.first..self.first + self.count).map(|n| {
-            let numbered = |text: &Option<String>| text.as_ref().map(|text| numbered(text, n));
+            let numbered = |text: &Option<String>| text.as_ref().map(|text| numbered(text, n, self.digits));
             (numbered(&self.key), numbered(&self.value))
         })
     }

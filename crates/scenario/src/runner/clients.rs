@@ -58,6 +58,7 @@ impl Runner {
                 headers,
                 partition: produce.partition,
                 next: records.first,
+                digits: records.digits,
                 left: records.count as u64,
                 every: Some(Micros(every)),
             };

@@ -93,6 +93,7 @@ pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
         headers: args.headers("headers").unwrap_or_default(),
         count: args.number("count").unwrap_or(1),
         first: args.number("first").unwrap_or(0),
+        digits: args.number("digits").unwrap_or(1) as u8,
     };
     if records.value.is_none() {
         let expected = "a record has a key or a value, such as k1 or value=v1";

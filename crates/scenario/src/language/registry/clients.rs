@@ -101,6 +101,7 @@ const PRODUCE: Spec = Spec {
         optional("enable.idempotence", Kind::Bool, "of the producer"),
         RECORD_COUNT,
         RECORD_FIRST,
+        optional("digits", count(1, 18), "pads `{n}` with leading zeros to this width"),
         optional(
             "rate",
             count(1, limits::RATE),
