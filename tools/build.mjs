@@ -1,7 +1,7 @@
 // Builds the engine as WebAssembly into web/engine and the page into dist, a static site that works from any path.
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -71,6 +71,8 @@ export function buildPage() {
 export function build() {
   if (!keepsEngine) buildEngine();
   buildPage();
+  // The browser tests of the bindings load the element, and their runner serves only that crate's folder.
+  cpSync(join(root, 'dist'), join(root, 'crates/bindings/dist'), { recursive: true });
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1]).href) {

@@ -26,6 +26,7 @@ const steps = [
     part: 'wasm',
     name: 'Bindings in Chromium',
     command: 'wasm-pack test --headless --chrome --mode no-install crates/bindings',
+    built: true,
   },
   { part: 'wasm', name: 'The shipped engine in Node', command: nodeTests('web/test/engine'), built: true },
   { part: 'web', name: 'Web format and lint', command: 'biome check --error-on-warnings', quick: true },
