@@ -33,8 +33,13 @@ pub fn node(cluster: &Cluster, name: &NodeName) -> Option<NodeId> {
     }
 }
 
+/// A name that no topic has now means the topic that had it last.
 pub fn partition(cluster: &Cluster, name: &PartitionName) -> Option<TopicPartition> {
-    cluster.partition_named(&name.topic, name.partition)
+    cluster.partition_named(&name.topic, name.partition).or_else(|| {
+        let (id, _) =
+            cluster.metadata()?.deleted_topics.iter().filter(|(_, deleted)| ***deleted == name.topic).max()?;
+        Some(TopicPartition::new(*id, name.partition))
+    })
 }
 
 /// What a run remembers besides its world.

@@ -155,6 +155,8 @@ pub struct PartitionGhost {
     /// may have cut their logs since. It may take for committed what they do not have. Source: Replica.resetReplicaState, which
     /// forgets only if the broker did not lead.
     pub overslept: bool,
+    /// When the controller deleted its topic.
+    pub deleted_at: Option<SimTime>,
     /// The controller's record as last written.
     pub registration: Arc<PartitionRegistration>,
 }

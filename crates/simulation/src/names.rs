@@ -26,7 +26,7 @@ impl Label for ClientId {
 
 impl Label for TopicId {
     fn label(self, cluster: &Cluster) -> String {
-        cluster.metadata().and_then(|image| image.topic_name(self)).map_or("?".into(), ToString::to_string)
+        cluster.metadata().and_then(|image| image.topic_label(self)).map_or("?".into(), ToString::to_string)
     }
 }
 

@@ -488,8 +488,14 @@ events! {
     }
 
     TopicDeleted { topic: TopicId } => {
-        trace Always "c1 deletes a topic".into();
-        page none;
+        moment TopicDeleted("topic-deleted", 9, "topic deleted");
+        trace Always format!("c1 deletes {}", topic.label(cluster));
+        page "topic-deleted";
+        rule &TOPIC_REMOVED;
+        where {
+            TOPIC_REMOVED "topic-removed" "ReplicationControlManager.deleteTopics; KIP-516"
+                "The controller deletes a topic with one metadata record and waits for no broker. The name is free at once; a new topic of that name gets another id.";
+        }
     }
 
     ConfigChanged { resource: ConfigResource, name: Arc<str>, value: Option<Arc<str>> } => {

@@ -7,7 +7,7 @@
 use std::ops::Range;
 
 use replication::base::epoch::LeaderEpoch;
-use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::id::{BrokerId, TopicId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::time::SimTime;
@@ -128,6 +128,7 @@ impl Track {
                 Change::Appended { partition, as_leader: true, next_offset, high_watermark, .. } => {
                     self.offsets(step, partition, high_watermark, next_offset);
                 }
+                Change::TopicDeleted { topic } => self.end_lanes(step, topic),
                 Change::HighWatermarkMoved { partition, to, is_leader: true, .. } => {
                     let last = self.lanes.get(&partition).and_then(|lane| lane.offsets.last());
                     self.offsets(step, partition, to, last.map_or(to, |last| last.log_end_offset.max(to)));
@@ -144,6 +145,21 @@ impl Track {
             let older = self.thinned..self.thinned + MOMENTS / 2;
             let dropped = self.moments.extract_if(older.clone(), |moment| moment.kind.weight() < KEEP).count();
             self.thinned = older.end - dropped;
+        }
+    }
+
+    /// Nobody leads the partitions of a deleted topic.
+    fn end_lanes(&mut self, step: &Step, topic: TopicId) {
+        for (partition, lane) in &mut self.lanes {
+            if let Some(last) = lane.leaders.last().filter(|_| partition.topic == topic) {
+                lane.leaders.push(LeaderPoint {
+                    position: step.number,
+                    at: step.at,
+                    leader: None,
+                    isr: Vec::new(),
+                    ..*last
+                });
+            }
         }
     }
 

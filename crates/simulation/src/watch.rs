@@ -282,6 +282,13 @@ impl Watching<'_> {
                         self.ghosts.registered(moment, *partition, new, election, asked);
                     }
                 }
+                MetadataRecord::RemoveTopic { topic } => {
+                    for (partition, ghost) in Arc::make_mut(&mut self.ghosts.partitions) {
+                        if partition.topic == *topic {
+                            Arc::make_mut(ghost).deleted_at = Some(moment.at);
+                        }
+                    }
+                }
                 MetadataRecord::Config { resource, name, .. } if &**name == "min.insync.replicas" => {
                     let image = image_of(node);
                     let of = |topic| image.and_then(|image| image.topic_ids.get(topic)).copied();
@@ -368,7 +375,10 @@ impl Watching<'_> {
             let sender = self.ghosts.senders.entry(first.producer).or_default();
             let ghost = sender.batch_of(batch, moment);
             ghost.attempts += 1;
-            ghost.partition = Some(*partition);
+            // A retry into a new topic of the same name: what the deleted topic did with the batch no longer counts.
+            if ghost.partition.replace(*partition).is_some_and(|before| before != *partition) {
+                (ghost.append, ghost.copies, ghost.committed) = (None, Vec::new(), None);
+            }
             ghost.acks = Some(produce.acks);
             ghost.sent_at.get_or_insert(moment.at);
             ghost.sent_to = envelope.connection.to.broker();
@@ -645,6 +655,7 @@ impl Ghosts {
                     least_min_isr: i32::MAX,
                     overtaken: None,
                     overslept: false,
+                    deleted_at: None,
                     registration,
                 };
                 Arc::make_mut(&mut self.partitions).insert(partition, Arc::new(ghost));

@@ -234,6 +234,7 @@ pub enum LossCause {
         leader: i32,
         epoch: i32,
     },
+    TopicDeleted,
     LeaderWithout {
         leader: i32,
         epoch: i32,

@@ -8,7 +8,7 @@ pub use scenario::reading::node_name as node;
 
 /// `orders.placed-0`. A topic that is not in the metadata any more keeps its number.
 pub fn partition(image: Option<&MetadataImage>, id: TopicPartition) -> String {
-    match image.and_then(|image| image.topic_name(id.topic)) {
+    match image.and_then(|image| image.topic_label(id.topic)) {
         Some(topic) => format!("{topic}-{}", id.partition),
         None => format!("topic {}-{}", id.topic.0, id.partition),
     }

@@ -416,6 +416,7 @@ pub fn cause(cause: Cause) -> LossCause {
             leader: elected.map(|(leader, _)| leader.0),
             epoch: elected.map(|(_, epoch)| epoch.0),
         },
+        Cause::TopicDeleted => LossCause::TopicDeleted,
         Cause::RuleOff { leader, epoch } => LossCause::RuleOff { leader: leader.0, epoch: epoch.0 },
         Cause::LeaderWithout { leader, epoch } => LossCause::LeaderWithout { leader: leader.0, epoch: epoch.0 },
     }

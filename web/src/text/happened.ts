@@ -104,6 +104,8 @@ export function happenedSentence(event: Event): string {
       return `${sentenceCase(nodeName(event.node))} went on. It reads what waits in its sockets before it learns how late it is.`;
     case 'topic-created':
       return `Topic ${event.topic} was created with ${plural(event.partitions, 'partition')}.`;
+    case 'topic-deleted':
+      return `The controller deleted topic ${event.topic}. Each broker drops its replicas when it hears of that.`;
     case 'config-changed':
       return event.value === null
         ? `${event.resource}: ${event.name} went back to its default.`

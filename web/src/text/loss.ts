@@ -31,6 +31,8 @@ export function causeSentence(cause: LossCause): string {
       return `${sentenceCase(brokerList(cause.brokers))} lost ${cause.brokers.length === 1 ? 'its disk' : 'their disks'}.${elected(cause.leader, cause.epoch)}`;
     case 'rule-off':
       return `Broker ${cause.leader} leads in epoch ${cause.epoch} without it. Kafka would not have let it come to that; this run has switched off a rule of Kafka.`;
+    case 'topic-deleted':
+      return 'Its topic was deleted.';
     case 'leader-without':
       return `Broker ${cause.leader} leads in epoch ${cause.epoch}, without it.`;
   }

@@ -29,6 +29,8 @@ pub struct MetadataImage {
     /// The directory that each broker registered last, also if it was unregistered since.
     pub directories: Map<BrokerId, DirectoryId>,
     pub topics: Map<TopicId, Arc<str>>,
+    /// Differs: Kafka forgets these names. No process reads them here; they label what a deleted topic leaves behind.
+    pub deleted_topics: Map<TopicId, Arc<str>>,
     pub topic_ids: Map<Arc<str>, TopicId>,
     pub partitions: Map<TopicPartition, Arc<PartitionRegistration>>,
     pub configs: Map<(ConfigResource, Arc<str>), Arc<str>>,
@@ -91,6 +93,7 @@ impl MetadataImage {
             MetadataRecord::RemoveTopic { topic } => {
                 if let Some(name) = self.topics.remove(topic) {
                     self.topic_ids.remove(&name);
+                    self.deleted_topics.insert(*topic, name.clone());
                     self.configs.retain(|(resource, _), _| *resource != ConfigResource::Topic(name.clone()));
                 }
                 self.partitions.retain(|partition, _| partition.topic != *topic);
@@ -136,6 +139,11 @@ impl MetadataImage {
 
     pub fn topic_name(&self, topic: TopicId) -> Option<&Arc<str>> {
         self.topics.get(&topic)
+    }
+
+    /// For display: the name of a topic, even a deleted one.
+    pub fn topic_label(&self, topic: TopicId) -> Option<&Arc<str>> {
+        self.topic_name(topic).or_else(|| self.deleted_topics.get(&topic))
     }
 
     pub fn elr_enabled(&self) -> bool {

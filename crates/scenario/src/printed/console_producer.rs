@@ -23,7 +23,7 @@ pub fn command(world: &World, name: &str) -> String {
         let batches = &world.ghosts.senders.get(&id)?.batches;
         let last = batches.len().checked_sub(1).and_then(|place| batches.get(place))?;
         let image = world.cluster.metadata()?;
-        image.topic_name(last.partition?.topic).map(|topic| topic.to_string())
+        image.topic_label(last.partition?.topic).map(|topic| topic.to_string())
     };
     let topic = topic().unwrap_or_else(|| "TOPIC".into());
     format!("kafka-console-producer.sh --topic {topic}")
@@ -89,7 +89,7 @@ fn log_failure(
     error: SendError,
 ) -> String {
     let image = world.cluster.metadata();
-    let of_partition = partition.zip(image).and_then(|(of, image)| image.topic_name(of.topic));
+    let of_partition = partition.zip(image).and_then(|(of, image)| image.topic_label(of.topic));
     let topic = record.topic.as_ref().or(of_partition).map_or("", |topic| topic);
     let bytes = |size: Option<u32>| size.map_or("null".to_string(), |size| format!("{size} bytes"));
     let message = format!(

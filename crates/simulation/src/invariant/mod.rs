@@ -119,6 +119,10 @@ pub struct Report {
 impl Report {
     /// Looks at all that can be looked at of a partition.
     fn look(&mut self, before: Option<&Glance>, after: &World, partition: TopicPartition, whole_logs: bool) {
+        // Kafka promises nothing about the records of a deleted topic.
+        if after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.deleted_at.is_some()) {
+            return;
+        }
         self.partition = Some(partition);
         for invariant in INVARIANTS {
             self.invariant = invariant.code;

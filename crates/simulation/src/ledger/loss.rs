@@ -31,6 +31,7 @@ pub struct Lost {
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Cause {
+    TopicDeleted,
     /// acks=0: no leader ever appended it.
     NeverAppended {
         sent_to: Option<BrokerId>,
@@ -127,6 +128,9 @@ impl Ledger<'_> {
             };
         };
         let case = self.case(batch, partition, append);
+        if let (None, Some(at)) = (case.term, self.deleted_at(partition)) {
+            return Lost { cause: Cause::TopicDeleted, at, promised, kept_with: Vec::new() };
+        }
         let cause = self.cause(&case, append);
         let at = match (&cause, case.term) {
             (Cause::DeposedLeader { .. }, _) => append.at,
@@ -234,7 +238,7 @@ impl Ledger<'_> {
 
     fn kept_with(&self, case: &Case<'_>, cause: &Cause) -> Vec<Vec<Setting>> {
         match cause {
-            Cause::NeverAppended { .. } | Cause::LeaderWithout { .. } => Vec::new(),
+            Cause::TopicDeleted | Cause::NeverAppended { .. } | Cause::LeaderWithout { .. } => Vec::new(),
             Cause::NotCopied { .. } | Cause::DeposedLeader { .. } => match case.batch.acks {
                 Some(Acks::All) => Vec::new(),
                 _ => vec![vec![Setting::Acks(Acks::All)]],

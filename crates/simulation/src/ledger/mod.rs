@@ -163,6 +163,10 @@ impl<'a> Ledger<'a> {
         got.map(|(key, _)| key.0).collect()
     }
 
+    fn deleted_at(&self, partition: TopicPartition) -> Option<SimTime> {
+        self.ghost(partition)?.deleted_at
+    }
+
     fn ghost(&self, partition: TopicPartition) -> Option<&'a PartitionGhost> {
         self.world.ghosts.partitions.get(&partition).map(AsRef::as_ref)
     }
@@ -170,7 +174,7 @@ impl<'a> Ledger<'a> {
     /// Nobody leads, somebody holds it, and the last leader did not go on without it.
     fn is_undecided(&self, batch: &BatchGhost) -> bool {
         let Some(partition) = batch.partition else { return false };
-        if self.acting_leader(partition).is_some() {
+        if self.acting_leader(partition).is_some() || self.deleted_at(partition).is_some() {
             return false;
         }
         let held_by = |broker| {
