@@ -62,6 +62,22 @@ impl RecordAccumulator {
         &self.queues
     }
 
+    /// Files everything under the partition that `moved` gives for its present one.
+    pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
+        for (old, mut queue) in std::mem::take(&mut self.queues) {
+            let new = moved(old);
+            if new != old {
+                queue.batches.iter_mut().for_each(|batch| batch.partition = new);
+                // Timers are named by partition, so they have to be set again.
+                (queue.linger_timer, queue.backoff_timer) = (None, None);
+            }
+            self.queues.insert(new, queue);
+        }
+        for set in [&mut self.appended_to, &mut self.muted] {
+            *set = set.iter().copied().map(moved).collect();
+        }
+    }
+
     pub fn has_undrained(&self) -> bool {
         !self.queues.is_empty()
     }

@@ -17,6 +17,7 @@ pub mod config_rules;
 #[cfg(test)]
 mod idempotence_tests;
 mod identity;
+mod recreated_topic;
 mod sender;
 #[cfg(test)]
 mod tests;
@@ -34,6 +35,7 @@ use super::settings::ClientSettings;
 use crate::base::config::{NodeConfig, ProcessConfig, ProducerConfig};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, ClientId, RecordId, TopicId, TopicPartition};
+use crate::base::map::Map;
 use crate::base::queue::SharedQueue;
 use crate::base::time::SimTime;
 use crate::base::timer::Timer;
@@ -79,6 +81,8 @@ impl Asked {
 pub struct Producer {
     client: NetworkClient<Asked>,
     accumulator: RecordAccumulator,
+    /// Every topic id it has seen in metadata.
+    topic_names: Map<TopicId, Arc<str>>,
     /// Of an idempotent producer.
     transactions: Option<TransactionManager>,
     /// In the order called; only the first can be waiting for metadata.
@@ -123,6 +127,7 @@ impl Producer {
         let mut producer = Producer {
             client: NetworkClient::new(id, Metadata::new(bootstrap, true)),
             accumulator: RecordAccumulator::default(),
+            topic_names: Map::new(),
             transactions: None,
             calls: SharedQueue::default(),
             metadata_wait: None,
@@ -152,6 +157,8 @@ impl Producer {
                         Asked::Produce(batches) => self.handle_produce_response(batches, envelope, at, config, out),
                         Asked::InitProducerId => self.handle_init_producer_id_response(envelope, config, out),
                     }
+                } else {
+                    self.follow_recreated_topics();
                 }
             }
             Input::Timer(timer) => self.timer_fired(timer, at, config, &settings, out),

@@ -225,7 +225,7 @@ impl Producer {
         };
         for batch in batches {
             let partition = batch.partition;
-            let answer = answers.iter().find(|answer| answer.partition == partition);
+            let answer = answers.iter().find(|answer| self.have_same_name(answer.partition, partition));
             // An answer that leaves a partition out says nothing about it.
             let answer = match answer {
                 None => Answer::without_offsets(ErrorCode::UnknownServerError),

@@ -382,6 +382,13 @@ pub struct Numbering {
 }
 
 impl TransactionManager {
+    /// Files everything under the partition that `moved` gives for its present one.
+    pub(super) fn move_partitions(&mut self, moved: &dyn Fn(TopicPartition) -> TopicPartition) {
+        self.partitions = self.partitions.iter().map(|(id, entry)| (moved(*id), entry.clone())).collect();
+        self.unresolved = self.unresolved.iter().map(|(id, sequence)| (moved(*id), *sequence)).collect();
+        self.to_rewrite = self.to_rewrite.iter().copied().map(moved).collect();
+    }
+
     pub fn numbering(&self, partition: TopicPartition) -> Option<Numbering> {
         let entry = self.partitions.get(&partition)?;
         Some(Numbering {

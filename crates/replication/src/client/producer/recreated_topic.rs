@@ -1,0 +1,37 @@
+//! A producer whose topic was deleted and created again.
+//!
+//! The Java producer keeps batches and sequence numbers by topic name, and looks the id up for each request. So what it still
+//! holds for the old topic goes to the new one, with the same numbers. This model keeps them by id, and moves them when a name
+//! comes back with another id.
+//!
+//! Source: Sender.sendProduceRequest, handleProduceResponse; KIP-516.
+
+use super::{Asked, Producer};
+use crate::base::id::TopicPartition;
+
+impl Producer {
+    /// Called when the metadata may have changed.
+    pub(super) fn follow_recreated_topics(&mut self) {
+        for (id, name) in &self.client.metadata.snapshot().names {
+            self.topic_names.insert(*id, name.clone());
+        }
+        for (&old, name) in &self.topic_names {
+            let Some(&new) = self.client.metadata.snapshot().topics.get(name).filter(|new| **new != old) else {
+                continue;
+            };
+            let moved = |id: TopicPartition| if id.topic == old { TopicPartition::new(new, id.partition) } else { id };
+            self.accumulator.move_partitions(&moved);
+            if let Some(transactions) = &mut self.transactions {
+                transactions.move_partitions(&moved);
+            }
+            for batch in self.client.in_flight_mut().flat_map(Asked::batches_mut) {
+                batch.partition = moved(batch.partition);
+            }
+        }
+    }
+
+    /// An answer carries the topic id of its request, which a batch in flight may have lost since.
+    pub(super) fn have_same_name(&self, a: TopicPartition, b: TopicPartition) -> bool {
+        a.partition == b.partition && self.topic_names.get(&a.topic) == self.topic_names.get(&b.topic)
+    }
+}
