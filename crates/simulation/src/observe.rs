@@ -535,6 +535,18 @@ events! {
         rule rules::of_completion(cluster, *client, completion);
     }
 
+    /// A consumer found that the new leader's log diverges below its position, and went back.
+    PositionTruncated { consumer: ClientId, partition: TopicPartition, from: Offset, to: Offset } => {
+        moment PositionJumped("position-jumped", 8, "consumer's position jumped") in partition;
+        trace Always format!("{} finds {} truncated: position {from} → {to}", consumer.label(cluster), partition.label(cluster));
+        page "position-truncated";
+        rule &VALIDATES_POSITION;
+        where {
+            VALIDATES_POSITION "validates-position" "SubscriptionState.maybeCompleteValidation; KIP-320"
+                "After a leader change a consumer asks where the epoch of its last record ends. If that is below its position, it has read records that are gone, and it goes back there unless auto.offset.reset=none.";
+        }
+    }
+
     /// A consumer saved its position in its own store.
     Saved { client: ClientId, partition: TopicPartition, offset: Offset } => {
         moment ConsumerSaved("consumer-saved", 3, "position saved") in partition;

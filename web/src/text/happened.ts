@@ -106,6 +106,8 @@ export function happenedSentence(event: Event): string {
       return `Topic ${event.topic} was created with ${plural(event.partitions, 'partition')}.`;
     case 'topic-deleted':
       return `The controller deleted topic ${event.topic}. Each broker drops its replicas when it hears of that.`;
+    case 'position-truncated':
+      return `${event.consumer} went back: position ${event.from} → ${event.to}. The new leader does not have the records it had read there.`;
     case 'config-changed':
       return event.value === null
         ? `${event.resource}: ${event.name} went back to its default.`

@@ -26,6 +26,9 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
             last_sequence: *last_sequence,
             base_offset: *base_offset,
         }),
+        (&Why::PositionTruncated { partition, position, end_offset, .. }, NodeId::Client(consumer)) => {
+            Some(Change::PositionTruncated { consumer, partition, from: position, to: end_offset })
+        }
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
             Some(Change::ProducerEpochBumped { client, producer: *producer })
         }
