@@ -547,6 +547,18 @@ events! {
         }
     }
 
+    /// A consumer's position did not exist at the leader, and was reset.
+    PositionReset { consumer: ClientId, partition: TopicPartition, from: Offset, to: Offset } => {
+        moment PositionJumped in partition;
+        trace Always format!("{} resets {}: position {from} → {to}", consumer.label(cluster), partition.label(cluster));
+        page "position-reset";
+        rule &RESETS_POSITION;
+        where {
+            RESETS_POSITION "resets-position" "FetchCollector.handleInitializeErrors, OffsetFetcher.resetPositionsIfNeeded"
+                "A consumer whose position lies outside the leader's log goes on where auto.offset.reset says. Its application gets no error.";
+        }
+    }
+
     /// A consumer saved its position in its own store.
     Saved { client: ClientId, partition: TopicPartition, offset: Offset } => {
         moment ConsumerSaved("consumer-saved", 3, "position saved") in partition;

@@ -289,6 +289,13 @@ impl Watching<'_> {
                         }
                     }
                 }
+                MetadataRecord::ClearElr { .. } => {
+                    for (partition, ghost) in Arc::make_mut(&mut self.ghosts.partitions) {
+                        if let Some(cleared) = image_of(node).and_then(|image| image.partitions.get(partition)) {
+                            Arc::make_mut(ghost).registration = cleared.clone();
+                        }
+                    }
+                }
                 MetadataRecord::Config { resource, name, .. } if &**name == "min.insync.replicas" => {
                     let image = image_of(node);
                     let of = |topic| image.and_then(|image| image.topic_ids.get(topic)).copied();

@@ -59,6 +59,7 @@ export function happenedSentence(event: Event): string {
     case 'isr-proposed':
       return isrProposed(event);
     case 'elr-changed':
+      if (event.to.length === 0) return `The ELR was emptied; it was ${brokers(event.from)}.`;
       return `ELR ${brokers(event.from)} → ${brokers(event.to)}. Its members hold every committed record and may lead, though they are not in the ISR.`;
     case 'leader-elected':
       return leaderElected(event);
@@ -108,6 +109,8 @@ export function happenedSentence(event: Event): string {
       return `The controller deleted topic ${event.topic}. Each broker drops its replicas when it hears of that.`;
     case 'position-truncated':
       return `${event.consumer} went back: position ${event.from} → ${event.to}. The new leader does not have the records it had read there.`;
+    case 'position-reset':
+      return `${event.consumer} jumped: position ${event.from} → ${event.to}. The leader's log does not have its position, so auto.offset.reset decided.`;
     case 'config-changed':
       return event.value === null
         ? `${event.resource}: ${event.name} went back to its default.`

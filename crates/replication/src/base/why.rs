@@ -144,6 +144,8 @@ pub enum Why {
     /// A consumer goes back to where the logs part: what it read beyond is not in the leader's log.
     /// Source: SubscriptionState.maybeCompleteValidation; KIP-320.
     PositionTruncated { partition: TopicPartition, position: Offset, end_offset: Offset, leader_epoch: LeaderEpoch },
+    /// A consumer goes on where `auto.offset.reset` says. Source: SubscriptionState.maybeSeekUnvalidated.
+    PositionReset { partition: TopicPartition, from: Offset, to: Offset },
     /// A consumer's position does not exist at the leader. Source: FetchCollector.handleInitializeErrors.
     PositionOutOfRange { partition: TopicPartition, position: Offset },
 }

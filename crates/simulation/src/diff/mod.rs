@@ -15,6 +15,7 @@ use replication::base::map::Map;
 use replication::base::set::Set;
 use replication::client::consumer::SavedOffset;
 use replication::input::Input;
+use replication::log::metadata_record::MetadataRecord;
 use replication::message::Connection;
 use replication::message::admin::NamedPartition;
 use replication::node::Node;
@@ -156,6 +157,20 @@ impl ProcessBefore {
             (ProcessBefore::Controller { log_length, partitions }, ..) => {
                 let records = slot.disk.metadata_log.get(*log_length..).unwrap_or_default();
                 changes.extend(metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone())));
+                // A ClearElr record names no partitions, so those it emptied are found by comparing.
+                if records.iter().any(|record| matches!(**record, MetadataRecord::ClearElr { .. })) {
+                    for (&partition, before) in
+                        partitions.iter().filter(|(_, before)| !before.registration.elr.is_empty())
+                    {
+                        if after.cluster.registration(partition).is_some_and(|now| now.elr.is_empty()) {
+                            changes.push(Change::ElrChanged {
+                                partition,
+                                from: before.registration.elr.clone(),
+                                to: Vec::new(),
+                            });
+                        }
+                    }
+                }
             }
             (ProcessBefore::Consumer { saved: before }, NodeId::Client(client), Some(Node::Consumer(consumer))) => {
                 for (name, saved) in consumer.saved() {

@@ -29,6 +29,9 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (&Why::PositionTruncated { partition, position, end_offset, .. }, NodeId::Client(consumer)) => {
             Some(Change::PositionTruncated { consumer, partition, from: position, to: end_offset })
         }
+        (&Why::PositionReset { partition, from, to }, NodeId::Client(consumer)) => {
+            Some(Change::PositionReset { consumer, partition, from, to })
+        }
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
             Some(Change::ProducerEpochBumped { client, producer: *producer })
         }

@@ -157,6 +157,9 @@ impl Consumer {
                 partition.question = Question::NotBefore(at + config.request_timeout);
                 out.set_timer(Timer::RetryBackoff(one.id), config.request_timeout);
             } else {
+                if let Some(from) = partition.reset_from.take() {
+                    out.explain(Why::PositionReset { partition: one.id, from, to: answer.offset });
+                }
                 partition.seek_unvalidated(FetchPosition { offset: answer.offset, offset_epoch: None, current_leader });
             }
         }

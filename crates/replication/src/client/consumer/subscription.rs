@@ -95,6 +95,8 @@ pub struct PreferredReadReplica {
 pub struct AssignedPartition {
     pub state: FetchState,
     pub question: Question,
+    /// The position that a pending reset gave up; kept only to explain the jump.
+    pub reset_from: Option<Offset>,
     /// As of the last Fetch answer, like the two after it; none before the first.
     pub high_watermark: Option<Offset>,
     pub last_stable_offset: Option<Offset>,
@@ -120,6 +122,7 @@ impl AssignedPartition {
         AssignedPartition {
             state,
             question: Question::NotAsked,
+            reset_from: None,
             high_watermark: None,
             last_stable_offset: None,
             log_start_offset: None,
@@ -150,6 +153,7 @@ impl AssignedPartition {
     pub fn request_reset(&mut self, to: ResetStrategy) {
         self.question = Question::NotAsked;
         self.preferred_read_replica = None;
+        self.reset_from = self.position().map(|position| position.offset);
         self.state = FetchState::AwaitReset(to);
     }
 
