@@ -36,6 +36,9 @@ pub enum Tool {
         all: bool,
     },
     GetOffsets(offsets::Wanted),
+    ListTopics {
+        exclude_internal: bool,
+    },
     ReassignmentList,
     ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
     ReassignmentGenerate {
@@ -74,6 +77,8 @@ impl Tool {
         Some(match self {
             Tool::Describe(wanted) => topics::command(wanted),
             Tool::DescribeConfigs { entities, all } => configs::command(entities, *all),
+            Tool::ListTopics { exclude_internal: false } => "kafka-topics.sh --list".into(),
+            Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
             Tool::GetOffsets(wanted) => offsets::command(wanted),
             Tool::ReassignmentList => "kafka-reassign-partitions.sh --list".into(),
             Tool::ReassignmentVerify(_) => {
@@ -105,6 +110,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
             admin::listing_timed_out()
         }
         Tool::DescribeConfigs { entities, all } => configs::describe(cluster, entities, *all),
+        Tool::ListTopics { exclude_internal } => topics::list(cluster, *exclude_internal),
         Tool::GetOffsets(wanted) => offsets::get_offsets(cluster, wanted),
         Tool::ReassignmentList => reassignment::list(cluster),
         Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),

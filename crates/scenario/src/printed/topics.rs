@@ -101,14 +101,21 @@ fn image(cluster: &Cluster, from: Option<i32>) -> Option<&MetadataImage> {
     }
 }
 
+const NO_BROKER: &str =
+    "Error while executing topic command : Timed out waiting for a node assignment. Call: listTopics\n";
+
+/// `--list`: sorted names, and an empty line if there are none. Source: TopicCommand.listTopics.
+pub fn list(cluster: &Cluster, exclude_internal: bool) -> String {
+    let Some(image) = image(cluster, None) else { return NO_BROKER.into() };
+    let names = image.topic_ids.keys().map(|name| &**name).filter(|name| !(exclude_internal && is_internal(name)));
+    Vec::from_iter(names).join("\n") + "\n"
+}
+
 /// Each line ends with a line feed.
 pub fn describe(cluster: &Cluster, wanted: &Described) -> String {
     let mut out = String::new();
     let Some(image) = image(cluster, wanted.from) else {
-        out.push_str(
-            "Error while executing topic command : Timed out waiting for a node assignment. Call: listTopics\n",
-        );
-        return out;
+        return NO_BROKER.into();
     };
     if let Some(topic) = wanted.topic.as_deref().filter(|topic| !image.topic_ids.contains_key(*topic)) {
         let _ = writeln!(out, "Error while executing topic command : Topic '{topic}' does not exist as expected");

@@ -14,7 +14,7 @@ use crate::printed::offsets::{Time, Wanted};
 use crate::printed::topics::{Described, Only};
 
 pub static COMMANDS: &[Spec] =
-    &[DESCRIBE, DESCRIBE_CONFIGS, GET_OFFSETS, REASSIGN_LIST, REASSIGN_GENERATE, REASSIGN_VERIFY, PRINT];
+    &[DESCRIBE, DESCRIBE_CONFIGS, LIST_TOPICS, GET_OFFSETS, REASSIGN_LIST, REASSIGN_GENERATE, REASSIGN_VERIFY, PRINT];
 
 const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
 const TRUE_PRINTS: &str = "true prints it; false when left out";
@@ -83,6 +83,21 @@ fn describe_configs(args: &mut Args<'_>) -> Built {
     };
     Ok(Command::Print(Tool::DescribeConfigs { entities, all: args.bool("all").unwrap_or(false) }))
 }
+
+const LIST_TOPICS: Spec = Spec {
+    name: "list-topics",
+    group: Group::Checking,
+    words: &[],
+    keys: &[EXCLUDE_INTERNAL],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-topics --list prints.",
+    example: "list-topics",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| {
+        Ok(Command::Print(Tool::ListTopics { exclude_internal: args.bool("exclude-internal") == Some(true) }))
+    },
+};
 
 const GET_OFFSETS: Spec = Spec {
     name: "get-offsets",
