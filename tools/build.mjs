@@ -34,10 +34,22 @@ const features = [
 const inlining = '-Cllvm-args=-inline-threshold=40';
 
 export function buildEngine() {
-  must('cargo', ['build', '--profile', profile, '--lib', ...modules.flatMap(({ crate }) => ['-p', crate]), '--target', 'wasm32-unknown-unknown'], {
-    CARGO_TARGET_DIR: join(root, 'target'),
-    CARGO_ENCODED_RUSTFLAGS: [...remapped(), inlining].join('\x1f'),
-  });
+  must(
+    'cargo',
+    [
+      'build',
+      '--profile',
+      profile,
+      '--lib',
+      ...modules.flatMap(({ crate }) => ['-p', crate]),
+      '--target',
+      'wasm32-unknown-unknown',
+    ],
+    {
+      CARGO_TARGET_DIR: join(root, 'target'),
+      CARGO_ENCODED_RUSTFLAGS: [...remapped(), inlining].join('\x1f'),
+    },
+  );
   const wasm = Buffer.concat(modules.map(({ crate }) => readFileSync(join(root, compiled(crate)))));
   const hash = createHash('sha256')
     .update(wasm)
