@@ -240,8 +240,9 @@ impl Session {
         out(&self.showing.metrics(process))
     }
 
-    pub fn print(&mut self, line: &str) -> Result<JsValue, JsValue> {
-        match self.showing.print(line) {
+    pub fn print(&mut self, line: &str, in_full: Option<bool>) -> Result<JsValue, JsValue> {
+        let printed = if in_full == Some(true) { self.showing.print_in_full(line) } else { self.showing.print(line) };
+        match printed {
             Ok(printed) => Ok(out(&printed)),
             Err(mistake) => Err(out(&mistake)),
         }

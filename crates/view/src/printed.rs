@@ -60,17 +60,15 @@ impl Watched {
     }
 }
 
-fn shown(printout: Printout) -> Printed {
-    let Printout { command, output, done } = printout;
-    let left_out = output.lines().count().saturating_sub(LINES);
-    let from = output.split_inclusive('\n').take(left_out).map(str::len).sum();
-    Printed {
-        command,
-        output: match left_out {
-            0 => output,
-            _ => output[from..].into(),
-        },
-        left_out: left_out as u32,
-        done,
+fn shown(Printout { command, output, done }: Printout) -> Printed {
+    Printed { command, output, left_out: 0, done }
+}
+
+impl Printed {
+    /// With only its last lines.
+    pub(crate) fn shortened(self) -> Printed {
+        let left_out = self.output.lines().count().saturating_sub(LINES);
+        let output = self.output.split_inclusive('\n').skip(left_out).collect();
+        Printed { output, left_out: left_out as u32, ..self }
     }
 }

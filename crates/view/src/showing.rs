@@ -255,6 +255,11 @@ impl Showing {
     /// What a story line that prints, such as `describe`, prints at the position looked at last; without one, what
     /// administrators have had printed so far.
     pub fn print(&mut self, line: &str) -> Result<Vec<Printed>, StoryError> {
+        Ok(self.print_in_full(line)?.into_iter().map(Printed::shortened).collect())
+    }
+
+    /// The same with all lines of a long output, for pipes and files.
+    pub fn print_in_full(&mut self, line: &str) -> Result<Vec<Printed>, StoryError> {
         self.watched.print(&mut self.session, line)
     }
 
