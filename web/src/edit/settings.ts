@@ -23,13 +23,13 @@ export class Settings {
   readonly #redraw: () => void;
   readonly #asText: (text: string, error: StoryError) => void;
   #listings: readonly ConfigListing[] = [];
-  #words = '';
+  #query = '';
   #scope: ConfigScope | 'all' = 'all';
   #whose: Partial<Whose> = {};
   /** Input not yet applied, by setting and owner. */
   #entered = new Map<string, string>();
   #faults = new Map<string, Fault>();
-  #said = '';
+  #status = '';
   /** Values sent to the controller, by setting and owner, with the act that sent them. */
   #sent = new Map<string, { value: string; line: string }>();
 
@@ -42,23 +42,23 @@ export class Settings {
   turnTo({ scope, of }: ConfigOf): void {
     this.#scope = scope;
     this.#whose = { ...this.#whose, [scope]: of };
-    this.#words = '';
-    this.#said = '';
+    this.#query = '';
+    this.#status = '';
   }
 
   draw(store: Store): TemplateResult {
     if (this.#listings.length === 0) this.#listings = store.engine.configs();
     const views = store.read((run) => run.configs()) ?? [];
     const shown = scopes.filter((scope) => this.#scope === 'all' || this.#scope === scope);
-    const found = this.#listings.filter(({ name, meaning }) => matches(this.#words, name, meaning));
+    const found = this.#listings.filter(({ name, meaning }) => matches(this.#query, name, meaning));
     const groups = shown.map((scope) => ({ scope, listings: found.filter((listing) => listing.scope === scope) }));
     return html`<p class="edit-about">${settingWords.about}</p>
       <div class="edit-ways">
         <label class="field edit-search"><span>${settingWords.search}</span>
-          <input type="search" .value=${live(this.#words)} maxlength="80" spellcheck="false" autocapitalize="off" data-first
+          <input type="search" .value=${live(this.#query)} maxlength="80" spellcheck="false" autocapitalize="off" data-first
             @input=${(event: Event) =>
               this.#change(() => {
-                this.#words = entered(event);
+                this.#query = entered(event);
               })} /></label>
         <div class="edit-scopes" role="group" aria-label=${settingWords.whose}>
           ${(['all', ...scopes] as const).map(
@@ -70,7 +70,7 @@ export class Settings {
           )}
         </div>
       </div>
-      <p class="edit-said" role="status">${this.#said}</p>
+      <p class="edit-said" role="status">${this.#status}</p>
       ${found.length === 0 ? html`<p class="quiet">${settingWords.none}</p>` : nothing}
       ${groups.map(({ scope, listings }) => (listings.length === 0 ? nothing : this.#group(scope, listings, views, store)))}`;
   }
@@ -83,7 +83,7 @@ export class Settings {
   ): TemplateResult {
     const all = owners(views, scope);
     const wanted = this.#whose[scope];
-    const of = wanted !== undefined && all.includes(wanted) ? wanted : this.#usual(scope, all);
+    const of = wanted !== undefined && all.includes(wanted) ? wanted : this.#defaultOwner(scope, all);
     const choose = (event: Event) =>
       this.#change(() => {
         this.#whose = { ...this.#whose, [scope]: entered(event) };
@@ -106,7 +106,7 @@ export class Settings {
   }
 
   /** The owner selected at first: a topic rather than the cluster's default, all brokers rather than one. */
-  #usual(scope: ConfigScope, all: readonly string[]): string | undefined {
+  #defaultOwner(scope: ConfigScope, all: readonly string[]): string | undefined {
     return scope === 'topic' ? (all.find((of) => of !== '') ?? all[0]) : all[0];
   }
 
@@ -117,7 +117,7 @@ export class Settings {
     const values = requested === undefined ? valuesOf(views, listing, of) : [requested];
     const [only] = values.length === 1 ? values : [];
     const value = this.#entered.get(key) ?? only ?? '';
-    const isOther = this.#entered.has(key) && this.#entered.get(key) !== (only ?? '');
+    const isEdited = this.#entered.has(key) && this.#entered.get(key) !== (only ?? '');
     const fault = this.#faults.get(key);
     const id = `setting-${key.replaceAll(' ', '-')}`;
     const enter = (text: string) =>
@@ -127,9 +127,9 @@ export class Settings {
       });
     const submit = (event: Event) => {
       event.preventDefault();
-      if (isOther) this.#do(listing, of, value, key, store);
+      if (isEdited) this.#apply(listing, of, value, key, store);
     };
-    return html`<li><form class="edit-setting ${isOther ? 'other' : ''}" autocomplete="off" @submit=${submit}>
+    return html`<li><form class="edit-setting ${isEdited ? 'other' : ''}" autocomplete="off" @submit=${submit}>
       <div class="edit-what"><label for=${id}><code class="edit-name">${name}</code></label>
         ${isSet(views, listing, of) ? html`<span class="edit-mark">${settingWords.isSet}</span>` : nothing}</div>
       <div class="edit-value">${this.#control(listing, id, value, only === undefined, isFixed(listing, of), enter)}
@@ -138,11 +138,11 @@ export class Settings {
         <span class="quiet">${sentenceCase([boundsOf(listing), settingWords.defaultIs(initial)].filter(Boolean).join(', '))}.
           ${only === undefined ? settingWords.differ(values) : nothing}
           ${requested === undefined ? nothing : settingWords.underWay}</span></div>
-      ${this.#ways(listing, of, value, isOther, isSet(views, listing, of) && scope === 'topic', key, store)}
+      ${this.#buttons(listing, of, value, isEdited, isSet(views, listing, of) && scope === 'topic', key, store)}
       ${
         fault === undefined
           ? nothing
-          : html`<div class="edit-fault"><p class="error" role="alert">${mistake(fault.error.message)}</p>${this.#waysOn(fault, name, key, store)}</div>`
+          : html`<div class="edit-fault"><p class="error" role="alert">${mistake(fault.error.message)}</p>${this.#recoveryButton(fault, name, key, store)}</div>`
       }
     </form></li>`;
   }
@@ -174,48 +174,48 @@ export class Settings {
       @input=${(event: Event) => enter(entered(event))} />`;
   }
 
-  #ways(
+  #buttons(
     listing: ConfigListing,
     of: string,
     value: string,
-    isOther: boolean,
-    mayGo: boolean,
+    isEdited: boolean,
+    canReset: boolean,
     key: string,
     store: Store,
   ): TemplateResult | typeof nothing {
     const line = lineNow(listing, of, value);
     const button = (name: string, go: () => void, hint = '') =>
       html`<button type="button" class="quiet-button" title=${hint} @click=${go}>${name}</button>`;
-    if (!isOther)
-      return mayGo
-        ? html`<div class="edit-done">${button(settingWords.toDefault, () => this.#do(listing, of, '', key, store))}</div>`
+    if (!isEdited)
+      return canReset
+        ? html`<div class="edit-done">${button(settingWords.toDefault, () => this.#apply(listing, of, '', key, store))}</div>`
         : nothing;
     return html`<div class="edit-done">
       <button type="submit" class="primary">${listing.dynamic ? settingWords.now : settingWords.again}</button>
-      ${listing.dynamic || line === null ? nothing : button(settingWords.fromHere, () => this.#now(line, key, store), settingWords.fromHereHint)}
+      ${listing.dynamic || line === null ? nothing : button(settingWords.fromHere, () => this.#applyNow(line, key, store), settingWords.fromHereHint)}
     </div>`;
   }
 
-  #do(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
+  #apply(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
     if (!listing.dynamic) {
-      this.#again(listing, of, value, key, store);
+      this.#applyFromStart(listing, of, value, key, store);
       return;
     }
     const line = lineNow(listing, of, value) ?? '';
     this.#sent.set(key, { value, line });
-    this.#now(line, key, store);
+    this.#applyNow(line, key, store);
   }
 
-  #now(line: string, key: string, store: Store): void {
+  #applyNow(line: string, key: string, store: Store): void {
     const error = store.act(line);
     this.#change(() => {
       if (error !== null) this.#faults.set(key, { error, written: null });
-      else this.#forget(key, settingWords.done(line));
+      else this.#finish(key, settingWords.done(line));
     });
   }
 
   /** Reruns the story with the value in its setup. Its `expect` lines may no longer hold. */
-  #again(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
+  #applyFromStart(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
     const written = store.read((run) => run.written());
     if (written === null) return;
     try {
@@ -239,13 +239,13 @@ export class Settings {
       said = settingWords.rerunUnchecked(name);
     }
     this.#change(() => {
-      if (error === null) this.#forget(key, said);
+      if (error === null) this.#finish(key, said);
       else this.#faults.set(key, { error, written });
     });
   }
 
   /** What to offer after a failed rerun. The user's own actions may be what no longer fits. */
-  #waysOn({ error, written }: Fault, name: string, key: string, store: Store): TemplateResult | typeof nothing {
+  #recoveryButton({ error, written }: Fault, name: string, key: string, store: Store): TemplateResult | typeof nothing {
     if (written === null) return nothing;
     const alone = () => this.#rerun({ text: written.text, byHand: '' }, name, key, store);
     return html`${
@@ -255,14 +255,14 @@ export class Settings {
     }`;
   }
 
-  #forget(key: string, said: string): void {
+  #finish(key: string, said: string): void {
     this.#entered.delete(key);
     this.#faults.delete(key);
-    this.#said = said;
+    this.#status = said;
   }
 
   #change(change: () => void): void {
-    this.#said = '';
+    this.#status = '';
     change();
     this.#redraw();
   }

@@ -13,7 +13,7 @@ import { fileText } from './file_text';
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const FILE_BYTES = 4 * 1_048_576;
 /** Milliseconds after the last key until the text is checked. */
-const REST = 150;
+const CHECK_DELAY = 150;
 
 export class StoryText {
   readonly #redraw: () => void;
@@ -21,15 +21,15 @@ export class StoryText {
   #store: Store | null = null;
   #text = '';
   /** The run's text when it was last loaded into the editor. */
-  #taken = '';
+  #loaded = '';
   #mistakes: readonly StoryError[] = [];
   /** An error that only running the text found. */
-  #inRun: StoryError | null = null;
-  #said = '';
+  #runError: StoryError | null = null;
+  #status = '';
   #help: Help = { command: null, proposals: [] };
   #area: HTMLTextAreaElement | null = null;
-  #resting: ReturnType<typeof setTimeout> | undefined;
-  #over = false;
+  #checkTimer: ReturnType<typeof setTimeout> | undefined;
+  #isDraggedOver = false;
 
   /** `done` is called when the text has been run without an error. */
   constructor(redraw: () => void, done: () => void) {
@@ -40,25 +40,25 @@ export class StoryText {
   /** Loads the run's text, unless the editor holds unsaved changes. */
   open(store: Store): void {
     this.#store = store;
-    this.#said = '';
-    if (this.#text === this.#taken) this.#take();
+    this.#status = '';
+    if (this.#text === this.#loaded) this.#loadRunText();
   }
 
   /** Loads a text that failed, and shows its error. */
   turnTo(text: string, error: StoryError): void {
     this.#text = text;
     this.#check();
-    if (this.#mistakes.length === 0) this.#inRun = error;
+    if (this.#mistakes.length === 0) this.#runError = error;
   }
 
   draw(store: Store): TemplateResult {
     const run = store.storyText ?? '';
     const isChanged = this.#text !== run;
-    const errors = this.#inRun === null ? this.#mistakes : [this.#inRun];
+    const errors = this.#runError === null ? this.#mistakes : [this.#runError];
     const drag = (over: boolean) => (event: DragEvent) => {
       if (!event.dataTransfer?.types.includes('Files')) return;
       event.preventDefault();
-      this.#over = over;
+      this.#isDraggedOver = over;
       this.#redraw();
     };
     const drop = (event: DragEvent) => {
@@ -67,14 +67,14 @@ export class StoryText {
       if (file !== undefined) void this.#read(file);
     };
     return html`<p class="edit-about">${words.about}</p>
-      <div class="editor ${this.#over ? 'over' : ''}" @dragover=${drag(true)} @dragleave=${drag(false)} @drop=${drop}>
+      <div class="editor ${this.#isDraggedOver ? 'over' : ''}" @dragover=${drag(true)} @dragleave=${drag(false)} @drop=${drop}>
         <div class="editor-lines" aria-hidden="true"><div>${this.#numbers(errors)}</div></div>
         <div class="editor-page">
           <div class="editor-marks" aria-hidden="true"><div>${errors.map((error) => this.#mark(error))}</div></div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
             data-first wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adopt)}
             @input=${this.#typed} @scroll=${this.#scrolled} @keydown=${this.#key} @keyup=${this.#moved} @click=${this.#moved}></textarea>
-          ${this.#over ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
+          ${this.#isDraggedOver ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
         </div>
       </div>
       ${this.#proposals()}
@@ -83,7 +83,7 @@ export class StoryText {
       <div class="edit-foot">
         <button type="button" class="primary" aria-keyshortcuts="Control+Enter" title=${words.runKeys} @click=${() => this.#run()}>${words.run}</button>
         <label class="quiet-button editor-file">${words.file}<input class="unseen" type="file" accept=".story,.txt,text/plain" @change=${this.#chosen} /></label>
-        ${isChanged ? html`<button type="button" class="quiet-button" @click=${this.#revert}>${this.#taken === run ? words.revert : words.takeRun}</button>` : nothing}
+        ${isChanged ? html`<button type="button" class="quiet-button" @click=${this.#revert}>${this.#loaded === run ? words.revert : words.takeRun}</button>` : nothing}
       </div>`;
   }
 
@@ -112,15 +112,15 @@ export class StoryText {
 
   readonly #typed = (event: Event): void => {
     this.#text = (event.target as HTMLTextAreaElement).value;
-    this.#inRun = null;
-    this.#said = '';
+    this.#runError = null;
+    this.#status = '';
     this.#propose();
     this.#redraw();
-    clearTimeout(this.#resting);
-    this.#resting = setTimeout(() => {
+    clearTimeout(this.#checkTimer);
+    this.#checkTimer = setTimeout(() => {
       this.#check();
       this.#redraw();
-    }, REST);
+    }, CHECK_DELAY);
   };
 
   /** Scrolls the line numbers and error marks with the text. */
@@ -146,41 +146,41 @@ export class StoryText {
     this.#redraw();
   };
 
-  #take(): void {
+  #loadRunText(): void {
     this.#text = this.#store?.storyText ?? '';
-    this.#taken = this.#text;
+    this.#loaded = this.#text;
     this.#check();
     this.#propose();
   }
 
   readonly #revert = (): void => {
-    this.#said = '';
-    this.#take();
+    this.#status = '';
+    this.#loadRunText();
     this.#redraw();
   };
 
   #check(): void {
     const { engine } = this.#store ?? {};
-    this.#inRun = null;
+    this.#runError = null;
     this.#mistakes = (engine && this.#store?.read(() => engine.mistakes(this.#text))) ?? [];
   }
 
   #run(): void {
     const store = this.#store;
     if (store === null) return;
-    clearTimeout(this.#resting);
+    clearTimeout(this.#checkTimer);
     this.#check();
     const [first] = this.#mistakes;
     if (first === undefined) {
       const error = store.rerun({ text: this.#text, byHand: '' }, headOf(this.#text), 'begin');
       if (error === null) {
-        this.#take();
+        this.#loadRunText();
         this.#done();
         return;
       }
-      this.#inRun = error;
+      this.#runError = error;
     }
-    const error = first ?? this.#inRun;
+    const error = first ?? this.#runError;
     this.#redraw();
     if (error !== null) this.#goTo(error.line, error.column);
   }
@@ -200,8 +200,8 @@ export class StoryText {
   // ── what is wrong with it ──
 
   #state(errors: readonly StoryError[]): string {
-    if (this.#said !== '') return this.#said;
-    if (this.#inRun !== null) return words.inRun;
+    if (this.#status !== '') return this.#status;
+    if (this.#runError !== null) return words.inRun;
     if (errors.length > 0) return words.mistakes(errors.length);
     return words.fine;
   }
@@ -260,14 +260,14 @@ export class StoryText {
   };
 
   async #read(file: File): Promise<void> {
-    if (file.size > FILE_BYTES) this.#said = words.tooLarge(file.name, file.size, FILE_BYTES);
+    if (file.size > FILE_BYTES) this.#status = words.tooLarge(file.name, file.size, FILE_BYTES);
     else
       try {
         this.#text = fileText(new Uint8Array(await file.arrayBuffer()));
         this.#check();
-        this.#said = this.#mistakes.length === 0 ? words.opened(file.name) : '';
+        this.#status = this.#mistakes.length === 0 ? words.opened(file.name) : '';
       } catch {
-        this.#said = words.unreadable(file.name);
+        this.#status = words.unreadable(file.name);
       }
     this.#redraw();
     const [first] = this.#mistakes;

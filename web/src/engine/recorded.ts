@@ -28,8 +28,8 @@ function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
     commands: () => [],
     configs: () => [],
     mistakes: () => [],
-    withSetting: beyondIt,
-    withoutExpectations: beyondIt,
+    withSetting: throwNeedsEngine,
+    withoutExpectations: throwNeedsEngine,
     momentKinds: () => reel.kinds,
     purposes: () => [],
     rules: () => [],
@@ -40,9 +40,9 @@ function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
 }
 
 /** Thrown for what only the engine can do. The store loads the engine before it makes such a call. */
-const beyond = () => new Error('This is not on the reel; it needs the engine.');
-const beyondIt = (): never => {
-  throw beyond();
+const needsEngine = () => new Error('This is not on the reel; it needs the engine.');
+const throwNeedsEngine = (): never => {
+  throw needsEngine();
 };
 
 export class RecordedSession implements Session {
@@ -78,7 +78,7 @@ export class RecordedSession implements Session {
 
   board(position: number, seen: Seen): Board {
     const frame = this.#at(position);
-    if (frame?.position !== position) throw beyond();
+    if (frame?.position !== position) throw needsEngine();
     this.#frame = frame;
     return asSeen(frame.board, seen);
   }
@@ -109,21 +109,21 @@ export class RecordedSession implements Session {
   }
 
   configs(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   partitionFor(): undefined {}
 
   travelled(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   outcomeDigest(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   ledger(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   metrics(): MetricView[] {
@@ -131,35 +131,35 @@ export class RecordedSession implements Session {
   }
 
   print(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   digest(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   act(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   undoTo(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   runOn(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   reach(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   scheduled(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   fork(): never {
-    throw beyond();
+    throw needsEngine();
   }
 
   free(): void {}

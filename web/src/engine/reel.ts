@@ -37,18 +37,18 @@ interface WrittenReel extends Omit<Reel, 'frames'> {
 
 export function readReel(text: string): Reel {
   const { times, frames, ...reel } = JSON.parse(text) as WrittenReel;
-  const developed: Pick<ReelFrame, 'board' | 'why'>[] = [];
+  const decoded: Pick<ReelFrame, 'board' | 'why'>[] = [];
   const clock: Clock = { names: times, now: 0 };
   const slots: Slots = [];
   let shown: unknown = { board: null, why: null };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
-  const develop = (nth: number) => {
-    for (const [, time, change] of frames.slice(developed.length, nth + 1)) {
+  const decode = (nth: number) => {
+    for (const [, time, change] of frames.slice(decoded.length, nth + 1)) {
       clock.now = time;
       shown = changed(shown, change, clock, slots);
-      developed.push(shown as ReelFrame);
+      decoded.push(shown as ReelFrame);
     }
-    return developed[nth] as ReelFrame;
+    return decoded[nth] as ReelFrame;
   };
   return {
     ...reel,
@@ -57,10 +57,10 @@ export function readReel(text: string): Reel {
       time,
       lasts,
       get board() {
-        return develop(nth).board;
+        return decode(nth).board;
       },
       get why() {
-        return develop(nth).why;
+        return decode(nth).why;
       },
     })),
   };

@@ -24,7 +24,7 @@ interface Kept {
   at: Mark;
   seen: number;
   /** Made by undo. It is a prefix of another branch, so it is not listed. */
-  isPart: boolean;
+  isPrefix: boolean;
 }
 
 type Listed = Pick<State, 'branches' | 'branch' | 'compared' | 'undone'>;
@@ -39,7 +39,7 @@ export class Futures {
   readonly #showing: Showing;
   /** Includes the run on screen. The most recently shown comes last. */
   #all: Kept[] = [];
-  #here: Kept | null = null;
+  #current: Kept | null = null;
   #count = 0;
   /** The redo stack: ids of the runs whose last action was undone. */
   #undone: number[] = [];
@@ -55,11 +55,11 @@ export class Futures {
     this.leave(keepsBefore);
     const isTheSame = (one: Kept) => isUntouched(one) && isSameStory(one.story, story) && one.run.story === run.story;
     const before = actsAfter(run.timeline).length === 0 ? this.#all.find(isTheSame) : undefined;
-    if (before === undefined) this.#here = this.#add(run, story, null);
+    if (before === undefined) this.#current = this.#add(run, story, null);
     else {
       before.run.free();
       before.run = run;
-      this.#here = before;
+      this.#current = before;
     }
     this.#showing.run = run;
     this.#showing.seen = 0;
@@ -69,22 +69,22 @@ export class Futures {
 
   /** Takes the run off the screen. */
   leave(isKept = false): void {
-    const here = this.#here;
+    const here = this.#current;
     this.#forgetUndone();
-    this.#noteWhereItIs();
-    this.#here = null;
+    this.#savePlace();
+    this.#current = null;
     this.#showing.run = null;
     if (here === null) return;
     const isParent = this.#all.some(({ parted }) => parted?.from === here.id);
-    if ((here.isPart || isUntouched(here)) && !isParent && !isKept) this.#drop(here);
-    here.isPart = false;
-    this.#lull();
+    if ((here.isPrefix || isUntouched(here)) && !isParent && !isKept) this.#drop(here);
+    here.isPrefix = false;
+    this.#sleepOldRuns();
   }
 
   /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
   parting<T>(change: (run: Run, position: number) => T): T {
     const { run, seen, state } = this.#showing;
-    const here = this.#here;
+    const here = this.#current;
     if (run === null || here === null || state.shown === null) throw new Error('There is no run to act in.');
     const { position, time } = state.shown;
     const left = isWorthKeeping(run.timeline, position, seen) ? run.fork() : null;
@@ -96,14 +96,14 @@ export class Futures {
       throw error;
     }
     this.#forgetUndone();
-    here.isPart = false;
+    here.isPrefix = false;
     if (left !== null) {
       // The old future keeps the branch's identity, and the changed run gets a new one.
       here.run = left;
-      this.#noteWhereItIs();
+      this.#savePlace();
       this.#all = [...this.#all.filter((one) => one !== here), here];
-      this.#here = this.#add(run, here.story, { position, time, from: here.id });
-      this.#lull();
+      this.#current = this.#add(run, here.story, { position, time, from: here.id });
+      this.#sleepOldRuns();
     }
     this.#showing.visited = null;
     this.#showing.set(this.listed());
@@ -113,7 +113,7 @@ export class Futures {
   /** Switches to a branch: at the same time, or for another story where it was left. */
   goTo(id: number): Arrival | null {
     const to = this.#all.find((one) => one.id === id);
-    const here = this.#here;
+    const here = this.#current;
     if (to === undefined || to === here) return null;
     const { shown } = this.#showing.state;
     const isSame = here !== null && isSameStory(here.story, to.story);
@@ -123,19 +123,19 @@ export class Futures {
 
   /** Goes to just before the last action. The run with that action is kept as a branch. */
   undo(): Arrival | null {
-    const here = this.#here;
+    const here = this.#current;
     const act = here === null ? undefined : lastAct(here.run.timeline);
     if (here === null || act === undefined) return null;
     const { parted } = here;
     const place = { position: act.position - 1, time: act.time };
     const isFirst = parted !== null && actsAfter(here.run.timeline, parted.position)[0] === act;
     const parent = isFirst ? this.#all.find(({ id }) => id === parted.from) : undefined;
-    this.#noteWhereItIs();
+    this.#savePlace();
     this.#undone.push(here.id);
     if (parent !== undefined) return this.#arrive(parent, place);
     const before = this.#add(here.run.fork(), here.story, parted);
     before.run.undoTo(place.position);
-    before.isPart = true;
+    before.isPrefix = true;
     return this.#arrive(before, place);
   }
 
@@ -145,10 +145,10 @@ export class Futures {
     const whole = this.#all.find((one) => one.id === id);
     const act = whole === undefined ? undefined : lastAct(whole.run.timeline);
     if (whole === undefined || act === undefined) return null;
-    this.#noteWhereItIs();
-    const part = this.#here;
+    this.#savePlace();
+    const part = this.#current;
     const arrival = this.#arrive(whole, act);
-    if (part?.isPart) this.#drop(part);
+    if (part?.isPrefix) this.#drop(part);
     this.#showing.set(this.listed());
     return arrival;
   }
@@ -163,7 +163,7 @@ export class Futures {
 
   /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
   #lost(): void {
-    for (const one of this.#all) if (one !== this.#here) one.run.lost();
+    for (const one of this.#all) if (one !== this.#current) one.run.lost();
   }
 
   free(): void {
@@ -171,14 +171,14 @@ export class Futures {
     this.#listening.clear();
     for (const { run } of this.#all) run.free();
     this.#all = [];
-    this.#here = null;
+    this.#current = null;
     this.#showing.run = null;
   }
 
   listed(): Listed {
-    const here = this.#here;
+    const here = this.#current;
     if (here !== null) here.acts = actsAfter(here.run.timeline, here.parted?.position);
-    const shown = this.#all.filter((one) => one === here || !one.isPart);
+    const shown = this.#all.filter((one) => one === here || !one.isPrefix);
     const branches = shown.map(({ id, story, title, parted, acts: [act = null, ...more] }): Branch => {
       return { id, story, title, parted, act, more: more.length };
     });
@@ -198,24 +198,24 @@ export class Futures {
     this.#count += 1;
     const acts = actsAfter(run.timeline, parted?.position);
     const at = run.timeline.begin;
-    const kept = { id: this.#count, story, title: null, parted, run, acts, at, seen: 0, isPart: false };
+    const kept = { id: this.#count, story, title: null, parted, run, acts, at, seen: 0, isPrefix: false };
     this.#all.push(kept);
     return kept;
   }
 
   #arrive(to: Kept, place: Mark): Arrival {
-    this.#here = to;
+    this.#current = to;
     this.#all = [...this.#all.filter((one) => one !== to), to];
     this.#showing.run = to.run;
     this.#showing.seen = Math.max(to.seen, place.position);
     this.#showing.visited = place;
-    this.#lull();
+    this.#sleepOldRuns();
     this.#showing.set(this.listed());
     return { place, story: to.story };
   }
 
-  #noteWhereItIs(): void {
-    const here = this.#here;
+  #savePlace(): void {
+    const here = this.#current;
     const { shown } = this.#showing.state;
     if (here === null || shown === null) return;
     here.at = { position: shown.position, time: shown.time };
@@ -226,7 +226,7 @@ export class Futures {
   /** Clears the redo stack. The run with all the actions stays as a branch. */
   #forgetUndone(): void {
     this.#undone = [];
-    for (const one of this.#all.filter(({ isPart }) => isPart)) if (one !== this.#here) this.#drop(one);
+    for (const one of this.#all.filter(({ isPrefix }) => isPrefix)) if (one !== this.#current) this.#drop(one);
   }
 
   #drop(one: Kept): void {
@@ -234,8 +234,8 @@ export class Futures {
     this.#all = this.#all.filter((other) => other !== one);
   }
 
-  #lull(): void {
-    const others = this.#all.filter((one) => one !== this.#here);
+  #sleepOldRuns(): void {
+    const others = this.#all.filter((one) => one !== this.#current);
     for (const { run } of others.slice(0, Math.max(0, others.length - AWAKE))) run.sleep();
   }
 }

@@ -1,4 +1,4 @@
-// What a person did can be undone, and runs that were left by acting are kept: their names, and the way to each.
+// Undo, redo, and the list of branches with their names.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory, lastAct } from '../model/branch';

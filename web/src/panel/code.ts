@@ -1,4 +1,4 @@
-// Words in which some are code.
+// Renders text with inline code.
 
 import { html, type TemplateResult } from 'lit/html.js';
 

@@ -1,4 +1,4 @@
-// What one sees, the keys, the terms.
+// The help dialog: how to read the picture, the keys, the glossary.
 
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

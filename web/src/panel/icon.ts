@@ -1,4 +1,4 @@
-// The signs on the controls, drawn: they take the colour of the text and need no font.
+// The icons of the controls, as inline SVG in the text's colour.
 
 import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 

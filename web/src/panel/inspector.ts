@@ -1,4 +1,4 @@
-// What is selected, by Kafka's names, and the way to what can be done to it.
+// The inspector: the selected thing's state under Kafka's names, with a button for its menu.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Board } from '../engine/view';

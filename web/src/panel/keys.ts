@@ -1,4 +1,4 @@
-// Keys that count anywhere in the playground, but not where somebody types.
+// Keyboard shortcuts that work anywhere in the playground, except in text fields.
 
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';

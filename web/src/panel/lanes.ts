@@ -1,6 +1,6 @@
-// The lanes of the time line: who led, who was in sync, the two offsets, what clients did, what was done by hand. They are drawn
-// along the course, so that a folded wait is as short here as it is when played. Everything is in percent of the width:
-// nothing is measured. The partition that is open on the board has lanes of its own, each other one a single line.
+// The lanes of the time line: leader, ISR, offsets, clients and actions. They are drawn along the course, so a shortened
+// wait is as short here as in playback. Positions are percentages, so nothing is measured. The open partition gets all
+// lanes, each other partition one line.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
@@ -34,7 +34,7 @@ const BAND = 14;
 const THIN = { leader: 6, isr: 2 } as const;
 const TICKS = 6;
 
-/** What is drawn, worked out once for as long as it stays the same. */
+/** The computed drawing, cached while its inputs stay the same. */
 export interface Drawing {
   partition: string;
   lane: Lane | undefined;
@@ -79,7 +79,7 @@ function draw({ course, timeline, lanes, rows }: Shown, state: State): Drawing {
   };
 }
 
-/** Where another run parts from the one on screen, and where that one parted. */
+/** The points where other branches fork from this one, and where this one forked. */
 function forks({ branches, branch, story }: State): { place: Mark; name: string }[] {
   const ofThisStory = branches.filter((one) => isSameStory(one.story, story));
   const here = ofThisStory.find(({ id }) => id === branch);
@@ -130,7 +130,7 @@ export function stretches<T extends Mark>(states: readonly T[], at: (mark: Mark)
     .filter(({ from, to }) => to > from);
 }
 
-/** Neighbours that say the same become one band. */
+/** Merges equal neighbours into one band. */
 function merged<T>(all: readonly Stretch<T>[], same: (a: T, b: T) => boolean): Stretch<T>[] {
   const out: Stretch<T>[] = [];
   for (const stretch of all) {
@@ -142,7 +142,7 @@ function merged<T>(all: readonly Stretch<T>[], same: (a: T, b: T) => boolean): S
 }
 
 const sameLeader = (a: Band, b: Band) => a.leader === b.leader && a.leaderEpoch === b.leaderEpoch;
-/** Its order says nothing. */
+/** The order within an ISR has no meaning. */
 const inOrder = (isr: readonly number[]) => [...isr].sort((a, b) => a - b);
 const sameIsr = (a: Band, b: Band) => brokers(inOrder(a.isr)) === brokers(inOrder(b.isr));
 export const tone = ({ leader, leaderEpoch }: Band) =>
@@ -241,7 +241,7 @@ function others(count: number, { others, at }: Drawing, send: Send): TemplateRes
   </div>`;
 }
 
-/** Where there is no room for all of it, the number stays. */
+/** When the name is truncated, the partition's number stays visible. */
 function partitionName(partition: string): TemplateResult {
   const dash = partition.lastIndexOf('-');
   return html`<span class="partition" title=${partition}><span>${partition.slice(0, dash)}</span><span>${partition.slice(dash)}</span></span>`;
@@ -279,7 +279,7 @@ function folds(course: Course): SVGTemplateResult[] {
     });
 }
 
-/** Of the width that a label of the axis takes, where there is room and where there is little. */
+/** The share of the width that an axis label needs, in wide and narrow layouts. */
 const LABEL = { roomy: 0.075, narrow: 0.17 } as const;
 
 interface AxisLabel {
@@ -312,7 +312,7 @@ function axis(course: Course): SVGTemplateResult[] {
   });
 }
 
-/** Those that stand clear of each other and of the ends, the first ones first; the first of all stands at the very begin. */
+/** Keeps the labels that overlap neither each other nor the ends. Earlier ones win. */
 function thatFit(wanted: readonly AxisLabel[], there: readonly AxisLabel[], width: number): AxisLabel[] {
   const shown = [...there];
   for (const label of wanted) {

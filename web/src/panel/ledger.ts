@@ -54,7 +54,7 @@ function head({ counts }: Ledger, open: OpenLedger, send: Send): TemplateResult 
   </div>`;
 }
 
-/** Where there is little room the ledger takes the place of the button that opened it, and its focus with it. */
+/** Moves the focus into the ledger when it was opened from the Tools menu, or has hidden the focused control. */
 function takeFocus(title: Element | undefined): void {
   requestAnimationFrame(() => {
     if (!(title instanceof HTMLElement)) return;
@@ -109,7 +109,7 @@ function copy(one: LedgerCopy): TemplateResult {
   return html`<span class="copy ${one.process === 'down' ? 'down' : ''}" title=${title}><span aria-hidden="true"><span class="broker">${one.broker}</span>${disk(one)}</span><span class="unseen">${title}; </span></span>`;
 }
 
-/** Why it is not as it should be stands first; what became of it follows. */
+/** The cause of a problem comes first, then the record's history. */
 function chain(row: LedgerRow): TemplateResult {
   const seen = new Set<Entry>();
   const lost = lossSentence(row);

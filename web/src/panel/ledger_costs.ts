@@ -59,7 +59,7 @@ function replicas({ replicas, replicasFolded }: Costs): TemplateResult {
   </details>`;
 }
 
-/** The first heads the rows, the others stand over numbers. */
+/** The first column holds row headers, the others numbers. */
 function column(name: string, n: number): TemplateResult {
   return html`<th scope="col" class=${n === 0 ? '' : 'number'}>${name}</th>`;
 }

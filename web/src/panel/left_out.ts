@@ -1,4 +1,4 @@
-// What the model leaves out, folded: the part of the help that says what one will not see.
+// The collapsed section of the help that lists what the model leaves out.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { leftOut, leftOutWords } from '../text/left_out';

@@ -1,5 +1,5 @@
-// Marks of the time line: what clients did, what was done, what parted, what was broken. Each can be clicked, or reached by
-// keyboard: a row of marks is one stop of the Tab key, and arrows go from mark to mark.
+// The marks on the time line: client events, actions, forks and findings. A row of marks is one tab stop, and the arrow keys
+// move within it.
 
 import { type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';

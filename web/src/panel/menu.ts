@@ -1,5 +1,5 @@
-// The action menu of a thing: a list of what can be done to it, and for what needs more than a word, a form. The entries
-// come from the engine. A mistake stands beside the form and what was entered stays.
+// A thing's action menu, with a form for entries that take arguments. The entries come from the engine. An error is shown
+// beside the form, and the input stays.
 
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
@@ -67,7 +67,7 @@ function shows(open: OpenMenu | null) {
   };
 }
 
-/** Below the thing, above it, or at its side. A narrow window has it at its foot, by the style sheet. */
+/** Places the menu below, above or beside its anchor. In a narrow window the style sheet pins it to the bottom. */
 function put(dialog: HTMLElement, at: Place | null): void {
   const { width, height } = dialog.getBoundingClientRect();
   const place = at ?? { left: innerWidth / 2 - width / 2, right: 0, top: 0, bottom: innerHeight / 4 };
@@ -79,7 +79,7 @@ function put(dialog: HTMLElement, at: Place | null): void {
   dialog.style.setProperty('--top', `${top}px`);
 }
 
-/** Arrows walk through a list of entries; fields keep theirs. */
+/** Arrow keys move between entries, except inside fields. */
 function walk(event: KeyboardEvent): void {
   const target = event.target as HTMLElement;
   const dialog = event.currentTarget as HTMLElement;
@@ -205,7 +205,7 @@ const configOf: Readonly<Record<string, (name: string) => ConfigOf>> = {
   'config consumer': (of) => ({ scope: 'consumer', of }),
 };
 
-/** The console that a line which only prints opens. */
+/** The console view for a command that only prints. */
 function printed({ command: { name }, subject }: Offer): OpenConsole | null {
   const topic = subject.of === 'topic' ? subject.name : null;
   if (name === 'describe' || name === 'get-offsets' || name === 'reassign list')

@@ -12,7 +12,7 @@ export function metrics(reported: readonly MetricView[]): TemplateResult | typeo
     <table class="metrics" aria-labelledby="metrics-title">
       ${beans.map(
         (bean) => html`<tbody>
-          <tr><th scope="rowgroup" colspan="2"><code>${broken(bean, /(?<=[:=,.])/)}</code></th></tr>
+          <tr><th scope="rowgroup" colspan="2"><code>${withBreaks(bean, /(?<=[:=,.])/)}</code></th></tr>
           ${reported.filter(({ mbean }) => mbean === bean).map(row)}
         </tbody>`,
       )}
@@ -21,12 +21,12 @@ export function metrics(reported: readonly MetricView[]): TemplateResult | typeo
 
 function row({ mbean, name, value }: MetricView): TemplateResult {
   return html`<tr>
-    <th scope="row"><code>${broken(name, /(?<=[a-z])(?=[A-Z])/)}</code><span class="quiet">${metricMeaning(mbean, name)}</span></th>
+    <th scope="row"><code>${withBreaks(name, /(?<=[a-z])(?=[A-Z])/)}</code><span class="quiet">${metricMeaning(mbean, name)}</span></th>
     <td>${value}</td>
   </tr>`;
 }
 
-/** A long name may be broken there and nowhere else. */
-function broken(name: string, at: RegExp): TemplateResult[] {
+/** Allows line breaks in a long name only where the pattern matches. */
+function withBreaks(name: string, at: RegExp): TemplateResult[] {
   return name.split(at).map((part) => html`${part}<wbr />`);
 }

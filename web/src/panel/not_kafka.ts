@@ -1,4 +1,4 @@
-// Stands over everything while a rule of Kafka is switched off: what is seen then is not Kafka.
+// A banner shown while one of Kafka's rules is switched off.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';

@@ -1,5 +1,5 @@
-// Panels that the first picture does not show are a script of their own, fetched when the first of them is drawn, or once
-// there is nothing else to do. Until it is there, their places are empty.
+// Loads the panels that the first picture does not need: when one is first drawn, or when the page is idle. Until then they
+// render as nothing.
 
 import { html, nothing } from 'lit/html.js';
 import { panelMissing } from '../text/trouble';
@@ -7,7 +7,7 @@ import { panelMissing } from '../text/trouble';
 type Loaded = typeof import('./panels');
 type Panels = Omit<Loaded, 'style'>;
 
-/** After a failure the next try waits so long (ms): a panel is drawn many times a second. */
+/** Delay (ms) before a failed load is retried, as panels are drawn many times a second. */
 const TRY_AGAIN = 3_000;
 
 let panels: Loaded | null = null;
@@ -39,7 +39,7 @@ export function fetchPanels(): Promise<void> {
   return coming;
 }
 
-/** Calls back when the panels are there that were drawn empty before. Gives back how to stop that. */
+/** Calls back when the panels have loaded. Returns a function that unsubscribes. */
 export function onArrival(redraw: () => void): () => void {
   redraws.add(redraw);
   return () => redraws.delete(redraw);

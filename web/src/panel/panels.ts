@@ -1,4 +1,4 @@
-// The panels that the first picture does not show: where the script begins that `on_demand.ts` fetches.
+// The entry point of the script that `on_demand.ts` loads.
 
 export { past } from './branches';
 export { consolePanel } from './console';

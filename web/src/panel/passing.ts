@@ -1,4 +1,4 @@
-// What is said beside the caption while time is passed over, and when playing has stopped because nothing happens.
+// The notes shown while a wait is skipped, and when playback stops because nothing happens.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';
@@ -16,7 +16,7 @@ export function passing({ passing, playing, shown, pace }: State): string {
   return step === 0 || shown.narration !== null ? '' : frameWords.stepOf(step, captions.length);
 }
 
-/** Why playing stopped, and the way to what is scheduled next: what is no routine if there is any, else what is. */
+/** Says why playback stopped, and offers the next timer, preferably one that is not routine. */
 export function stopped({ stopped, lanesOpen }: State, send: Send): TemplateResult | typeof nothing {
   if (stopped === null) return nothing;
   const { scheduled, looked, at } = stopped;

@@ -70,7 +70,7 @@ export function loading(): TemplateResult {
   return html`<p class="loading" role="status">${page.loading}</p>`;
 }
 
-/** All at once where there is room; behind tabs where there is not. */
+/** The side panels: stacked where there is room, otherwise behind tabs. */
 function side(state: State, send: Send): TemplateResult {
   const { shown, tab } = state;
   if (shown === null) return html``;
@@ -106,7 +106,7 @@ function side(state: State, send: Send): TemplateResult {
   </section>`;
 }
 
-/** What the style sheet has to know of it: a browser would look for it in all of the side, whenever something there changes. */
+/** Classes that replace `:has()` selectors, which the browser would re-evaluate on every change in the side panels. */
 function looks({ tab, selected }: State): string {
   const isLong = tab === 'why' || tab === 'inspector';
   const isInspecting = selected !== null && panelsStyle() !== null;
@@ -115,7 +115,7 @@ function looks({ tab, selected }: State): string {
 
 type Section = 'inspector' | 'happened' | 'why';
 
-/** What the person has turned to comes first, where all are there at once. */
+/** In the stacked layout the active section comes first. */
 function inOrder(tab: Tab): Section[] {
   const sections: Section[] = ['inspector', 'happened', 'why'];
   return [...sections.filter((one) => one === tab), ...sections.filter((one) => one !== tab)];
@@ -123,7 +123,7 @@ function inOrder(tab: Tab): Section[] {
 
 const lookedAt = new WeakMap<Element, unknown[]>();
 
-/** Something else is looked at: it is seen from its beginning. */
+/** Scrolls to the top when the tab, the selection or the question changes. */
 function toTop({ tab, selected, asked }: State): (element: Element | undefined) => void {
   return (element) => {
     if (element === undefined) return;

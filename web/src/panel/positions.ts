@@ -1,4 +1,4 @@
-// How far each copy is: by its own log, as the leader knows it, and up to where it may be read.
+// The table of each replica's log end offset, the leader's view of it, and its high watermark.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { partitionInView } from '../model/question';

@@ -52,7 +52,7 @@ function topicField(topics: readonly string[], draft: Draft, change: (change: Pa
     </select></label>`;
 }
 
-/** What most records do without. */
+/** The less common fields, collapsed. */
 function more(
   draft: Draft,
   numbers: readonly number[],

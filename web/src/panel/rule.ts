@@ -1,5 +1,4 @@
-// The rule that something followed: what it says, where Kafka decides it, and what goes wrong without it where it can be
-// switched off.
+// The popover for the rule behind an event: its statement, its place in Kafka's source, and what goes wrong without it.
 
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -45,7 +44,7 @@ function withoutIt({ name, says, without, since }: RuleListing, isOff: boolean):
     <p>${says} ${without}${isOff ? html` <strong>${ruleWords.isOff}</strong>` : nothing}</p></li>`;
 }
 
-/** Beside what was activated, once it stands in the page. A new function for each drawing, so that it is called for each. */
+/** Opens the popover beside its anchor. Returns a new function each time, so that Lit calls it on every render. */
 function showAt(place: Place | null): (element: Element | undefined) => void {
   return (element) => {
     if (element !== undefined && place !== null) queueMicrotask(() => show(element as HTMLElement, place));

@@ -1,4 +1,4 @@
-// Stands after a sentence and opens the rule behind it.
+// The button after a sentence that opens its rule.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';

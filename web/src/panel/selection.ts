@@ -1,4 +1,4 @@
-// Several processes are selected: a line that says so, with one menu for all of them. A finger gets to it without a keyboard.
+// The bar shown while several processes are selected, with a button for their common menu.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';

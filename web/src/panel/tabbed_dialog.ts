@@ -1,5 +1,4 @@
-// A dialog of tabs over the page: its head, its tabs, gone through by arrows, and one panel. What stands in the panel, and what
-// a tab or its end means, is its owner's.
+// A modal dialog with tabs. Its owner supplies the content and handles tab changes and closing.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { icon } from './icon';
@@ -7,12 +6,12 @@ import { sheet } from './sheet';
 import style from './tabbed_dialog.css?inline';
 
 export interface TabbedDialogOwner<Tab extends string> {
-  /** Begins the class and the ids of its parts. */
+  /** The prefix of its class names and ids. */
   name: string;
-  /** In the order they stand in. */
+  /** In display order. */
   tabs: readonly Tab[];
   words: { title: string; close: string; tabs: Readonly<Record<Tab, string>> };
-  /** On top of the dialog's own. */
+  /** Added to the dialog's own style. */
   style: string;
   turn(tab: Tab): void;
   closed(): void;

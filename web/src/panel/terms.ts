@@ -1,4 +1,4 @@
-// Texts in which each term stands over a dotted line and opens its definition.
+// Underlines the glossary's terms in a text, and opens their definitions.
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { type Entry, markTerms } from '../text/glossary';

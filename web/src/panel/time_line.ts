@@ -1,5 +1,5 @@
-// The time line: the lanes, over them the place that is shown, and under the pointer what was so there. A press goes to the mark
-// that lies next to it, else to the place, and drags it along. The slider is for keys and for those who do not see it.
+// The interactive time line: lanes, playhead and a hover readout. A press seeks to the nearest mark or to the pointer, and
+// dragging scrubs. The slider serves keyboards and screen readers.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
@@ -14,9 +14,9 @@ import { type Drawing, drawingOf, lanes } from './lanes';
 import { type LineMark, shape } from './marks';
 import { pointsOf, rail, spanOf } from './rail';
 
-/** Of the slider; a course has some ten thousand ms. */
+/** The slider's resolution. */
 const NOTCHES = 10_000;
-/** A press this near a mark means the mark (px); a finger is less exact. */
+/** A press within this many px snaps to a mark. */
 const NEAR = 8;
 const NEAR_TOUCH = 16;
 
@@ -69,7 +69,7 @@ function press(event: PointerEvent, shown: Shown, drawing: Drawing, span: number
   const marks = kind === undefined ? pointsOf(shown, drawing) : marksOf(kind, drawing);
   const mark = nearest(marks, share(event, over) * span, (near / width) * span);
   (over.querySelector('.scrubber') as HTMLElement).focus({ preventScroll: true });
-  // The slider keeps the focus: a press on what cannot have it would take it away.
+  // Keep the focus on the slider; a press on something unfocusable would clear it.
   event.preventDefault();
 
   const scrub = (moved: PointerEvent) => send({ want: 'scrub', wall: share(moved, over) * span * shown.course.length });
@@ -100,7 +100,7 @@ function nearest(marks: readonly (Mark & { x: number })[], x: number, within: nu
   return best;
 }
 
-/** What was so at the place under the pointer: written by hand, because it changes with every move and nothing else does. */
+/** Updates the hover readout directly, to avoid a full render on every pointer move. */
 function peek(event: PointerEvent, { course }: Shown, { lane, others }: Drawing, span: number): void {
   const track = event.currentTarget as HTMLElement;
   const over = track.querySelector('.over');

@@ -1,4 +1,4 @@
-// What went wrong, and the way on. In place of the board when there is none, else above it.
+// An error or notice with its recovery action. It stands above the picture, or in its place if there is none.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { page } from '../text/page';

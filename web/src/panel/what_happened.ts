@@ -1,5 +1,4 @@
-// The running log: the last few events, the newest in full ink, those before them folded; those of another partition than the one
-// in view have its name at their end.
+// The event log. The newest events are emphasised and older ones collapsed. Events of other partitions carry their name.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -42,7 +41,7 @@ function lines({ happened, position, timeline }: Shown, inView: string, send: Se
     <ol class="log-lines">${all.slice(from).map(one)}</ol>`;
 }
 
-/** What happened at the newest moment is seen whole; of what came before it as much as leaves room for the rest. */
+/** Shows all events of the newest moment, and as many earlier ones as fit. */
 function firstInSight(all: readonly LogLine[]): number {
   const newest = all.findIndex(({ position }) => position === all.at(-1)?.position);
   return Math.max(0, Math.min(newest, all.length - LINES));

@@ -1,4 +1,4 @@
-// The question asked for the person, and the chain that answers it, down to its root.
+// The Why panel: a question, and the chain of causes down to the root.
 
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -39,14 +39,14 @@ export function asks(questions: readonly Question[], send: Send): TemplateResult
   return html`<ul class="asks" aria-label=${page.askAlso}>${questions.map(one)}</ul>`;
 }
 
-/** What the page asks by itself. */
+/** Whether this is the default question. */
 function isPlain(question: Question | null): boolean {
   return question?.kind === 'high-watermark' && question.broker === undefined;
 }
 
 const answered = new WeakMap<Element, Question | null>();
 
-/** An answer to what the person asked is where the focus goes. */
+/** Moves the focus to the answer when the user asked the question. */
 function focusWhenAsked(asked: Question | null): (element: Element | undefined) => void {
   return (element) => {
     if (element === undefined) return;
@@ -56,9 +56,9 @@ function focusWhenAsked(asked: Question | null): (element: Element | undefined) 
   };
 }
 
-/** An answer of more causes than this is folded: between where a branch begins and what it comes down to, and after some branches. */
+/** With more causes than this, the middle of each chain and the later branches are collapsed. */
 const LONG = 8;
-/** So many branches stand open. */
+/** How many branches stay expanded. */
 const BRANCHES = 3;
 
 /** From the question to the root; where several things hold at once, each goes on by itself. */
@@ -82,7 +82,7 @@ function link({ because, branches }: Cause, isLast: boolean, isLong: boolean, se
   </li>`;
 }
 
-/** Of a long one, where it begins and what it comes down to; one step between is no longer than what would fold it. */
+/** A long chain shows its first cause and its root. A single step between them is not worth collapsing. */
 function links(chain: readonly Cause[], isLong: boolean, seen: Set<Entry>): TemplateResult {
   const one = (seen: Set<Entry>) => (cause: Cause) => link(cause, cause === chain.at(-1), isLong, seen);
   if (!isLong || chain.length < 4) return html`<ol class="chain">${chain.map(one(seen))}</ol>`;

@@ -29,10 +29,10 @@ export function intervalOf(run: Run, from: number, to: number, idleMessages: boo
   };
 }
 
-/** Moments that one question to the session reaches back over. */
+/** How many moments one call to the session covers. */
 const AT_ONCE = 60;
 
-/** From the first on, a piece at a time, until there are enough. The session tells the last events before a position. */
+/** Reads forwards in batches up to the limit, because the session only returns the last events before a position. */
 function eventsOf(run: Run, from: number, to: number): Happened[] {
   const moments = run.timeline.moments.filter(({ position }) => position > from && position <= to);
   const events: Happened[] = [];

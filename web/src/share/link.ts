@@ -1,5 +1,4 @@
-// From what is to be shared to the fragment of an address, and back. A fragment names the form it is in; the readers of old
-// forms stay.
+// Encodes a link as a URL fragment, and decodes it. The fragment names its format's version; readers of old versions stay.
 
 import type { Linked } from '../model/linked';
 import * as v1 from './link_v1';

@@ -1,5 +1,5 @@
-// The first form of a link, which is read for ever: a JSON object of few keys. Each is looked at before anything runs; what
-// has another type, is too large or is not known is refused, and says which.
+// Version 1 of the link format, which must stay readable: a small JSON object. Every key is validated before anything runs.
+// A wrong type, an oversized value or an unknown key is refused by name.
 
 import type { Linked, LinkedPlace, LinkedStory } from '../model/linked';
 import { eventSpeeds, type Pace, steadyRates } from '../model/pacing';
@@ -16,7 +16,7 @@ const STEPS = 1_000_000;
 
 export type Read = { linked: Linked } | { wrong: string };
 
-/** Thrown by what reads a value, with the key it stands under. */
+/** A validation error. Its message is the offending key. */
 class Wrong extends Error {}
 
 export function write({ engine, outcome, story, byHand, at, ...view }: Linked): string {

@@ -1,4 +1,4 @@
-// What a link says of what is on screen.
+// Makes the link to what is on screen.
 
 import type { Engine } from '../engine/engine';
 import type { Linked, LinkedStory } from '../model/linked';
@@ -10,13 +10,13 @@ import { TIME } from './link_v1';
 import { PACKED } from './packed';
 import { storyHash } from './story_hash';
 
-/** The link to what is on screen; nothing while there is none, or when it would be too long to be read. */
+/** Null if there is no run, or if the link would exceed the size that can be read back. */
 export async function makeLink(store: Store): Promise<string | null> {
   const linked = store.read((run, state) => linkedOf(run, state, store.engine));
   return linked === null ? null : written(linked);
 }
 
-/** The link to what stopped the engine: the run as far as it came, and in it what the engine was asked for then. */
+/** A link that reproduces a panic of the engine: the run so far, plus the call that failed. */
 export async function makeFaultLink(store: Store): Promise<string | null> {
   const { tried } = store;
   const linked = store.read((run, state) => {
@@ -60,7 +60,7 @@ export function linkedOf(run: Run, state: State, engine: Engine): Linked | null 
   };
 }
 
-/** By its name as long as it is what the engine has under that name. */
+/** An unchanged shipped story is linked by name, any other by its text. */
 function linkedStory({ story }: Run, state: State, engine: Engine): LinkedStory {
   const listing = state.stories.find(({ name }) => name === state.story?.name);
   const isListed = listing !== undefined && engine.storyText(listing.name) === story;

@@ -29,7 +29,7 @@ export function mermaid({ events, travelled, to, more }: Interval, board: Board,
   const all = over([...aliases.values()]);
   return [
     '---',
-    // Written as JSON writes a text, which YAML reads as the same text.
+    // A JSON string is also a valid YAML string.
     `title: ${JSON.stringify(plain(story))}`,
     '---',
     'sequenceDiagram',
@@ -40,7 +40,7 @@ export function mermaid({ events, travelled, to, more }: Interval, board: Board,
   ].join('\n');
 }
 
-/** As the page has them from left to right, and the controllers, which are asked seldom, beside them. */
+/** In the page's order from left to right, with the controllers at the side. */
 function participants({ producers, brokers, consumers, controllers }: Board): string[] {
   return [producers, brokers, consumers, controllers].flatMap((all) => all.map(({ node }) => node));
 }
@@ -68,7 +68,7 @@ function labelOf(message: MessageView): string {
     : shareWords.partitions(words, message.parts.length);
 }
 
-/** What an arrow says already is no note. */
+/** Events that an arrow already shows get no note. */
 const arrows: ReadonlySet<Event['kind']> = new Set([
   'produce-sent',
   'fetched',
@@ -128,7 +128,7 @@ function wrapped(text: string): string[] {
   return lines;
 }
 
-/** Everything but plain words as Mermaid's own codes, so that no text can end its line or begin something else. */
+/** Escapes all but plain words as Mermaid entities, so that no text can end its line or start a statement. */
 function coded(text: string): string {
   return plain(text).replace(/[^\p{L}\p{N} ,.()=→–-]/gu, (letter) => `#${letter.codePointAt(0)};`);
 }

@@ -1,4 +1,4 @@
-// From a fragment to the story it names, with what there is to say about it.
+// Resolves a fragment to its story, and prepares the notices about it.
 
 import type { Engine } from '../engine/engine';
 import { FREE_PLAY } from '../model/free_play';
@@ -15,7 +15,7 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : found(read.linked, engine);
 }
 
-/** The shipped story that a link shows as it is, with nothing done in it: a reel may have that moment. */
+/** The name of the shipped story, if the link has no actions of the user. Its reel may then be enough. */
 export async function storyAsItIs(fragment: string): Promise<string | null> {
   if (typeof DecompressionStream === 'undefined') return null;
   const read = await readLink(fragment);
