@@ -1,3 +1,4 @@
+// @ts-check
 // Runs the steps of `npm test` side by side. Each step's output is printed in one piece when it ends, with its time.
 
 import { spawn } from 'node:child_process';

@@ -87,7 +87,8 @@ export class Linking {
     clearTimeout(this.#timer);
     // Free play that was only watched keeps the plain address, which opens it alive.
     const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;
-    if (touched && (act !== undefined || (playing === null && !isOnlyWatched)))
+    const differsFromQuery = touched || this.#history.needsLinkFor(story?.name ?? null);
+    if (differsFromQuery && (act !== undefined || (playing === null && !isOnlyWatched)))
       this.#timer = setTimeout(() => void this.#write(store), REST);
   }
 

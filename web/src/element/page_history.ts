@@ -24,6 +24,11 @@ export class PageHistory {
     removeEventListener('popstate', this.#popped);
   }
 
+  /** Whether the address needs a link to open this story, because the page's own attribute `story` names another. */
+  needsLinkFor(name: string | null): boolean {
+    return !this.#mirrored.includes('story') && name !== this.#host.getAttribute('story');
+  }
+
   /** Starts an entry for another story. One that is not shipped has no name; its link follows. */
   pushStory(name: string | null): void {
     const address = new URL(location.href);

@@ -1,10 +1,16 @@
+// @ts-check
 // What axe finds on a page.
 
 import { createRequire } from 'node:module';
 
+/** @import { Page } from 'playwright-core' */
+
 const axe = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 
-/** Serious and critical violations, one after the other; empty when there are none. */
+/**
+ * Serious and critical violations, one after the other; empty when there are none.
+ * @param {Page} page
+ */
 export async function seriousViolations(page) {
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.addScriptTag({ path: axe });
   const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ['violations'] }));

@@ -1,14 +1,20 @@
+// @ts-check
 // A clock for animations that only the test moves. Nothing plays on behind a test's back on a busy machine, and a minute of
 // playing does not take a minute. The page reads the time from its animation frames only, so timers are left alone.
 
 import assert from 'node:assert/strict';
+
+/** @import { Locator, Page } from 'playwright-core' */
 
 /** The longest step that the page takes in one frame. */
 const FRAME_MS = 100;
 /** Of playing, before `playUntil` gives up. */
 const LONGEST_PLAY_MS = 600_000;
 
-/** Call it before the page is loaded. Frames still come, but all with the same time. */
+/**
+ * Call it before the page is loaded. Frames still come, but all with the same time.
+ * @param {Page} page
+ */
 export function driveClock(page) {
   return page.addInitScript(() => {
     const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame];
@@ -35,18 +41,26 @@ export function driveClock(page) {
   });
 }
 
-/** Lets so many milliseconds of animation pass. */
+/**
+ * Lets so many milliseconds of animation pass.
+ * @param {Page} page
+ * @param {number} ms
+ */
 export function playFor(page, ms) {
   return page.evaluate(
-    async ([frames, each]) => {
+    async ({ frames, each }) => {
       // Awaiting lets the page's microtasks run between frames, as they would.
       for (let i = 0; i < frames; i++) await globalThis.nextFrame(each);
     },
-    [Math.ceil(ms / FRAME_MS), FRAME_MS],
+    { frames: Math.ceil(ms / FRAME_MS), each: FRAME_MS },
   );
 }
 
-/** Lets the page play until a locator is visible, or until a function gives true. */
+/**
+ * Lets the page play until a locator is visible, or until a function gives true.
+ * @param {Page} page
+ * @param {Locator | (() => Promise<boolean>)} goal
+ */
 export async function playUntil(page, goal) {
   const isReached = typeof goal === 'function' ? goal : () => goal.first().isVisible();
   const stride = 3 * FRAME_MS;

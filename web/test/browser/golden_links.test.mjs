@@ -1,3 +1,4 @@
+// @ts-check
 // Every published link opens at the same moment in the page, whether or not the server has the stories' reels.
 
 import assert from 'node:assert/strict';

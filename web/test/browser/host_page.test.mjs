@@ -1,3 +1,4 @@
+// @ts-check
 // The element inside somebody else's page: its keys, its help, and an embed written for version 0.1.0.
 
 import assert from 'node:assert/strict';
@@ -22,7 +23,7 @@ test('keys that the element uses do not reach the page, and all others do', asyn
   await engineThere(page);
   await page.evaluate(() => {
     globalThis.heard = [];
-    for (const type of ['keydown', 'keypress', 'keyup'])
+    for (const type of /** @type {const} */ (['keydown', 'keypress', 'keyup']))
       document.addEventListener(type, ({ key }) => globalThis.heard.push(`${type} ${key}`));
   });
   for (const key of ['ArrowRight', 'ArrowLeft', 'End', 'Home', ' ', ' ', '.', ',', '?']) await slider(page).press(key);
@@ -54,14 +55,15 @@ test('Help that is asked for before its script is there opens when that arrives'
 });
 
 test('in the one-file form Help opens, and stories have their questions', async () => {
-  const [{ output }] = await build({
+  const built = await build({
     configFile: 'web/one_file.config.mjs',
     logLevel: 'error',
     build: { write: false },
   });
+  assert.ok(Array.isArray(built) && built[0]);
   const { page, problems } = await openPage(site, desktop);
   await page.setContent(element);
-  await page.addScriptTag({ type: 'module', content: output[0].code });
+  await page.addScriptTag({ type: 'module', content: built[0].output[0].code });
   await openTool(page, 'Help');
   await control(help(page), 'Close').click();
   await control(page, 'Stories').click();

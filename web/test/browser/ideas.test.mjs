@@ -1,3 +1,4 @@
+// @ts-check
 // Follows each row of the table "Where to see each idea" in docs/playground.md.
 
 import assert from 'node:assert/strict';
@@ -19,7 +20,7 @@ const rows = readFileSync('docs/playground.md', 'utf8')
   .split('\n')
   .filter((line) => /^\| \d+ \|/.test(line))
   .map((line) => line.split('|').map((cell) => cell.trim().replaceAll('`', '')))
-  .map(([, number, idea, question, at, clicks, words]) => ({
+  .map(([, number, idea, question, at, clicks = '', words]) => ({
     number: Number(number),
     idea,
     question,

@@ -1,3 +1,4 @@
+// @ts-check
 // The produce form sends what it shows, or says why it cannot.
 
 import assert from 'node:assert/strict';

@@ -34,6 +34,8 @@ export async function openSite() {
 /**
  * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`, animations move
  * only by `playFor` and `playUntil`.
+ * @param {{ browser: import('playwright-core').Browser }} site
+ * @param {Record<string, unknown>} [options]
  */
 export async function openPage({ browser }, { driven = false, ...options } = {}) {
   const page = await browser.newPage(options);
@@ -51,7 +53,7 @@ export async function openEmbed(site, body, { policy, ...options } = {}) {
   const { page, problems } = await openPage(site, options);
   const asked = [];
   page.on('request', (request) => asked.push(new URL(request.url()).pathname.split('/').pop()));
-  await page.route('**/embed.html', (route) =>
+  await page.route('**/embed.html*', (route) =>
     route.fulfill({
       contentType: 'text/html; charset=utf-8',
       headers: policy === undefined ? {} : { 'content-security-policy': policy },

@@ -1,3 +1,4 @@
+// @ts-check
 // Choosing a story by its question, and the address that follows the choice.
 
 import assert from 'node:assert/strict';
@@ -74,7 +75,7 @@ test('Reload shows the chosen story, Back the one before where it was left, and 
 test('what was done in free play is there again after Reload, and after a story and Back', async () => {
   const { page, problems } = await openPage(site, desktop);
   const isCrashed = () =>
-    page.waitForFunction(() => document.querySelector('highwater-playground').text?.includes('\ncrash b1'));
+    page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('\ncrash b1'));
   await page.goto(site.address);
   await engineThere(page);
   await page
@@ -90,6 +91,16 @@ test('what was done in free play is there again after Reload, and after a story 
   await control(page, 'Start over').click();
   await page.waitForURL(site.address);
   assert.deepEqual(problems, []);
+  await page.close();
+});
+
+test('a page that names its own first story also reloads the chosen one', async () => {
+  const body = '<highwater-playground fragment story="two_producers_one_order"></highwater-playground>';
+  const { page } = await openEmbed(site, body, desktop);
+  await chooseStory(page, 'replication_factor_one');
+  await page.waitForURL(/#v1\./);
+  await page.reload();
+  await headline(page, ONE_COPY).waitFor();
   await page.close();
 });
 

@@ -1,3 +1,4 @@
+// @ts-check
 // A story as people type, paste and save it gives the same run in the page as a clean one.
 
 import assert from 'node:assert/strict';
