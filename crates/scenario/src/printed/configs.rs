@@ -42,13 +42,22 @@ pub fn command(entities: &Entities, all: bool) -> String {
 
 pub fn describe(cluster: &Cluster, entities: &Entities, all: bool) -> String {
     let Some(image) = cluster.metadata().filter(|_| cluster.brokers().next().is_some()) else {
-        return timed_out(entities, all);
+        let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
+        return failure(
+            entities,
+            all,
+            &format!("TimeoutException: Timed out waiting for a node assignment. Call: {call}"),
+        );
     };
     let missing =
         |kind: &str, name: &str| format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n");
     let mut brokers = image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id);
     match entities {
         Entities::Topics(Some(name)) if image.topic_ids.contains_key(name.as_str()) => topic(image, name, all),
+        Entities::Topics(Some(name)) if all => {
+            format!("All configs for topic {name} are:\n")
+                + &failure(entities, all, "UnknownTopicOrPartitionException: ")
+        }
         Entities::Topics(Some(name)) => missing("topic", name),
         Entities::Topics(None) => {
             let names = hash_order::topic_set(image.topic_ids.keys().map(|name| &**name));
@@ -63,11 +72,8 @@ pub fn describe(cluster: &Cluster, entities: &Entities, all: bool) -> String {
     }
 }
 
-fn timed_out(entities: &Entities, all: bool) -> String {
-    let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
-    let cause = format!(
-        "org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: {call}"
-    );
+fn failure(entities: &Entities, all: bool, exception: &str) -> String {
+    let cause = format!("org.apache.kafka.common.errors.{exception}");
     let head = command(entities, all).replace("kafka-configs.sh ", "Error while executing config command with args '");
     format!("{head}'\njava.util.concurrent.ExecutionException: {cause}\nCaused by: {cause}\n")
 }

@@ -22,6 +22,7 @@ mod delete_records;
 mod forwarding;
 mod generate;
 mod hash_order;
+mod log_dirs;
 mod log_line;
 pub mod offsets;
 pub mod reassignment;
@@ -39,6 +40,7 @@ pub enum Tool {
     ListTopics {
         exclude_internal: bool,
     },
+    LogDirs,
     ReassignmentList,
     ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
     ReassignmentGenerate {
@@ -80,6 +82,7 @@ impl Tool {
             Tool::ListTopics { exclude_internal: false } => "kafka-topics.sh --list".into(),
             Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
             Tool::GetOffsets(wanted) => offsets::command(wanted),
+            Tool::LogDirs => "kafka-log-dirs.sh --describe".into(),
             Tool::ReassignmentList => "kafka-reassign-partitions.sh --list".into(),
             Tool::ReassignmentVerify(_) => {
                 "kafka-reassign-partitions.sh --verify --reassignment-json-file plan.json".into()
@@ -106,6 +109,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
             return Some(Printout::of(remark, topics::describe(cluster, wanted)));
         }
         Tool::Describe(wanted) => topics::describe(cluster, wanted),
+        Tool::LogDirs => log_dirs::describe(cluster),
         Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
             admin::listing_timed_out()
         }

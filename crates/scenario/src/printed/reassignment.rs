@@ -44,7 +44,7 @@ pub(super) fn placed_json<'a>(
 }
 
 /// A broker that clients are told of.
-fn is_alive(cluster: &Cluster, id: BrokerId) -> bool {
+pub(super) fn is_alive(cluster: &Cluster, id: BrokerId) -> bool {
     let registered = cluster.metadata().and_then(|image| image.brokers.get(&id));
     registered.is_some_and(|registered| !registered.fenced)
 }

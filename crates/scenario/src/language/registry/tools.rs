@@ -13,8 +13,17 @@ use crate::printed::console_consumer::Formatter;
 use crate::printed::offsets::{Time, Wanted};
 use crate::printed::topics::{Described, Only};
 
-pub static COMMANDS: &[Spec] =
-    &[DESCRIBE, DESCRIBE_CONFIGS, LIST_TOPICS, GET_OFFSETS, REASSIGN_LIST, REASSIGN_GENERATE, REASSIGN_VERIFY, PRINT];
+pub static COMMANDS: &[Spec] = &[
+    DESCRIBE,
+    DESCRIBE_CONFIGS,
+    LIST_TOPICS,
+    GET_OFFSETS,
+    LOG_DIRS,
+    REASSIGN_LIST,
+    REASSIGN_GENERATE,
+    REASSIGN_VERIFY,
+    PRINT,
+];
 
 const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
 const TRUE_PRINTS: &str = "true prints it; false when left out";
@@ -148,6 +157,19 @@ fn get_offsets(args: &mut Args<'_>) -> Built {
     })))
 }
 
+const LOG_DIRS: Spec = Spec {
+    name: "log-dirs",
+    group: Group::Checking,
+    words: &[],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-log-dirs --describe prints.",
+    example: "log-dirs",
+    menu: &[],
+    lab: Lab::Skips,
+    build: |_| Ok(Command::Print(Tool::LogDirs)),
+};
+
 const REASSIGN_LIST: Spec = Spec {
     name: "reassign list",
     group: Group::Checking,
@@ -191,7 +213,11 @@ const REASSIGN_VERIFY: Spec = Spec {
     example: "reassign verify orders-0=2,3",
     menu: &[],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Print(Tool::ReassignmentVerify(plan(args)?))),
+    build: |args| {
+        // The tool reports on partitions and brokers that do not exist, too.
+        args.may_be_refused = true;
+        Ok(Command::Print(Tool::ReassignmentVerify(plan(args)?)))
+    },
 };
 
 const PRINT: Spec = Spec {
