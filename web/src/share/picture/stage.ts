@@ -164,29 +164,15 @@ class StagePen {
     ];
   }
 
-  /** In the middle of its way, where a still picture shows best that it travels. */
+  /** In the middle of its way, and small: in a still picture, records of full size would seem to belong to a log. */
   mover(mover: StageScene['movers'][number], stageWidth: number): Markup[] {
-    const { cargo, cell, label } = mover;
     const at = spot(mover, this.time, true);
-    const left = Math.min(at.x - cell.width / 2, stageWidth - cargo.length * cell.width);
-    const records = cargo.flatMap((words, i) =>
-      this.#record(
-        words,
-        { ...cell, x: left + i * cell.width, y: at.y - cell.height / 2 },
-        `epoch-${mover.tone}`,
-        mover.committed,
-      ),
-    );
-    const sign = element(
-      'g',
-      { transform: `${moved(at)} scale(1.4)` },
-      new Signs(this.colour).glyph({ ...mover, records: 0 }, at.turn),
-    );
-    const isBefore = left > lengthOf(label, SMALL);
-    const x = isBefore ? left : left + Math.max(1, cargo.length) * cell.width;
+    const glyph = new Signs(this.colour).glyph({ ...mover, records: mover.cargo.length }, at.turn);
+    const gap = 16 + 5 * mover.cargo.length;
+    const x = at.x + gap + lengthOf(mover.label, SMALL) < stageWidth ? at.x + gap : at.x - gap;
     return [
-      ...(cargo.length > 0 ? records : [sign]),
-      this.#halo('paper', this.#text(label, { ...at, x }, { fill: 'ink', anchor: isBefore ? 'end' : 'start' })),
+      element('g', { transform: `${moved(at)} scale(1.4)` }, glyph),
+      this.#halo('paper', this.#text(mover.label, { ...at, x }, { fill: 'ink', anchor: x > at.x ? 'start' : 'end' })),
     ];
   }
 
