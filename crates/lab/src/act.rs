@@ -58,6 +58,15 @@ pub enum Act {
         #[serde(default, skip_serializing_if = "is_false")]
         read_committed: bool,
     },
+    /// A consumer's Fetch in a fetch session. Epoch 0 asks for a new session; others go with the session granted last.
+    SessionFetch {
+        partition: String,
+        to: i32,
+        session_epoch: i32,
+        /// Without it the request does not name the partition.
+        #[serde(default, skip_serializing_if = "Option::is_none")]
+        offset: Option<i64>,
+    },
     /// `at` is -1 = latest, -2 = earliest.
     ListOffsets {
         partition: String,

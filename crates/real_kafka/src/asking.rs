@@ -126,6 +126,37 @@ pub async fn fetch(port: u16, partition: &str, reading: Reading<'_>) -> Outcome<
     Ok(json)
 }
 
+/// `session` is the id of the session granted last.
+pub async fn session_fetch(
+    port: u16,
+    partition: &str,
+    session: &mut i32,
+    epoch: i32,
+    offset: Option<i64>,
+) -> Outcome<Value> {
+    let (topic, number) = partition_of(partition)?;
+    let named = offset.map(|offset| {
+        let part = FetchPartition::default()
+            .with_partition(number)
+            .with_fetch_offset(offset)
+            .with_partition_max_bytes(1 << 20);
+        FetchTopic::default().with_topic(topic_name(topic)).with_partitions(vec![part])
+    });
+    let request = FetchRequest::default()
+        .with_replica_id(BrokerId(CONSUMER))
+        .with_session_id(if epoch == 0 { 0 } else { *session })
+        .with_session_epoch(epoch)
+        .with_topics(Vec::from_iter(named));
+    let answer = ask(port, 12, &request).await?;
+    let in_session = answer.session_id != 0;
+    if in_session {
+        *session = answer.session_id;
+    }
+    let high_watermark =
+        answer.responses.iter().flat_map(|topic| &topic.partitions).map(|part| part.high_watermark).next();
+    Ok(json!({"error": error_name(answer.error_code), "in_session": in_session, "hw": high_watermark}))
+}
+
 pub async fn list_offsets(port: u16, partition: &str, reader: i32, at: i64, epoch: Option<i32>) -> Outcome<Value> {
     let (topic, number) = partition_of(partition)?;
     let part = ListOffsetsPartition::default()

@@ -77,6 +77,8 @@ pub struct Lab {
     proposals_before: usize,
     /// Brokers cut from the controllers: not to be asked for anything the controller decides.
     isolated: Vec<Link>,
+    /// The session granted last to an `Act::SessionFetch`.
+    fetch_session: i32,
 }
 
 impl Lab {
@@ -92,6 +94,7 @@ impl Lab {
             seen: [0; 3],
             proposals_before: 0,
             isolated: Vec::new(),
+            fetch_session: 0,
         })
     }
 
@@ -201,6 +204,10 @@ impl Lab {
             Act::Answer { of } => {
                 let asking = self.open.remove(of).ok_or_else(|| LabError(format!("no request {of} is open")))?;
                 return asking.await.map_err(|error| LabError(error.to_string()))?;
+            }
+            Act::SessionFetch { partition, to, session_epoch, offset } => {
+                let port = port(self, to);
+                return asking::session_fetch(port, partition, &mut self.fetch_session, *session_epoch, *offset).await;
             }
             Act::Fetch { to, .. }
             | Act::ListOffsets { to, .. }

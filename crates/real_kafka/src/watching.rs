@@ -74,6 +74,9 @@ fn done(act: &Act) -> String {
         }
         Act::Answer { of } => format!("the answer to act {of}"),
         Act::Fetch { partition, to, offset, .. } => format!("{} asked for {partition} from {offset}", node(*to)),
+        Act::SessionFetch { partition, to, session_epoch, .. } => {
+            format!("{} asked for {partition} in session epoch {session_epoch}", node(*to))
+        }
         Act::ListOffsets { partition, to, at, .. } => {
             let at = match at {
                 -1 => "latest".into(),

@@ -61,6 +61,9 @@ impl Replay {
                 Ok(produced(self.answers.remove(&tag)))
             }
             Act::Fetch { .. } => self.fetch(act),
+            Act::SessionFetch { partition, to, session_epoch, offset } => {
+                self.session_fetch(partition, *to, *session_epoch, *offset)
+            }
             Act::ListOffsets { partition, to, at, epoch } => {
                 self.list_offsets(self.partition(partition)?, *to, *at, *epoch)
             }

@@ -8,6 +8,7 @@
 //! Differs: several controllers are one here, because the engine has one; a crash of one of several changes nothing.
 
 mod asking;
+mod fetch_session;
 mod looking;
 mod metadata;
 mod printing;
@@ -21,6 +22,7 @@ use replication::base::rule::Rule;
 use replication::base::time::{Millis, SimTime};
 use replication::message::alter_partition::ProposedIsr;
 use replication::message::application::{Answer, Completion};
+use replication::message::fetch_session::SessionId;
 use replication::message::{Envelope, Purpose as ModelPurpose};
 use serde_json::Value;
 use simulation::act::{Act as Choice, Links, Operation};
@@ -61,6 +63,8 @@ pub struct Replay {
     seen: usize,
     /// A Fetch let through, and what it was answered with.
     stepped: Option<(Envelope, Option<Envelope>)>,
+    /// The session granted last to an `Act::SessionFetch`.
+    fetch_session: SessionId,
     /// AlterPartition requests sent since the last look.
     proposals: Vec<(BrokerId, ProposedIsr)>,
     /// Of each broker, how many it has sent; and had, when links were held the last time.
@@ -103,6 +107,7 @@ impl Replay {
             open: BTreeMap::new(),
             seen: 0,
             stepped: None,
+            fetch_session: SessionId::NONE,
             proposals: Vec::new(),
             proposed: BTreeMap::new(),
             proposed_before: BTreeMap::new(),
