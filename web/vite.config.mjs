@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { defineConfig } from 'vite';
+import { packedEngine } from '../tools/packed_engine.mjs';
 import { reels } from '../tools/reels/reels.mjs';
 import { galleryFiles } from './gallery/files.ts';
 
@@ -30,7 +31,7 @@ export default defineConfig({
       },
     },
   },
-  plugins: [filesBesideTheScript(), noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
+  plugins: [filesBesideTheScript(), packedEngine(), noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
   // The time limits only catch a test that hangs: a busy machine must not reach them.
   test: { include: ['web/test/unit/**/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
 });
@@ -58,17 +59,18 @@ function filesBesideTheScript() {
   };
 }
 
-/** The bundler puts 150 bytes of its own into a file that the first picture would wait for; they go where they are used. */
+/** The bundler puts a few helpers of its own into a file that the first picture would wait for; they go where they are used. */
 function runtimeWithin() {
   return {
     name: 'runtime-within',
     generateBundle(_, bundle) {
       const runtime = Object.values(bundle).find(({ fileName }) => fileName.includes('rolldown-runtime'));
       if (runtime === undefined) return;
-      const [, code, local] = runtime.code.match(/^(.*);export\{(\w+)(?: as \w+)?\};?\s*$/s) ?? [];
-      const imported = new RegExp(`import\\{\\w+ as (\\w+)\\}from"\\./${runtime.fileName}";`, 'g');
+      const [, code, exported] = runtime.code.match(/^(.*);export\{([^}]*)\};?\s*$/s) ?? [];
+      const helpers = `(()=>{${code};return{${exported.replace(/(\S+?) as ([\w$]+)(,?)/g, '$2:$1$3')}}})()`;
+      const imported = new RegExp(`import\\{([^}]*)\\}from"\\./${runtime.fileName}";`, 'g');
       for (const chunk of Object.values(bundle)) {
-        chunk.code = chunk.code?.replace(imported, (_, name) => `const ${name}=(()=>{${code};return ${local}})();`);
+        chunk.code = chunk.code?.replace(imported, (_, names) => `const{${names.replaceAll(' as ', ':')}}=${helpers};`);
         if (chunk.code?.includes(runtime.fileName))
           throw new Error(`${chunk.fileName} uses the runtime in another way`);
       }

@@ -1,5 +1,21 @@
-// Fetches the engine's module from beside the script. The one-file build replaces this file (web/one_file.config.mjs).
+// The engine's module as it comes over the network: a file beside the script. The one-file form of the script has it built in
+// (web/one_file.config.mjs).
 
+/** A page may name a copy packed with xz, which is a quarter smaller than what a server's gzip makes of the module. */
 export function engineModule(): Promise<Response> {
+  const packed = document.querySelector<HTMLMetaElement>('meta[name="highwater-packed-engine"]');
+  return packed === null ? plainModule() : unpacked(packed.content).catch(plainModule);
+}
+
+function plainModule(): Promise<Response> {
   return fetch(new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url));
+}
+
+/** It is unpacked and compiled while it arrives. */
+async function unpacked(address: string): Promise<Response> {
+  const [answer, { default: xz }] = await Promise.all([fetch(address), import('xz-decompress')]);
+  // Some servers answer a request for a missing file with their start page.
+  const isPage = answer.headers.get('content-type')?.startsWith('text/html');
+  if (!answer.ok || isPage || answer.body === null) throw new Error(`${address} is not served`);
+  return new Response(new xz.XzReadableStream(answer.body), { headers: { 'content-type': 'application/wasm' } });
 }
