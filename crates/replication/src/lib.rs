@@ -7,8 +7,6 @@ pub mod base;
 pub mod broker;
 pub mod client;
 pub mod controller;
-#[path = "message/errors.rs"]
-mod errors;
 pub mod input;
 pub mod log;
 pub mod message;

@@ -1,7 +1,7 @@
 //! The error codes in a response of any API.
 
+use super::Response;
 use crate::base::error_code::ErrorCode;
-use crate::message::Response;
 
 impl Response {
     /// Every error code with Kafka's message, if the API has one. Real errors come before `NONE`.

@@ -9,6 +9,7 @@ pub mod api_versions;
 pub mod application;
 pub mod broker_lifecycle;
 pub mod delete_records;
+mod errors;
 pub mod fetch;
 pub mod fetch_session;
 pub mod list_offsets;
