@@ -193,6 +193,9 @@ fn server_fact(cluster: &Cluster, id: NodeId, name: &str) -> Option<Found> {
     if name == "state" {
         return Some(Found::Text(state(cluster, id).into()));
     }
+    if name == "renamed-logs" {
+        return Some(Found::list(&simulation::names::renamed_logs(cluster, &cluster.slot(id)?.disk)));
+    }
     let metrics = cluster.slot(id)?.metrics();
     let metric = metrics.iter().find(|metric| metric.name == name)?;
     Some(Found::Number(metric.value))

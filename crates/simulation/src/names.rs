@@ -1,6 +1,7 @@
 //! How stories, traces and the page name processes, partitions, connections and times.
 
 use replication::base::id::{ClientId, NodeId, TopicId, TopicPartition};
+use replication::log::disk::Disk;
 use replication::message::Purpose;
 use replication::message::application::SendError;
 
@@ -34,6 +35,14 @@ impl Label for TopicPartition {
     fn label(self, cluster: &Cluster) -> String {
         partition_name(cluster, self)
     }
+}
+
+/// A broker's renamed log directories, sorted, without the random part of their names: `orders-0-delete`, `orders-1-stray`.
+pub fn renamed_logs(cluster: &Cluster, disk: &Disk) -> Vec<String> {
+    let deleted = disk.logs_to_delete.iter().map(|(id, _)| id.label(cluster) + "-delete");
+    let mut names = Vec::from_iter(deleted.chain(disk.stray_logs.iter().map(|id| id.label(cluster) + "-stray")));
+    names.sort();
+    names
 }
 
 /// `orders.placed-0`

@@ -86,12 +86,33 @@ events! {
 
     /// A broker threw its replica away: it is not among the assigned ones any more.
     ReplicaDeleted { broker: BrokerId, partition: TopicPartition } => {
+        moment ReplicaDeleted("replica-deleted", 5, "replica deleted") in partition;
         trace Always format!("{broker} deletes its replica of {}", partition.label(cluster));
         page "replica-deleted";
         rule &STRAY_GOES;
         where {
             STRAY_GOES "stray-goes" "ReplicaManager.applyDelta, stopPartitions"
-                "A broker that learns that it is not a replica of a partition any more stops it and deletes its log.";
+                "A broker that learns that it is not a replica of a partition any more stops it and renames its log directory to end in -delete. It removes the directory log.segment.delete.delay.ms later.";
+        }
+    }
+
+    /// The directory of a deleted replica left the disk.
+    LogRemoved { broker: BrokerId, partition: TopicPartition } => {
+        moment LogRemoved("log-removed", 3, "log directory removed") in partition;
+        trace Always format!("{broker} removes the directory of {}", partition.label(cluster));
+        page "log-removed";
+        rule &STRAY_GOES;
+    }
+
+    /// A starting broker found the log of a replica that it no longer has.
+    StrayLogFound { broker: BrokerId, partition: TopicPartition } => {
+        moment ReplicaDeleted in partition;
+        trace Always format!("{broker} sets its log of {} aside as stray", partition.label(cluster));
+        page "stray-log-found";
+        rule &STRAY_STAYS;
+        where {
+            STRAY_STAYS "stray-stays" "LogManager.loadLog, isStrayReplica"
+                "A starting broker renames a log to end in -stray if its topic id is unknown or the replica is no longer assigned to it. Kafka neither reads nor removes that directory.";
         }
     }
 

@@ -72,6 +72,7 @@ fn named(timer: Timer) -> (&'static str, bool) {
         Timer::DeliveryTimeout => ("delivery-timeout", false),
         Timer::MetadataRefresh => ("metadata-refresh", false),
         Timer::LogStartOffsetCheckpoint => ("log-start-checkpoint", true),
+        Timer::LogDeletion => ("log-deletion", true),
         Timer::DirectoryAssignment => ("directory-assignment", false),
         Timer::Rebootstrap => ("rebootstrap", true),
         Timer::AdminRetry(_) => ("admin-retry", false),

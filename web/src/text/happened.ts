@@ -111,6 +111,10 @@ export function happenedSentence(event: Event): string {
       return `${event.consumer} went back: position ${event.from} → ${event.to}. The new leader does not have the records it had read there.`;
     case 'position-reset':
       return `${event.consumer} jumped: position ${event.from} → ${event.to}. The leader's log does not have its position, so auto.offset.reset decided.`;
+    case 'log-removed':
+      return `Broker ${event.broker} removed the directory of its deleted replica of ${event.partition}. The disk space is free now.`;
+    case 'stray-log-found':
+      return `Broker ${event.broker} found a log of ${event.partition} that is no longer its own, and renamed it as stray. It stays on disk until an operator removes it.`;
     case 'config-changed':
       return event.value === null
         ? `${event.resource}: ${event.name} went back to its default.`

@@ -78,6 +78,8 @@ pub enum Timer {
     Rebootstrap,
     /// An admin client sends the call with this tag again, or gives it up.
     AdminRetry(u32),
+    /// Removes logs that were renamed for deletion. Source: LogManager.deleteLogs.
+    LogDeletion,
 }
 
 /// A parked request, by its place in the broker's purgatory.

@@ -146,6 +146,8 @@ pub enum Why {
     PositionTruncated { partition: TopicPartition, position: Offset, end_offset: Offset, leader_epoch: LeaderEpoch },
     /// A consumer goes on where `auto.offset.reset` says. Source: SubscriptionState.maybeSeekUnvalidated.
     PositionReset { partition: TopicPartition, from: Offset, to: Offset },
+    /// A log that was renamed for deletion has waited long enough. Source: LogManager.deleteLogs.
+    LogRemoved { partition: TopicPartition },
     /// A consumer's position does not exist at the leader. Source: FetchCollector.handleInitializeErrors.
     PositionOutOfRange { partition: TopicPartition, position: Offset },
 }

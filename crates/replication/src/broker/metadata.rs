@@ -10,11 +10,11 @@ use std::sync::Arc;
 
 use super::{Broker, Context, surroundings};
 use crate::base::config::ConfigResource;
-use crate::base::id::{BrokerId, CorrelationId, TopicId, TopicPartition};
+use crate::base::id::{CorrelationId, TopicId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::rule::Rule;
 use crate::base::set::Set;
-use crate::base::time::Millis;
+use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
 use crate::message::metadata_fetch::{MetadataFetchRequest, MetadataFetchResponse};
@@ -36,6 +36,7 @@ pub struct MetadataLoader {
     pub image: Arc<MetadataImage>,
     /// The whole log has been read once since the start; from then on the image is in force.
     pub published: bool,
+    pub(super) published_at: SimTime,
     awaited: Option<CorrelationId>,
     /// Wait before the next attempt to connect.
     reconnect: Option<Millis>,
@@ -138,9 +139,10 @@ impl Broker {
     /// LogManager.isStrayKraftReplica.
     pub(super) fn publish_first(&mut self, context: &mut Context<'_>) {
         self.metadata.published = true;
+        self.metadata.published_at = context.at;
         super::storage::load(context);
         let image = self.metadata.image.clone();
-        context.disk.logs.retain(|id, _| is_assigned(&image, *id, self.id));
+        self.set_stray_logs_aside(context);
         let delta = Delta { partitions: image.partitions.keys().copied().collect(), ..Delta::default() };
         self.publish(context, &delta);
         self.start_background_tasks(context);
@@ -176,7 +178,7 @@ impl Broker {
         if self.partitions.remove(&id).is_some() {
             self.remove_fetcher(id);
             context.disk.held_back.remove(&id);
-            context.disk.logs.remove(&id);
+            self.rename_for_deletion(context, id);
             super::storage::write_log_checkpoints(context.disk);
             self.complete_produces_and_fetches(context, id);
         }
@@ -278,8 +280,4 @@ impl Broker {
             }
         }
     }
-}
-
-fn is_assigned(image: &MetadataImage, id: TopicPartition, broker: BrokerId) -> bool {
-    image.partitions.get(&id).is_some_and(|registration| registration.replicas.contains(&broker))
 }

@@ -31,6 +31,7 @@ mod follow;
 mod held_back;
 mod idle_partitions;
 pub mod lifecycle;
+mod log_deletion;
 pub mod metadata;
 pub mod metrics;
 mod offsets;
@@ -254,6 +255,7 @@ impl Broker {
             Timer::FetchTimeout(source) => self.check_fetch_timeout(context, source),
             Timer::HighWatermarkCheckpoint => self.checkpoint_high_watermarks(context),
             Timer::RecoveryPointCheckpoint => self.checkpoint_recovery_points(context),
+            Timer::LogDeletion => log_deletion::remove_due_logs(context),
             Timer::LogStartOffsetCheckpoint => self.checkpoint_log_start_offsets(context),
             Timer::DirectoryAssignment => self.assign_directories(context),
             Timer::ProducerIdExpiration => self.remove_expired_producers(context),

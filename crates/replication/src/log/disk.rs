@@ -13,6 +13,7 @@ use crate::base::id::{DirectoryId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::set::Set;
+use crate::base::time::SimTime;
 use crate::log::metadata_record::MetadataRecord;
 
 /// What one process has on disk. Brokers use all of it but `metadata_log`; controllers only that.
@@ -21,6 +22,10 @@ pub struct Disk {
     /// File `meta.properties`.
     pub directory: DirectoryId,
     pub logs: Map<TopicPartition, Arc<Log>>,
+    /// Directories renamed to `…-delete`, oldest first, each with the time of its removal.
+    pub logs_to_delete: Vec<(TopicPartition, SimTime)>,
+    /// Directories renamed to `…-stray`.
+    pub stray_logs: Vec<TopicPartition>,
     /// File `replication-offset-checkpoint`: high watermarks as last written.
     pub high_watermark_checkpoint: Map<TopicPartition, Offset>,
     /// File `recovery-point-offset-checkpoint`.

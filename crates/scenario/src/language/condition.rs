@@ -115,6 +115,7 @@ static SERVER: &[FactSpec] = &[
         &["starting", "running", "fenced", "stopping", "paused", "down"],
         "starting, running, fenced, stopping, paused or down",
     ),
+    fact("renamed-logs", FactKind::Text, "log directories set aside, sorted: orders-0-delete,orders-1-stray; or none"),
     // Metrics of brokers.
     fact("UnderReplicatedPartitions", FactKind::Number, "led here with assigned replicas outside the ISR"),
     fact("UnderMinIsrPartitionCount", FactKind::Number, "led here with fewer ISR members than min.insync.replicas"),
@@ -303,6 +304,13 @@ pub enum Found {
     Epochs(Vec<(i32, i64)>),
     /// The subject has no such thing at the moment, for example a process that is down.
     Nothing,
+}
+
+impl Found {
+    /// Items joined by commas; `none` if there are none.
+    pub fn list(items: &[String]) -> Found {
+        if items.is_empty() { Found::Nothing } else { Found::Text(items.join(",")) }
+    }
 }
 
 impl Wanted {

@@ -110,7 +110,10 @@ fn log_changes(
         return;
     }
     if before.is_some() && after.is_none() && new.process.is_some() {
-        changes.push(Change::ReplicaDeleted { broker, partition });
+        changes.push(match new.disk.logs_to_delete.iter().any(|(renamed, _)| *renamed == partition) {
+            true => Change::ReplicaDeleted { broker, partition },
+            false => Change::StrayLogFound { broker, partition },
+        });
         return;
     }
     let from = before.map_or(Offset::ZERO, |log| log.end);

@@ -32,6 +32,7 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (&Why::PositionReset { partition, from, to }, NodeId::Client(consumer)) => {
             Some(Change::PositionReset { consumer, partition, from, to })
         }
+        (&Why::LogRemoved { partition }, NodeId::Broker(broker)) => Some(Change::LogRemoved { broker, partition }),
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
             Some(Change::ProducerEpochBumped { client, producer: *producer })
         }

@@ -1,0 +1,56 @@
+//! What becomes of the log of a replica that this broker no longer has, after a topic deletion or a reassignment.
+//!
+//! A running broker renames the directory to `…-delete` and removes it later. A broker that was down finds the log when it
+//! starts, and renames it to `…-stray`. Kafka never removes a stray directory; an operator has to.
+//!
+//! Differs: a renamed log keeps only its name here, since nothing can read it again.
+//!
+//! Source: LogManager.asyncDelete, deleteLogs, loadLog, isStrayReplica.
+
+use super::{Broker, Context};
+use crate::base::id::TopicPartition;
+use crate::base::time::{Millis, SimTime};
+use crate::base::timer::Timer;
+use crate::base::why::Why;
+
+impl Broker {
+    pub(super) fn rename_for_deletion(&self, context: &mut Context<'_>, id: TopicPartition) {
+        context.disk.logs.remove(&id);
+        let due = self.removal_time(context);
+        context.disk.logs_to_delete.push((id, due));
+        schedule_removal(context);
+    }
+
+    /// At start-up. Logs go by topic id, so the log of a deleted topic is stray even if a new topic has its name.
+    pub(super) fn set_stray_logs_aside(&self, context: &mut Context<'_>) {
+        let partitions = &self.metadata.image.partitions;
+        let is_assigned =
+            |id: &TopicPartition| partitions.get(id).is_some_and(|known| known.replicas.contains(&self.id));
+        let due = self.removal_time(context);
+        let disk = &mut *context.disk;
+        disk.stray_logs.extend(disk.logs.keys().filter(|id| !is_assigned(id)));
+        disk.logs.retain(|id, _| is_assigned(id));
+        // Directories that the previous run renamed wait for the whole delay again.
+        disk.logs_to_delete.iter_mut().for_each(|(_, at)| *at = due);
+        schedule_removal(context);
+    }
+
+    /// Like every log task, the removal first runs `log.initial.task.delay.ms` after start-up.
+    fn removal_time(&self, context: &Context<'_>) -> SimTime {
+        let config = context.config.broker();
+        (context.at + Millis(60_000)).max(self.metadata.published_at + config.initial_task_delay)
+    }
+}
+
+pub(super) fn remove_due_logs(context: &mut Context<'_>) {
+    for (partition, _) in context.disk.logs_to_delete.extract_if(.., |(_, due)| *due <= context.at) {
+        context.out.explain(Why::LogRemoved { partition });
+    }
+    schedule_removal(context);
+}
+
+fn schedule_removal(context: &mut Context<'_>) {
+    if let Some((_, due)) = context.disk.logs_to_delete.first() {
+        context.out.set_timer(Timer::LogDeletion, Millis(due.since(context.at).0.div_ceil(1_000) as i64));
+    }
+}
