@@ -44,6 +44,7 @@ fn is_admin_call(request: &Request) -> bool {
         request,
         Request::CreateTopics(_)
             | Request::CreatePartitions(_)
+            | Request::DeleteTopics(_)
             | Request::ElectLeaders(_)
             | Request::AlterConfigs(_)
             | Request::AlterPartitionReassignments(_)

@@ -30,6 +30,7 @@ pub mod reassignment;
 mod registration;
 mod session;
 mod topic_creation;
+mod topic_deletion;
 mod unregister;
 
 use std::sync::Arc;
@@ -189,6 +190,7 @@ impl Controller {
                 return;
             }
             Request::CreateTopics(request) => Response::CreateTopics(self.create_topics(request, turn)),
+            Request::DeleteTopics(request) => Response::DeleteTopics(self.delete_topic(request, turn)),
             Request::CreatePartitions(request) => Response::CreatePartitions(self.create_partitions(request, turn)),
             Request::UnregisterBroker(request) => Response::UnregisterBroker(self.unregister_broker(request, turn)),
             Request::ElectLeaders(request) => Response::ElectLeaders(self.elect_leaders(request, turn)),

@@ -42,6 +42,17 @@ pub struct CreatedTopic {
     pub id: Option<TopicId>,
 }
 
+/// Simplified: one topic, by name.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct DeleteTopicsRequest {
+    pub topic: Arc<str>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct DeleteTopicsResponse {
+    pub error: ErrorCode,
+}
+
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct CreatePartitionsRequest {
     pub topic: Arc<str>,

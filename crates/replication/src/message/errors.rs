@@ -15,6 +15,7 @@ impl Response {
                 let topics = response.topics.iter();
                 topics.map(|topic| one(&topic.error, &topic.message)).collect()
             }
+            Response::DeleteTopics(response) => vec![(response.error, None)],
             Response::CreatePartitions(response) => vec![one(&response.error, &response.message)],
             Response::UnregisterBroker(response) => vec![one(&response.error, &response.message)],
             Response::AlterConfigs(response) => vec![one(&response.error, &response.message)],

@@ -75,6 +75,7 @@ apis! {
     ListPartitionReassignments: reassignment::ListPartitionReassignmentsRequest => reassignment::ListPartitionReassignmentsResponse, "ListPartitionReassignments";
     UnregisterBroker: admin::UnregisterBrokerRequest => admin::UnregisterBrokerResponse, "UnregisterBroker";
     AssignReplicasToDirs: broker_lifecycle::AssignReplicasToDirsRequest => broker_lifecycle::AssignReplicasToDirsResponse, "AssignReplicasToDirs";
+    DeleteTopics: admin::DeleteTopicsRequest => admin::DeleteTopicsResponse, "DeleteTopics";
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -41,6 +41,8 @@ pub struct Declared {
     pub topics: Map<String, i32>,
     /// What `given` lines have described, until `restore` takes it.
     pub given: Vec<GivenTopic>,
+    /// Topics whose name may be given again. Lines can still refer to them, as clients can.
+    pub deleted_topics: Set<String>,
     pub clients: Map<String, Client>,
     pub labels: Set<String>,
     /// Ids of captions.

@@ -320,8 +320,11 @@ pub fn check_new_topic(text: &str, at: At, declared: &Declared) -> Result<(), St
         let expected = "expected letters, digits, dots, dashes and underscores";
         return Err(StoryError::new(Code::BadValue, at, quoted(text), expected));
     }
+    if declared.deleted_topics.contains(text) {
+        return Ok(());
+    }
     if declared.topics.contains_key(text) {
-        return Err(StoryError::new(Code::NameTaken, at, text, "every topic is created once"));
+        return Err(StoryError::new(Code::NameTaken, at, text, "delete the topic first, or choose another name"));
     }
     if declared.topics.len() >= limits::TOPICS {
         let expected = format!("a story has at most {} topics", limits::TOPICS);

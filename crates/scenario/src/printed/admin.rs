@@ -72,6 +72,7 @@ pub fn command(request: &Request, assigned: &[Vec<BrokerId>], under_way: bool) -
     Some(match request {
         Request::CreateTopics(request) => create_command(request.topics.first()?),
         Request::CreatePartitions(request) => partitions_command(request, assigned),
+        Request::DeleteTopics(request) => format!("kafka-topics.sh --delete --topic {}", request.topic),
         Request::ElectLeaders(request) => election_command(request),
         Request::AlterPartitionReassignments(request) => reassign_command(request, under_way),
         Request::AlterConfigs(request) => configs_command(request),
@@ -88,22 +89,11 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ => Vec::new(),
     };
     let command = command(request, &assigned, any_under_way(before))?;
-    let said = |error: ErrorCode, message: &Option<String>| match message {
-        Some(message) => message.clone(),
-        None => error.message().to_string(),
-    };
-    // A tool that gets no answer in time says so.
     let failure = match answer {
-        Some(Answer::Response(response)) => match &**response {
-            Response::CreateTopics(created) => {
-                let refused = created.topics.iter().find(|topic| topic.error.is_error());
-                refused.map(|topic| (topic.error, said(topic.error, &topic.message)))
-            }
-            Response::CreatePartitions(created) => refusal(created.error, &created.message),
-            Response::AlterConfigs(altered) => refusal(altered.error, &altered.message),
-            Response::UnregisterBroker(forgotten) => refusal(forgotten.error, &forgotten.message),
-            _ => None,
-        },
+        Some(Answer::Response(response)) => {
+            let first = response.errors().into_iter().find(|(error, _)| error.is_error());
+            first.map(|(error, message)| (error, message.unwrap_or(error.message()).to_string()))
+        }
         Some(_) => Some((ErrorCode::RequestTimedOut, timed_out(request))),
         None => None,
     };
@@ -156,7 +146,12 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             }
             output
         }
+        // The tool lists the topics first.
+        Request::DeleteTopics(request) if before.partition_named(&request.topic, 0).is_none() => {
+            topic_failure(&format!("Topic '{}' does not exist as expected", request.topic))
+        }
         _ if answer.is_none() => String::new(),
+        Request::DeleteTopics(_) => failure.map_or(String::new(), |(_, text)| topic_failure(&text)),
         Request::CreatePartitions(request) => {
             let all: Vec<_> = assigned.iter().chain(request.assignments.iter().flatten()).collect();
             let mistake = request.assignments.as_ref().and_then(|_| assignment_mistake(&all));
@@ -263,6 +258,7 @@ fn call_name(request: &Request) -> &'static str {
     match request {
         Request::CreateTopics(_) => "createTopics",
         Request::CreatePartitions(_) => "createPartitions",
+        Request::DeleteTopics(_) => "deleteTopics",
         Request::ElectLeaders(_) => "electLeaders",
         Request::AlterConfigs(_) => "incrementalAlterConfigs",
         Request::UnregisterBroker(_) => "unregisterBroker",
@@ -272,11 +268,6 @@ fn call_name(request: &Request) -> &'static str {
 
 fn executes(request: &AlterPartitionReassignmentsRequest) -> bool {
     request.partitions.iter().any(|of| of.replicas.is_some())
-}
-
-fn refusal(error: ErrorCode, message: &Option<String>) -> Option<(ErrorCode, String)> {
-    let text = message.clone().unwrap_or_else(|| error.message().into());
-    error.is_error().then_some((error, text))
 }
 
 /// Said before anything is asked, whatever comes of it. Source: Topic.hasCollisionChars, TopicCommand.createTopic; observed on 4.3.1.

@@ -1,8 +1,10 @@
-//! Creating topics and adding partitions.
+//! Creating, growing and deleting topics.
 
 use replication::base::config::TopicConfig;
 use replication::message::Request;
-use replication::message::admin::{CreatableTopic, CreatePartitionsRequest, CreateTopicsRequest, Placement};
+use replication::message::admin::{
+    CreatableTopic, CreatePartitionsRequest, CreateTopicsRequest, DeleteTopicsRequest, Placement,
+};
 
 use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, broker_ids, given};
 use crate::language::command::{Group, Lab};
@@ -11,7 +13,7 @@ use crate::language::limits;
 use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
 use crate::language::value::{Kind, Value};
 
-pub static COMMANDS: &[Spec] = &[TOPIC, CREATE_PARTITIONS];
+pub static COMMANDS: &[Spec] = &[TOPIC, CREATE_PARTITIONS, DELETE_TOPIC];
 
 const TOPIC: Spec = Spec {
     name: "topic",
@@ -33,6 +35,9 @@ const TOPIC: Spec = Spec {
 
 fn topic(args: &mut Args<'_>) -> Built {
     let name = given(args.text("name"));
+    if args.declared.deleted_topics.remove(&name) {
+        args.declared.topics.remove(&name);
+    }
     let assignment = args.take("assignment");
     let partitions = args.number("partitions");
     let replication_factor = args.take("replication-factor");
@@ -111,6 +116,25 @@ fn declare_partitions(args: &mut Args<'_>, topic: &str, count: i32) -> Result<()
     check_partition_limit(args, (count - known).max(0))?;
     args.declared.topics.insert(topic.into(), count.max(known));
     Ok(())
+}
+
+const DELETE_TOPIC: Spec = Spec {
+    name: "delete-topic",
+    group: Group::Administration,
+    words: &[required("topic", Kind::Topic, "")],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Nothing,
+    help: "kafka-topics --delete: deletes a topic with its records and settings. Its name can be used again at once.",
+    example: "delete-topic orders",
+    menu: &[(MenuOf::Topic, "Delete the topic")],
+    lab: Lab::Runs,
+    build: delete_topic,
+};
+
+fn delete_topic(args: &mut Args<'_>) -> Built {
+    let topic = given(args.text("topic"));
+    args.declared.deleted_topics.insert(topic.clone());
+    ask_controller(args, "deleting the topic", Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
 }
 
 /// Fails if `more` partitions would exceed the limit of all topics together.

@@ -1,0 +1,23 @@
+//! DeleteTopics: one record removes a topic with its partitions, its settings and any reassignment in progress.
+//!
+//! The controller waits for no broker, so the deletion succeeds even while replicas are offline, and the name is free at once.
+//!
+//! Source: ControllerApis.deleteTopics; ReplicationControlManager.findTopicIds, deleteTopic.
+
+use super::{Batch, Controller, Turn};
+use crate::base::error_code::ErrorCode;
+use crate::log::metadata_record::MetadataRecord;
+use crate::message::admin::{DeleteTopicsRequest, DeleteTopicsResponse};
+
+impl Controller {
+    pub(super) fn delete_topic(&mut self, request: &DeleteTopicsRequest, turn: &mut Turn<'_>) -> DeleteTopicsResponse {
+        let error = match self.image.topic_ids.get(&request.topic) {
+            None => ErrorCode::UnknownTopicOrPartition,
+            Some(&topic) => {
+                self.write(Batch::of(vec![MetadataRecord::RemoveTopic { topic }]), turn);
+                ErrorCode::None
+            }
+        };
+        DeleteTopicsResponse { error }
+    }
+}
