@@ -290,6 +290,7 @@ settings! {
         auto_leader_rebalance: bool = "true" "auto.leader.rebalance.enable" Kind::Bool, "Whether the controller moves leadership back to preferred replicas by itself.";
         leader_imbalance_check_interval: i64 = "300" "leader.imbalance.check.interval.seconds" COUNT, "Time between checks for partitions not led by their preferred replica, in seconds.";
         unclean_election_interval: Millis = "300000" "unclean.leader.election.interval.ms" MS, "Time between passes that elect uncleanly where the topic allows it.";
+        delete_topic_enable: bool = "true" "delete.topic.enable" Kind::Bool, "Whether topics can be deleted.";
         default_replication_factor: i32 = "1" "default.replication.factor" COUNT, "Replication factor of a topic created without one.";
         num_partitions: i32 = "1" "num.partitions" COUNT, "Partitions of a topic created without a number.";
         metadata_version: i32 = "30" "metadata.version" Kind::Int { least: 7, most: 30 }, "Feature level the cluster is formatted with, 30 = 4.3-IV0; counts at the first start only.";

@@ -72,6 +72,7 @@ error_codes! {
     ReassignmentInProgress = 60 "REASSIGNMENT_IN_PROGRESS",
     FetchSessionIdNotFound = 70 "FETCH_SESSION_ID_NOT_FOUND",
     InvalidFetchSessionEpoch = 71 "INVALID_FETCH_SESSION_EPOCH",
+    TopicDeletionDisabled = 73 "TOPIC_DELETION_DISABLED",
     FencedLeaderEpoch = 74 "FENCED_LEADER_EPOCH",
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH",
@@ -145,6 +146,7 @@ impl ErrorCode {
                 "The leader high watermark has not caught up from a recent leader election so the offsets cannot be \
                  guaranteed to be monotonically increasing."
             }
+            ErrorCode::TopicDeletionDisabled => "Topic deletion is disabled.",
             ErrorCode::UnknownTopicId => "This server does not host this topic ID.",
             _ => "",
         }

@@ -12,6 +12,7 @@ use crate::message::admin::{DeleteTopicsRequest, DeleteTopicsResponse};
 impl Controller {
     pub(super) fn delete_topic(&mut self, request: &DeleteTopicsRequest, turn: &mut Turn<'_>) -> DeleteTopicsResponse {
         let error = match self.image.topic_ids.get(&request.topic) {
+            _ if !turn.config.delete_topic_enable => ErrorCode::TopicDeletionDisabled,
             None => ErrorCode::UnknownTopicOrPartition,
             Some(&topic) => {
                 self.write(Batch::of(vec![MetadataRecord::RemoveTopic { topic }]), turn);
