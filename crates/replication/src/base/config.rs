@@ -276,6 +276,7 @@ settings! {
         high_watermark_checkpoint_interval: Millis = "5000" "replica.high.watermark.checkpoint.interval.ms" MS, "Time between writes of the high watermark to disk.";
         flush_offset_checkpoint_interval: Millis = "60000" "log.flush.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the recovery point to disk.";
         start_offset_checkpoint_interval: Millis = "60000" "log.flush.start.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the log start offset to disk; a crash brings back what was deleted since.";
+        log_delete_delay: Millis = "60000" "log.segment.delete.delay.ms" MS_OR_ZERO, "How long the renamed log of a deleted replica stays on disk.";
         initial_task_delay: Millis = "30000" "log.initial.task.delay.ms" MS_OR_ZERO, "First run of the background log tasks after start.";
         producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" INT_MS, "A producer whose newest record is this old is forgotten, unless a transaction of its is open.";
         producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" INT_MS, "Time between looks for producers to forget.";

@@ -38,7 +38,7 @@ impl Broker {
     /// Like every log task, the removal first runs `log.initial.task.delay.ms` after start-up.
     fn removal_time(&self, context: &Context<'_>) -> SimTime {
         let config = context.config.broker();
-        (context.at + Millis(60_000)).max(self.metadata.published_at + config.initial_task_delay)
+        (context.at + config.log_delete_delay).max(self.metadata.published_at + config.initial_task_delay)
     }
 }
 
