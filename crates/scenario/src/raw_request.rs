@@ -12,6 +12,7 @@ use replication::message::delete_records::DeleteRecordsRequest;
 use replication::message::fetch::{FetchPartition, FetchRequest, Reader};
 use replication::message::fetch_session::FetchMetadata;
 use replication::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest};
+use replication::message::offset_for_leader_epoch::{EpochQuestion, OffsetForLeaderEpochRequest};
 use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
 use simulation::world::World;
@@ -72,6 +73,13 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
         RawRequest::DeleteRecords { before, timeout } => Request::DeleteRecords(DeleteRecordsRequest {
             timeout: Millis(*timeout),
             partitions: vec![(partition, Offset(*before))],
+        }),
+        RawRequest::OffsetForLeaderEpoch { of, epoch } => Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
+            partitions: vec![EpochQuestion {
+                partition,
+                current_leader_epoch: epoch.map(LeaderEpoch),
+                leader_epoch: LeaderEpoch(*of),
+            }],
         }),
         RawRequest::ListOffsets { at, epoch, isolation } => Request::ListOffsets(ListOffsetsRequest {
             reader: Reader::Consumer { isolation: *isolation, rack: None },

@@ -43,6 +43,9 @@ impl Driver<'_> {
                 min_bytes: *min_bytes as i32,
                 read_committed: *isolation == replication::base::config::Isolation::ReadCommitted,
             },
+            RawRequest::OffsetForLeaderEpoch { of, epoch } => {
+                Act::EpochEndOffset { partition, to, epoch: *of, current_epoch: epoch.unwrap_or(-1) }
+            }
             RawRequest::ListOffsets { at, epoch, .. } => {
                 Act::ListOffsets { partition, to, at: spec_number(*at), epoch: *epoch }
             }

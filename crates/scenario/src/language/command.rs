@@ -302,6 +302,10 @@ pub enum RawRequest {
         before: i64,
         timeout: i64,
     },
+    OffsetForLeaderEpoch {
+        of: i32,
+        epoch: Option<i32>,
+    },
     ListOffsets {
         at: OffsetSpec,
         epoch: Option<i32>,

@@ -10,8 +10,14 @@ use crate::language::error::{Code, StoryError};
 use crate::language::spec::{Arg, Args, Built, Extra, Spec, count, optional, required};
 use crate::language::value::{Kind, Value, quoted};
 
-pub static COMMANDS: &[Spec] =
-    &[REQUEST_PRODUCE, REQUEST_WRITE_TXN_MARKERS, REQUEST_FETCH, REQUEST_DELETE_RECORDS, REQUEST_LIST_OFFSETS];
+pub static COMMANDS: &[Spec] = &[
+    REQUEST_PRODUCE,
+    REQUEST_WRITE_TXN_MARKERS,
+    REQUEST_FETCH,
+    REQUEST_DELETE_RECORDS,
+    REQUEST_LIST_OFFSETS,
+    REQUEST_EPOCH_END,
+];
 
 const LEADER_EPOCH: Arg =
     optional("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; not checked when left out");
@@ -196,6 +202,28 @@ fn request_list_offsets(args: &mut Args<'_>) -> Built {
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
     };
     request(args, list)
+}
+
+const REQUEST_EPOCH_END: Spec = Spec {
+    name: "request offset-for-leader-epoch",
+    group: Group::Clients,
+    words: &[TO_NODE, OF_PARTITION],
+    keys: &[
+        required("of", count(0, i32::MAX as i64), "the leader epoch whose end is wanted"),
+        LEADER_EPOCH,
+        REQUEST_NAME,
+    ],
+    extra: Extra::Nothing,
+    help: "Sends one raw OffsetForLeaderEpoch request: where does this epoch end in the leader's log?",
+    example: "request offset-for-leader-epoch b1 orders-0 of=0",
+    menu: &[],
+    lab: Lab::Runs,
+    build: request_epoch_end,
+};
+
+fn request_epoch_end(args: &mut Args<'_>) -> Built {
+    let question = RawRequest::OffsetForLeaderEpoch { of: given(args.number("of")) as i32, epoch: epoch(args) };
+    request(args, question)
 }
 
 fn request(args: &mut Args<'_>, request: RawRequest) -> Built {
