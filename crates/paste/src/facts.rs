@@ -18,6 +18,8 @@ pub struct Facts {
     pub settings: Settings,
     /// Every status of the metadata quorum, in the order of the text.
     pub quorums: Vec<Quorum>,
+    /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
+    pub refused: BTreeSet<String>,
     /// The address in a pasted command line.
     pub bootstrap_server: Option<String>,
     /// Lines that were not understood, by line number.

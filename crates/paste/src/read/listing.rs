@@ -20,7 +20,19 @@ impl Reader {
         let mut understood = false;
         for field in &fields {
             let names_topic = field.key == Key::Name && (has_partitions || fields.len() == 1);
-            understood |= self.field(if names_topic { Key::Topic } else { field.key }, field.value);
+            // In Strimzi's KafkaTopic, `replicas: 3` stands alone and is a count.
+            let counts_copies = field.key == Key::Replicas
+                && self.partition.is_none()
+                && fields.len() == 1
+                && field.value.parse::<u8>().is_ok();
+            let key = if names_topic {
+                Key::Topic
+            } else if counts_copies {
+                Key::ReplicationFactor
+            } else {
+                field.key
+            };
+            understood |= self.field(key, field.value);
         }
         understood
     }
@@ -126,14 +138,19 @@ impl Row {
     }
 }
 
-/// Rewrites kcat's `topic "a" with 2 partitions:` and `partition 0, leader 1,` as keys and values.
+/// Rewrites kcat's `topic "a" with 2 partitions:` and `partition 0, leader 1,`, and ZooKeeper's paths, as keys and values.
 fn with_colons(text: &str) -> Cow<'_, str> {
-    if text.contains("\" ") && text.contains("partition") {
+    if text.contains(" with ") && text.contains("partition") {
         let topic = regex!(r#"(?:topic\s+)?"([\w.-]+)"\s+with\s+(\d+)\s+partition\S*"#);
         return topic.replace(text, "topic: $1 partitions: $2");
     }
-    if text.contains("artition ") {
-        return regex!(r"(?i)partition\s+(\d+)[,:]?\s+leader\s*[:=]?").replace(text, "partition: $1 leader:");
+    if text.contains("/brokers/topics/") {
+        let node = regex!(r".*/brokers/topics/([\w.-]+)(?:/partitions/(\d+)/state)?");
+        return node.replace(text, "topic: $1 partition: $2 ");
+    }
+    if !text.contains("Partition:") && (text.contains("artition ") || text.contains("artition-")) {
+        let row = regex!(r"(?i)\bpartition[ -]+(\d+)\b(.*?)\bleader\b\s*[:=]?");
+        return row.replace_all(text, "partition: $1$2 leader:");
     }
     text.into()
 }

@@ -27,8 +27,9 @@ pub(super) fn may_continue(text: &str) -> bool {
 impl Reader {
     pub(super) fn log_line(&mut self, text: &str) -> bool {
         let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
-        let understood =
-            !text.contains("opic:") && (self.partition_sentence(text).or_else(|| self.fencing(text))).is_some();
+        let understood = !text.contains("opic:")
+            && (self.partition_sentence(text).or_else(|| self.fencing(text)).or_else(|| self.producer_refused(text)))
+                .is_some();
         if understood {
             self.facts.forms.insert(Form::Log);
         }
@@ -58,6 +59,16 @@ impl Reader {
         if let Some(min_isr) = min_isr {
             self.facts.topic(topic).settings.entry(MIN_ISR.into()).or_insert(min_isr);
         }
+        Some(())
+    }
+
+    /// A producer's log names the partition, but neither its ISR nor the minimum. Source: Sender.completeBatch.
+    fn producer_refused(&mut self, text: &str) -> Option<()> {
+        if !text.contains("NOT_ENOUGH_REPLICAS") && !text.contains("fewer in-sync replicas than required") {
+            return None;
+        }
+        let name = subject(text).map_or("a partition".into(), |(topic, partition)| format!("{topic}-{partition}"));
+        self.facts.refused.insert(name);
         Some(())
     }
 

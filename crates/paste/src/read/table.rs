@@ -56,7 +56,8 @@ impl Reader {
                     self.field(Key::Topic, topic);
                 }
                 self.field(Key::Partition, &id.to_string());
-                for (title, value) in table.titles.iter().zip(cells) {
+                // An empty ISR in the last column leaves no cell.
+                for (title, value) in table.titles.iter().zip(cells.iter().chain([&""])) {
                     if let Some(key) = key_named(title).filter(|key| !matches!(key, Key::Topic | Key::Partition)) {
                         self.field(key, value);
                     }

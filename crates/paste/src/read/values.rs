@@ -53,22 +53,33 @@ pub(super) fn ids(text: &str) -> Option<Vec<i32>> {
     if text.contains("(id:") {
         return Some(distinct(text.split("(id:").skip(1).filter_map(number)));
     }
-    let text = unquoted(after_change(text));
+    let text = without_label(unquoted(after_change(text)));
     let after_type = text.trim_start_matches(|c: char| c.is_ascii_alphabetic());
-    let (mut rest, bracketed) = match after_type.strip_prefix(['[', '{', '(']) {
-        Some(inside) => (inside.trim_start(), true),
+    let (mut rest, blanks_separate) = match after_type.strip_prefix(['[', '{', '(']) {
+        Some(inside) => (without_label(unquoted(inside.trim_start_matches('['))), true),
         None if after_type.len() < text.len() => return None,
-        None => (text, false),
+        // After a list with commas, a blank and a number begin something else.
+        None => (text, text.chars().all(|c| c.is_ascii_digit() || c == ' ')),
     };
+    if rest.starts_with(char::is_alphabetic) || rest.starts_with("..") {
+        return None;
+    }
     let mut ids = Vec::new();
     while rest.starts_with(|c: char| c.is_ascii_digit()) {
         ids.push(number(rest)?);
-        rest = rest.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start();
+        rest = rest.trim_start_matches(|c: char| c.is_ascii_digit()).trim_start_matches([' ', '"', '\'']);
         match rest.strip_prefix([',', ';']) {
-            Some(next) => rest = next.trim_start(),
-            None if bracketed => {}
+            Some(next) => rest = without_label(unquoted(next)),
+            None if blanks_separate => {}
             None => break,
         }
     }
     Some(distinct(ids))
+}
+
+/// People write `b1`, `Broker 1` or `broker-1` for an id.
+fn without_label(text: &str) -> &str {
+    let rest =
+        text.strip_prefix(['b', 'B']).map(|rest| rest.trim_start_matches("roker").trim_start_matches([' ', '-']));
+    rest.filter(|rest| rest.starts_with(|c: char| c.is_ascii_digit())).unwrap_or(text)
 }

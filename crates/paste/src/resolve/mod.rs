@@ -267,6 +267,9 @@ impl Resolver<'_> {
         if !self.facts.forms.is_empty() {
             self.layout.note(Read, format!("The text has {}.", list(forms)));
         }
+        for name in &self.facts.refused {
+            self.remark(Read, name, "refused a producer, so its ISR was below min.insync.replicas at that time.");
+        }
         for quorum in self.facts.quorums.iter().filter(|quorum| !quorum.voters.is_empty()).take(QUOTED_LINES) {
             let leader = quorum.leader.map(|id| format!(", led by {id}")).unwrap_or_default();
             let brokers = match quorum.observers.as_deref() {

@@ -11,6 +11,10 @@ fn one_partition_in_many_notations() {
     let texts = [
         "opic:t PartitionCount:5 ReplicationFactor:3 Configs:Topic: t Partition: 4 Leader: 2 Replicas: 2,0,1 Isr: 2,0",
         "topic: t\tpartition: 4\tleader: 2\treplicas: 2, 0, 1\tisr: 2, 0",
+        "Topic: t Partition: 4 Leader: 2 Replicas: 2 0 1 Isr: 2 0",
+        "Topic: t\nPartition 4 → Leader=Broker-2, Replicas=[B2, B0, B1], ISR=[Broker 2, Broker 0]",
+        "Topic: t\npartition-4: newOffset=[231], replicas=[2 0 1], leader=[2], isr=[[2 0]], offlineReplicas=[[]]",
+        "get /brokers/topics/t\n{\"partitions\":{\"4\":[2,0,1]}}\nget /brokers/topics/t/partitions/4/state\n{\"leader\":2,\"isr\":[2,0]}",
         "TOPIC: t PARTITION: 4 LEADER: 2 REPLICAS: 2,0,1 ISR: 2,0",
         "Topic：t Partition：4 Leader：2 Replicas：2，0，1 Isr：2，0",
         "Topic: t\nPartition: 4\nLeader: 2\nReplicas: 2,0,1\nIsr: 2,0",
@@ -108,4 +112,17 @@ fn consumer_groups_are_recognised_and_other_lines_reported() {
     assert!(read.topics.is_empty());
     assert!(notes(&read).contains("kafka-consumer-groups output"));
     assert!(notes(&read).ends_with("describe.\nNot understood: line 3: why is this stuck?\n"));
+}
+
+#[test]
+fn a_refusal_in_a_producers_log_is_explained_and_invents_no_partition() {
+    let read = layout("WARN Got error produce response on topic-partition t-4, retrying. Error: NOT_ENOUGH_REPLICAS");
+    assert!(read.topics.is_empty() && notes(&read).contains("t-4: refused a producer"));
+}
+
+#[test]
+fn a_strimzi_topic_gives_an_example_of_its_size() {
+    let read =
+        layout("metadata:\n  name: t\nspec:\n  partitions: 4\n  replicas: 2\n  config:\n    min.insync.replicas: 2");
+    assert_eq!((read.summary().as_str(), read.topics[0].min_isr), ("2 brokers, 1 topic, 4 partitions", 2));
 }
