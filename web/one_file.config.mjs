@@ -19,7 +19,13 @@ export default defineConfig({
     lib: { entry: 'web/src/element/index.ts', formats: ['es'], fileName: () => 'highwater-playground.inline.js' },
     rolldownOptions: { output: { codeSplitting: false, minify: true } },
   },
-  plugins: [engineWithin(), noReels(), noAddressInGlue()],
+  worker: { plugins: () => [noAddressInGlue()] },
+  plugins: [
+    moduleWithin('engine', 'module.ts'),
+    moduleWithin('planner', 'planner_module.ts'),
+    noReels(),
+    noAddressInGlue(),
+  ],
 });
 
 /** An expression that holds gzipped bytes and gives the stream of their content. */
@@ -29,13 +35,13 @@ function unpacking(gzipped) {
 }
 
 /** The module is a gzipped part of the script, unpacked when it is wanted. */
-function engineWithin() {
+function moduleWithin(name, loader) {
   return {
-    name: 'engine-within',
+    name: `${name}-within`,
     load(id) {
-      if (!id.endsWith('/web/src/engine/module.ts')) return undefined;
-      const packed = gzip(readFileSync(`${top}web/engine/engine_bg.wasm`), { level: 9 });
-      return `export async function engineModule() {
+      if (!id.endsWith(`/web/src/engine/${loader}`)) return undefined;
+      const packed = gzip(readFileSync(`${top}web/engine/${name}_bg.wasm`), { level: 9 });
+      return `export async function ${name}Module() {
         return new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } });
       }`;
     },

@@ -31,6 +31,7 @@ export default defineConfig({
       },
     },
   },
+  worker: { plugins: () => [noAddressInGlue()] },
   plugins: [filesBesideTheScript(), packedEngine(), noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
   // The time limits only catch a test that hangs: a busy machine must not reach them.
   test: { include: ['web/test/unit/**/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
@@ -45,6 +46,7 @@ function filesBesideTheScript() {
         'index.html': 'index.html',
         'conformance.html': 'web/conformance.html',
         'highwater-playground.wasm': 'web/engine/engine_bg.wasm',
+        'highwater-playground.planner.wasm': 'web/engine/planner_bg.wasm',
       };
       for (const [fileName, from] of Object.entries(beside)) {
         this.emitFile({ type: 'asset', fileName, source: readFileSync(`${top}${from}`) });
@@ -98,8 +100,8 @@ export function noAddressInGlue() {
   return {
     name: 'no-address-in-glue',
     transform(code, id) {
-      if (!id.endsWith('/web/engine/engine.js')) return undefined;
-      const without = code.replace(/new URL\('engine_bg\.wasm', import\.meta\.url\)/, 'undefined');
+      if (!/\/web\/engine\/\w+\.js$/.test(id)) return undefined;
+      const without = code.replace(/new URL\('\w+_bg\.wasm', import\.meta\.url\)/, 'undefined');
       if (without === code) throw new Error('wasm-bindgen no longer writes its default address as expected');
       return { code: without, map: null };
     },

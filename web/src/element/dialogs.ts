@@ -1,6 +1,6 @@
 // The dialogs that are scripts of their own. Each is loaded when the state first asks for it.
 
-import type { Intent } from '../model/intent';
+import type { Brought, Intent } from '../model/intent';
 import type { Editing, State } from '../model/state';
 import type { Store } from '../model/store';
 import { partMissing } from '../text/trouble';
@@ -44,6 +44,11 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       request: ({ metricsOpen }) => metricsOpen || null,
       load: async () => new (await import('../lesson/metric_charts')).MetricCharts(root),
       cancel: { want: 'metrics', open: false },
+    }),
+    new LazyDialog<Brought | true>({
+      request: ({ clusterOpen, brought }) => (clusterOpen ? (brought ?? true) : null),
+      load: async () => new (await import('../cluster/room')).ClusterRoom(host, root),
+      cancel: { want: 'your-cluster', open: false },
     }),
   ];
 }

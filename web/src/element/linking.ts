@@ -3,13 +3,14 @@
 
 import type { Engine, EngineRoom } from '../engine/engine';
 import { lastAct } from '../model/branch';
+import { showsPastedNames } from '../model/imported';
 import type { OpenedLink } from '../model/linked';
 import { initialState, type State } from '../model/state';
 import type { Store } from '../model/store';
 import { pageAddress } from '../share/address';
 import { frameWords } from '../text/frame';
 import { partMissing, type TroubleText } from '../text/trouble';
-import { PageHistory } from './page_history';
+import { PageHistory, type Remembered } from './page_history';
 
 /** Delay (ms) before the address is updated. Some browsers allow only a hundred changes in half a minute. */
 const REST = 700;
@@ -46,6 +47,10 @@ export class Linking {
     this.#history = new PageHistory(host, navigated);
   }
 
+  get remembered(): Remembered {
+    return this.#history.remembered;
+  }
+
   end(): void {
     this.#history.end();
     clearTimeout(this.#timer);
@@ -78,6 +83,7 @@ export class Linking {
       return;
     }
     if (beginsAnotherStory(before, state)) this.#history.pushStory(story?.name ?? null);
+    if (state.clusterOpen !== before.clusterOpen) this.#history.remember({ clusterOpen: state.clusterOpen });
 
     // Free play never rests, so while playing the address follows the user's actions and what is said of them.
     const act = lastAct(shown.timeline);
@@ -87,7 +93,7 @@ export class Linking {
     clearTimeout(this.#timer);
     // Free play that was only watched keeps the plain address, which opens it alive.
     const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;
-    const differsFromQuery = touched || this.#history.needsLinkFor(story?.name ?? null);
+    const differsFromQuery = touched || showsPastedNames(store) || this.#history.needsLinkFor(story?.name ?? null);
     if (differsFromQuery && (act !== undefined || (playing === null && !isOnlyWatched)))
       this.#timer = setTimeout(() => void this.#write(store), REST);
   }
@@ -101,13 +107,16 @@ export class Linking {
     const { branch } = store.state;
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeLink(store);
-    if (link && store.state.branch === branch) this.keep(link);
+    if (!link || store.state.branch !== branch) return;
+    if (showsPastedNames(store)) this.#history.remember({ privateLink: link });
+    else this.keep(link);
   }
 
   /** Makes the link that reproduces a crash of the engine. */
   async #writeFault(store: Store, trouble: State['trouble']): Promise<void> {
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeFaultLink(store);
-    if (link && store.state.trouble === trouble) store.faultLink = pageAddress(this.#host) + link;
+    if (link && store.state.trouble === trouble && !showsPastedNames(store))
+      store.faultLink = pageAddress(this.#host) + link;
   }
 }

@@ -18,6 +18,7 @@ import { sheet } from '../panel/sheet';
 import { trouble } from '../panel/trouble';
 import { partMissing, type Trouble, troubleText } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
+import { listenForPastes } from './bringing';
 import { containKeys } from './contain_keys';
 import { type Dialogs, dialogsOf } from './dialogs';
 import { type LinkedElement, Linking } from './linking';
@@ -48,6 +49,7 @@ export class Mounted {
   readonly #linking: Linking;
   readonly #dialogs: Dialogs;
   readonly #stopFollowingTheme: () => void;
+  readonly #releasePastes: () => void;
   readonly #releaseKeys: () => void;
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
@@ -74,6 +76,7 @@ export class Mounted {
     this.#dress();
     this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
     this.#stopFollowingTheme = followPageTheme(this.#root);
+    this.#releasePastes = listenForPastes(host, (intent) => this.send(intent));
     this.#releaseKeys = containKeys(this.#root);
     this.#reducedMotion.addEventListener('change', this.#motionChanged);
     host.addEventListener('fullscreenchange', this.#redraw);
@@ -127,13 +130,16 @@ export class Mounted {
     this.#linking.end();
     this.#stopFollowingTheme();
     this.#releaseKeys();
+    this.#releasePastes();
     for (const dialog of this.#dialogs) dialog.end();
     render(html``, this.#root);
   }
 
   #open(): void {
     this.#linking.isOpening = true;
-    const { link } = this.#host;
+    const { privateLink, clusterOpen } = this.#linking.remembered;
+    const link = this.#host.link ?? privateLink ?? null;
+    if (clusterOpen) this.#early.push({ want: 'your-cluster', open: true });
     if (link === null) void this.#loadWritten();
     else void this.#loadLink(link);
   }

@@ -1,6 +1,7 @@
 // "Open in full": from an embed to the playground's own page, at the same moment.
 
 import { hasPageBeside } from '../engine/beside';
+import { showsPastedNames } from '../model/imported';
 import type { Store } from '../model/store';
 import { pageAddress, placeOf } from '../share/address';
 
@@ -18,6 +19,7 @@ export async function openInFull(host: HTMLElement, store: Store): Promise<void>
 }
 
 async function addressOf(host: HTMLElement, store: Store): Promise<string | null> {
+  if (showsPastedNames(store)) return null;
   const address = new URL(pageAddress(host));
   const { story, shown } = store.state;
   // Only the engine can make a link. Without it, the run is a shipped story as recorded, which its name identifies.

@@ -4,6 +4,13 @@
 /** The query parameters that say what is shown. The element mirrors them in attributes. */
 const PARAMETERS = ['story', 'at'];
 
+/** What an entry keeps beside its address, where nobody copies it by accident. */
+export interface Remembered {
+  /** The link to a run with pasted names. */
+  privateLink?: string | null;
+  clusterOpen?: boolean;
+}
+
 export class PageHistory {
   readonly #host: HTMLElement;
   readonly #navigated: () => void;
@@ -35,17 +42,29 @@ export class PageHistory {
     address.hash = '';
     for (const parameter of PARAMETERS) address.searchParams.delete(parameter);
     if (name !== null) address.searchParams.set('story', name);
-    this.#write('pushState', address);
+    this.#write('pushState', address, { privateLink: null, clusterOpen: false });
   }
 
   replaceLink(link: string): void {
     this.#write('replaceState', new URL(link, location.href));
   }
 
-  #write(method: 'pushState' | 'replaceState', address: URL): void {
-    if (!this.#host.hasAttribute('fragment') || address.href === location.href) return;
+  get remembered(): Remembered {
+    return (this.#host.hasAttribute('fragment') && history.state) || {};
+  }
+
+  remember(change: Remembered): void {
+    const address = new URL(location.href);
+    if (change.privateLink) address.hash = '';
+    this.#write('replaceState', address, change);
+  }
+
+  #write(method: 'pushState' | 'replaceState', address: URL, change: Remembered = {}): void {
+    const { privateLink, clusterOpen } = this.remembered;
+    const remembers = privateLink || clusterOpen || Object.values(change).some(Boolean);
+    if (!this.#host.hasAttribute('fragment') || (address.href === location.href && !remembers)) return;
     try {
-      history[method](history.state, '', address);
+      history[method]({ ...history.state, ...change }, '', address);
       this.#address = address;
     } catch {
       // The browser limits the rate of these calls, and sandboxed frames may not make them. The address stays as it is.
@@ -56,8 +75,9 @@ export class PageHistory {
     const before = this.#address;
     const now = new URL(location.href);
     this.#address = now;
+    const { privateLink, clusterOpen } = this.remembered;
     const isOnlyAnAnchor = now.search === before.search && !isLink(now) && (now.hash !== '' || !isLink(before));
-    if (!this.#host.hasAttribute('fragment') || isOnlyAnAnchor) return;
+    if (!this.#host.hasAttribute('fragment') || (isOnlyAnAnchor && !privateLink && !clusterOpen)) return;
     for (const name of this.#mirrored) {
       const value = now.searchParams.get(name);
       if (value === null) this.#host.removeAttribute(name);

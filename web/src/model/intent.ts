@@ -36,6 +36,11 @@ export interface Place {
   bottom: number;
 }
 
+/** What was pasted or dropped. An object, so that the same text brought twice counts twice. */
+export interface Brought {
+  content: string | readonly Blob[];
+}
+
 export type Intent =
   | { want: 'play'; direction: Direction }
   /** Beyond the end of what has been played. */
@@ -100,7 +105,8 @@ export type Intent =
   | { want: 'help'; open: boolean }
   | { want: 'metrics'; open: boolean }
   | { want: 'find-story'; open: boolean }
-  | { want: 'your-cluster'; open: boolean }
+  | { want: 'your-cluster'; open: boolean; brought?: Brought }
+  | { want: 'own-story'; text: string; title: string }
   /** Opens the rule of this name beside where it was asked for; none closes it. */
   | { want: 'rule'; rule: { name: string; at: Place } | null }
   | { want: 'share'; open: boolean }

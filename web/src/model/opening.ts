@@ -13,7 +13,7 @@ import { Run } from './run';
 import type { Showing } from './showing';
 import { initialState, openedViews, type State } from './state';
 
-export type Wanted = { name: string } | { text: string } | null;
+export type Wanted = { name: string } | { text: string; title?: string } | null;
 
 /** The engine's lists that do not depend on the story. */
 export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'purposes' | 'rules'> {
@@ -43,6 +43,7 @@ export class Opening {
     this.#showing.set(listsOf(this.#showing.room.engine));
     const { stories } = this.#showing.state;
     const text = wanted !== null && 'text' in wanted ? wanted.text : null;
+    const title = (wanted !== null && 'title' in wanted && wanted.title) || '';
     const listing = wanted !== null && 'name' in wanted ? stories.find(({ name }) => name === wanted.name) : stories[0];
     if (text === null && listing === undefined) {
       const name = wanted !== null && 'name' in wanted ? wanted.name : '';
@@ -53,7 +54,7 @@ export class Opening {
       this.#begin(text, { name: null, title: frameWords.freePlay, summary: '' }, at);
       this.#playing.play('forwards');
       this.#showing.set({ touched: false });
-    } else if (text !== null) this.#begin(text, { name: null, title: '', summary: '' }, at);
+    } else if (text !== null) this.#begin(text, { name: null, title, summary: '' }, at);
     else if (listing !== undefined) this.#begin(this.#showing.room.engine.storyText(listing.name), listing, at);
   }
 

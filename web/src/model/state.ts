@@ -22,7 +22,7 @@ import type { Stopped } from './beyond';
 import type { Branch } from './branch';
 import type { OpenConsole } from './console';
 import type { Group } from './grouping';
-import type { Draft, Place, Tab } from './intent';
+import type { Brought, Draft, Place, Tab } from './intent';
 import type { Rows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { Entered } from './menu';
@@ -147,6 +147,7 @@ export interface State {
   finding: boolean;
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen: boolean;
+  brought: Brought | null;
   /** The dialog with links and exports is open. */
   sharing: boolean;
   /** The dialog that changes the run as a whole is open. */
@@ -200,6 +201,7 @@ export const initialState: State = {
   metricsOpen: false,
   finding: false,
   clusterOpen: false,
+  brought: null,
   sharing: false,
   editing: null,
   idleMessages: false,

@@ -336,7 +336,10 @@ export class Store {
         return;
       case 'your-cluster':
         if (intent.open) this.#playing.pause();
-        showing.set({ clusterOpen: intent.open });
+        showing.set({ clusterOpen: intent.open, brought: intent.brought ?? null });
+        return;
+      case 'own-story':
+        this.#opening.open(intent);
         return;
       case 'edit':
         if (intent.editing !== null) this.#playing.pause();

@@ -36,6 +36,7 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
   const { shown } = state;
   return html`<section class="playground ${bare ? 'bare' : ''}" aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => anywhereKey(event, state, send)}>
       ${bare ? nothing : header(state, send)}
+      <div class="cluster-room" ?hidden=${bare || !state.clusterOpen || state.waiting}></div>
       <div class="main">
         ${
           state.trouble === null

@@ -1,7 +1,9 @@
 // The dialog that shares. It comes on demand and keeps what only it needs: which tab is open, and what was chosen there.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { showsPastedNames } from '../model/imported';
 import type { Store } from '../model/store';
+import { download } from '../panel/download';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { shareWords as words } from '../text/share';
 import { pageAddress } from './address';
@@ -9,6 +11,7 @@ import { checkbox } from './checkbox';
 import style from './dialog.css?inline';
 import { embedCode, folderOf } from './embed';
 import { type EmbedChoices, embedForm, rememberedChoices } from './embed_form';
+import { pastedNamesPanel } from './pasted_names';
 import { Subject } from './subject';
 
 const tabs = ['link', 'embed', 'story', 'picture', 'text', 'diagram'] as const;
@@ -33,6 +36,8 @@ export class ShareDialog {
   readonly #dialog: TabbedDialog<Tab>;
   #store: Store | null = null;
   #subject: Subject | null = null;
+  /** The run has pasted names, and the person has not said yet what to do with them. */
+  #asksAboutNames = false;
   #link: string | null = null;
   #chosen: Chosen = { tab: 'link', embed: rememberedChoices(), dark: false, idle: false, from: 0, to: 0, said: '' };
   /** The markup and what it was made of: an interval is told once. */
@@ -55,6 +60,7 @@ export class ShareDialog {
     if (subject === null) return;
     this.#store = store;
     this.#subject = subject;
+    this.#asksAboutNames = showsPastedNames(store);
     this.#link = null;
     this.#content = { of: '', text: '' };
     const dark = getComputedStyle(this.#host).colorScheme.includes('dark') && isDark(this.#host);
@@ -89,6 +95,17 @@ export class ShareDialog {
 
   #panel(): TemplateResult {
     const { tab, said } = this.#chosen;
+    const store = this.#store;
+    if (this.#asksAboutNames && store !== null) {
+      return pastedNamesPanel(store, said, {
+        kept: () => {
+          this.#asksAboutNames = false;
+          this.#draw();
+        },
+        replaced: () => this.open(store),
+        failed: (message) => this.#choose({ said: message }),
+      });
+    }
     const text = this.#text();
     const missing = this.#missing(text);
     return html`<div class="share-scroll"><p class="share-about">${words.about[tab]}</p>
@@ -215,12 +232,7 @@ export class ShareDialog {
   }
 
   #download(text: string): void {
-    const address = URL.createObjectURL(new Blob([text], { type: 'image/svg+xml' }));
-    const link = document.createElement('a');
-    link.href = address;
-    link.download = words.fileName(this.#subject?.title ?? '');
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(address), 60_000);
+    download(words.fileName(this.#subject?.title ?? ''), text, 'image/svg+xml');
     this.#choose({ said: words.downloaded });
   }
 }

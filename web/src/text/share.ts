@@ -158,3 +158,11 @@ export const embedFormWords = {
   bare: 'With the time bar only',
   withScript: 'With the script tag',
 } as const;
+
+export const pastedNamesWords = {
+  warning: 'This run has the names of your topics and racks. Whoever gets a link, an embed or an export can read them.',
+  offer: 'They can be replaced with topic1, rack1 and so on. Broker ids, placement and settings stay.',
+  replace: 'Replace the names',
+  keep: 'Share with my names',
+  title: 'Your cluster, with other names',
+};

@@ -121,10 +121,9 @@ fn on_a_real_cluster_the_same_partitions_refuse_writes() {
     let recording =
         include_str!("../../../lab/recordings/a_planned_restart_makes_the_foretold_partitions_refuse.jsonl");
     let acts: Vec<serde_json::Value> = recording.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
-    let printed = acts.iter().find_map(|act| act["result"]["printed"].as_array()).unwrap();
-    let pasted = Vec::from_iter(printed.iter().filter_map(|line| line.as_str())).join("\n");
+    let pasted = acts.iter().find(|act| act["do"] == "describe").unwrap()["result"].as_str().unwrap();
     let refused = acts.iter().filter(|act| act["result"]["error"] == "NOT_ENOUGH_REPLICAS");
     let refused = Vec::from_iter(refused.filter_map(|act| act["partition"].as_str()));
     assert_eq!(refused.len(), 2);
-    assert_eq!(found(&crate::what_if(&planner(&pasted), 2, Fault::Stop), "Refuse acks=all"), refused);
+    assert_eq!(found(&crate::what_if(&planner(pasted), 2, Fault::Stop), "Refuse acks=all"), refused);
 }

@@ -1,0 +1,126 @@
+// The dialog that adds and removes brokers, racks and topics. Each change applies at once; the planner checks it.
+
+import { repeat } from 'lit/directives/repeat.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
+import { clusterWords } from '../text/cluster';
+import { button, errorNote } from './controls';
+import type { Inquiry, Result } from './inquiry';
+
+const words = clusterWords.builder;
+/** Kafka's ids and counts are 32-bit integers. */
+const LARGEST = 2 ** 31 - 1;
+
+export function builder(inquiry: Inquiry, result: Result): TemplateResult {
+  const { overview, input } = result;
+  const { addedBrokers, addedTopics } = input.choices;
+  // Added ones keep their rows while they are renamed.
+  const place = ({ id }: Broker) => addedBrokers.indexOf(id);
+  const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => place(a) - place(b));
+  const pasted = Object.keys(overview.minIsr).filter((name) => !addedTopics.some((topic) => topic.name === name));
+  const topics = [...pasted, ...addedTopics.map(({ name }) => name)];
+  const heads = (...titles: string[]) =>
+    html`<tr>${titles.map((title) => html`<th scope="col">${title}</th>`)}<td></td></tr>`;
+  // Rows are made anew after a refusal, which puts the last accepted values back into their fields.
+  const key = (_: unknown, row: number) => `${row} ${inquiry.state.refusals}`;
+  return html`<div class="builder">
+      <section>
+        <h3>${words.brokers}</h3>
+        <table>${heads(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(inquiry, result, broker))}</table>
+        ${button(words.addBroker, () => inquiry.choose((choices) => withBroker(choices, overview)))}
+      </section>
+      <section>
+        <h3>${words.topics}</h3>
+        <table>${heads(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(inquiry, result, name))}</table>
+        ${button(words.addTopic, () => inquiry.choose((choices) => withTopic(choices, overview)))}
+      </section>
+    </div>
+    <div class="closing">
+      ${errorNote(inquiry.state.error)}
+      <p class="row"><span class="quiet">${overview.summary}</span> ${button(words.done, () => inquiry.set({ builderOpen: false }), { look: 'primary' })}</p>
+    </div>`;
+}
+
+function withBroker({ addedBrokers }: Choices, { brokers }: Overview): Partial<Choices> {
+  return { addedBrokers: [...addedBrokers, Math.max(...addedBrokers, ...brokers.map(({ broker }) => broker.id)) + 1] };
+}
+
+function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
+  const taken = new Set([...Object.keys(overview.minIsr), ...addedTopics.map(({ name }) => name)]);
+  let number = taken.size + 1;
+  while (taken.has(`topic${number}`)) number += 1;
+  const name = `topic${number}`;
+  const copies = Math.min(3, overview.brokers.filter(({ broker }) => !broker.down).length);
+  return {
+    addedTopics: [...addedTopics, { name, partitions: 3, copies }],
+    topicMinIsr: { ...topicMinIsr, [name]: copies === 3 ? 2 : 1 },
+  };
+}
+
+/** A pasted broker keeps its id and its replicas. Its removal is the question "gone for good". */
+function brokerRow(inquiry: Inquiry, { input, overview }: Result, { id, rack }: Broker): TemplateResult {
+  const name = clusterWords.broker(id);
+  const row = input.choices.addedBrokers.indexOf(id);
+  const renumber = (to: number) => {
+    if (overview.brokers.some(({ broker }) => broker.id === to)) return inquiry.refuse(words.idTaken);
+    inquiry.choose(({ addedBrokers, racks }) => ({
+      addedBrokers: addedBrokers.map((other, n) => (n === row ? to : other)),
+      racks: { ...racks, [to]: rack ?? '' },
+    }));
+  };
+  const setRack = (to: string) =>
+    inquiry.choose(({ racks, addedBrokers }) => ({ racks: { ...racks, [addedBrokers[row] ?? id]: to } }));
+  const remove = () =>
+    inquiry.choose(({ addedBrokers }) => ({ addedBrokers: addedBrokers.filter((other) => other !== id) }));
+  return html`<tr>
+    <td>${row < 0 ? id : numberField(words.of(words.id, name), id, renumber, 0)}</td>
+    <td>${textField(words.of(words.rack, name), rack ?? '', setRack)}</td>
+    <td>${row < 0 || overview.brokers.length === 1 ? nothing : button('×', remove, { label: words.remove(name) })}</td>
+  </tr>`;
+}
+
+function topicRow(inquiry: Inquiry, { input, overview }: Result, name: string): TemplateResult {
+  const row = input.choices.addedTopics.findIndex((topic) => topic.name === name);
+  const added = input.choices.addedTopics[row];
+  const columns = overview.partitions.filter(({ topic }) => topic === name);
+  const minIsr = overview.minIsr[name] ?? 1;
+  const change = (to: Partial<NewTopic>) =>
+    inquiry.choose(({ addedTopics, topicMinIsr }) => ({
+      addedTopics: addedTopics.map((topic, n) => (n === row ? { ...topic, ...to } : topic)),
+      topicMinIsr: to.name === undefined ? topicMinIsr : { ...topicMinIsr, [to.name]: minIsr },
+    }));
+  const setMinIsr = (to: number) =>
+    inquiry.choose(({ topicMinIsr, addedTopics }) => ({
+      topicMinIsr: { ...topicMinIsr, [addedTopics[row]?.name ?? name]: to },
+    }));
+  const remove = () =>
+    inquiry.choose(({ addedTopics, removedTopics }) => ({
+      addedTopics: addedTopics.filter((topic) => topic.name !== name),
+      removedTopics: [...removedTopics, name],
+    }));
+  const cells = added
+    ? [
+        textField(words.of(words.name, name), name, (to) => change({ name: to })),
+        numberField(words.of(words.partitions, name), added.partitions, (partitions) => change({ partitions })),
+        numberField(words.of(words.copies, name), added.copies, (copies) => change({ copies })),
+      ]
+    : [name, columns.length, Object.keys(columns[0]?.roles ?? {}).length];
+  return html`<tr>
+    ${cells.map((cell) => html`<td>${cell}</td>`)}
+    <td>${numberField(words.of(words.minIsr, name), minIsr, setMinIsr)}</td>
+    <td>${button('×', remove, { label: words.remove(name) })}</td>
+  </tr>`;
+}
+
+function textField(label: string, value: string, set: (value: string) => void): TemplateResult {
+  return html`<input aria-label=${label} spellcheck="false" autocapitalize="off" .value=${value}
+    @change=${({ target }: Event) => set((target as HTMLInputElement).value.trim())} />`;
+}
+
+function numberField(label: string, value: number, set: (value: number) => void, least = 1): TemplateResult {
+  const changed = ({ target }: Event) => {
+    const field = target as HTMLInputElement;
+    if (field.reportValidity()) set(field.valueAsNumber);
+  };
+  return html`<input type="number" required min=${least} max=${LARGEST} aria-label=${label} .value=${String(value)} @change=${changed} />`;
+}

@@ -1,0 +1,39 @@
+// Small controls that the views of Your cluster share.
+
+import { keyed } from 'lit/directives/keyed.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { clusterWords as words } from '../text/cluster';
+
+interface ButtonOptions {
+  look?: 'primary' | 'link';
+  pressed?: boolean;
+  /** For screen readers, where the text alone is ambiguous. */
+  label?: string;
+}
+
+export function button(text: string, press: () => void, { look, pressed, label }: ButtonOptions = {}): TemplateResult {
+  return html`<button type="button" class=${look ?? nothing} aria-pressed=${pressed ?? nothing} aria-label=${label ?? nothing}
+    @click=${press}>${text}</button>`;
+}
+
+export function errorNote(error: string | null): TemplateResult | typeof nothing {
+  return error === null ? nothing : html`<p class="error" role="alert">${error}</p>`;
+}
+
+/** Where the page may not write to the clipboard, the command is selected instead. */
+export function command(text: string): unknown {
+  const copy = async ({ currentTarget }: Event) => {
+    const pressed = currentTarget as HTMLElement;
+    try {
+      await navigator.clipboard.writeText(text);
+      pressed.textContent = words.copied;
+    } catch {
+      getSelection()?.selectAllChildren(pressed.previousElementSibling as Element);
+      pressed.textContent = words.selected;
+    }
+  };
+  return keyed(
+    text,
+    html`<div class="command"><code tabindex="0">${text}</code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`,
+  );
+}

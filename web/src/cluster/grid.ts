@@ -1,0 +1,114 @@
+// Brokers as rows and partitions as columns, as on the stage. A large cluster shows the partitions of the answer first.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { BrokerRow, Column, Finding, Role } from '../engine/plan';
+import { clusterWords as words } from '../text/cluster';
+import { button } from './controls';
+import { COLUMNS, type Inquiry, type Result } from './inquiry';
+
+/** Up to this many partitions keep their order: they fit a laptop's screen. */
+const FEW = 10;
+/** Beyond this many brokers, each gets one line. */
+const TALL_ROWS = 6;
+
+interface Marked extends Column {
+  /** The gravest finding about the partition. */
+  finding: Finding | undefined;
+}
+
+export function grid(inquiry: Inquiry, result: Result): TemplateResult {
+  const { brokers, partitions } = result.overview;
+  const matching = ordered(result, inquiry.state.filter);
+  const columns = matching.slice(0, inquiry.state.columns);
+  const hasLate = columns.some(({ roles }) => Object.values(roles).some(isBehind));
+  const hint = hasLate ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
+  return html`<div class="replicas">
+    <div class="grid ${brokers.length > TALL_ROWS ? 'dense' : ''}">
+      <table aria-label=${words.grid}>
+        <thead>
+          <tr><th class="corner quiet" rowspan="2" scope="col">${words.ifRestarted}</th>${topicHeads(columns)}<td class="rest"></td></tr>
+          <tr>${columns.map(numberHead)}<td></td></tr>
+        </thead>
+        <tbody>${brokers.map((row) => brokerRow(inquiry, result, row, columns))}</tbody>
+      </table>
+    </div>
+    ${partitions.length > FEW ? finder(inquiry, columns.length, matching.length) : hint}
+  </div>`;
+}
+
+function ordered({ overview, answer }: Result, filter: string): Marked[] {
+  const { findings } = answer;
+  const ranks = new Map(
+    findings.flatMap(({ partitions }, rank) => partitions.map((name) => [name, rank] as const)).reverse(),
+  );
+  const rank = ({ name, roles }: Column) =>
+    ranks.get(name) ?? findings.length + (Object.values(roles).some(isBehind) ? 0 : 1);
+  const all = overview.partitions.map((column) => ({ ...column, finding: findings[rank(column)] }));
+  if (all.length <= FEW) return all;
+  const wanted = filter.trim().toLowerCase();
+  return all.filter(({ name }) => name.toLowerCase().includes(wanted)).sort((a, b) => rank(a) - rank(b));
+}
+
+function finder(inquiry: Inquiry, shown: number, all: number): TemplateResult {
+  return html`<p class="row quiet">
+    <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${inquiry.state.filter}
+      @input=${({ target }: Event) => inquiry.set({ filter: (target as HTMLInputElement).value })} />
+    ${words.shown(shown, all)}
+    ${shown < all ? button(words.showMore, () => inquiry.set({ columns: shown + COLUMNS }), { look: 'link' }) : nothing}
+  </p>`;
+}
+
+/** One head over each run of columns of the same topic. */
+function topicHeads(columns: Column[]): TemplateResult[] {
+  const starts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
+  return starts.map(
+    ({ topic, at }, n) =>
+      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span>${topic}</span></th>`,
+  );
+}
+
+function numberHead({ name, number, description, finding }: Marked): TemplateResult {
+  const harm = finding?.tone === 'good' ? undefined : finding;
+  return html`<th class="number ${harm?.tone ?? 'quiet'}" scope="col" title="${name} ${description}">${number}${
+    harm === undefined ? nothing : html` <span role="img" aria-label=${harm.label}>!</span>`
+  }</th>`;
+}
+
+function isBehind(role: Role | undefined): boolean {
+  return role === 'late' || role === 'new';
+}
+
+function brokerRow(
+  inquiry: Inquiry,
+  { question, overview }: Result,
+  { broker, verdict, tone }: BrokerRow,
+  columns: Marked[],
+): TemplateResult {
+  const { id, rack, down, guessed } = broker;
+  const isChosen = question.kind === 'what-if' && [id, rack].includes(question.target);
+  const link = (text: string, press: () => void) =>
+    button(text, press, { look: 'link', label: words.ofBroker(text, id) });
+  const catchUp = (partition: string | null) =>
+    inquiry.choose(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
+  const correctGuess = () => inquiry.choose((choices) => ({ down: { ...choices.down, [id]: !down } }));
+  const replica = ({ name, roles }: Column) => {
+    const role = roles[id];
+    if (role === undefined) return nothing;
+    if (!isBehind(role)) return html`<span class="replica ${role}">${role}</span>`;
+    const label = words.replicaCaughtUp(role, name, id);
+    return html`<button type="button" class="replica late" aria-label=${label} title=${label} @click=${() => catchUp(name)}>${role}</button>`;
+  };
+  return html`<tr class=${isChosen ? 'chosen' : nothing}>
+    <th scope="row"><div class="broker">
+      <div>
+        <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="quiet">${rack === null ? nothing : words.rack(rack)}</span>
+        <p class=${tone}>${verdict}</p>
+        ${guessed ? link(down ? words.onlyLate : words.isDown, correctGuess) : nothing}
+        ${overview.partitions.some(({ roles }) => isBehind(roles[id])) ? link(words.caughtUp, () => catchUp(null)) : nothing}
+      </div>
+      ${button(words.whatIf, () => inquiry.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.ofBroker(words.whatIf, id) })}
+    </div></th>
+    ${columns.map((column) => html`<td data-tone=${column.finding?.tone ?? nothing}>${replica(column)}</td>`)}
+    <td></td>
+  </tr>`;
+}

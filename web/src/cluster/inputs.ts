@@ -1,0 +1,65 @@
+// Where a cluster comes from besides a paste: the example, the start of one built by clicking, and the last visit.
+
+import type { Choices } from '../engine/plan';
+import type { PlannerInput } from '../engine/planner_service';
+
+const KEY = 'highwater.cluster';
+
+export const noChoices: Choices = {
+  down: {},
+  caughtUp: [],
+  minIsr: null,
+  topicMinIsr: {},
+  racks: {},
+  addedBrokers: [],
+  addedTopics: [],
+  removedTopics: [],
+};
+
+export const starter: PlannerInput = {
+  text: '',
+  choices: {
+    ...noChoices,
+    addedBrokers: [1, 2, 3],
+    addedTopics: [{ name: 'orders', partitions: 3, copies: 3 }],
+    topicMinIsr: { orders: 2 },
+  },
+};
+
+/** Invented. Broker 1001 is late in two partitions. */
+export const example = `kafka-1:9092 (id: 1001 rack: a isFenced: false) -> (
+kafka-2:9092 (id: 1002 rack: b isFenced: false) -> (
+kafka-3:9092 (id: 1003 rack: c isFenced: false) -> (
+kafka-4:9092 (id: 1004 rack: a isFenced: false) -> (
+kafka-5:9092 (id: 1005 rack: b isFenced: false) -> (
+Topic: orders  PartitionCount: 6  ReplicationFactor: 3  Configs: min.insync.replicas=2
+  Topic: orders  Partition: 0  Leader: 1001  Replicas: 1001,1002,1003  Isr: 1001,1002,1003
+  Topic: orders  Partition: 1  Leader: 1002  Replicas: 1002,1003,1004  Isr: 1002,1003,1004
+  Topic: orders  Partition: 2  Leader: 1003  Replicas: 1003,1001,1005  Isr: 1003,1005
+  Topic: orders  Partition: 3  Leader: 1004  Replicas: 1004,1005,1003  Isr: 1004,1005,1003
+  Topic: orders  Partition: 4  Leader: 1005  Replicas: 1005,1003,1001  Isr: 1005,1003
+  Topic: orders  Partition: 5  Leader: 1001  Replicas: 1001,1002,1004  Isr: 1001,1002,1004
+Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.replicas=1
+  Topic: payments  Partition: 0  Leader: 1002  Replicas: 1002,1004  Isr: 1002,1004
+  Topic: payments  Partition: 1  Leader: 1004  Replicas: 1004,1005  Isr: 1004,1005
+  Topic: payments  Partition: 2  Leader: 1005  Replicas: 1005,1002  Isr: 1005,1002
+`;
+
+/** Until the tab is closed. */
+export function save(input: PlannerInput): void {
+  try {
+    sessionStorage.removeItem(KEY);
+    sessionStorage.setItem(KEY, JSON.stringify(input));
+  } catch {
+    // Storage is forbidden or full. The cluster then lasts until a reload.
+  }
+}
+
+export function saved(): PlannerInput | null {
+  try {
+    const input = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+    return typeof input?.text === 'string' ? { text: input.text, choices: { ...noChoices, ...input.choices } } : null;
+  } catch {
+    return null;
+  }
+}

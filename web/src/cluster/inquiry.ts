@@ -1,0 +1,179 @@
+// The state of Your cluster, and all that changes it. What is shown is replaced only once the planner has accepted a change.
+
+import { fileText } from '../edit/file_text';
+import type { Answer, Choices, Overview, Question } from '../engine/plan';
+import { PlannerClient, PlannerRefusal } from '../engine/planner';
+import type { PlannerInput } from '../engine/planner_service';
+import { isImported } from '../model/imported';
+import { clusterWords as words } from '../text/cluster';
+import { noChoices } from './inputs';
+
+/** Twice the planner's limit, for files in UTF-16. */
+const MAX_MEBIBYTES = 32;
+/** The grid shows this many partitions at first, and this many more on request. */
+export const COLUMNS = 40;
+
+export interface Result {
+  input: PlannerInput;
+  overview: Overview;
+  question: Question;
+  answer: Answer;
+  answerText: string;
+}
+
+export interface InquiryState {
+  result: Result | null;
+  /** The text in the paste field; null while the answers are shown. */
+  draft: string | null;
+  /** Earlier inputs, for Undo. */
+  past: readonly PlannerInput[];
+  /** A paste has just taken the place of another cluster. */
+  hasReplaced: boolean;
+  isBusy: boolean;
+  error: string | null;
+  /** How many changes were refused so far. */
+  refusals: number;
+  notesOpen: boolean;
+  builderOpen: boolean;
+  filter: string;
+  columns: number;
+}
+
+export class Inquiry {
+  state: InquiryState = {
+    result: null,
+    draft: '',
+    past: [],
+    hasReplaced: false,
+    isBusy: false,
+    error: null,
+    refusals: 0,
+    notesOpen: true,
+    builderOpen: false,
+    filter: '',
+    columns: COLUMNS,
+  };
+  readonly #planner = new PlannerClient();
+  readonly #play: (story: string) => void;
+  readonly #changed: () => void;
+  /** The input that the planner works on. Quick changes build on it, so that none is lost. */
+  #pending: PlannerInput | null = null;
+  #runs = 0;
+
+  /** `play` opens a story on the stage. */
+  constructor(changed: () => void, play: (story: string) => void) {
+    this.#play = play;
+    this.#changed = changed;
+  }
+
+  set(change: Partial<InquiryState>): void {
+    this.state = { ...this.state, ...change };
+    this.#changed();
+  }
+
+  end(): void {
+    this.#planner.stop();
+  }
+
+  /** A new paste, or files that are read as one. An ordinary story goes to the stage. */
+  async bring(brought: string | readonly Blob[]): Promise<void> {
+    try {
+      const text = typeof brought === 'string' ? brought : await textOf(brought);
+      const hasReplaced = this.state.result !== null || this.state.past.length > 0;
+      if (/^\s?cluster (brokers|ids)=/m.test(text) && !isImported(text)) this.#play(text);
+      else this.open({ text, choices: noChoices }, { hasReplaced });
+    } catch (error) {
+      this.#fail(error);
+    }
+  }
+
+  /** Reads the paste field. Choices are kept if the text was only added to. */
+  readDraft(text: string): void {
+    const input = this.state.result?.input;
+    const isExtended = input !== undefined && input.text !== '' && text.includes(input.text.trim());
+    this.open({ text, choices: isExtended ? input.choices : noChoices });
+  }
+
+  addToPrevious(): void {
+    const previous = this.state.past.at(-1);
+    if (previous) this.open({ ...previous, text: `${previous.text}\n${this.state.result?.input.text}` });
+  }
+
+  open(input: PlannerInput, then: Partial<InquiryState> = {}): void {
+    // If the text is refused, it is there to be corrected.
+    void this.#run(input, null, { notesOpen: true, filter: '', ...then }, { draft: input.text });
+  }
+
+  ask(question: Question): void {
+    const input = this.#pending ?? this.state.result?.input;
+    if (input) void this.#run(input, question, { notesOpen: false });
+  }
+
+  choose(change: (choices: Choices) => Partial<Choices>): void {
+    const { result } = this.state;
+    if (result === null) return;
+    const { text, choices } = this.#pending ?? result.input;
+    void this.#run({ text, choices: { ...choices, ...change(choices) } }, result.question, {});
+  }
+
+  refuse(error: string): void {
+    this.set({ error, refusals: this.state.refusals + 1 });
+  }
+
+  undo(): void {
+    const { past, result } = this.state;
+    const previous = past.at(-1);
+    if (previous) void this.#run(previous, result?.question ?? null, { past: past.slice(0, -1) });
+  }
+
+  async #run(
+    input: PlannerInput,
+    wanted: Question | null,
+    then: Partial<InquiryState>,
+    otherwise: Partial<InquiryState> = {},
+  ): Promise<void> {
+    const run = ++this.#runs;
+    const { result: before, past } = this.state;
+    this.#pending = input;
+    this.set({ isBusy: true, error: null });
+    try {
+      const overview = before?.input === input ? before.overview : await this.#planner.overview(input);
+      const question = applicable(wanted, overview);
+      const [answer, answerText] = await this.#planner.answer(input, question);
+      if (run !== this.#runs) return;
+      this.#pending = null;
+      this.set({
+        result: { input, overview, question, answer, answerText },
+        past: before === null || before.input === input ? past : [...past, before.input],
+        draft: null,
+        hasReplaced: false,
+        isBusy: false,
+        columns: COLUMNS,
+        ...then,
+      });
+    } catch (error) {
+      if (run === this.#runs) this.#fail(error, otherwise);
+    }
+  }
+
+  #fail(error: unknown, change: Partial<InquiryState> = {}): void {
+    this.#pending = null;
+    this.set({ ...change, isBusy: false });
+    this.refuse(error instanceof PlannerRefusal ? error.message : words.failed(String(error)));
+  }
+}
+
+async function textOf(files: readonly Blob[]): Promise<string> {
+  const bytes = files.reduce((sum, file) => sum + file.size, 0);
+  if (bytes > MAX_MEBIBYTES * 2 ** 20) throw new PlannerRefusal(words.tooLarge(MAX_MEBIBYTES));
+  const texts = await Promise.all(files.map(async (file) => fileText(new Uint8Array(await file.arrayBuffer()))));
+  return texts.join('\n');
+}
+
+/** The question if the cluster has what it is about, otherwise the one that the paste suggests. */
+function applicable(question: Question | null, { brokers, hasReassignment }: Overview): Question {
+  const suggested: Question = { kind: hasReassignment ? 'reassignment' : 'health' };
+  if (question === null || question.kind === 'reassignment') return suggested;
+  if (question.kind !== 'what-if') return question;
+  return brokers.some(({ broker }) => [broker.id, broker.rack].includes(question.target)) ? question : suggested;
+}

@@ -1,0 +1,104 @@
+// Your cluster: a script of its own that fills the page below the header. It has its own shadow root and state, and reaches
+// the rest of the page only by opening a story text.
+
+import { html, nothing, render } from 'lit/html.js';
+import { loadPlanner } from '../engine/planner';
+import type { PlannerInput } from '../engine/planner_service';
+import { isImported } from '../model/imported';
+import type { Brought } from '../model/intent';
+import type { Store } from '../model/store';
+import { sheet } from '../panel/sheet';
+import { clusterWords as words } from '../text/cluster';
+import { answers } from './answers';
+import { builder } from './builder';
+import style from './cluster.css?inline';
+import { entry } from './entry';
+import { save, saved } from './inputs';
+import { Inquiry, type Result } from './inquiry';
+
+export class ClusterRoom {
+  readonly #root: ShadowRoot;
+  /** An embed leaves nothing in its host's storage. */
+  readonly #isWholePage: boolean;
+  readonly #inquiry = new Inquiry(
+    () => this.#draw(),
+    (story) => this.#toStage(story, false),
+  );
+  #store: Store | null = null;
+  #saved: PlannerInput | null;
+  /** The story that is opening, which will close this room, is to be shared. */
+  #sharesNext = false;
+  #drawn: Result | null = null;
+
+  constructor(host: HTMLElement, page: ShadowRoot) {
+    const place = page.querySelector('.cluster-room') as HTMLElement;
+    this.#root = place.attachShadow({ mode: 'open' });
+    this.#root.adoptedStyleSheets = [sheet(style)];
+    // The stage's shortcuts do not apply here.
+    place.addEventListener('keydown', (event) => event.stopPropagation());
+    this.#isWholePage = host.hasAttribute('fragment');
+    this.#saved = this.#isWholePage ? saved() : null;
+    void loadPlanner();
+  }
+
+  open(store: Store, brought: Brought | true): void {
+    const isFirst = this.#store === null;
+    this.#store = store;
+    this.#draw();
+    if (isFirst && brought !== true && this.#saved !== null) this.#inquiry.set({ past: [this.#saved] });
+    if (brought !== true) void this.#inquiry.bring(brought.content);
+    else if (isFirst && this.#saved !== null) this.#inquiry.open(this.#saved);
+    else this.#root.querySelector('textarea')?.focus({ preventScroll: true });
+  }
+
+  close(): void {
+    this.#inquiry.set({ builderOpen: false });
+    if (this.#sharesNext) queueMicrotask(() => this.#store?.send({ want: 'share', open: true }));
+    this.#sharesNext = false;
+  }
+
+  end(): void {
+    this.#inquiry.end();
+  }
+
+  readonly #toStage = (text: string, share: boolean): void => {
+    this.#sharesNext = share;
+    this.#store?.send({ want: 'own-story', text, title: words.name });
+  };
+
+  #draw(): void {
+    const inquiry = this.#inquiry;
+    const { result, draft, isBusy, builderOpen } = inquiry.state;
+    const onStage = this.#store?.read(({ story }) => (isImported(story) ? story : null)) ?? null;
+    const shown = draft === null ? result : null;
+    const hadFocus = this.#root.activeElement !== null;
+    render(
+      html`<section class="room" aria-label=${words.name} aria-busy=${isBusy}>
+          ${shown === null ? entry(inquiry, onStage) : answers(inquiry, shown, this.#toStage)}
+        </section>
+        <div role="status">${isBusy ? html`<p class="working">${words.working}</p>` : nothing}</div>
+        <dialog aria-label=${words.edit} @close=${() => inquiry.set({ builderOpen: false, error: null })}>
+          ${builderOpen && result !== null ? builder(inquiry, result) : nothing}
+        </dialog>`,
+      this.#root,
+    );
+    const dialog = this.#root.querySelector('dialog') as HTMLDialogElement;
+    if (!builderOpen) dialog.close();
+    else if (!dialog.open) dialog.showModal();
+    // The control that was pressed may be gone.
+    if (hadFocus && this.#root.activeElement === null)
+      this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
+    if (shown?.question !== this.#drawn?.question) this.#scrollToAnswer();
+    this.#drawn = shown;
+    if (this.#isWholePage && result !== null && result.input !== this.#saved) {
+      this.#saved = result.input;
+      save(result.input);
+    }
+  }
+
+  #scrollToAnswer(): void {
+    this.#root.querySelector('h2')?.scrollIntoView({ block: 'nearest' });
+    this.#root.querySelector('.details')?.scrollTo({ top: 0 });
+    this.#root.querySelector('.grid')?.scrollTo({ left: 0 });
+  }
+}

@@ -1,0 +1,37 @@
+// A text that is pasted, or a file that is dropped, anywhere on the playground goes to Your cluster.
+
+import type { Send } from '../model/intent';
+
+/** Returns the function that stops listening. */
+export function listenForPastes(host: HTMLElement, send: Send): () => void {
+  const listening = new AbortController();
+  const isOurs = (event: Event, hasFiles: boolean) => {
+    const path = event.composedPath();
+    // Dialogs and text fields take pastes themselves.
+    const others = hasFiles ? 'dialog' : 'dialog, input, textarea, [contenteditable]';
+    const isTaken = event.defaultPrevented || path.some((node) => node instanceof Element && node.matches(others));
+    return (
+      !isTaken && host.getAttribute('controls') !== 'minimal' && (host.hasAttribute('fragment') || path.includes(host))
+    );
+  };
+  const bring = (event: Event, data: DataTransfer | null) => {
+    const files = [...(data?.files ?? [])];
+    const text = data?.getData('text/plain').trim() ? data.getData('text/plain') : '';
+    // Office programs put a picture of the text on the clipboard too.
+    const content = files.some(({ type }) => !type.startsWith('image/')) ? files : text;
+    if (content === '' || !isOurs(event, content === files)) return;
+    event.preventDefault();
+    send({ want: 'your-cluster', open: true, brought: { content } });
+  };
+  const { signal } = listening;
+  document.addEventListener('paste', (event) => bring(event, event.clipboardData), { signal });
+  document.addEventListener('drop', (event) => bring(event, event.dataTransfer), { signal });
+  document.addEventListener(
+    'dragover',
+    (event) => {
+      if (isOurs(event, event.dataTransfer?.types.includes('Files') ?? false)) event.preventDefault();
+    },
+    { signal },
+  );
+  return () => listening.abort();
+}

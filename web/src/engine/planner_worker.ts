@@ -1,0 +1,3 @@
+import { type PlannerRequest, serve } from './planner_service';
+
+addEventListener('message', async ({ data }: MessageEvent<PlannerRequest>) => postMessage(await serve(data)));

@@ -1,0 +1,32 @@
+// What the share dialog shows first when the run has names from somebody's own cluster.
+
+import { html, type TemplateResult } from 'lit/html.js';
+import type { Store } from '../model/store';
+import { pastedNamesWords as words } from '../text/share';
+import { replaceNames } from './replace_names';
+
+interface Outcomes {
+  kept(): void;
+  /** The run on the stage has the new names now. The old one stays as a branch. */
+  replaced(): void;
+  failed(message: string): void;
+}
+
+export function pastedNamesPanel(store: Store, said: string, then: Outcomes): TemplateResult {
+  const replace = async () => {
+    const topicCommands = store.state.commands
+      .filter(({ words }) => words[0]?.kind === 'topic')
+      .map(({ name }) => name);
+    const written = store.read((run) => replaceNames({ text: run.story, byHand: run.byHand() }, topicCommands));
+    if (written === null) return;
+    const error = await store.rerun(written, { name: null, title: words.title, summary: '' }, 'here');
+    if (error === null) then.replaced();
+    else then.failed(error.message);
+  };
+  return html`<div class="share-scroll"><p>${words.warning}</p><p class="share-about">${words.offer}</p></div>
+    <div class="share-ways">
+      <button type="button" class="primary" @click=${replace}>${words.replace}</button>
+      <button type="button" class="quiet-button" @click=${then.kept}>${words.keep}</button>
+      <span class="share-said" role="status">${said}</span>
+    </div>`;
+}
