@@ -31,6 +31,7 @@ const steps = [
   { part: 'wasm', name: 'The shipped engine in Node', command: nodeTests('web/test/engine'), built: true },
   { part: 'web', name: 'Web format and lint', command: 'biome check --error-on-warnings', quick: true },
   { part: 'web', name: 'Web types', command: 'tsc --project web', quick: true, built: true },
+  { part: 'web', name: 'Browser test types', command: 'tsc --project web/test/browser', quick: true, built: true },
   { part: 'web', name: 'Package types', command: 'tsc --project web/cli', quick: true, built: true },
   { part: 'web', name: 'The installed package', command: nodeTests('web/test/package'), built: true },
   { part: 'web', name: 'Web unit tests', command: 'vitest run --config web/vite.config.mjs', built: true },

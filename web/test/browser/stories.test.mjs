@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { chooseStory, control, desktop, slider } from './controls.mjs';
+import { control, desktop, slider } from './controls.mjs';
 import { engineThere, openPage, openSite, shown } from './site.mjs';
 
 let site;
@@ -14,7 +14,7 @@ after(() => site.close());
 
 test('every story opens, goes to its end and comes back to the same state', async () => {
   const { page, problems } = await openPage(site, desktop);
-  await page.goto(site.firstStory);
+  await page.goto(site.address);
   await shown(page);
   await engineThere(page);
   await control(page, 'Stories').click();
@@ -24,7 +24,11 @@ test('every story opens, goes to its end and comes back to the same state', asyn
   const standing = () =>
     page.locator('highwater-playground').evaluate(({ position, digest }) => ({ position, digest }));
   for (const name of names) {
-    await chooseStory(page, name);
+    await page.locator('highwater-playground').evaluate((element, name) => {
+      element.story = name;
+      return new Promise((ready) => element.addEventListener('highwater-ready', () => ready()));
+    }, name);
+    await engineThere(page);
     const place = slider(page);
     await place.press('Home');
     const begin = await standing();
