@@ -1,6 +1,6 @@
 //! A growing list whose copies share everything but the chunk that was written last.
 //!
-//! Every step that is looked at closely copies the world before it, and what ghosts remember grows with the run. A copy costs
+//! Every checkpoint and every seek copies the world, and what ghosts remember grows with the run. A copy costs
 //! two pointers however long the list is; writing after a copy copies one chunk, and where that is not the last one also the list
 //! of chunks.
 
@@ -46,9 +46,7 @@ impl<T: Clone> Chunks<T> {
             Arc::make_mut(&mut self.full).push(full);
         }
         let last = Arc::make_mut(&mut self.last);
-        if last.is_empty() {
-            last.reserve_exact(CHUNK);
-        }
+        last.reserve_exact(CHUNK - last.len());
         last.push(item);
     }
 

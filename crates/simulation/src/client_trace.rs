@@ -117,24 +117,26 @@ impl ClientTrace {
 
     /// Of each kind and partition, every second mark goes into the one before it; the last of each stays as it is.
     fn thin(&mut self) {
-        let mut kept: Vec<ClientMark> = Vec::with_capacity(self.marks.len() / 2);
+        let mut kept = 0;
         // Per kind and partition, the place of the mark that takes in the next one.
         let mut open: Map<_, Option<usize>> = Map::new();
-        for mark in &self.marks {
+        for n in 0..self.marks.len() {
+            let mark = self.marks[n];
             let open = open.entry((mark.sign, mark.partition)).or_default();
             match open.take() {
                 Some(place) => {
-                    let before = &mut kept[place];
+                    let before = &mut self.marks[place];
                     before.records += mark.records;
                     before.count += mark.count;
                 }
                 None => {
-                    *open = Some(kept.len());
-                    kept.push(*mark);
+                    *open = Some(kept);
+                    self.marks[kept] = mark;
+                    kept += 1;
                 }
             }
         }
-        self.marks = kept;
+        self.marks.truncate(kept);
     }
 
     pub(crate) fn truncate(&mut self, position: Position) {

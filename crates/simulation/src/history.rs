@@ -72,6 +72,8 @@ pub struct History {
     last: Option<World>,
     /// One more checkpoint, a little before the position sought last.
     near: Option<World>,
+    /// Where the last move started. The steps since then are the ones whose changes are asked for next.
+    previous: Option<World>,
     track: Track,
     begin: Position,
     end: Position,
@@ -90,6 +92,7 @@ impl History {
             notes: Notes::default(),
             choices: Map::new(),
             near: None,
+            previous: None,
             track: Track::default(),
             begin: 0,
             end: 0,
@@ -237,12 +240,15 @@ impl History {
         let left = std::mem::replace(&mut self.world, world);
         if left.cluster.steps == self.end {
             self.last = Some(left);
+        } else if left.cluster.steps < self.position() {
+            self.previous = Some(left);
         }
     }
 
     /// The latest world at hand that meets a condition, which position 0 must meet.
     fn latest_known(&self, fits: impl Fn(&World) -> bool) -> &World {
-        let known = self.checkpoints.worlds().chain(&self.near).chain(&self.last).chain([&self.world]);
+        let known =
+            self.checkpoints.worlds().chain(&self.near).chain(&self.previous).chain(&self.last).chain([&self.world]);
         known.filter(|world| fits(world)).max_by_key(|world| world.cluster.steps).expect("position 0 is always kept")
     }
 
@@ -305,9 +311,8 @@ impl History {
     fn cut(&mut self, position: Position) {
         self.choices.split_off(&position);
         self.checkpoints.truncate(position);
-        self.last = None;
-        if self.near.as_ref().is_some_and(|near| near.cluster.steps > position) {
-            self.near = None;
+        for kept in [&mut self.near, &mut self.previous, &mut self.last] {
+            kept.take_if(|world| world.cluster.steps > position);
         }
         self.track.truncate(position);
         self.end = position;

@@ -64,7 +64,7 @@ pub struct OffsetPoint {
 
 /// Points of offsets that a lane holds at most.
 const POINTS: usize = 1024;
-/// Up to this many recent moments are all kept. Of older ones, only those of at least weight `KEEP` are.
+/// Beyond this many moments, the older ones are kept only if their weight is at least `KEEP`.
 const MOMENTS: usize = 60_000;
 const KEEP: u8 = 7;
 
@@ -141,8 +141,8 @@ impl Track {
     fn add(&mut self, step: &Step, kind: MomentKind, partition: Option<TopicPartition>) {
         let partition = partition.map_or(u16::MAX, |partition| self.place_of(partition));
         self.moments.push(PackedMoment { at: step.at, position: step.number as u32, partition, kind });
-        if self.moments.len() - self.thinned > MOMENTS {
-            let older = self.thinned..self.thinned + MOMENTS / 2;
+        if self.moments.len() > MOMENTS.max(self.thinned + MOMENTS / 2) {
+            let older = self.thinned..self.thinned.midpoint(self.moments.len());
             let dropped = self.moments.extract_if(older.clone(), |moment| moment.kind.weight() < KEEP).count();
             self.thinned = older.end - dropped;
         }

@@ -51,11 +51,27 @@ impl NodeId {
 pub struct TopicId(pub u32);
 
 /// One partition of one topic.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct TopicPartition {
     pub topic: TopicId,
     /// Index within the topic, from 0.
     pub partition: i32,
+}
+
+/// By topic, then by index. As one number, because most lookups of a step compare partitions.
+impl Ord for TopicPartition {
+    #[inline]
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        let number = |of: &Self| u64::from(of.topic.0) << 32 | u64::from(of.partition.abs_diff(i32::MIN));
+        number(self).cmp(&number(other))
+    }
+}
+
+impl PartialOrd for TopicPartition {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 impl TopicPartition {
