@@ -10,6 +10,7 @@ import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { box, type Drawing, means } from './parts';
+import { recordNodes } from './record_nodes';
 
 export function rows({ headings, rows, more }: StageScene, drawing: Drawing): TemplateResult {
   return html`<div role="grid" aria-label=${text.stage}>
@@ -80,7 +81,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}
     .style=${`${box(panel, card)};${sizes}`} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
     <span class="unseen">${scene.said}</span>
-    <div>${repeat(scene.records, ({ offset }) => offset, record)}</div>
+    <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns}><b>${scene.role}</b>${scene.marks}</span>
       ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" .style=${at(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth)}>${offset}</span>`)}
