@@ -1,3 +1,4 @@
+// @ts-check
 // `npm run budget` measures engine and page against their targets; docs/performance.md has the method.
 // A section is a file in tools/budget that exports `figures`. It is imported only once the npm packages are installed.
 

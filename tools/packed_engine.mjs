@@ -1,3 +1,4 @@
+// @ts-check
 // A Vite plugin that adds an xz copy of the engine to the site and names it in index.html; see web/src/engine/module.ts.
 
 import SevenZip from '7z-wasm';

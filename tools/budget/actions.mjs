@@ -1,3 +1,4 @@
+// @ts-check
 // Processor time of the page's thread from a user's action to its picture: engine, script, style, layout and paint.
 
 import { median } from './report.mjs';

@@ -1,3 +1,4 @@
+// @ts-check
 // The shipped WebAssembly module in Node, at 1, 10 and 100 times the size. Times are processor time.
 
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @ts-check
 // Processor time of the page's thread for a frame while 32 brokers play, drawn in software.
 
 import { quantile } from './report.mjs';

@@ -1,3 +1,4 @@
+// @ts-check
 // The memory of a page, and how often it fetches the engine.
 
 import { element, engineReady, withSite } from './site.mjs';

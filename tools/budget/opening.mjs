@@ -1,3 +1,4 @@
+// @ts-check
 // The longest task of the page's thread, in processor time, from loading a page with a long story to its first picture.
 
 import { element, traced, withSite } from './site.mjs';

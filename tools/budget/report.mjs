@@ -1,3 +1,4 @@
+// @ts-check
 // Turns the rounds of a measurement into the lines of a table.
 
 /**

@@ -1,3 +1,4 @@
+// @ts-check
 // A build in headless Chromium at 1280 × 800. What is measured there uses only what every release of the page has.
 
 import { chromium } from 'playwright-core';

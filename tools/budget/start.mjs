@@ -1,3 +1,4 @@
+// @ts-check
 // How soon the page shows its first picture, and how soon the engine is ready, with an empty cache. Times are by the clock.
 
 import { engineReady, withSite } from './site.mjs';

@@ -1,3 +1,4 @@
+// @ts-check
 // The stories that are measured. Each takes its size as an argument.
 
 /** @param {number} partitions */

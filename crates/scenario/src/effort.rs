@@ -1,7 +1,7 @@
 //! What playing a run costs whoever opens it, so that a run by a stranger can be held to a bound before it takes long.
 //!
-//! Counted and not timed: the same run costs the same on every machine. A unit is a step of a small cluster, about 10 µs in a
-//! browser the first time it is played; a step of a large one is dearer, because it is looked at closely in a copy of its world.
+//! Counted and not timed: the same run costs the same on every machine. A unit is a step of a small cluster. A step of a
+//! large one counts for more, since its checkpoints and its pictures cost more.
 
 use replication::client::producer::Producer;
 use replication::node::Node;

@@ -149,7 +149,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
 
 test('free play moves before the engine is there; a click is answered at once and carried out later', async () => {
   const { page, problems } = await openPage(site, { ...desktop, driven: true });
-  const held = new Promise((resolve) => page.route('**/*.wasm', resolve));
+  const held = new Promise((resolve) => page.route('**/*.wasm*', resolve));
   await page.goto(site.address);
   await recordOn(page, 1, 5).waitFor();
   const position = await of(page, 'position');

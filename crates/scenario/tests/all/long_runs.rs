@@ -1,5 +1,7 @@
 //! What makes long runs fast changes nothing about them.
 
+use replication::node::Node;
+use replication::partition::replica::Replica;
 use scenario::catalog::STORIES;
 use scenario::recording::recording;
 use scenario::runner::run;
@@ -8,6 +10,7 @@ use scenario::session::by_hand::Wanted;
 use scenario::session::opening::Opening;
 use scenario::story::Story;
 use simulation::diff::diff;
+use simulation::world::World;
 
 #[test]
 fn a_story_opened_in_slices_is_the_same_run() {
@@ -46,4 +49,45 @@ fn the_output_of_a_long_run_has_every_acknowledgement() {
         produce t k{n} count=6000 rate=50 from=p\nrun 121s";
     let output = recording(&mut run(&Story::parse(text).unwrap()).unwrap(), false);
     assert_eq!(output.matches("is told").count(), 6_000);
+}
+
+/// What every leader knows of each of its followers.
+fn followers(world: &World) -> Vec<Replica> {
+    let mut known = Vec::new();
+    for (_, slot) in world.cluster.brokers() {
+        let Some(Node::Broker(leader)) = slot.node() else { continue };
+        for partition in leader.partitions.keys() {
+            known.extend(
+                world.cluster.brokers().filter_map(|(follower, _)| leader.remote_replica(*partition, follower)),
+            );
+        }
+    }
+    known
+}
+
+/// Without slots there are no sessions, and every Fetch names and reads all its partitions.
+#[test]
+fn skipping_idle_partitions_changes_nothing_that_a_leader_knows() {
+    let [mut skipping, mut reading_all] = [1_000, 0].map(|slots| {
+        let text = format!(
+            "cluster brokers=3 replica.lag.time.max.ms=2000 max.incremental.fetch.session.cache.slots={slots}
+            topic t partitions=12 replication-factor=3
+            begin
+            produce t k{{n}} count=60 rate=3
+            run 3s
+            cut b1-b2
+            run 6s
+            heal all
+            run 3s
+            crash b3
+            run 12s"
+        );
+        run(&Story::parse(&text).unwrap()).unwrap().history
+    });
+    assert_eq!(skipping.end(), reading_all.end());
+    for position in 0..=skipping.end() {
+        skipping.seek(position);
+        reading_all.seek(position);
+        assert_eq!(followers(skipping.world()), followers(reading_all.world()), "step {position}");
+    }
 }

@@ -1,0 +1,27 @@
+// @ts-check
+// The page takes the engine from its xz copy, and from the plain file if a server does not have that.
+
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { engineThere, openPage, openSite } from './site.mjs';
+
+const site = await openSite();
+after(() => site.close());
+
+for (const { name, answer, fetched } of [
+  { name: 'is served', answer: null, fetched: ['xz'] },
+  { name: 'is missing', answer: { status: 404 }, fetched: ['xz', 'wasm'] },
+  { name: 'is answered with a page', answer: { contentType: 'text/html', body: 'Home' }, fetched: ['xz', 'wasm'] },
+]) {
+  test(`the engine starts when its packed copy ${name}`, async () => {
+    const { page } = await openPage(site);
+    /** @type {string[]} */
+    const endings = [];
+    page.on('request', (request) => endings.push(...(request.url().match(/(?<=\.)(?:xz|wasm)$/) ?? [])));
+    if (answer !== null) await page.route('**/*.xz', (route) => route.fulfill(answer));
+    await page.goto(site.firstStory);
+    await engineThere(page);
+    assert.deepEqual(endings, fetched);
+    await page.close();
+  });
+}
