@@ -24,8 +24,8 @@ export async function withSite({ folder }, flags, work) {
   /** @type {Map<string, string>} */
   const pages = new Map();
   const { address, close } = await serveBuilt(folder, pages);
-  const options = launchOptions();
-  const browser = await chromium.launch({ ...options, args: [...options.args, ...flags] });
+  const { executablePath = '', args } = launchOptions();
+  const browser = await chromium.launch({ executablePath, args: [...args, ...flags] });
   try {
     return await work({
       browser,

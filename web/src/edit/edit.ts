@@ -2,8 +2,9 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import type { StoryError } from '../engine/view';
-import type { Editing } from '../model/state';
+import type { Editing, State } from '../model/state';
 import type { Store } from '../model/store';
+import { progress } from '../panel/progress';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { editWords as words } from '../text/edit';
 import style from './edit.css?inline';
@@ -29,6 +30,7 @@ export class EditDialog {
   );
   #store: Store | null = null;
   #tab: Tab | null = null;
+  #opening: State['opening'] = null;
 
   constructor(root: ShadowRoot) {
     this.#root = root;
@@ -36,7 +38,7 @@ export class EditDialog {
       ...{ name: 'edit', tabs, words, style },
       turn: (tab) => this.#turn(tab),
       closed: () => this.#store?.send({ want: 'edit', editing: null }),
-      panel: (tab) => this.#panel(tab),
+      panel: (tab) => html`${progress(this.#opening, (intent) => this.#store?.send(intent))}${this.#panel(tab)}`,
     });
   }
 
@@ -45,6 +47,13 @@ export class EditDialog {
     if (of !== null) this.#settings.turnTo(of);
     this.#turn(tab);
     this.#root.querySelector<HTMLElement>('.edit [data-first]')?.focus();
+  }
+
+  /** The dialog covers the page, so it shows the progress of a long run itself. */
+  update({ opening }: State): void {
+    if (opening === this.#opening) return;
+    this.#opening = opening;
+    this.#draw();
   }
 
   close(): void {

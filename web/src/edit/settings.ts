@@ -222,20 +222,20 @@ export class Settings {
       const text = store.read(() =>
         store.engine.withSetting(written.text, starterOf(listing, of), listing.name, value),
       );
-      if (text !== null) this.#rerun({ ...written, text }, listing.name, key, store);
+      if (text !== null) void this.#rerun({ ...written, text }, listing.name, key, store);
     } catch (error) {
       if (!isStoryError(error)) throw error;
       this.#change(() => this.#faults.set(key, { error, written: null }));
     }
   }
 
-  #rerun(written: Written, name: string, key: string, store: Store): void {
+  async #rerun(written: Written, name: string, key: string, store: Store): Promise<void> {
     const head = changedHead(store.state.story);
-    let error = store.rerun(written, head, 'here');
+    let error = await store.rerun(written, head, 'here');
     let said = settingWords.rerun(name);
     if (error?.code === 'expectation-failed') {
       const text = store.read(() => store.engine.withoutExpectations(written.text)) ?? written.text;
-      error = store.rerun({ ...written, text }, head, 'here');
+      error = await store.rerun({ ...written, text }, head, 'here');
       said = settingWords.rerunUnchecked(name);
     }
     this.#change(() => {

@@ -165,14 +165,14 @@ export class StoryText {
     this.#mistakes = (engine && this.#store?.read(() => engine.mistakes(this.#text))) ?? [];
   }
 
-  #run(): void {
+  async #run(): Promise<void> {
     const store = this.#store;
     if (store === null) return;
     clearTimeout(this.#checkTimer);
     this.#check();
     const [first] = this.#mistakes;
     if (first === undefined) {
-      const error = store.rerun({ text: this.#text, byHand: '' }, headOf(this.#text), 'begin');
+      const error = await store.rerun({ text: this.#text, byHand: '' }, headOf(this.#text), 'begin');
       if (error === null) {
         this.#loadRunText();
         this.#done();

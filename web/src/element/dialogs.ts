@@ -7,6 +7,7 @@ import { partMissing } from '../text/trouble';
 
 interface Dialog<Request> {
   open(store: Store, request: Request): void;
+  update?(state: State): void;
   close(): void;
   end(): void;
 }
@@ -65,6 +66,7 @@ class LazyDialog<Request> {
   }
 
   update(state: State, store: Store): void {
+    this.#dialog?.update?.(state);
     const request = this.#kind.request(state);
     if (request === this.#request) return;
     this.#request = request;

@@ -55,6 +55,8 @@ export class Mounted {
   #store: Store | null = null;
   #picturing: Picturing | null = null;
   #early: Intent[] = [];
+  /** What the element was asked to show is still being computed. */
+  #isReadyDue = false;
   readonly #telling: Telling;
   /** Counts what was loaded, so that what comes too late is let go. */
   #loads = 0;
@@ -109,7 +111,7 @@ export class Mounted {
   /** Kept while there is no story yet. */
   send(intent: Intent): void {
     if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
-    if (this.#store === null) this.#early.push(intent);
+    if (this.#store === null || this.#isReadyDue) this.#early.push(intent);
     else this.#store.send(intent);
   }
 
@@ -119,6 +121,7 @@ export class Mounted {
   }
 
   unmount(): void {
+    this.#isReadyDue = false;
     this.#loads += 1;
     this.#stopListening();
     this.#reducedMotion.removeEventListener('change', this.#motionChanged);
@@ -207,6 +210,8 @@ export class Mounted {
       await this.#loadEngine(load, wanted, at);
       return;
     }
+    // The first picture has all it needs, so the network is free while it is drawn.
+    if (!this.#isBare) void this.#supply.engine();
     this.#begin(reel, wanted, at);
     if (!this.#isBare) whenIdle(() => void this.#bringRest(load));
   }
@@ -245,6 +250,8 @@ export class Mounted {
   }
 
   #ready(): void {
+    this.#isReadyDue = this.#store?.state.opening != null;
+    if (this.#isReadyDue) return;
     this.#linking.isOpening = false;
     const { shown, trouble } = this.#store?.state ?? initialState;
     if (shown !== null) this.#telling.ready();
@@ -301,7 +308,7 @@ export class Mounted {
       playground(
         state,
         this.#isBare,
-        (intent) => this.send(intent),
+        (intent) => this.#store?.send(intent),
         canOpenInFull(this.#host) ? this.#openInFull : null,
       ),
       this.#root,
@@ -312,6 +319,7 @@ export class Mounted {
       for (const dialog of this.#dialogs) dialog.update(state, this.#store);
     }
     this.#telling.shows(state);
+    if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
     this.#picturing ??= new Picturing(
       this.#root.querySelector('.board') as HTMLElement,

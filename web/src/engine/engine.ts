@@ -52,9 +52,21 @@ export interface Engine {
   /**
    * Runs the story, then the user's actions as `Session.byHand` wrote them, then on to `until` (µs since `begin`). Throws a
    * `StoryError` for a wrong story, or when the run needs more than `mostWork`. A unit of work is one step of a small
-   * cluster, about 10 µs.
+   * cluster.
    */
   open(text: string, byHand?: string, until?: number, mostWork?: number): Session;
+  /** Like `open`, but the caller plays it slice by slice. A reel has nothing to compute and lacks it. */
+  startOpening?(...request: Parameters<Engine['open']>): PartlyOpen;
+}
+
+export interface PartlyOpen {
+  /** Plays about so many steps and returns whether everything is played. Throws a `StoryError`. */
+  advance(work: number): boolean;
+  /** In percent. */
+  progress(): number;
+  /** Plays whatever is left, and frees this object. */
+  finish(): Session;
+  free(): void;
 }
 
 /** One run. A position is the number of steps applied; several positions may share a microsecond. */

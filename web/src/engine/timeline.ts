@@ -51,9 +51,9 @@ export function joined(
 function momentsOf({ moments, partitions }: TimelinePart, kinds: readonly MomentKindView[]): Moment[] {
   const all: Moment[] = [];
   for (let i = 0; i < moments.length; i += 4) {
-    const [position, time, kind, partition] = moments.slice(i, i + 4) as [number, number, number, number];
-    const { name, weight } = kinds[kind] as MomentKindView;
-    all.push({ position, time, kind: name, weight, partition: partitions[partition] ?? null });
+    const { name, weight } = kinds[moments[i + 2] as number] as MomentKindView;
+    const partition = partitions[moments[i + 3] as number] ?? null;
+    all.push({ position: moments[i] as number, time: moments[i + 1] as number, kind: name, weight, partition });
   }
   return all;
 }

@@ -10,8 +10,9 @@ import type { Arrival, Futures } from './futures';
 import type { Draft } from './intent';
 import { pictureOf } from './picture';
 import type { Playing } from './playing';
-import { Run, type Written } from './run';
+import type { Run, Written } from './run';
 import type { Showing } from './showing';
+import type { Slices } from './slices';
 import type { StoryHead } from './state';
 import { openedViews } from './state';
 
@@ -19,11 +20,13 @@ export class Acting {
   readonly #showing: Showing;
   readonly #playing: Playing;
   readonly #futures: Futures;
+  readonly #slices: Slices;
 
-  constructor(showing: Showing, playing: Playing, futures: Futures) {
+  constructor(showing: Showing, playing: Playing, futures: Futures, slices: Slices) {
     this.#showing = showing;
     this.#playing = playing;
     this.#futures = futures;
+    this.#slices = slices;
   }
 
   /** One record, with the form's key, value and acks. */
@@ -94,21 +97,21 @@ export class Acting {
    * Runs another text and shows it at the same time or from its beginning. The current run is kept as a branch. On an error,
    * returns it and changes nothing.
    */
-  rerun({ text, byHand }: Written, story: StoryHead, at: 'here' | 'begin'): StoryError | null {
-    const { shown } = this.#showing.state;
-    if (shown === null) return null;
-    let run: Run;
-    try {
-      run = new Run(this.#showing.room.engine, text, byHand);
-    } catch (error) {
-      if (!isStoryError(error)) throw error;
-      return error;
-    }
-    this.#playing.halt();
-    const { time } = shown;
-    this.#showing.set({ ...this.#futures.begin(run, story, true), trouble: null });
-    this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
-    return null;
+  rerun(
+    { text, byHand }: Written,
+    story: StoryHead,
+    at: 'here' | 'begin',
+    done: (error: StoryError | null) => void,
+  ): void {
+    this.#slices.open(this.#showing.room, [text, byHand], (opened) => {
+      if ('error' in opened) return done(opened.error);
+      const { run } = opened;
+      this.#playing.halt();
+      const time = this.#showing.state.shown?.time ?? 0;
+      this.#showing.set({ ...this.#futures.begin(run, story, true), trouble: null });
+      this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
+      done(null);
+    });
   }
 
   #arrive(arrival: Arrival | null): void {

@@ -27,6 +27,7 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
     'idle-messages',
     'disk-layer',
     'dismiss',
+    'stop-opening',
   ] as const),
 ]);
 /** The reel has only part of what these show. */

@@ -115,6 +115,7 @@ export type Intent =
   | { want: 'idle-messages'; shown: boolean }
   | { want: 'disk-layer'; shown: boolean }
   | { want: 'dismiss' }
+  | { want: 'stop-opening' }
   | { want: 'way-on' };
 
 export type Send = (intent: Intent) => void;

@@ -1,6 +1,6 @@
 // Opens links. A run that the user acted in is kept as a branch, and a bad link leaves it on screen.
 
-import { type Engine, isStoryError } from '../engine/engine';
+import type { Engine, EngineRoom } from '../engine/engine';
 import type { Mark } from '../engine/view';
 import type { TroubleText } from '../text/trouble';
 import type { Futures } from './futures';
@@ -9,12 +9,10 @@ import { listsOf, type Opening } from './opening';
 import type { Playing } from './playing';
 import { Run } from './run';
 import type { Showing } from './showing';
+import type { Slices } from './slices';
 import { initialState, openedViews } from './state';
 
-/**
- * Units of work that a link may take without asking: about two seconds in a browser, or ten minutes of a small cluster.
- * Links are untrusted, and must not freeze the page.
- */
+/** Units of work that a link may take without asking, since a stranger may have made it: ten minutes of a small cluster. */
 export const LINK_WORK = 150_000;
 
 export class Links {
@@ -22,15 +20,17 @@ export class Links {
   readonly #playing: Playing;
   readonly #opening: Opening;
   readonly #futures: Futures;
+  readonly #slices: Slices;
   /** Opens the link that was refused, however long it takes. */
   #waiting: (() => void) | null = null;
   #unjudged: { link: OpenedLink; place: number } | null = null;
 
-  constructor(showing: Showing, playing: Playing, opening: Opening, futures: Futures) {
+  constructor(showing: Showing, playing: Playing, opening: Opening, futures: Futures, slices: Slices) {
     this.#showing = showing;
     this.#playing = playing;
     this.#opening = opening;
     this.#futures = futures;
+    this.#slices = slices;
   }
 
   /** Whether the user is being asked to confirm a long run. */
@@ -40,24 +40,25 @@ export class Links {
   }
 
   playAnyway(): void {
+    this.#showing.set({ trouble: null });
     this.#waiting?.();
   }
 
   /** `found` is called before anything changes on screen. */
-  open(engine: Engine, link: OpenedLink, found: () => void, mostWork: number | undefined = LINK_WORK): void {
+  open(room: EngineRoom, link: OpenedLink, found: () => void, mostWork: number | undefined = LINK_WORK): void {
     const { linked, text, broken } = link;
     this.#waiting = null;
     this.#unjudged = null;
-    try {
-      const { byHand, at } = linked;
-      const run = new Run(engine, text, byHand, engine.open(text, byHand, at.time, mostWork));
-      found();
-      this.#show(run, link);
-    } catch (error) {
-      if (!isStoryError(error)) throw error;
-      this.refuse(broken(error));
-      this.#waiting = () => this.open(engine, link, found, Number.POSITIVE_INFINITY);
-    }
+    const { byHand, at } = linked;
+    this.#slices.open(room, [text, byHand, at.time, mostWork], (opened) => {
+      if ('run' in opened) {
+        found();
+        this.#show(opened.run, link);
+      } else {
+        this.refuse(broken(opened.error));
+        this.#waiting = () => this.open(room, link, found, Number.POSITIVE_INFINITY);
+      }
+    });
   }
 
   /** Shows a link on a reel; `settle` checks its outcome later. False if the reel lacks that exact moment. */

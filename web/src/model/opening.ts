@@ -1,6 +1,6 @@
 // Opens a story by name or text, at a given moment, and recovers when that fails.
 
-import { type Engine, isStoryError } from '../engine/engine';
+import type { Engine } from '../engine/engine';
 import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import { frameWords } from '../text/frame';
@@ -9,8 +9,8 @@ import { firstPlace } from './first_place';
 import { FREE_PLAY } from './free_play';
 import type { Futures } from './futures';
 import type { Playing } from './playing';
-import { Run } from './run';
 import type { Showing } from './showing';
+import type { Opened, Slices } from './slices';
 import { initialState, openedViews, type State } from './state';
 
 export type Wanted = { name: string } | { text: string; title?: string } | null;
@@ -29,13 +29,15 @@ export class Opening {
   readonly #showing: Showing;
   readonly #playing: Playing;
   readonly #futures: Futures;
+  readonly #slices: Slices;
   /** The requested place, while the reel can only show a position near it. */
   #exactly: { at: string; near: number } | null = null;
 
-  constructor(showing: Showing, playing: Playing, futures: Futures) {
+  constructor(showing: Showing, playing: Playing, futures: Futures, slices: Slices) {
     this.#showing = showing;
     this.#playing = playing;
     this.#futures = futures;
+    this.#slices = slices;
   }
 
   /** Opens a story by name or text; the first one of the list when nothing is wanted. */
@@ -59,6 +61,10 @@ export class Opening {
   }
 
   #begin(text: string, head: NonNullable<State['story']>, at: string | null): void {
+    this.#slices.open(this.#showing.room, [text], (opened) => this.#show(opened, head, at));
+  }
+
+  #show(opened: Opened, head: NonNullable<State['story']>, at: string | null): void {
     this.#playing.halt();
     const { stories, commands, purposes, rules, pace, idleMessages, diskLayer, reducedMotion } = this.#showing.state;
     const ledger = this.#showing.state.ledger && { ...this.#showing.state.ledger, row: null };
@@ -74,15 +80,13 @@ export class Opening {
       reducedMotion,
       ledger,
     };
-    try {
-      const run = new Run(this.#showing.room.engine, text);
-      const branches = this.#futures.begin(run, head);
+    if ('run' in opened) {
+      const branches = this.#futures.begin(opened.run, head);
       this.#showing.state = { ...initialState, ...kept, ...branches, story: head };
-    } catch (error) {
-      if (!isStoryError(error)) throw error;
+    } else {
       this.#futures.leave();
       this.#showing.state = { ...initialState, ...kept, ...this.#futures.listed(), story: head };
-      this.broken({ kind: 'story-broken', message: error.message });
+      this.broken({ kind: 'story-broken', message: opened.error.message });
       return;
     }
     this.#showing.retell();
@@ -135,6 +139,12 @@ export class Opening {
     this.#showing.set({ draft: { ...this.#showing.state.draft, key: 'ord-1045', value: 'OrderPlaced' } });
   }
 
+  /** Gives up the run that is being computed. What is on screen stays. */
+  stop(): void {
+    this.#slices.stop();
+    if (this.#showing.run === null) this.broken({ kind: 'opening-stopped' });
+  }
+
   broken(trouble: Trouble): void {
     this.#playing.halt();
     this.#showing.set({ trouble, shown: null, playing: null });
@@ -142,7 +152,10 @@ export class Opening {
 
   wayOn(): void {
     const { trouble, story } = this.#showing.state;
-    if (trouble?.kind === 'engine-stopped-for-good' && story?.name != null) this.open({ name: story.name });
+    if (trouble?.kind === 'opening-stopped') {
+      this.#showing.set({ trouble: null });
+      this.#slices.retry();
+    } else if (trouble?.kind === 'engine-stopped-for-good' && story?.name != null) this.open({ name: story.name });
     else this.open(null);
   }
 }

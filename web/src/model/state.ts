@@ -158,6 +158,8 @@ export interface State {
   reducedMotion: boolean;
   /** Something that was asked for waits for the engine. */
   waiting: boolean;
+  /** Percent computed of a long run that is being opened. */
+  opening: number | null;
   /** For the live region: changes on step, pause and stop only. */
   spoken: string;
 }
@@ -208,6 +210,7 @@ export const initialState: State = {
   diskLayer: false,
   reducedMotion: false,
   waiting: false,
+  opening: null,
   spoken: '',
 };
 

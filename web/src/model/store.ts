@@ -18,6 +18,7 @@ import { Opening, type Wanted } from './opening';
 import { Playing } from './playing';
 import type { Run, Tried, Written } from './run';
 import { Showing } from './showing';
+import { Slices } from './slices';
 import type { State, StoryHead } from './state';
 import { sameThing } from './thing';
 
@@ -25,6 +26,7 @@ export class Store {
   readonly #showing: Showing;
   readonly #playing: Playing;
   readonly #futures: Futures;
+  readonly #slices: Slices;
   readonly #opening: Opening;
   readonly #links: Links;
   readonly #acting: Acting;
@@ -42,9 +44,15 @@ export class Store {
       () => this.send({ want: 'play-on' }),
     );
     this.#futures = new Futures(this.#showing);
-    this.#opening = new Opening(this.#showing, this.#playing, this.#futures);
-    this.#links = new Links(this.#showing, this.#playing, this.#opening, this.#futures);
-    this.#acting = new Acting(this.#showing, this.#playing, this.#futures);
+    this.#slices = new Slices(
+      (opening) => {
+        if (opening !== this.state.opening) this.#showing.set({ opening });
+      },
+      (work, room) => this.#guarded(work, room),
+    );
+    this.#opening = new Opening(this.#showing, this.#playing, this.#futures, this.#slices);
+    this.#links = new Links(this.#showing, this.#playing, this.#opening, this.#futures, this.#slices);
+    this.#acting = new Acting(this.#showing, this.#playing, this.#futures, this.#slices);
     this.#menus = new Menus(this.#showing, this.#playing, this.#acting);
     this.#stopListening = room.onRestart(() => this.#rebuild());
   }
@@ -93,7 +101,7 @@ export class Store {
       this.#enter(room);
       this.#handover.forget();
     };
-    this.#guarded(() => this.#links.open(room.engine, link, found), room);
+    this.#guarded(() => this.#links.open(room, link, found), room);
   }
 
   /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
@@ -130,9 +138,9 @@ export class Store {
     return this.#guarded(() => this.#acting.act(line)) ?? null;
   }
 
-  /** Runs another text and keeps the current run as a branch. Returns its error, if any. */
-  rerun(written: Written, story: StoryHead, at: 'here' | 'begin'): StoryError | null {
-    return this.#guarded(() => this.#acting.rerun(written, story, at)) ?? null;
+  /** Runs another text and keeps the current run as a branch. Resolves to its error, if any; never, if the user stops it. */
+  rerun(written: Written, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
+    return new Promise((resolve) => this.#guarded(() => this.#acting.rerun(written, story, at, resolve)));
   }
 
   get engine(): Engine {
@@ -166,6 +174,7 @@ export class Store {
   }
 
   close(): void {
+    this.#slices.stop();
     this.#stopListening();
     this.#playing.end();
     this.#futures.free();
@@ -357,6 +366,9 @@ export class Store {
         return;
       case 'dismiss':
         showing.set({ trouble: null, stopped: null });
+        return;
+      case 'stop-opening':
+        this.#opening.stop();
         return;
       case 'way-on':
         this.#opening.wayOn();

@@ -17,6 +17,7 @@ import { notKafkaNote } from './not_kafka';
 import { onDemand, panelsStyle } from './on_demand';
 import { positions } from './positions';
 import { produce } from './produce';
+import { progress } from './progress';
 import { definitionPopover } from './terms';
 import { timeBar } from './time_bar';
 import { trouble } from './trouble';
@@ -36,7 +37,7 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
   const { shown } = state;
   return html`<section class="playground ${bare ? 'bare' : ''}" aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => anywhereKey(event, state, send)}>
       ${bare ? nothing : header(state, send)}
-      <div class="cluster-room" ?hidden=${bare || !state.clusterOpen || state.waiting}></div>
+      <div class="cluster-room" ?hidden=${bare || !state.clusterOpen || state.waiting || state.opening !== null}></div>
       <div class="main">
         ${
           state.trouble === null
@@ -49,6 +50,7 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
               )
         }
         ${state.waiting ? loading() : nothing}
+        ${state.editing === null ? progress(state.opening, send) : nothing}
         ${shown === null || shown.board.rulesOff.length === 0 ? nothing : notKafkaNote(shown.board.rulesOff, bare, send)}
         ${shown === null ? nothing : caption(state, send)}
         ${bare ? nothing : selection(state.also.length > 0 || state.adding, state, send)}

@@ -6,6 +6,8 @@ export const page = {
 
   whatItIs: 'A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.',
   loading: 'Loading the engine …',
+  opening: 'Computing the run …',
+  stopOpening: 'Stop',
   story: 'Story',
   ownStory: 'A story of this page',
   storyText: 'Story text',

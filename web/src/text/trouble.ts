@@ -5,6 +5,7 @@ export type Trouble =
   | { kind: 'engine-did-not-load'; detail: string }
   | { kind: 'story-unknown'; name: string; names: readonly string[] }
   | { kind: 'story-broken'; message: string }
+  | { kind: 'opening-stopped' }
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
   | { kind: 'engine-stopped-for-good' }
   /** Its words come with what opens links. */
@@ -57,6 +58,13 @@ export function troubleText(trouble: Trouble): TroubleText {
         title: 'This story cannot be played.',
         text: trouble.message,
         way: 'first-story',
+      };
+    case 'opening-stopped':
+      return {
+        title: 'Stopped before the run was computed.',
+        text: 'A long story takes a few seconds.',
+        way: 'start-again',
+        calm: true,
       };
     case 'engine-stopped':
       return {

@@ -271,7 +271,7 @@ test('a story plays before the engine is there, which takes over where it stands
   const arrives = new Promise((resolve) => {
     arrive = resolve;
   });
-  await page.route('**/*.wasm', async (route) => {
+  await page.route('**/*.wasm*', async (route) => {
     await arrives;
     await route.continue();
   });
@@ -303,7 +303,7 @@ test('when the engine takes over, the picture stays as it is', async () => {
   const arrives = new Promise((resolve) => {
     arrive = resolve;
   });
-  await page.route('**/*.wasm', async (route) => {
+  await page.route('**/*.wasm*', async (route) => {
     await arrives;
     await route.continue();
   });
@@ -341,7 +341,7 @@ test('an element with the least controls needs no engine to play its story', asy
 });
 
 for (const [what, files] of [
-  ['an engine', '**/*.wasm'],
+  ['an engine', '**/*.wasm*'],
   ['the words that come with it', '**/*.beyond.js'],
 ]) {
   test(`without ${what} the story plays; what needs it says so, and can be tried again`, async () => {
@@ -376,11 +376,11 @@ test('a story of the page itself needs the engine: when that does not load it is
       body: `<!doctype html><script type="module" src="highwater-playground.js"></script>${own}`,
     }),
   );
-  await page.route('**/*.wasm', (route) => route.abort());
+  await page.route('**/*.wasm*', (route) => route.abort());
   await page.goto(`${site.address}own.html`);
   await page.getByRole('alert').waitFor();
   assert.ok(await page.getByText('A picture.').isVisible());
-  await page.unroute('**/*.wasm');
+  await page.unroute('**/*.wasm*');
   await page.getByRole('button', { name: 'Try again' }).click();
   await shown(page);
   await page.close();
