@@ -120,6 +120,9 @@ impl ErrorCode {
     pub fn message(self) -> &'static str {
         match self {
             ErrorCode::UnknownServerError => "The server experienced an unexpected error when processing the request.",
+            ErrorCode::OffsetOutOfRange => {
+                "The requested offset is not within the range of offsets maintained by the server."
+            }
             ErrorCode::UnknownTopicOrPartition => "This server does not host this topic-partition.",
             ErrorCode::LeaderNotAvailable => {
                 "There is no leader for this topic-partition as we are in the middle of a leadership election."

@@ -456,7 +456,9 @@ fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<S
         names.into_iter().map(partition_text).collect::<Vec<_>>().join(",")
     };
     // To cancel what is not under way is not asked for by the tool, which looks first.
-    let idle = |error: ErrorCode| !executes && error == ErrorCode::NoReassignmentInProgress;
+    let idle = |error: ErrorCode| {
+        !executes && matches!(error, ErrorCode::NoReassignmentInProgress | ErrorCode::UnknownTopicOrPartition)
+    };
     let (done, refused): (Vec<_>, Vec<_>) = partitions.iter().partition(|(_, error, _)| !error.is_error());
     let refused: Vec<_> = refused.into_iter().filter(|(_, error, _)| !idle(*error)).collect();
     if !refused.is_empty() {
