@@ -15,7 +15,7 @@ interface Dialog<Request> {
 interface DialogKind<Request> {
   /** What the dialog is to show; null while it is closed. It is opened again whenever this changes. */
   request(state: State): Request | null;
-  load(): Promise<Dialog<Request>>;
+  load(store: Store): Promise<Dialog<Request>>;
   /** Withdraws the request when the script cannot be loaded. */
   cancel: Intent;
 }
@@ -51,6 +51,12 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       load: async () => new (await import('../cluster/room')).ClusterRoom(host, root),
       cancel: { want: 'your-cluster', open: false },
     }),
+    new LazyDialog({
+      // The console's prompt is no modal dialog: it follows every state.
+      request: (state) => (state.console === null ? null : state),
+      load: async (store) => new (await import('../terminal/terminal_view')).TerminalView(root, store),
+      cancel: { want: 'close-console' },
+    }),
   ];
 }
 
@@ -80,7 +86,7 @@ class LazyDialog<Request> {
   }
 
   async #open(store: Store, request: Request): Promise<void> {
-    this.#loading ??= this.#kind.load();
+    this.#loading ??= this.#kind.load(store);
     this.#dialog = await this.#loading.catch(() => null);
     if (this.#hasEnded) this.#dialog?.end();
     else if (this.#dialog === null) {

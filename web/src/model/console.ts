@@ -38,6 +38,7 @@ export const options: Readonly<Record<Tool, readonly string[]>> = {
     'print.timestamp=true print.partition=true print.offset=true print.epoch=true print.headers=true print.key=true',
   ],
   ran: [],
+  typed: [],
 };
 
 export const closedBefore: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', said: null };
@@ -81,6 +82,8 @@ export function printingLine(
     case 'producer':
     case 'consumer':
       return name === undefined ? null : words('print', name, option);
+    case 'typed':
+      return null;
     case 'ran':
       return '';
   }

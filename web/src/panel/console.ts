@@ -1,6 +1,8 @@
-// What Kafka's command line would print at this moment, letter for letter. Each field opens its meaning.
+// What Kafka's command line would print at this moment, letter for letter. Each field opens its meaning. The prompt below
+// is drawn by the room `terminal`, into the place kept for it here.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Printed } from '../engine/view';
 import { clientsOf, type OpenConsole, options, toolsOf } from '../model/console';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
@@ -12,29 +14,37 @@ import { icon } from './icon';
 export function consolePanel({ shown, console: open }: State, send: Send): TemplateResult {
   if (shown === null || open === null) return html``;
   const runs = shown.printed ?? [];
-  const isTranscript = open.tool === 'ran';
+  const isTyped = open.tool === 'typed';
   const says = (event: Event) => explain(event, send);
-  const isEmpty = runs.every(({ output }) => output === '') && !(isTranscript && runs.length > 0);
-  const hint = isEmpty
-    ? (consoleWords.nothing[open.tool] ?? consoleWords.nothingAtAll)
-    : (consoleWords.hintOf[open.tool] ?? consoleWords.hint);
-  return html`<section class="console" part="console" aria-labelledby="console-title">
+  return html`<section class="console ${isTyped ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${says} @focusin=${says}>
     <div class="console-head">
       <h3 id="console-title">${page.console}</h3>
       ${choices(open, shown, send)}
       <button type="button" class="quiet-button" @click=${(event: Event) => copy(event, send)}>${consoleWords.copy}</button>
       <button type="button" class="plain icon-button" aria-label=${consoleWords.close} @click=${() => send({ want: 'close-console' })}>${icon('close')}</button>
     </div>
-    ${isTranscript ? nothing : html`<code class="prompt">${runs[0]?.command ?? ''}</code>`}
-    <pre class="output" tabindex="0" role="group" aria-label=${consoleWords.output} @click=${says} @focusin=${says}>${runs.map(
+    ${isTyped ? nothing : liveOutput(runs, open.tool === 'ran')}
+    <p class="meaning" role="status">${open.said ?? (isTyped ? '' : hint(open.tool, runs))}</p>
+    <div class="terminal"></div>
+  </section>`;
+}
+
+function liveOutput(runs: readonly Printed[], isTranscript: boolean): TemplateResult {
+  return html`${isTranscript ? nothing : html`<code class="prompt">${runs[0]?.command ?? ''}</code>`}
+    <pre class="output" tabindex="0" role="group" aria-label=${consoleWords.output}>${runs.map(
       ({ command, output, done }) => [
         isTranscript ? html`<b class="ran">${command}</b>${'\n'}` : nothing,
-        ...pieces(output),
+        ...explainedOutput(output),
         isTranscript && !done ? html`<i class="quiet">${consoleWords.waiting}</i>${'\n'}` : nothing,
       ],
-    )}</pre>
-    <p class="meaning" role="status">${open.said ?? [hint, ...runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => consoleWords.leftOut(leftOut))].join(' ')}</p>
-  </section>`;
+    )}</pre>`;
+}
+
+function hint(tool: Tool, runs: readonly Printed[]): string {
+  const isEmpty = tool === 'ran' ? runs.length === 0 : runs.every(({ output }) => output === '');
+  if (isEmpty) return consoleWords.nothing[tool] ?? consoleWords.nothingAtAll;
+  const cut = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => consoleWords.leftOut(leftOut));
+  return [consoleWords.hintOf[tool] ?? consoleWords.hint, ...cut].join(' ');
 }
 
 function choices(open: OpenConsole, { board, timeline, position }: NonNullable<State['shown']>, send: Send) {
@@ -91,7 +101,7 @@ function select(
 }
 
 /** Nothing may stand between the pieces: together they are the output. */
-function pieces(output: string): (string | TemplateResult)[] {
+export function explainedOutput(output: string): (string | TemplateResult)[] {
   return printed(output).map(({ text, meaning }) =>
     meaning === null
       ? text
@@ -106,10 +116,12 @@ function explain(event: Event, send: Send): void {
 }
 
 async function copy(event: Event, send: Send): Promise<void> {
-  const output = (event.currentTarget as HTMLElement).closest('.console')?.querySelector('.output');
+  const output = (event.currentTarget as HTMLElement).closest('.console')?.querySelector('.output, .transcript');
   if (!output) return;
+  const parts = output.matches('.output') ? [output] : [...(output.parentElement?.querySelectorAll('b, pre') ?? [])];
+  const text = parts.map((part) => (part.matches('b') ? `$ ${part.textContent}\n` : part.textContent)).join('');
   try {
-    await navigator.clipboard.writeText(output.textContent ?? '');
+    await navigator.clipboard.writeText(text);
     send({ want: 'console-says', words: consoleWords.copied });
   } catch {
     getSelection()?.selectAllChildren(output);

@@ -5,6 +5,7 @@ import type { Tool } from './tools';
 export const consoleWords = {
   tool: 'Tool',
   tools: {
+    typed: 'What you typed',
     describe: 'kafka-topics --describe',
     'get-offsets': 'kafka-get-offsets',
     'reassign list': 'kafka-reassign-partitions --list',
@@ -21,7 +22,7 @@ export const consoleWords = {
   copy: 'Copy',
   copied: 'Copied.',
   notCopied: 'The browser does not let this page copy. The text is selected: copy it with the keyboard.',
-  hint: 'Select a field to see what it means.',
+  hint: 'This output follows the run. Select a field to see what it means.',
   hintOf: {
     producer: 'A producer of this run, as if it were the tool. It prints nothing for records that were sent.',
     consumer: 'A consumer of this run, as if it were the tool.',
@@ -32,7 +33,7 @@ export const consoleWords = {
     'get-offsets': 'Nothing is printed: no partition has such an offset.',
     producer: 'Nothing is printed: no record has failed, none was sent again.',
     consumer: 'Nothing is printed: no record was read yet.',
-    ran: 'Nobody has run a command yet. Menus do: elect a leader, move a partition, create a topic.',
+    ran: 'Nobody has run a command yet. Type one below, or use a menu: elect a leader, move a partition, create a topic.',
   } as Partial<Record<Tool, string>>,
   nothingAtAll: 'Nothing is printed.',
   waiting: 'waits for its answer …',
@@ -134,7 +135,7 @@ const lines: readonly (readonly [RegExp, (found: readonly string[]) => string])[
   [/^Error completing leader election/, () => 'The controller found nobody that it may make the leader.'],
   [
     /^\t?(?:Suppressed: |Caused by: )?(?:org|java)\.[\w.]+Exception: /,
-    () => 'The same once more: the head of a stack trace, of which the places in Kafka’s own files are left out here.',
+    () => 'The head of a stack trace, of which the places in Kafka’s own files are left out here.',
   ],
   [/replica\(s\) could not be elected$/, () => 'The tool ends with an error when at least one election failed.'],
   [
@@ -179,5 +180,5 @@ const lines: readonly (readonly [RegExp, (found: readonly string[]) => string])[
     /^None of the specified partition moves/,
     () => 'Between the directories of one broker nothing is being moved. In this model nothing ever is.',
   ],
-  [/^Error /, () => 'The controller refused, and has changed nothing.'],
+  [/^Error /, () => 'The tool or the controller refused, or no answer came in time.'],
 ];

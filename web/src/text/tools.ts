@@ -1,7 +1,11 @@
 // Which of Kafka's tools the console runs. Their words come with its panel; this is what the page itself has to know.
 
-/** Tools by the first words of the story lines that print what they do; `ran` is what was run against the cluster so far. */
+/**
+ * The console's views, named by the story lines that print them. `typed` is the terminal's transcript; `ran` lists all
+ * administrators' requests of the run.
+ */
 export const tools = [
+  'typed',
   'describe',
   'get-offsets',
   'reassign list',

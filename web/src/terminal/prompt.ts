@@ -1,0 +1,127 @@
+// The line one types into: its text, its keys, history and suggestions.
+
+import { live } from 'lit/directives/live.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { terminalWords as words } from '../text/terminal';
+import { type Candidate, type Completion, complete, sharedStart, starters } from './complete';
+import type { Terminal } from './terminal';
+
+const MAX_SUGGESTIONS = 30;
+const MAX_ROWS = 5;
+
+interface Host {
+  field(): HTMLTextAreaElement | null;
+  draw(): void;
+  /** Does something in the terminal and shows the result. */
+  perform(work: () => void): void;
+}
+
+export class Prompt {
+  readonly #terminal: Terminal;
+  readonly #host: Host;
+  #text = '';
+  #completion: Completion = { from: 0, candidates: [] };
+  /** How far back in the history the text is from, and what had been typed before going there. */
+  #back = 0;
+  #draft = '';
+
+  constructor(terminal: Terminal, host: Host) {
+    this.#terminal = terminal;
+    this.#host = host;
+  }
+
+  template(): TemplateResult {
+    const isRecord = this.#terminal.foreground !== undefined;
+    return html`<div class="command-line">
+        <span aria-hidden="true">${isRecord ? '>' : '$'}</span>
+        <textarea rows=${Math.min(MAX_ROWS, this.#text.split('\n').length)} spellcheck="false" autocapitalize="off" autocomplete="off"
+          autocorrect="off" enterkeyhint="send" aria-label=${isRecord ? words.record : words.command}
+          placeholder=${isRecord ? words.recordPlaceholder : words.placeholder} .value=${live(this.#text)}
+          @input=${() => this.read()} @focus=${() => this.read()} @click=${() => this.read()}
+          @keydown=${(event: KeyboardEvent) => this.#handles(event) && event.preventDefault()}></textarea>
+        <button type="button" class="quiet-button" @click=${() => this.#submit()}>${isRecord ? words.send : words.run}</button>
+        ${isRecord ? html`<button type="button" class="quiet-button" @click=${() => this.#stop()}>${words.stop}</button>` : nothing}
+      </div>
+      <div class="suggestions" role="group" aria-label=${words.suggestions} ?hidden=${isRecord}>
+        ${this.#completion.candidates
+          .slice(0, MAX_SUGGESTIONS)
+          .map(
+            (candidate) =>
+              html`<button type="button" title=${candidate.help ?? nothing} @click=${() => this.#insert([candidate])}>${candidate.text}</button>`,
+          )}
+      </div>`;
+  }
+
+  /** Takes over the field's text, and suggests what may follow at its cursor. */
+  read(): void {
+    const field = this.#host.field();
+    if (field === null) return;
+    this.#text = field.value;
+    this.#completion =
+      this.#text === ''
+        ? { from: 0, candidates: starters(this.#terminal) }
+        : complete(this.#text.slice(0, field.selectionStart), this.#terminal);
+    this.#host.draw();
+  }
+
+  #replace(text: string, from = 0, to = this.#text.length): void {
+    this.#host.field()?.setRangeText(text, from, to, 'end');
+    this.read();
+  }
+
+  #insert(candidates: readonly Candidate[]): void {
+    const field = this.#host.field();
+    const [text, from, to] = [sharedStart(candidates), this.#completion.from, field?.selectionStart ?? 0];
+    if (candidates.length === 1 || text.includes(this.#text.slice(from, to))) this.#replace(text, from, to);
+    field?.focus();
+  }
+
+  #submit(): void {
+    const text = this.#text;
+    if (text.trim() === '' && this.#terminal.foreground === undefined) return;
+    this.#back = 0;
+    this.#replace('');
+    this.#host.perform(() => this.#terminal.enter(text));
+  }
+
+  #stop(): void {
+    this.#host.perform(() => this.#terminal.stop());
+  }
+
+  #handles(event: KeyboardEvent): boolean {
+    if (event.isComposing || event.shiftKey || event.altKey || event.metaKey) return false;
+    const { selectionStart: start, selectionEnd: end } = event.target as HTMLTextAreaElement;
+    const key = (event.ctrlKey ? 'Ctrl+' : '') + event.key;
+    const isEmpty = this.#text === '';
+    const isRecord = this.#terminal.foreground !== undefined;
+    if (key === 'Enter' && !this.#terminal.needsMore(this.#text)) this.#submit();
+    // On an empty line Tab moves the focus, so the keyboard is never trapped.
+    else if (key === 'Tab' && !isEmpty && isRecord) this.#replace('\t', start, end);
+    else if (key === 'Tab' && !isEmpty) this.#complete();
+    else if (key === 'ArrowUp' && !isRecord && this.#mayRecall(0, start)) this.#recall(this.#back + 1);
+    else if (key === 'ArrowDown' && !isRecord && this.#mayRecall(end)) this.#recall(this.#back - 1);
+    else if (key === 'Ctrl+c' && start === end && !isEmpty) this.#replace('');
+    else if ((key === 'Ctrl+c' || (key === 'Ctrl+d' && isRecord)) && isEmpty) this.#stop();
+    else if (key === 'Ctrl+l') this.#host.perform(() => this.#terminal.clear());
+    else return false;
+    return true;
+  }
+
+  #complete(): void {
+    this.read();
+    this.#insert(this.#completion.candidates);
+  }
+
+  /** In a text of several lines the arrows move the cursor first. */
+  #mayRecall(from: number, to?: number): boolean {
+    return !this.#text.slice(from, to).includes('\n');
+  }
+
+  #recall(back: number): void {
+    const { history } = this.#terminal;
+    if (back < 0 || back > history.length) return;
+    if (this.#back === 0) this.#draft = this.#text;
+    this.#back = back;
+    this.#replace(history[history.length - back] ?? this.#draft);
+  }
+}

@@ -1,0 +1,97 @@
+// Draws the terminal into the place that the console panel keeps for it. This is where the on-demand script begins.
+
+import { live } from 'lit/directives/live.js';
+import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import { closedBefore } from '../model/console';
+import type { Store } from '../model/store';
+import { terminalWords as words } from '../text/terminal';
+import { Prompt } from './prompt';
+import { type Editor, Terminal } from './terminal';
+import { transcript } from './transcript';
+
+export class TerminalView {
+  readonly #root: ShadowRoot;
+  readonly #store: Store;
+  readonly #terminal: Terminal;
+  readonly #prompt: Prompt;
+  #place: HTMLElement | null = null;
+  #drawnFor: unknown[] = [];
+
+  constructor(root: ShadowRoot, store: Store) {
+    this.#root = root;
+    this.#store = store;
+    this.#terminal = new Terminal(store);
+    this.#prompt = new Prompt(this.#terminal, {
+      field: () => this.#place?.querySelector('.command-line textarea') ?? null,
+      draw: () => this.#draw(),
+      perform: (work) => this.#perform(work),
+    });
+  }
+
+  /** Called for every state while the console is open; most frames change nothing here. */
+  open(): void {
+    const { shown, console } = this.#store.state;
+    const isNew = !this.#place?.isConnected;
+    const now = [shown?.position, shown?.timeline, console?.tool];
+    if (!isNew && now.every((part, n) => part === this.#drawnFor[n])) return;
+    this.#drawnFor = now;
+    if (isNew) this.#place = this.#root.querySelector('.terminal');
+    this.#draw();
+    if (!isNew) return;
+    if (console === closedBefore && this.#terminal.entries.length > 0) this.#showTranscript();
+    this.#prompt.read();
+    // On a touch screen the keyboard would cover the output.
+    if (matchMedia('(pointer: fine)').matches) this.#focus();
+  }
+
+  close(): void {
+    this.#place = null;
+  }
+
+  end(): void {
+    this.close();
+  }
+
+  #perform(work: () => void): void {
+    work();
+    this.#showTranscript();
+    this.#draw();
+    this.#prompt.read();
+    this.#focus();
+    this.#place?.querySelector('.transcript')?.scrollTo(0, 0);
+  }
+
+  #showTranscript(): void {
+    this.#store.send({ want: 'console', of: { ...closedBefore, tool: 'typed' } });
+  }
+
+  #focus(): void {
+    this.#place?.querySelector('textarea')?.focus();
+  }
+
+  #draw(): void {
+    if (this.#place === null) return;
+    const terminal = this.#terminal;
+    const isTyped = this.#store.state.console?.tool === 'typed';
+    render(
+      html`${isTyped ? transcript(terminal, (job) => this.#perform(() => terminal.stop(job))) : nothing}
+        ${terminal.editor === null ? this.#prompt.template() : this.#editor(terminal.editor)}`,
+      this.#place,
+    );
+  }
+
+  #editor(editor: Editor): TemplateResult {
+    const save = () => this.#perform(() => this.#terminal.saveFile());
+    const cancel = () => this.#perform(() => this.#terminal.closeEditor());
+    const type = (event: Event) => {
+      editor.text = (event.target as HTMLTextAreaElement).value;
+    };
+    return html`<div class="file-editor">
+      <label>${editor.name}
+        <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)} @input=${type}></textarea>
+      </label>
+      <button type="button" class="quiet-button" @click=${save}>${editor.pending === null ? words.save : words.saveAndRun}</button>
+      <button type="button" class="quiet-button" @click=${cancel}>${words.cancel}</button>
+    </div>`;
+  }
+}
