@@ -240,6 +240,12 @@ impl Comparing {
                 None => self.field(name, &json!(partition), &Value::Null),
             }
         }
+        for name in ours.partitions.keys().filter(|name| !kafka.partitions.contains_key(*name)) {
+            self.field(name, &Value::Null, &json!("exists"));
+        }
+        for (broker, logs) in &kafka.renamed_logs {
+            self.named("renamed logs", broker, &json!(logs), &json!(ours.renamed_logs.get(broker)));
+        }
         self.leave_out(TimeDependent::FreeFetches);
         let changes = [(&kafka.changes, 0), (&ours.changes, 1)].map(|(changes, side)| {
             let kept = without_second_fencing(changes, &mut self.fenced[side]);

@@ -110,6 +110,9 @@ pub struct Look {
     pub n: u32,
     pub line: u32,
     pub partitions: BTreeMap<String, Partition>,
+    /// By broker: log directories renamed for deletion or as stray. Recorded once a topic has been deleted.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub renamed_logs: BTreeMap<String, Vec<String>>,
     /// Records of the metadata log since the last look.
     pub changes: Vec<Value>,
     /// AlterPartition requests since the last look.

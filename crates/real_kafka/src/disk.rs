@@ -85,3 +85,21 @@ fn offset_in(file: &Path, topic: &str, partition: i32) -> Option<i64> {
         (name == topic && number == partition.to_string()).then(|| offset.parse().ok())?
     })
 }
+
+/// The renamed log directories of a broker, sorted. `orders-0.5f3a…-delete` is given as `orders-0-delete`.
+pub fn renamed_logs(data: &Path) -> Vec<String> {
+    let entries = std::fs::read_dir(data).into_iter().flatten();
+    let mut names = Vec::from_iter(entries.filter_map(|entry| {
+        let name = entry.ok()?.file_name().into_string().ok()?;
+        let suffix = ["-delete", "-stray"].into_iter().find(|suffix| name.ends_with(suffix))?;
+        Some(format!("{}{suffix}", name.rsplit_once('.')?.0))
+    }));
+    names.sort();
+    names
+}
+
+/// Whether a replica's directory belongs to another topic of the same name, by the id in its `partition.metadata`.
+pub fn is_of_another_topic(folder: &Path, topic_id: u128) -> bool {
+    let text = std::fs::read_to_string(folder.join("partition.metadata")).unwrap_or_default();
+    text.split_once("topic_id: ").is_some_and(|(_, id)| id.trim() != scenario::printed::topics::uuid_text(topic_id))
+}

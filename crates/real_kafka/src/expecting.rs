@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use lab::act::{Act, FIRST_CONTROLLER};
 use lab::expecting::{Checked, Expect, Fact, NotChecked};
-use lab::recording::{Entry, Line, Partition, Played, Replica};
+use lab::recording::{Entry, Line, Look, Partition, Played, Replica};
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
 use scenario::language::command::{Command, Line as StoryLine};
@@ -228,11 +228,15 @@ fn shown(found: &Found) -> String {
     if text.is_empty() { "empty".into() } else { text }
 }
 
-fn last_look<'a>(lines: &'a [Line], partition: &str) -> Option<&'a Partition> {
+fn newest_look(lines: &[Line]) -> Option<&Look> {
     lines.iter().rev().find_map(|line| match line {
-        Line::Look(look) => look.partitions.get(partition),
+        Line::Look(look) => Some(&**look),
         _ => None,
     })
+}
+
+fn last_look<'a>(lines: &'a [Line], partition: &str) -> Option<&'a Partition> {
+    newest_look(lines)?.partitions.get(partition)
 }
 
 fn number(value: &Value) -> Found {
@@ -282,6 +286,11 @@ impl Observed<'_> {
             Subject::Server(server) if name == "state" => {
                 in_session()?;
                 self.state(server)
+            }
+            Subject::Server(server) if name == "renamed-logs" => {
+                in_session()?;
+                let logs = newest_look(self.lines).and_then(|look| look.renamed_logs.get(&server.to_string()));
+                logs.map_or(unseen("the lab lists them only after a topic was deleted"), |logs| Ok(Found::list(logs)))
             }
             Subject::Server(_) => unseen("the lab reads no metrics of a broker"),
         }

@@ -34,6 +34,7 @@ const UNREGISTER_BROKER: u32 = 1;
 const TOPIC: u32 = 2;
 const PARTITION: u32 = 3;
 const PARTITION_CHANGE: u32 = 5;
+const REMOVE_TOPIC: u32 = 9;
 const BROKER_REGISTRATION_CHANGE: u32 = 17;
 const CLEAR_ELR: u32 = 28;
 
@@ -75,6 +76,11 @@ impl MetadataLog {
             TOPIC => {
                 let name = compact_text(fields)?;
                 self.topics.insert(name, uuid(fields)?);
+            }
+            REMOVE_TOPIC => {
+                let name = self.topic_of(uuid(fields)?)?;
+                self.partitions.retain(|(topic, _), _| *topic != name);
+                self.changes.push(json!({"rec": "RemoveTopicRecord"}));
             }
             PARTITION => self.partition(fields, version)?,
             PARTITION_CHANGE => self.partition_changed(fields)?,

@@ -60,7 +60,12 @@ impl Lab {
             };
             let mut record = record.clone();
             for broker in record.replicas.clone() {
-                record.on.insert(broker, self.replica(broker, &name).await?);
+                let mut replica = self.replica(broker, &name).await?;
+                // A broker that is down may still have a deleted topic's log under this name.
+                if disk::is_of_another_topic(&self.processes.replica(broker, topic, number), log.topics[topic]) {
+                    replica = Replica { log: Vec::new(), leo: 0, epochs: Vec::new(), ..replica };
+                }
+                record.on.insert(broker, replica);
             }
             partitions.insert(name, record);
         }
@@ -107,10 +112,15 @@ impl Lab {
         let [changes, fetches, proposed] = self.seen;
         self.seen = [log.changes.len(), exchanges.len(), proposals.len()];
         let news = news(&exchanges);
+        let any_deleted = log.changes.iter().any(|change| change["rec"] == "RemoveTopicRecord");
+        let brokers = self.processes.plan.brokers.iter().filter(|_| any_deleted);
+        let renamed_logs =
+            brokers.map(|id| (format!("b{id}"), disk::renamed_logs(&self.processes.data(*id)))).collect();
         Ok(Look {
             n,
             line,
             partitions,
+            renamed_logs,
             changes: log.changes[changes..].to_vec(),
             proposals: proposals[proposed..].iter().map(|proposal| proposal.json.clone()).collect(),
             fetches: news.into_iter().filter(|(at, _)| *at >= fetches).map(|(_, json)| json).take(FETCHES).collect(),

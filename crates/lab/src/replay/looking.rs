@@ -7,6 +7,7 @@ use replication::base::offset::Offset;
 use replication::log::metadata_record::LeaderRecoveryState;
 use replication::node::Node;
 use serde_json::{Value, json};
+use simulation::names::renamed_logs;
 
 use super::Replay;
 use super::asking::batch_entries;
@@ -22,6 +23,11 @@ impl Replay {
             Some((name.clone(), record))
         })
         .collect()
+    }
+
+    pub(super) fn renamed_logs(&self) -> BTreeMap<String, Vec<String>> {
+        let cluster = self.cluster();
+        cluster.brokers().map(|(broker, slot)| (broker.to_string(), renamed_logs(cluster, &slot.disk))).collect()
     }
 
     /// The controller's record of a partition.

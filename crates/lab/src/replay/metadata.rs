@@ -76,6 +76,10 @@ fn change(record: &MetadataRecord, names: &BTreeMap<TopicPartition, &str>, state
             }
             vec![json]
         }
+        MetadataRecord::RemoveTopic { topic } => {
+            state.retain(|partition, _| partition.topic != *topic);
+            vec![json!({"rec": "RemoveTopicRecord"})]
+        }
         MetadataRecord::ClearElr { topic } => {
             let name_of = |id: &TopicPartition| Some(names.get(id)?.rsplit_once('-')?.0);
             let of_topic = |id: &TopicPartition| topic.as_deref().is_none_or(|topic| name_of(id) == Some(topic));

@@ -315,6 +315,7 @@ impl Replay {
             n: kafka.n,
             line: kafka.line,
             partitions: self.snapshot(),
+            renamed_logs: self.renamed_logs(),
             changes: self.new_changes(),
             proposals: self.new_proposals(),
             fetches: Vec::new(),

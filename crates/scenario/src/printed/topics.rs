@@ -230,15 +230,19 @@ pub(super) fn ids(brokers: &[BrokerId]) -> String {
     ids.join(",")
 }
 
-/// 16 bytes in base 64, as Kafka prints a `Uuid`: 22 letters.
 fn uuid(id: TopicId) -> String {
-    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let bits = (u128::from(Digest::of(&("topic", id))) << 64) | u128::from(Digest::of(&("id", id)));
+    // Kafka draws again while an id begins with a dash.
+    let text = uuid_text(bits);
+    text.replacen('-', "_", usize::from(text.starts_with('-')))
+}
+
+/// 16 bytes in base 64, as Kafka prints a `Uuid`: 22 letters.
+pub fn uuid_text(bits: u128) -> String {
+    const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
     let letter = |n: u32| {
         let group = if n == 21 { (bits << 4) & 0x3f } else { bits >> (122 - 6 * n) };
         LETTERS[(group & 0x3f) as usize] as char
     };
-    // Kafka draws again while an id begins with a dash.
-    let text: String = (0..22).map(letter).collect();
-    text.replacen('-', "_", usize::from(text.starts_with('-')))
+    (0..22).map(letter).collect()
 }
