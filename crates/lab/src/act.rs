@@ -50,6 +50,8 @@ pub enum Act {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         epoch: Option<i32>,
         #[serde(default, skip_serializing_if = "Option::is_none")]
+        last_fetched_epoch: Option<i32>,
+        #[serde(default, skip_serializing_if = "Option::is_none")]
         rack: Option<String>,
         #[serde(default, skip_serializing_if = "is_zero")]
         max_wait_ms: i32,

@@ -72,6 +72,7 @@ pub async fn produce(
 pub struct Reading<'a> {
     pub offset: i64,
     pub epoch: Option<i32>,
+    pub last_fetched_epoch: Option<i32>,
     pub rack: Option<&'a str>,
     pub max_wait_ms: i32,
     pub min_bytes: i32,
@@ -80,7 +81,15 @@ pub struct Reading<'a> {
 
 impl Reading<'_> {
     pub fn at(offset: i64) -> Self {
-        Reading { offset, epoch: None, rack: None, max_wait_ms: 0, min_bytes: 0, read_committed: false }
+        Reading {
+            offset,
+            epoch: None,
+            last_fetched_epoch: None,
+            rack: None,
+            max_wait_ms: 0,
+            min_bytes: 0,
+            read_committed: false,
+        }
     }
 }
 
@@ -90,7 +99,7 @@ pub async fn fetch(port: u16, partition: &str, reading: Reading<'_>) -> Outcome<
         .with_partition(number)
         .with_current_leader_epoch(reading.epoch.unwrap_or(-1))
         .with_fetch_offset(reading.offset)
-        .with_last_fetched_epoch(-1)
+        .with_last_fetched_epoch(reading.last_fetched_epoch.unwrap_or(-1))
         .with_log_start_offset(-1)
         .with_partition_max_bytes(1 << 20);
     let request = FetchRequest::default()
@@ -120,6 +129,9 @@ pub async fn fetch(port: u16, partition: &str, reading: Reading<'_>) -> Outcome<
         "preferred_read_replica": *part.preferred_read_replica,
         "records": records,
     });
+    if part.diverging_epoch.epoch >= 0 {
+        json["diverging"] = json!([part.diverging_epoch.epoch, part.diverging_epoch.end_offset]);
+    }
     if reading.max_wait_ms > 0 {
         json["parked"] = json!(waited >= i64::from(reading.max_wait_ms) * 8 / 10);
     }
@@ -223,10 +235,21 @@ pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
         Act::CreateTopic { topic, assignment, config, .. } => {
             operating::create_topic(port, topic, assignment, config).await?
         }
-        Act::Fetch { partition, offset, epoch, rack, max_wait_ms, min_bytes, read_committed, .. } => {
+        Act::Fetch {
+            partition,
+            offset,
+            epoch,
+            last_fetched_epoch,
+            rack,
+            max_wait_ms,
+            min_bytes,
+            read_committed,
+            ..
+        } => {
             let reading = Reading {
                 offset: *offset,
                 epoch: *epoch,
+                last_fetched_epoch: *last_fetched_epoch,
                 rack: rack.as_deref(),
                 max_wait_ms: *max_wait_ms,
                 min_bytes: *min_bytes,

@@ -50,7 +50,7 @@ impl Engine {
             self.rules_off |= !on;
         }
         let expects =
-            matches!(line.command, Command::Expect(_) | Command::ExpectFinding(_) | Command::ExpectPrinted(_));
+            matches!(line.command, Command::Expect(_) | Command::ExpectFinding(_) | Command::ExpectPrinted { .. });
         if !expects && self.runner.as_mut().is_some_and(|runner| runner.line(line, false).is_err()) {
             self.runner = None;
         }
@@ -136,6 +136,7 @@ pub fn questions(condition: &Condition, lines: &[Line]) -> Vec<Act> {
             offset: replica.leo,
             epoch: i32::try_from(*from).ok(),
             rack: None,
+            last_fetched_epoch: None,
             max_wait_ms: 0,
             min_bytes: 0,
             read_committed: false,
@@ -426,8 +427,11 @@ impl Observed<'_> {
                 let hint = result["current_leader"][0].as_i64();
                 Found::Broker(hint.and_then(|id| i32::try_from(id).ok()).filter(|id| *id >= 0))
             }
-            "hw" | "offset" => number(&result[name]),
-            _ => return unseen("the lab has no transactions"),
+            "hw" | "offset" | "epoch" => number(&result[name]),
+            "end-offset" => number(&result["end_offset"]),
+            "preferred-read-replica" => Found::Broker(result["preferred_read_replica"].as_u64().map(|id| id as i32)),
+            "diverging" => Found::Epochs(Vec::from_iter(serde_json::from_value(result["diverging"].clone()))),
+            _ => return unseen("the lab does not record this part of an answer"),
         })
     }
 }
@@ -442,6 +446,8 @@ fn record_of_controller(record: &Partition, name: &str) -> Seen {
         "elr" => brokers(&record.elr),
         "last-known-elr" => brokers(&record.last_known_elr),
         "replicas" => brokers(&record.replicas),
+        "recovery" => Found::Text(if record.recovery == 0 { "recovered" } else { "recovering" }.into()),
+        "log" => return on_leader().map_or(Ok(Found::Nothing), |replica| on_disk(replica, name)),
         "adding" => brokers(&record.adding),
         "removing" => brokers(&record.removing),
         "leo" => on_leader().map_or(Found::Nothing, |replica| Found::Number(replica.leo)),
@@ -455,6 +461,11 @@ fn on_disk(replica: &Replica, name: &str) -> Seen {
         "leo" => Found::Number(replica.leo),
         "hw" => number(&replica.hw),
         "log-start" => Found::Number(replica.log.first().map_or(replica.leo, |entry| entry.0)),
+        "log" => {
+            let keys =
+                replica.log.iter().map(|(_, _, key, value)| key.as_deref().or(value.as_deref()).unwrap_or_default());
+            Found::Text(Vec::from_iter(keys).join(","))
+        }
         "epochs" => Found::Epochs(replica.epochs.clone()),
         _ => return unseen("no file of a broker has it"),
     })

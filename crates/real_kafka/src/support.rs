@@ -24,6 +24,7 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         Command::Print(Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) => {
             "print: the lab's clients are small ones of its own, not Kafka's console"
         }
+        Command::HoldRequests(_) => "hold only=requests: the lab holds all that one process sends to another",
         Command::Request { request, .. } => return refusal_of_request(request),
         Command::Cut(links)
         | Command::Heal(links)
@@ -42,6 +43,9 @@ fn refused_form(command: &Command) -> Option<&'static str> {
 
 fn refusal_of_request(request: &RawRequest) -> Option<&'static str> {
     Some(match request {
+        RawRequest::Produce { timestamp: Some(_), .. } => {
+            "request produce timestamp=: the lab's records carry the real time"
+        }
         RawRequest::Produce { corrupt: true, .. } => "request produce corrupt=true: the lab's batches are whole",
         RawRequest::Produce { transactional: true, .. } => {
             "request produce transactional=true: the lab has no transaction coordinator"

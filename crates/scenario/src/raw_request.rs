@@ -25,13 +25,13 @@ const NO_LIMIT: i32 = i32::MAX;
 /// The request that a line asks for, sent by `sender`.
 pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, request: &RawRequest) -> Request {
     match request {
-        RawRequest::Produce { acks, timeout, records, numbered, transactional, corrupt } => {
+        RawRequest::Produce { acks, timeout, records, numbered, transactional, timestamp, corrupt } => {
             let batch = RecordBatch {
                 producer: numbered.map(|numbered| numbered.producer),
                 base_sequence: numbered.map_or(NO_SEQUENCE, |numbered| numbered.base_sequence),
                 is_transactional: *transactional,
                 is_corrupt: *corrupt,
-                ..batch(world, sender, records)
+                ..batch(world, sender, records, timestamp.unwrap_or(world.cluster.now.as_millis()))
             };
             Request::Produce(ProduceRequest {
                 acks: *acks,
@@ -49,11 +49,11 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
                 }],
             })
         }
-        RawRequest::Fetch { offset, epoch, isolation, debugging, max_wait, min_bytes } => {
+        RawRequest::Fetch { offset, epoch, isolation, last_fetched_epoch, rack, debugging, max_wait, min_bytes } => {
             Request::Fetch(FetchRequest {
                 reader: match debugging {
                     true => Reader::Debugging,
-                    false => Reader::Consumer { isolation: *isolation, rack: None },
+                    false => Reader::Consumer { isolation: *isolation, rack: rack.as_deref().map(Arc::from) },
                 },
                 max_wait: Millis(*max_wait),
                 min_bytes: *min_bytes as i32,
@@ -64,7 +64,7 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
                     partition,
                     fetch_offset: Offset(*offset),
                     current_leader_epoch: epoch.map(LeaderEpoch),
-                    last_fetched_epoch: None,
+                    last_fetched_epoch: last_fetched_epoch.map(LeaderEpoch),
                     log_start_offset: Offset::UNKNOWN,
                     partition_max_bytes: NO_LIMIT,
                 }],
@@ -93,9 +93,8 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
 }
 
 /// The records in one batch, numbered after what this client sent before.
-fn batch(world: &World, sender: ClientId, records: &Records) -> RecordBatch {
+fn batch(world: &World, sender: ClientId, records: &Records, timestamp: i64) -> RecordBatch {
     let sent = world.ghosts.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);
-    let timestamp = world.cluster.now.as_millis();
     let records = (sent..).zip(records.texts()).map(|(n, (key, value))| Record {
         id: RecordId { producer: sender, n },
         key: key.map(Arc::from),

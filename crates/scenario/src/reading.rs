@@ -8,6 +8,7 @@ use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::client::producer::transaction_manager::TransactionManager;
+use replication::log::metadata_record::LeaderRecoveryState;
 use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch, TransactionResult, increment_sequence};
 use replication::message::Response;
 use replication::message::admin::NamedPartition;
@@ -134,6 +135,7 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
     let log = cluster.log(broker, partition);
     match name {
         "leo" => return log.map(|log| offset(log.log_end_offset())),
+        "log" => return log.map(|log| keys(log.batches(), log.log_start_offset())),
         "log-start" => return log.map(|log| offset(log.log_start_offset())),
         "flushed" => return log.map(|log| offset(log.recovery_point())),
         "epochs" => {
@@ -149,6 +151,16 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         "hw" => Some(offset(replica?.high_watermark)),
         "last-stable-offset" => last_stable_offset(cluster, broker, partition).map(offset),
         "isr" => Some(brokers(&cluster.leading(broker, partition)?.isr)),
+        "last-stable-offset-held-by" => {
+            let high_watermark = replica?.high_watermark;
+            let producer = log?.producers.first_unstable_producer(high_watermark)?;
+            (last_stable_offset(cluster, broker, partition)? < high_watermark)
+                .then(|| Found::Text(producer.to_string()))
+        }
+        "alter-partition-error" => {
+            let Node::Broker(process) = cluster.node(NodeId::Broker(broker))? else { return None };
+            Some(Found::Text(process.alter_partition.last_answer.get(&partition)?.name().into()))
+        }
         "leader-knows" => {
             let (leader, _) = cluster.acting_leader(partition)?;
             let leading = cluster.leading(leader, partition)?;
@@ -157,6 +169,16 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         }
         _ => None,
     }
+}
+
+/// The records from an offset on, each by its key.
+fn keys<'a>(batches: impl Iterator<Item = &'a std::sync::Arc<RecordBatch>>, from: Offset) -> Found {
+    let keys = batches.flat_map(|batch| {
+        let marker = batch.control.map(|marker| transaction_result(marker.result));
+        let records = batch.records.iter().skip((from.0 - batch.base_offset.0).max(0) as usize);
+        records.map(move |record| marker.or(record.key.as_deref()).or(record.value.as_deref()).unwrap_or_default())
+    });
+    Found::Text(Vec::from_iter(keys).join(","))
 }
 
 fn last_stable_offset(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<Offset> {
@@ -179,11 +201,12 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
         "replicas" => brokers(&registration.replicas),
         "adding" => brokers(&registration.adding_replicas),
         "removing" => brokers(&registration.removing_replicas),
-        "leo" => offset(cluster.acting_leader(partition)?.1.log_end_offset),
-        "hw" => offset(cluster.acting_leader(partition)?.1.high_watermark),
-        "last-stable-offset" => {
-            let (leader, _) = cluster.acting_leader(partition)?;
-            offset(last_stable_offset(cluster, leader, partition)?)
+        "recovery" => Found::Text(match registration.leader_recovery_state {
+            LeaderRecoveryState::Recovering => "recovering".into(),
+            LeaderRecoveryState::Recovered => "recovered".into(),
+        }),
+        "leo" | "hw" | "log" | "last-stable-offset" | "last-stable-offset-held-by" => {
+            replica_fact(cluster, cluster.acting_leader(partition)?.0, partition, name)?
         }
         _ => return None,
     })
@@ -335,42 +358,51 @@ fn answer_fact(answer: &Answer, name: &str) -> Found {
         Answer::Disconnected => return without("disconnected"),
         Answer::NotExpected => return without("not-expected"),
     };
-    let (error, hint) = match &**response {
-        Response::Produce(response) => response.partitions.first().map(|p| (p.error, p.current_leader)),
-        Response::Fetch(response) => response.partitions.first().map(|p| (p.error, p.current_leader)),
-        Response::ListOffsets(response) => response.partitions.first().map(|p| (p.error, p.current_leader)),
-        _ => response.errors().first().map(|(error, _)| (*error, None)),
-    }
-    .unzip();
-    match (name, &**response) {
-        ("message", response) => {
-            let mut refusals = response.errors().into_iter().filter(|(error, _)| error.is_error());
-            let text = refusals.next().and_then(|(_, text)| text);
-            text.map_or(Found::Nothing, |text| Found::Text(text.into()))
+    response_fact(response, name).unwrap_or(Found::Nothing)
+}
+
+/// A raw request names one partition, so its answer has one.
+fn response_fact(response: &Response, name: &str) -> Option<Found> {
+    let broker = |id: Option<BrokerId>| Found::Broker(id.map(|id| id.0));
+    Some(match (name, response) {
+        ("error", _) => Found::Text(response.errors().first()?.0.name().into()),
+        ("message", _) => Found::Text(response.errors().first().filter(|(error, _)| error.is_error())?.1?.into()),
+        ("leader", _) => {
+            let hint = match response {
+                Response::Produce(response) => response.partitions.first()?.current_leader,
+                Response::Fetch(response) => response.partitions.first()?.current_leader,
+                Response::ListOffsets(response) => response.partitions.first()?.current_leader,
+                _ => None,
+            };
+            broker(hint.and_then(|hint| hint.leader))
         }
-        ("error", _) => error.map_or(Found::Nothing, |error| Found::Text(error.name().into())),
-        ("leader", _) => Found::Broker(hint.flatten().and_then(|hint| hint.leader).map(|id| id.0)),
-        ("base-offset", Response::Produce(response)) => {
-            response.partitions.first().map_or(Found::Nothing, |p| offset(p.base_offset))
+        ("base-offset", Response::Produce(response)) => offset(response.partitions.first()?.base_offset),
+        ("low-watermark", Response::DeleteRecords(response)) => offset(response.partitions.first()?.low_watermark),
+        ("offset", Response::ListOffsets(response)) => offset(response.partitions.first()?.offset),
+        ("timestamp", Response::ListOffsets(response)) => Found::Number(response.partitions.first()?.timestamp),
+        ("epoch", Response::ListOffsets(response)) => Found::Number(response.partitions.first()?.leader_epoch.0.into()),
+        ("epoch", Response::OffsetForLeaderEpoch(response)) => {
+            Found::Number(response.partitions.first()?.leader_epoch.0.into())
         }
-        ("hw", Response::Fetch(response)) => {
-            response.partitions.first().map_or(Found::Nothing, |p| offset(p.high_watermark))
+        ("end-offset", Response::OffsetForLeaderEpoch(response)) => offset(response.partitions.first()?.end_offset),
+        (_, Response::Fetch(response)) => {
+            let fetched = response.partitions.first()?;
+            match name {
+                "hw" => offset(fetched.high_watermark),
+                "last-stable-offset" => offset(fetched.last_stable_offset),
+                "log-start" => offset(fetched.log_start_offset),
+                "aborted" => Found::Number(fetched.aborted_transactions.len() as i64),
+                "records" => Found::Number(response.records() as i64),
+                "log" => keys(fetched.records.iter(), Offset::ZERO),
+                "diverging" => {
+                    Found::Epochs(Vec::from_iter(fetched.diverging_epoch.map(|end| (end.epoch.0, end.end_offset.0))))
+                }
+                "preferred-read-replica" => broker(fetched.preferred_read_replica),
+                _ => return None,
+            }
         }
-        ("last-stable-offset", Response::Fetch(response)) => {
-            response.partitions.first().map_or(Found::Nothing, |p| offset(p.last_stable_offset))
-        }
-        ("aborted", Response::Fetch(response)) => {
-            response.partitions.first().map_or(Found::Nothing, |p| Found::Number(p.aborted_transactions.len() as i64))
-        }
-        ("records", Response::Fetch(response)) => Found::Number(response.records() as i64),
-        ("low-watermark", Response::DeleteRecords(response)) => {
-            response.partitions.first().map_or(Found::Nothing, |p| offset(p.low_watermark))
-        }
-        ("offset", Response::ListOffsets(response)) => {
-            response.partitions.first().map_or(Found::Nothing, |p| offset(p.offset))
-        }
-        _ => Found::Nothing,
-    }
+        _ => return None,
+    })
 }
 
 fn time_fact(condition: &Condition, cluster: &Cluster, memory: &Memory) -> Found {

@@ -118,6 +118,8 @@ pub enum Operation {
     },
     /// Messages wait at the receiver's door.
     Hold(Links),
+    /// The same for requests only.
+    HoldRequests(Links),
     /// Held messages go on, and later ones are not held.
     Release(Links),
     /// One held message is let through on each of these links that holds one.

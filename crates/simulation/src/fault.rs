@@ -136,8 +136,11 @@ impl Cluster {
                 let slow = (*latency != Micros(0)).then_some(*latency);
                 self.change_links(*links, |condition| condition.slow = slow)
             }
-            Operation::Hold(links) => self.change_links(*links, |condition| condition.held = true),
-            Operation::Release(links) => self.change_links(*links, |condition| condition.held = false),
+            Operation::Hold(links) => self.change_links(*links, |way| (way.held, way.answers_pass) = (true, false)),
+            Operation::HoldRequests(links) => {
+                self.change_links(*links, |way| (way.held, way.answers_pass) = (true, true))
+            }
+            Operation::Release(links) => self.change_links(*links, |way| (way.held, way.answers_pass) = (false, false)),
             Operation::Lose(links) => self.change_links(*links, |condition| condition.lose = true),
             Operation::StepLink(links) => self.step_links(*links),
             Operation::Reset(links) => {

@@ -69,6 +69,8 @@ impl From<Path> for Links {
 pub struct Condition {
     pub cut: bool,
     pub held: bool,
+    /// `held` applies to requests only.
+    pub answers_pass: bool,
     /// The next arrival is dropped and resets its connection.
     pub lose: bool,
     pub slow: Option<Micros>,
@@ -387,11 +389,16 @@ impl Network {
             service: Micros(draw(self.seed, &(connection.to, connection.from), SERVICE.0, SERVICE.1)),
         };
         for direction in [Direction::Request, Direction::Response] {
-            link.lane_mut(direction).condition = self.condition_of(link.path(direction));
+            link.lane_mut(direction).condition = self.condition_of_lane(&link, direction);
         }
         self.links.push(Arc::new(link));
         self.index.insert(packed(connection), id);
         id
+    }
+
+    fn condition_of_lane(&self, link: &Link, direction: Direction) -> Condition {
+        let way = self.condition_of(link.path(direction));
+        Condition { held: way.held && !(way.answers_pass && direction == Direction::Response), ..way }
     }
 
     /// The condition of one way: what was done to it by name, and what was done to the pair.
@@ -401,6 +408,7 @@ impl Network {
         Condition {
             cut: named.cut || whole.cut,
             held: named.held || whole.held,
+            answers_pass: (named.held || whole.held) && [named, whole].iter().all(|one| one.answers_pass || !one.held),
             lose: named.lose || whole.lose,
             slow: named.slow.or(whole.slow),
         }
@@ -421,7 +429,7 @@ impl Network {
         self.conditions.retain(|_, condition| *condition != Condition::default());
         let lanes = self.lanes_of(links);
         for (id, direction) in &lanes {
-            let condition = self.condition_of(self.link(*id).path(*direction));
+            let condition = self.condition_of_lane(self.link(*id), *direction);
             self.link_mut(*id).lane_mut(*direction).condition = condition;
         }
         lanes

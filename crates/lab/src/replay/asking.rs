@@ -71,7 +71,7 @@ impl Replay {
                 let request = Request::OffsetForLeaderEpoch(OffsetForLeaderEpochRequest {
                     partitions: vec![EpochQuestion {
                         partition: self.partition(partition)?,
-                        current_leader_epoch: Some(LeaderEpoch(*current_epoch)),
+                        current_leader_epoch: (*current_epoch >= 0).then_some(LeaderEpoch(*current_epoch)),
                         leader_epoch: LeaderEpoch(*epoch),
                     }],
                 });
@@ -214,7 +214,18 @@ impl Replay {
     }
 
     fn fetch(&mut self, act: &Act) -> Outcome<Value> {
-        let Act::Fetch { partition, to, offset, epoch, rack, max_wait_ms, min_bytes, read_committed } = act else {
+        let Act::Fetch {
+            partition,
+            to,
+            offset,
+            epoch,
+            last_fetched_epoch,
+            rack,
+            max_wait_ms,
+            min_bytes,
+            read_committed,
+        } = act
+        else {
             return Err(Unsupported(act.name()));
         };
         let request = Request::Fetch(FetchRequest {
@@ -234,7 +245,7 @@ impl Replay {
                 partition: self.partition(partition)?,
                 fetch_offset: Offset(*offset),
                 current_leader_epoch: epoch.map(LeaderEpoch),
-                last_fetched_epoch: None,
+                last_fetched_epoch: last_fetched_epoch.map(LeaderEpoch),
                 log_start_offset: Offset::UNKNOWN,
                 partition_max_bytes: i32::MAX,
             }],
@@ -252,6 +263,9 @@ impl Replay {
             "preferred_read_replica": part.preferred_read_replica.map_or(-1, |replica| replica.0),
             "records": records,
         });
+        if let Some(end) = part.diverging_epoch {
+            json["diverging"] = json!([end.epoch.0, end.end_offset.0]);
+        }
         if *max_wait_ms > 0 {
             let most = asked_at + Millis(i64::from(*max_wait_ms) * 8 / 10);
             json["parked"] = json!(self.cluster().now >= most);

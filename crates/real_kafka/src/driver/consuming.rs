@@ -61,6 +61,7 @@ async fn read_once(driver: &mut Driver<'_>, name: &str, partition: &str) -> Outc
         offset,
         epoch: None,
         rack,
+        last_fetched_epoch: None,
         max_wait_ms: 0,
         min_bytes: 0,
         read_committed,

@@ -164,7 +164,8 @@ impl Driver<'_> {
             | Command::Expect(_) => Ok(()),
             Command::Rule { .. }
             | Command::ExpectFinding(_)
-            | Command::ExpectPrinted(_)
+            | Command::ExpectPrinted { .. }
+            | Command::HoldRequests(_)
             | Command::Configure { .. }
             | Command::Rate { .. }
             | Command::PowerLoss(_)

@@ -33,16 +33,19 @@ impl Driver<'_> {
                 patience_ms: PATIENCE_MS,
                 numbered: numbered.map(sequence_numbers),
             },
-            RawRequest::Fetch { offset, epoch, isolation, max_wait, min_bytes, .. } => Act::Fetch {
-                partition,
-                to,
-                offset: *offset,
-                epoch: *epoch,
-                rack: None,
-                max_wait_ms: timeout_ms(*max_wait),
-                min_bytes: *min_bytes as i32,
-                read_committed: *isolation == replication::base::config::Isolation::ReadCommitted,
-            },
+            RawRequest::Fetch { offset, epoch, isolation, last_fetched_epoch, rack, max_wait, min_bytes, .. } => {
+                Act::Fetch {
+                    partition,
+                    to,
+                    offset: *offset,
+                    epoch: *epoch,
+                    last_fetched_epoch: *last_fetched_epoch,
+                    rack: rack.clone(),
+                    max_wait_ms: timeout_ms(*max_wait),
+                    min_bytes: *min_bytes as i32,
+                    read_committed: *isolation == replication::base::config::Isolation::ReadCommitted,
+                }
+            }
             RawRequest::OffsetForLeaderEpoch { of, epoch } => {
                 Act::EpochEndOffset { partition, to, epoch: *of, current_epoch: epoch.unwrap_or(-1) }
             }

@@ -126,6 +126,13 @@ impl ProducerStateManager {
         above.map(|txn| txn.first_offset).chain(undecided).min()
     }
 
+    /// The producer of the transaction that begins at `first_unstable_offset`.
+    pub fn first_unstable_producer(&self, high_watermark: Offset) -> Option<i64> {
+        let offset = self.first_unstable_offset(high_watermark)?;
+        let ended = self.unreplicated.iter().find(|txn| txn.first_offset == offset).map(|txn| txn.producer_id);
+        self.ongoing.get(&offset).copied().or(ended)
+    }
+
     /// Up to where every transaction is decided once this one is; entered into the transaction index.
     /// Source: ProducerStateManager.lastStableOffset.
     pub(super) fn last_stable_offset(&self, completed: &CompletedTransaction) -> Offset {

@@ -151,6 +151,8 @@ pub enum Command {
         by: u64,
     },
     Hold(LinksName),
+    /// Holds what the sender asks, and lets its answers pass.
+    HoldRequests(LinksName),
     Release(LinksName),
     Step {
         links: LinksName,
@@ -193,7 +195,10 @@ pub enum Command {
     /// Invariants, by their numbers.
     ExpectFinding(Vec<&'static str>),
     /// The lines that were printed last.
-    ExpectPrinted(Vec<String>),
+    ExpectPrinted {
+        lines: Vec<String>,
+        among_others: bool,
+    },
     Print(Tool),
     TraceAll,
 }
@@ -281,6 +286,8 @@ pub enum RawRequest {
         records: Records,
         numbered: Option<Numbered>,
         transactional: bool,
+        /// In ms; the present time when `None`.
+        timestamp: Option<i64>,
         /// Its checksum does not match.
         corrupt: bool,
     },
@@ -293,6 +300,8 @@ pub enum RawRequest {
         offset: i64,
         epoch: Option<i32>,
         isolation: Isolation,
+        last_fetched_epoch: Option<i32>,
+        rack: Option<String>,
         debugging: bool,
         max_wait: i64,
         min_bytes: i64,

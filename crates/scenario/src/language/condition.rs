@@ -85,6 +85,21 @@ static REPLICA: &[FactSpec] = &[
     fact("leo", FactKind::Number, "log end offset"),
     fact("hw", FactKind::Number, "high watermark as this replica knows it"),
     fact("last-stable-offset", FactKind::Number, "up to where it lets read-committed consumers read"),
+    fact(
+        "last-stable-offset-held-by",
+        FactKind::Text,
+        "producer id of the transaction that keeps it below the high watermark, or none",
+    ),
+    fact(
+        "log",
+        FactKind::Text,
+        "keys of its records in order, such as a,b,c; the value where there is no key, commit or abort for a marker",
+    ),
+    word_fact(
+        "alter-partition-error",
+        &["none"],
+        "error of the last AlterPartition answer it got; NONE if accepted, none before any",
+    ),
     fact("log-start", FactKind::Number, "first offset it holds"),
     fact("flushed", FactKind::Number, "everything below is forced to disk"),
     fact("epochs", FactKind::Epochs, "leader epoch cache"),
@@ -108,6 +123,17 @@ static PARTITION: &[FactSpec] = &[
     fact("leo", FactKind::Number, "log end offset of the leader"),
     fact("hw", FactKind::Number, "high watermark of the leader"),
     fact("last-stable-offset", FactKind::Number, "last stable offset of the leader"),
+    fact(
+        "last-stable-offset-held-by",
+        FactKind::Text,
+        "producer id of the transaction that keeps it below the high watermark, or none",
+    ),
+    fact("log", FactKind::Text, "the leader's log, written as for a replica"),
+    word_fact(
+        "recovery",
+        &["recovering", "recovered"],
+        "recovering from an unclean election until its leader reports back, else recovered",
+    ),
 ];
 static SERVER: &[FactSpec] = &[
     word_fact(
@@ -191,7 +217,18 @@ static ANSWER: &[FactSpec] = &[
     fact("last-stable-offset", FactKind::Number, "of a Fetch"),
     fact("records", FactKind::Number, "number of records of a Fetch"),
     fact("aborted", FactKind::Number, "number of aborted transactions that a Fetch with read_committed names"),
+    fact("log", FactKind::Text, "the records that a Fetch returned, in whole batches, written as for a replica"),
+    fact("log-start", FactKind::Number, "of a Fetch"),
+    fact(
+        "diverging",
+        FactKind::Epochs,
+        "of a Fetch with last-fetched-epoch: the last common epoch and its end offset, or none",
+    ),
+    fact("preferred-read-replica", FactKind::Broker, "of a Fetch with a rack"),
     fact("offset", FactKind::Number, "of a ListOffsets"),
+    fact("timestamp", FactKind::Number, "of a ListOffsets, in ms; -1 for earliest and latest"),
+    fact("epoch", FactKind::Number, "leader epoch in the answer to a ListOffsets or an OffsetForLeaderEpoch"),
+    fact("end-offset", FactKind::Number, "of an OffsetForLeaderEpoch"),
     fact("low-watermark", FactKind::Number, "of a DeleteRecords"),
     fact("leader", FactKind::Broker, "hint beside NOT_LEADER_OR_FOLLOWER or FENCED_LEADER_EPOCH"),
 ];
@@ -355,7 +392,7 @@ impl Wanted {
             }
             FactKind::Text if fact.words.is_empty() => Ok(Wanted::Text(text.into())),
             FactKind::Text => {
-                let errors = ErrorCode::ALL.iter().map(|code| code.name()).filter(|_| fact.name == "error");
+                let errors = ErrorCode::ALL.iter().map(|code| code.name()).filter(|_| fact.name.ends_with("error"));
                 one_of(&Vec::from_iter(fact.words.iter().copied().chain(errors)))
             }
             FactKind::Brokers if is_empty => Ok(Wanted::Brokers(Set::new())),

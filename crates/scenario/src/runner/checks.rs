@@ -36,13 +36,17 @@ impl Runner {
         Err(StoryError::new(Code::ExpectationFailed, at, found, expected))
     }
 
-    pub(super) fn expect_printed(&self, lines: &[String], at: At) -> Outcome {
+    pub(super) fn expect_printed(&self, lines: &[String], among_others: bool, at: At) -> Outcome {
         let last = self.done.iter().rev().find_map(|done| done.printed.as_deref());
         let Some(printed) = last else {
             let expected = "a line such as describe comes before it";
             return Err(StoryError::new(Code::NotPossible, at, "expect printed", expected));
         };
-        if printed.lines().eq(lines.iter().map(String::as_str)) || (printed.is_empty() && lines == [""]) {
+        let is_met = match among_others {
+            true => lines.iter().all(|wanted| printed.lines().any(|line| line == wanted)),
+            false => printed.lines().eq(lines.iter().map(String::as_str)) || (printed.is_empty() && lines == [""]),
+        };
+        if is_met {
             return Ok(());
         }
         let quoted = |lines: &mut dyn Iterator<Item = &str>| {

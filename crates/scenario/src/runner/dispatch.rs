@@ -92,7 +92,7 @@ impl Runner {
             }
             Command::Expect(condition) => self.expect(condition, at),
             Command::ExpectFinding(invariants) => self.expect_finding(invariants, at),
-            Command::ExpectPrinted(lines) => self.expect_printed(lines, at),
+            Command::ExpectPrinted { lines, among_others } => self.expect_printed(lines, *among_others, at),
             Command::Print(tool) => return Ok(Some(self.print(tool).output)),
             Command::TraceAll => Ok(()),
             Command::Crash(names) => self.on_nodes(names, at, &Operation::Crash),
@@ -119,6 +119,7 @@ impl Runner {
             Command::Cut(links) => self.on_links(links, at, &Operation::Cut),
             Command::Heal(links) => self.on_links(links, at, &Operation::Heal),
             Command::Hold(links) => self.on_links(links, at, &Operation::Hold),
+            Command::HoldRequests(links) => self.on_links(links, at, &Operation::HoldRequests),
             Command::Release(links) => self.on_links(links, at, &Operation::Release),
             Command::Lose(links) => self.on_links(links, at, &Operation::Lose),
             Command::Reset(links) => self.on_links(links, at, &Operation::Reset),

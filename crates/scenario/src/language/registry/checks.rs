@@ -7,7 +7,7 @@ use crate::language::error::{Code, StoryError};
 use crate::language::spec::{Args, Built, Extra, Spec, repeated, required};
 use crate::language::value::{Kind, Value, quoted};
 
-pub static COMMANDS: &[Spec] = &[EXPECT, EXPECT_FINDING, EXPECT_PRINTED, TRACE_ALL];
+pub static COMMANDS: &[Spec] = &[EXPECT, EXPECT_FINDING, EXPECT_PRINTED, EXPECT_PRINTED_LINE, TRACE_ALL];
 
 const EXPECT: Spec = Spec {
     name: "expect",
@@ -66,8 +66,18 @@ fn expect_printed(args: &mut Args<'_>) -> Built {
     if lines == [""] {
         lines.clear();
     }
-    Ok(Command::ExpectPrinted(lines))
+    Ok(Command::ExpectPrinted { lines, among_others: false })
 }
+
+const EXPECT_PRINTED_LINE: Spec = Spec {
+    name: "expect printed-line",
+    help: "Fails unless each of these is a whole line of what was printed last.",
+    example: "expect printed-line orders:0:3",
+    build: |args| {
+        Ok(Command::ExpectPrinted { lines: std::iter::from_fn(|| args.text("line")).collect(), among_others: true })
+    },
+    ..EXPECT_PRINTED
+};
 
 const TRACE_ALL: Spec = Spec {
     name: "trace all",

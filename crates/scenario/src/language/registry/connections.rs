@@ -65,14 +65,23 @@ const HOLD: Spec = Spec {
     name: "hold",
     group: Group::Connections,
     words: LINKS,
-    keys: &[],
+    keys: &[optional(
+        "only",
+        Kind::Word(&["requests"]),
+        "lets answers pass: `hold b2>b1:fetch only=requests` stops b2 from fetching, while b1 still fetches from b2",
+    )],
     extra: Extra::Nothing,
     help: "Messages wait at the receiver's door, until `step` lets one through or `release` all.",
     example: "hold b1>c1:alter-partition",
     menu: &[(MenuOf::Connection, "Hold")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Hold(given(args.links("connection")))),
+    build: hold,
 };
+
+fn hold(args: &mut Args<'_>) -> Built {
+    let links = given(args.links("connection"));
+    Ok(if args.text("only").is_some() { Command::HoldRequests(links) } else { Command::Hold(links) })
+}
 
 const RELEASE: Spec = Spec {
     name: "release",

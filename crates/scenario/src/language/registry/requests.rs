@@ -46,6 +46,7 @@ const REQUEST_PRODUCE: Spec = Spec {
         optional("producer-epoch", PRODUCER_EPOCH, "with a producer id; 0 when left out"),
         optional("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; 0 when left out"),
         optional("transactional", Kind::Bool, "part of a transaction of that producer; false when left out"),
+        optional("timestamp", count(0, i64::MAX), "of its records, in ms; the present model time when left out"),
         optional("corrupt", Kind::Bool, "bits of the batch have changed on the way; false when left out"),
         REQUEST_NAME,
     ],
@@ -79,6 +80,7 @@ fn request_produce(args: &mut Args<'_>) -> Built {
         records,
         numbered,
         transactional,
+        timestamp: args.number("timestamp"),
         corrupt: args.bool("corrupt").unwrap_or(false),
     };
     request(args, produce)
@@ -134,6 +136,12 @@ const REQUEST_FETCH: Spec = Spec {
         ISOLATION,
         optional("reader", Kind::Word(&["consumer", "debugging"]), "debugging reads to the log end, from any replica"),
         optional("wait", Kind::Duration, "how long the broker may park it; 0 when left out"),
+        optional(
+            "last-fetched-epoch",
+            count(0, i32::MAX as i64),
+            "epoch of the record before the offset, to detect divergence",
+        ),
+        optional("rack", Kind::Text, "the client.rack of the reader"),
         optional("min-bytes", count(0, i32::MAX as i64), "1 when left out"),
         REQUEST_NAME,
     ],
@@ -150,6 +158,8 @@ fn request_fetch(args: &mut Args<'_>) -> Built {
         offset: given(args.number("offset")),
         epoch: epoch(args),
         isolation: args.isolation("isolation").unwrap_or(Isolation::ReadUncommitted),
+        last_fetched_epoch: args.number("last-fetched-epoch").map(|epoch| epoch as i32),
+        rack: args.text("rack"),
         debugging: args.text("reader").as_deref() == Some("debugging"),
         max_wait: args.duration("wait").map_or(0, |micros| (micros / 1_000) as i64),
         min_bytes: args.number("min-bytes").unwrap_or(1),
