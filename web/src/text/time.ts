@@ -1,6 +1,6 @@
 // What is said of time: what is passed over while playing, why playing stopped, and what is scheduled next.
 
-import type { Scheduled } from '../engine/view';
+import { momentLabels, type Scheduled } from '../engine/view';
 import { duration, nodeName } from './quantity';
 
 export function folded(micros: number, backwards: boolean): string {
@@ -9,45 +9,8 @@ export function folded(micros: number, backwards: boolean): string {
 
 /** 24 × connection lost, within 12.6 s */
 export function crowd({ kind, count, lasts }: { kind: string; count: number; lasts: number }): string {
-  const often = `${count} × ${momentName(kind)}`;
+  const often = `${count} × ${momentLabels[kind] ?? kind}`;
   return lasts === 0 ? often : `${often}, within ${duration(lasts)}`;
-}
-
-const momentNames: Record<string, string> = {
-  'produce-sent': 'records sent',
-  'produce-refused': 'refused and tried again',
-  'duplicate-recognised': 'duplicate recognised',
-  'producer-epoch-bumped': "producer's epoch raised",
-  appended: 'appended',
-  'fetch-answered': 'fetch answered',
-  pulled: 'records copied',
-  fetched: "follower's progress heard",
-  'high-watermark-moved': 'high watermark moved',
-  acknowledged: 'acknowledged',
-  refused: 'failed',
-  'consumer-read': 'records read',
-  'consumer-saved': 'position saved',
-  'isr-proposed': 'ISR proposed',
-  'isr-changed': 'ISR changed',
-  'elr-changed': 'ELR changed',
-  'leader-changed': 'leader changed',
-  'role-changed': 'role taken up',
-  'broker-registered': 'broker registered',
-  'broker-fenced': 'broker fenced',
-  'broker-unfenced': 'broker unfenced',
-  'broker-unregistered': 'broker unregistered',
-  process: 'process started or ended',
-  truncated: 'log truncated',
-  'connection-lost': 'connection lost',
-  'topic-created': 'topic created',
-  'partitions-added': 'partitions added',
-  'config-changed': 'config changed',
-  acted: 'act',
-  finding: 'rule broken',
-};
-
-function momentName(kind: string): string {
-  return momentNames[kind] ?? kind;
 }
 
 interface TimerWords {
@@ -67,6 +30,7 @@ const timers: Record<string, TimerWords> = {
     name: 'end of the controlled shutdown',
     does: "The broker stops without the controller's leave.",
   },
+  'log-deletion': { name: 'removal of a deleted log', does: 'log.segment.delete.delay.ms after it was renamed.' },
   'isr-expiration': {
     name: 'check of the ISR',
     does: 'Members that lag for longer than replica.lag.time.max.ms are proposed for removal.',
