@@ -12,7 +12,7 @@ use crate::language::value::{Kind, PartitionName};
 pub static COMMANDS: &[Spec] = &[ELECT, ELECT_EACH, REASSIGN, REASSIGN_PLAN, REASSIGN_CANCEL, UNREGISTER];
 
 const ELECTION: Arg = required("election", Kind::Word(&["preferred", "unclean"]), "");
-const REPLICAS: Arg = required("replicas", Kind::Replicas, "where it shall be, the preferred leader first");
+const REPLICAS: Arg = required("replicas", Kind::Replicas, "the target replicas, the preferred leader first");
 const ADDITIONAL: Arg =
     optional("additional", Kind::Bool, "false refuses it while another reassignment is under way; true when left out");
 const FACTOR_CHANGE: Arg = optional(
@@ -27,7 +27,7 @@ const ELECT: Spec = Spec {
     words: &[ELECTION, optional("partition", Kind::Partition, "every partition when left out")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-leader-election.",
+    help: "kafka-leader-election: elects the preferred replica, or any live one for a partition without a leader.",
     example: "elect preferred orders-0",
     menu: &[(MenuOf::Partition, "Elect a leader"), (MenuOf::Cluster, "Elect leaders everywhere")],
     lab: Lab::Runs,
@@ -78,7 +78,7 @@ const REASSIGN_PLAN: Spec = Spec {
     words: &[],
     keys: &[ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Plan,
-    help: "The same for several partitions at once, such as orders-0=4,2,3 orders-1=2,3,4.",
+    help: "Reassigns several partitions in one request.",
     example: "reassign plan orders-0=2,3 orders-1=3,1",
     menu: &[],
     lab: Lab::Runs,
@@ -116,7 +116,7 @@ const UNREGISTER: Spec = Spec {
     words: &[required("broker", Kind::Broker, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-cluster unregister: the controller forgets a broker. One that still runs is heard no more until it is started again.",
+    help: "kafka-cluster unregister: the controller forgets a broker. If it still runs, its heartbeats are refused until it restarts.",
     example: "unregister b3",
     menu: &[(MenuOf::Broker, "Unregister (forget it)")],
     lab: Lab::Runs,

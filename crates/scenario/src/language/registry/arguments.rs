@@ -11,11 +11,8 @@ use crate::language::limits;
 use crate::language::spec::{Arg, Args, Built, count, optional, repeated, required};
 use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_duration, quoted};
 
-pub const ANSWER_NAME: Arg = optional(
-    "as",
-    Kind::Name,
-    "name by which `expect` and `print` ask about the answer; a line that has one may be refused",
-);
+pub const ANSWER_NAME: Arg =
+    optional("as", Kind::Name, "names the answer for `expect` and `print`; a named request may be refused");
 pub const BROKERS: &[Arg] = &[repeated("broker", Kind::Broker, "")];
 pub const OF_PARTITION: Arg = required("partition", Kind::Partition, "");
 pub const WAIT: Arg = optional("max", Kind::Duration, "longest wait; one minute when left out");

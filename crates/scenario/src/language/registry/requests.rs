@@ -22,10 +22,9 @@ pub static COMMANDS: &[Spec] = &[
 const LEADER_EPOCH: Arg =
     optional("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; not checked when left out");
 const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
-const REQUEST_NAME: Arg =
-    optional("as", Kind::Name, "name by which `expect` asks about the answer; `answer` when left out");
+const REQUEST_NAME: Arg = optional("as", Kind::Name, "names the answer for `expect`; `answer` when left out");
 const ISOLATION: Arg = optional("isolation", Kind::Isolation, "read_uncommitted when left out");
-const TO_NODE: Arg = required("node", Kind::Broker, "who is asked");
+const TO_NODE: Arg = required("node", Kind::Broker, "the broker to ask");
 
 const REQUEST_PRODUCE: Spec = Spec {
     name: "request produce",
@@ -38,16 +37,12 @@ const REQUEST_PRODUCE: Spec = Spec {
         RECORD_COUNT,
         RECORD_FIRST,
         optional("timeout", Kind::Duration, "how long the broker may park it; 30s when left out"),
-        optional(
-            "producer-id",
-            count(0, i64::MAX),
-            "as an idempotent producer numbers its batches; not numbered when left out",
-        ),
+        optional("producer-id", count(0, i64::MAX), "makes the batch idempotent"),
         optional("producer-epoch", PRODUCER_EPOCH, "with a producer id; 0 when left out"),
         optional("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; 0 when left out"),
         optional("transactional", Kind::Bool, "part of a transaction of that producer; false when left out"),
         optional("timestamp", count(0, i64::MAX), "of its records, in ms; the present model time when left out"),
-        optional("corrupt", Kind::Bool, "bits of the batch have changed on the way; false when left out"),
+        optional("corrupt", Kind::Bool, "the batch has a wrong checksum; false when left out"),
         REQUEST_NAME,
     ],
     extra: Extra::Nothing,

@@ -21,12 +21,12 @@ const TOPIC: Spec = Spec {
     words: &[required("name", Kind::NewTopic, "")],
     keys: &[
         optional("assignment", Kind::Assignment, ""),
-        optional("partitions", count(1, limits::PARTITIONS), "left to num.partitions when left out"),
-        optional("replication-factor", count(1, limits::BROKERS), "left to default.replication.factor when left out"),
+        optional("partitions", count(1, limits::PARTITIONS), "num.partitions when left out"),
+        optional("replication-factor", count(1, limits::BROKERS), "default.replication.factor when left out"),
         ANSWER_NAME,
     ],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
-    help: "Creates a topic and waits until every broker knows it.",
+    help: "Creates a topic. Before `begin` it waits until the cluster has settled; after `begin` it returns at once.",
     example: "topic payments assignment=1,2,3/2,3,1 min.insync.replicas=2",
     menu: &[(MenuOf::Cluster, "Create a topic")],
     lab: Lab::Runs,
@@ -81,12 +81,9 @@ fn topic(args: &mut Args<'_>) -> Built {
 const CREATE_PARTITIONS: Spec = Spec {
     name: "create-partitions",
     group: Group::Administration,
-    words: &[
-        required("topic", Kind::Topic, ""),
-        required("count", count(1, limits::PARTITIONS), "how many it shall have, those it has included"),
-    ],
+    words: &[required("topic", Kind::Topic, ""), required("count", count(1, limits::PARTITIONS), "the new total")],
     keys: &[
-        optional("assignment", Kind::Assignment, "of the new ones; left to the controller when left out"),
+        optional("assignment", Kind::Assignment, "of the new partitions; the controller chooses when left out"),
         ANSWER_NAME,
     ],
     extra: Extra::Nothing,
