@@ -65,6 +65,7 @@ stories! {
         "longest_log_does_not_win",
         "preferred_leader_takes_over_again",
         "controlled_shutdown_moves_leaders_first",
+        "a_deleted_topic_does_not_come_back_with_its_broker",
         "leadership_drifts_and_is_rebalanced",
         "a_partition_moves_by_adding_before_it_removes",
         "a_paused_follower_is_fenced_first",
