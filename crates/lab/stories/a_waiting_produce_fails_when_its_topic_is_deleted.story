@@ -14,10 +14,10 @@ expect waiting error=UNKNOWN_TOPIC_OR_PARTITION
 release all
 request list-offsets b1 t-0 at=latest as=latest
 delete-topic t as=again
-settle
+run 1s
 expect latest error=UNKNOWN_TOPIC_OR_PARTITION
 print again
 list-topics
 topic t assignment=2,1
-settle
+run 1s
 describe t

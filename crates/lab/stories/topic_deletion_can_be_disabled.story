@@ -4,7 +4,7 @@ cluster brokers=1 delete.topic.enable=false
 topic t assignment=1
 begin
 delete-topic t as=refused
-settle
+run 1s
 print refused
 expect refused error=TOPIC_DELETION_DISABLED
 expect t-0 leader=1
