@@ -15,6 +15,7 @@ export interface HighwaterTrouble {
     | 'engine-did-not-load'
     | 'story-unknown'
     | 'story-broken'
+    | 'opening-stopped'
     | 'engine-stopped'
     | 'engine-stopped-for-good'
     | 'link';
