@@ -7,7 +7,7 @@ import type { PlannerInput } from '../engine/planner_service';
 import { isImported } from '../model/imported';
 import type { Brought } from '../model/intent';
 import type { Store } from '../model/store';
-import { sheet } from '../panel/sheet';
+import { sheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
 import { answers } from './answers';
 import { builder } from './builder';

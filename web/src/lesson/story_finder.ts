@@ -7,7 +7,7 @@ import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ListedStory } from '../engine/story_card';
 import type { Store } from '../model/store';
 import { icon } from '../panel/icon';
-import { sheet } from '../panel/sheet';
+import { sheet } from '../render/sheet';
 import { page } from '../text/page';
 import { finderWords as words } from '../text/story_finder';
 import { storySearch } from './search';

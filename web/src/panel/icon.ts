@@ -14,7 +14,7 @@ const shapes: Record<string, SVGTemplateResult> = {
   lanes: svg`<path d="M4 5h11v3H4zM9 10.5h11v3H9zM4 16h8v3H4z" />`,
   compare: svg`<path d="M8 4v3.2h10v2.4H8v3.2L3 8.4zM16 11.2v3.2H6v2.4h10V20l5-4.4z" />`,
   full: svg`<path d="M13 4h7v7h-2.4V6.4H13zM4 13h2.4v4.6H11V20H4z" />`,
-  more: svg`<path d="M4 10.4h3.2v3.2H4zM10.4 10.4h3.2v3.2h-3.2zM16.8 10.4H20v3.2h-3.2z" />`,
+  restart: svg`<path d="M12 2 6.5 6.2l5.5 4.2v-3a5.6 5.6 0 1 1-5.6 5.6H4a8 8 0 1 0 8-8z" />`,
   close: svg`<path d="M6.4 5 12 10.6 17.6 5 19 6.4 13.4 12l5.6 5.6-1.4 1.4-5.6-5.6L6.4 19 5 17.6l5.6-5.6L5 6.4z" />`,
 };
 
@@ -27,7 +27,7 @@ export type Icon =
   | 'pause'
   | 'close'
   | 'full'
-  | 'more'
+  | 'restart'
   | 'undo'
   | 'redo'
   | 'compare'

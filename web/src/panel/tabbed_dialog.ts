@@ -1,8 +1,8 @@
 // A modal dialog with tabs. Its owner supplies the content and handles tab changes and closing.
 
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import { sheet } from '../render/sheet';
 import { icon } from './icon';
-import { sheet } from './sheet';
 import style from './tabbed_dialog.css?inline';
 
 export interface TabbedDialogOwner<Tab extends string> {

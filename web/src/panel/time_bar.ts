@@ -28,7 +28,7 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
     <div class="time-way">${primaryButton(state, send)}</div>
     <div class="views">
       ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
-      ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('start')}<span>${frameWords.startOver}</span></button>` : nothing}
+      ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       <button type="button" class="way roomy" title=${frameWords.pictureHints[picture]} @click=${() => send({ want: 'picture', picture })}>${frameWords.pictures[picture]}</button>
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
         @click=${() => send({ want: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${frameWords.details}</span></button>

@@ -2,6 +2,7 @@
 // differ. Text from outside is only ever text content or an attribute's value.
 
 import type { Shape } from '../scene/sign';
+import { sheet } from './sheet';
 
 const svgSpace = 'http://www.w3.org/2000/svg';
 
@@ -127,20 +128,12 @@ export class Keyed<Scene> {
 
 export const shapeNode = ({ tag, look, at }: Shape): SVGElement => svg(tag, { class: `hw-${look}`, ...at });
 
-const sheets = new Map<string, CSSStyleSheet>();
-
 /** Adds a style sheet to the root that a node is in, once. */
 export function adopt(within: Node, css: string): void {
   const owner = within.getRootNode();
   if (!(owner instanceof Document || owner instanceof ShadowRoot))
     throw new Error('The board needs a host in the page');
-  let sheet = sheets.get(css);
-  if (sheet === undefined) {
-    sheet = new CSSStyleSheet();
-    sheet.replaceSync(css);
-    sheets.set(css, sheet);
-  }
-  if (!owner.adoptedStyleSheets.includes(sheet)) owner.adoptedStyleSheets.push(sheet);
+  if (!owner.adoptedStyleSheets.includes(sheet(css))) owner.adoptedStyleSheets.push(sheet(css));
 }
 
 /** Screen px for one px of an element: other than 1 under a host page's `transform` or `zoom`. */

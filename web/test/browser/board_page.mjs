@@ -7,7 +7,12 @@ import { launchOptions } from '../../../tools/browser.mjs';
 
 export async function openBoards() {
   const root = fileURLToPath(new URL('../../..', import.meta.url));
-  const server = await createServer({ configFile: false, root, logLevel: 'error' });
+  const server = await createServer({
+    configFile: false,
+    root,
+    logLevel: 'error',
+    optimizeDeps: { noDiscovery: true },
+  });
   await server.listen();
   const browser = await chromium.launch(launchOptions());
   return {

@@ -153,7 +153,12 @@ function tailNote(
   records: readonly RecordView[],
   cut: readonly number[],
 ): Note | null {
-  const note = (words: string, offset: number) => ({ words, x: grid.x(offset), ends: false, warns: true });
+  const note = (words: string, offset: number) => ({
+    words: grid.hasNotes ? words : `${offset} ${words}`,
+    x: grid.x(offset),
+    ends: false,
+    warns: true,
+  });
   const isRecord = (one: RecordView) => (other: Pick<RecordView, 'producer' | 'n'>) =>
     one.producer === other.producer && one.n === other.n;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
