@@ -96,16 +96,18 @@ impl Session {
         self.runner.print(tool)
     }
 
-    /// Does one story line at a position. If that is in the past, what lay ahead is gone. Returns the new end.
+    /// Does story lines at a position, all or none. If that is in the past, what lay ahead is gone. Returns the new end.
     pub fn act(&mut self, position: Position, text: &str) -> Result<Mark, StoryError> {
         let position = self.between_lines(position.clamp(self.begin().position, self.runner.history.end()));
         let mut next = self.clone();
         next.go_back(position);
-        let Some(line) = line(1, text, &mut next.declared)? else {
-            return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "a story line is right here"));
-        };
-        Session::may_be_done_by_hand(&line)?;
-        next.runner.line(&line, true)?;
+        for text in text.trim_end_matches('\n').split('\n') {
+            let Some(line) = line(1, text, &mut next.declared)? else {
+                return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "a story line is right here"));
+            };
+            Session::may_be_done_by_hand(&line)?;
+            next.runner.line(&line, true)?;
+        }
         let end = next.runner.mark();
         *self = next;
         Ok(end)
