@@ -63,8 +63,10 @@ export class Cluster {
     return shown.timeline.acts.some((act) => act.position === position && act.line === line);
   }
 
-  act(line: string): void {
-    const error = this.#store.act(line);
+  /** Many lines are far cheaper in one call than in one call each. */
+  act(...lines: string[]): void {
+    if (lines.length === 0) return;
+    const error = this.#store.act(lines.join('\n'));
     if (error !== null) throw storyFailure(error);
     this.lastAct = lastAct(this.#shown.timeline);
   }

@@ -56,7 +56,7 @@ export function joinLines(lines: readonly string[]): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** There are no folders: `/tmp/plan.json` and `./plan.json` are the same file. */
+/** There are no folders: `plans/plan.json` and `./plan.json` are the same file. */
 export function baseName(path: string): string {
   return path.split(/[/\\]/).at(-1) ?? path;
 }

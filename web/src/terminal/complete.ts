@@ -59,7 +59,7 @@ export function starters(known: Known): Candidate[] {
 }
 
 function topicNames({ cluster }: Known): string[] {
-  return splitLines(cluster.tryPrint('list-topics')?.output ?? '').filter((line) => !line.includes(' '));
+  return splitLines(cluster.tryPrint('list-topics')?.output ?? '').filter((line) => /^\S+$/.test(line));
 }
 
 function outsideTool([program, ...args]: string[], known: Known): Candidate[] {

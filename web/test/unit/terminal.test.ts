@@ -125,13 +125,14 @@ it.each([
   ['kafka-topics --describe | grep -c "Leader: 1\\|Leader: 3"', '2\n'],
   ['kafka-topics --list | grep -v ord | wc -l', '1\n'],
   ['seq 8 11 | sort -nr | head -n 3 | tail -2', '10\n9\n'],
-  ['echo a > f; echo b >> /tmp/f; cat f; ls', 'a\nb\nf\n'],
+  ['echo a > f; echo b >> dir/f; cat f; ls', 'a\nb\nf\n'],
   ['kafka-topics --create --topic orders &>/dev/null && echo made || echo refused', 'refused\n'],
   ['kafka-topics --create --topic t && kafka-get-offsets --topic t', 'Created topic t.\nt:0:0\n'],
   [
     'kafka-server-stop.sh --node-id=1; kafka-server-start.sh -daemon config/server.properties; sleep 20; kafka-topics --describe | grep -c "orders.*Leader: 2.*Isr: .,.,."',
     '1\n',
   ],
+  ['kafka-get-offsets.sh | wc -l', '3\n'],
   ['hold b2>b1:fetch; ls; get-offsets orders', 'orders:0:0\n'],
 ])('the shell runs %j', (text, output) => {
   expect(open().enter(text)).toMatchObject({ output, failed: false });
@@ -147,7 +148,7 @@ describe('a plan', () => {
     `${execute} '${PLAN.replace(/"(\w+)"/g, '“$1”')}'`,
     `${execute} <(echo '${PLAN}')`,
     `echo '${PLAN}' | ${execute} /dev/stdin`,
-    `cat > /tmp/p.json <<'EOF'\r\n${PLAN.replaceAll(',', ',\r\n')}\r\nEOF\r\n${execute} p.json`,
+    `cat > dir/p.json <<'EOF'\r\n${PLAN.replaceAll(',', ',\r\n')}\r\nEOF\r\n${execute} p.json`,
     `echo '{"topics":[{"topic":"orders"}]}' >t; kafka-reassign-partitions --generate --topics-to-move-json-file t --broker-list 2,3,4 | tail -1 >p; ${execute} p`,
   ])('is read from %j', (text) => {
     expect(open().enter(text).output).toContain(started);
@@ -260,6 +261,13 @@ describe('the run', () => {
       undefined,
     ]);
   });
+
+  it.each(['kafka-topics --list', 'kafka-configs --describe --topic orders'])(
+    'times %j out without a broker',
+    (text) => {
+      expect(open().enter(`crash b1 b2 b3 b4; ${text}`).output).toContain('Timed out waiting for a node assignment');
+    },
+  );
 
   it('lets a request time out while the controller is down', () => {
     const { enter } = open();

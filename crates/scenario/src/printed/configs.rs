@@ -41,7 +41,7 @@ pub fn command(entities: &Entities, all: bool) -> String {
 }
 
 pub fn describe(cluster: &Cluster, entities: &Entities, all: bool) -> String {
-    let Some(image) = cluster.metadata().filter(|_| cluster.brokers().next().is_some()) else {
+    let Some(image) = cluster.metadata().filter(|_| cluster.brokers().any(|(_, slot)| slot.process.is_some())) else {
         let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
         return failure(
             entities,

@@ -13,7 +13,8 @@ use super::topics::ids;
 use crate::reading::partition_name;
 
 pub fn describe(cluster: &Cluster) -> String {
-    let brokers = hash_order::broker_set(cluster.brokers().map(|(id, _)| id).filter(|id| is_alive(cluster, *id)));
+    let running = cluster.brokers().filter(|(_, slot)| slot.process.is_some()).map(|(id, _)| id);
+    let brokers = hash_order::broker_set(running.filter(|id| is_alive(cluster, *id)));
     let described: Vec<String> = brokers.iter().map(|id| broker(cluster, *id)).collect();
     format!(
         "Querying brokers for log directories information\nReceived log directory information from brokers {}\n\

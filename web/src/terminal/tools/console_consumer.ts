@@ -120,7 +120,7 @@ function start(options: Options, context: Context): Job {
   const from = options.get('offset')?.toLowerCase() ?? (fromStart ? 'earliest' : 'latest');
   const name = cluster.freeName('console-consumer');
   cluster.act(['consumer', name, ...clientSettings(settings, 'consumer', context)].join(' '));
-  for (const partition of partitions) cluster.act(`consume ${partition} from=${from} by=${name}`);
+  cluster.act(...partitions.map((partition) => `consume ${partition} from=${from} by=${name}`));
 
   const formatted = formatter(name, options, context);
   const records = () => formatted().slice(0, most < 0 ? undefined : most);

@@ -89,9 +89,17 @@ function start(topic: string, options: Options, context: Context): Job {
       const all = reader.canReadSeries && !isSync ? inSeries(lines) : lines.flatMap((line) => inSeries([line]));
       if (all.length > MAX_LINES) throw refusal(notes.tooLarge('lines of records', MAX_LINES));
       if (all.length > 0) autoCreate(topic, context);
-      for (const series of all) {
-        cluster.act(`produce ${topic} ${reader.read(series)} acks=${state()?.acks} from=${name}`);
-        if (isSync) flush();
+      const unsent: string[] = [];
+      try {
+        for (const series of all) {
+          unsent.push(`produce ${topic} ${reader.read(series)} acks=${state()?.acks} from=${name}`);
+          if (!isSync) continue;
+          cluster.act(...unsent.splice(0));
+          flush();
+        }
+      } finally {
+        // As in Kafka, the lines before a malformed one are sent.
+        cluster.act(...unsent);
       }
       // In slow motion a second of lingering is a long time in which nothing moves.
       if (all.length > 0 && !isSync) cluster.goTo(cluster.time + linger);

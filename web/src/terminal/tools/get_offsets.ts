@@ -14,6 +14,7 @@ type Filter = (partition: TopicPartition) => boolean;
 export const getOffsets: KafkaTool = {
   name: 'kafka-get-offsets',
   summary: 'print where logs end or begin',
+  runsBare: true,
   flags: {
     topic: { value: 'TOPIC', help: 'A name or a regular expression; all topics without it' },
     time: { value: 'TIME', choices: TIMES, help: 'latest (-1), earliest (-2), max-timestamp (-3), or ms' },

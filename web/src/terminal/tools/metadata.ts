@@ -36,7 +36,10 @@ export function describePartitions(cluster: Cluster): DescribedPartition[] {
 }
 
 export function listTopics(cluster: Cluster, excludeInternal = false): string[] {
-  return splitLines(succeeded(cluster.print(`list-topics exclude-internal=${excludeInternal}`)));
+  const { brokers } = cluster.board;
+  // A story can read the controller's metadata, but a tool needs a broker. Asking one that is down gives Kafka's time-out.
+  if (brokers.every(({ state }) => state === 'down')) succeeded(cluster.print(`describe from=${brokers[0]?.node}`));
+  return splitLines(succeeded(cluster.print(`list-topics exclude-internal=${excludeInternal}`)).trim());
 }
 
 /** A regular expression for whole names, in which a comma separates alternatives. Source: TopicFilter. */

@@ -23,7 +23,7 @@ function target(action: 'start' | 'stop', id: string | undefined, { board }: Clu
 export const serverStop: KafkaTool = {
   name: 'kafka-server-stop',
   summary: 'stop a broker with a controlled shutdown',
-  isScript: true,
+  runsBare: true,
   flags: { 'node-id': { value: 'BROKER', help: 'The broker to stop' }, help: commonFlags.help },
   report: () => '',
   run: (options, { cluster }) => cluster.act(`stop ${target('stop', options.get('node-id'), cluster)}`),
@@ -32,7 +32,8 @@ export const serverStop: KafkaTool = {
 export const serverStart: KafkaTool = {
   name: 'kafka-server-start',
   summary: 'start the broker that is down, or that of server-N.properties',
-  isScript: true,
+  runsBare: true,
+  takesOperands: true,
   flags: {
     override: { value: 'NAME=VALUE', choices: ['node.id='], help: 'node.id=N names the broker' },
     daemon: { help: 'Always so here' },

@@ -25,8 +25,9 @@ export interface KafkaTool {
   name: string;
   summary: string;
   subcommands?: readonly string[];
-  /** A shell script rather than a Java tool: it takes operands, and runs without arguments too. */
-  isScript?: boolean;
+  /** Without arguments it runs, where other tools print their help. */
+  runsBare?: boolean;
+  takesOperands?: boolean;
   flags: Readonly<Record<string, Flag>>;
   /** Flags of older versions, with what replaces them. */
   removed?: Readonly<Record<string, string>>;
@@ -159,10 +160,10 @@ export function runTool(tool: KafkaTool, args: readonly string[], context: Conte
   let options: Options | undefined;
   try {
     options = new Options(tool, args);
-    if ((args.length === 0 && !tool.isScript) || options.has('help')) context.stdout(help(tool));
+    if ((args.length === 0 && !tool.runsBare) || options.has('help')) context.stdout(help(tool));
     else if (options.has('version')) context.stdout(`${KAFKA_VERSION}\n`);
     else {
-      if (!tool.subcommands && !tool.isScript && options.operands.length > 0)
+      if (!tool.subcommands && !tool.takesOperands && options.operands.length > 0)
         context.note(notes.strayWords(options.operands));
       noteIgnored(context, unmodelledFlags(tool, options.names));
       tool.run(options, context);
