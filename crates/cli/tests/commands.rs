@@ -97,3 +97,20 @@ fn the_manual_names_every_command() {
         assert!(MANUAL.contains(&format!("`{command}")), "docs/command-line.md lacks {command}");
     }
 }
+
+#[test]
+fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
+    let forms = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../paste/tests/forms")).unwrap();
+    for form in forms.flatten().filter(|form| form.file_name().to_string_lossy().starts_with(char::is_numeric)) {
+        let (path, text) = (form.path(), std::fs::read_to_string(form.path()).unwrap());
+        let windows = format!("\u{feff}{text}").replace('\n', "\r\n").replace('\t', "\u{a0} ");
+        let windows: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let story = planner::import(&text).unwrap();
+        assert_eq!(highwater(&["import"], &windows), (Some(0), story.clone()));
+        assert_eq!(highwater(&["check", "-"], story.as_bytes()).0, Some(0), "{story}");
+        let (status, answers) = highwater(&["plan", path.to_str().unwrap()], b"");
+        assert!(status == Some(0) && answers.contains("Can I restart all brokers in turn?"), "{answers}");
+    }
+    let (status, message) = highwater(&["import"], b"hello");
+    assert!(status == Some(1) && message.contains("Not understood: line 1: hello"), "{message}");
+}

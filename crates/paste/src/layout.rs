@@ -43,6 +43,7 @@ pub struct Broker {
 pub struct Topic {
     pub name: String,
     pub min_isr: usize,
+    pub marked_for_deletion: bool,
     pub settings: Settings,
     /// By ascending number. Partitions that the text leaves out are absent.
     pub partitions: Vec<Partition>,

@@ -10,7 +10,7 @@ use simulation::act::{Act, Operation};
 use simulation::chooser::by_seed;
 use simulation::lens::image_of;
 use simulation::restore::WRITER;
-use simulation::settle::settled;
+use simulation::settle::is_settled;
 use simulation::world::World;
 
 pub(crate) const CONTROLLER: ControllerId = ControllerId(1);
@@ -97,7 +97,7 @@ impl Trial {
     }
 
     pub fn settle(&mut self) -> Result<(), String> {
-        self.run_until(&|world| settled(world).is_ok())
+        self.run_until(&is_settled)
     }
 
     /// A clone in which the controller has dealt with the end of these brokers, and all others have heard of it.

@@ -30,7 +30,7 @@ export function answers(inquiry: Inquiry, result: Result, toStage: ToStage): Tem
 }
 
 /** What the answers rest on, and the ways to change it. */
-function source(inquiry: Inquiry, { overview, input }: Result, toStage: ToStage): TemplateResult {
+function source(inquiry: Inquiry, { overview, input, answer }: Result, toStage: ToStage): TemplateResult {
   const { past, hasReplaced } = inquiry.state;
   const link = (text: string, press: () => void) => button(text, press, { look: 'link' });
   const minIsr = (value: number) =>
@@ -42,7 +42,7 @@ function source(inquiry: Inquiry, { overview, input }: Result, toStage: ToStage)
       <p class="quiet"><strong>${overview.summary}.</strong> ${words.staysHere}</p>
       ${link(words.changePaste, () => inquiry.set({ draft: input.text, error: null }))}
       ${link(words.edit, () => inquiry.set({ builderOpen: true }))}
-      ${link(words.openOnStage, () => toStage(overview.story, false))}
+      ${answer.play === '' ? nothing : link(words.openOnStage, () => toStage(overview.story, false))}
       ${link(words.share, () => toStage(overview.story, true))}
       ${past.length === 0 ? nothing : link(words.undo, () => inquiry.undo())}
     </div>

@@ -63,7 +63,7 @@ function topicHeads(columns: Column[]): TemplateResult[] {
   const starts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
   return starts.map(
     ({ topic, at }, n) =>
-      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span>${topic}</span></th>`,
+      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span><bdi dir="ltr">${topic}</bdi></span></th>`,
   );
 }
 

@@ -121,6 +121,18 @@ const captions: Record<string, (who: string, rest: readonly string[]) => Caption
     headline: `Your consumer reads ${who}.`,
     text: 'It gets records only up to the high watermark.',
   }),
+  'add-broker': () => ({
+    headline: 'You added a broker.',
+    text: 'It registers and is unfenced, but stays empty. Kafka moves no replica to it by itself.',
+  }),
+  'hold-replica': (who, [, partition = 'what it follows']) => ({
+    headline: `${sentenceCase(nodeName(who))} no longer fetches ${partition}.`,
+    text: 'Once it has lacked records for replica.lag.time.max.ms, its leader takes it out of the ISR.',
+  }),
+  'release-replica': (who, [, partition = 'everything']) => ({
+    headline: `${sentenceCase(nodeName(who))} fetches ${partition} again.`,
+    text: 'It can join the ISR when it has reached the high watermark.',
+  }),
   close: (who) => ({ headline: `You closed ${who}.`, text: 'The logs stay as they are.' }),
   rule: (who, [, state = '']) =>
     state === 'off'

@@ -76,9 +76,8 @@ impl Resolver<'_> {
 
     fn evidence(&self, id: i32) -> Evidence {
         let mut seen = Evidence::default();
-        for topic in &self.layout.topics {
-            let is_being_deleted = self.facts.topics[&topic.name].marked_for_deletion;
-            for partition in topic.partitions.iter().filter(|_| !is_being_deleted) {
+        for topic in self.layout.topics.iter().filter(|topic| !topic.marked_for_deletion) {
+            for partition in &topic.partitions {
                 let in_isr = partition.isr.contains(&id);
                 seen.leads |= partition.leader == Some(id);
                 seen.in_sync |= in_isr && partition.leader.is_some() && !partition.only_planned;

@@ -198,7 +198,14 @@ impl Resolver<'_> {
             }
             least
         });
-        self.layout.topics.push(Topic { name: name.into(), min_isr: min_isr.max(1), settings, partitions });
+        let marked_for_deletion = self.facts.topics.get(name).is_some_and(|topic| topic.marked_for_deletion);
+        self.layout.topics.push(Topic {
+            name: name.into(),
+            marked_for_deletion,
+            min_isr: min_isr.max(1),
+            settings,
+            partitions,
+        });
         Ok(())
     }
 

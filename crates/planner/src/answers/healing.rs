@@ -54,6 +54,19 @@ pub(super) struct Cure {
     pub remaining: Impact,
 }
 
+impl Cure {
+    /// Every ISR that was joined since `before`, including those that the stop did not depend on.
+    pub fn all_that_healed(&self, before: &Trial) -> Healing {
+        let mut all = Healing(self.healing.0.clone());
+        for (before, after) in before.states().iter().zip(self.healed.states()) {
+            for id in before.out_of_sync().filter(|id| after.isr.contains(id)) {
+                all.0.entry(id).or_default().insert(before.name());
+            }
+        }
+        all
+    }
+}
+
 impl Planner {
     pub(super) fn cure(&self, trial: &Trial, stopped: &[i32], impact: &Impact) -> Result<Option<Cure>, String> {
         let mut healing = Healing::of(trial, impact.harmed());

@@ -10,7 +10,7 @@ use crate::{Planner, story};
 
 impl Planner {
     pub(crate) fn health(&self) -> Result<Answer, String> {
-        let states = self.present.states();
+        let states = self.lasting(&self.present);
         let those = |test: fn(&PartitionState) -> bool| names(states.iter().filter(|state| test(state)));
         let offline = those(|state| state.leader.is_none());
         let refusing = those(|state| state.refuses);
@@ -59,7 +59,7 @@ impl Planner {
                 "It shows no ISR, so every copy is taken to be in sync.",
             );
         } else {
-            answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated.");
+            answer.conclude(Tone::Good, "Yes.", "Every partition shown has a leader, and none is under-replicated.");
         }
         for (tone, partitions, label, ..) in problems {
             answer.find(tone, label, partitions);
@@ -82,6 +82,13 @@ impl Planner {
         Ok(answer)
     }
 
+    /// The partitions of all topics that are not being deleted.
+    fn lasting(&self, trial: &Trial) -> Vec<PartitionState> {
+        let mut states = trial.states();
+        states.retain(|state| !self.layout.topic(&state.topic).marked_for_deletion);
+        states
+    }
+
     fn add_unclean_elections(
         &self,
         answer: &mut Answer,
@@ -91,7 +98,7 @@ impl Planner {
         if states.iter().all(|state| state.leader.is_some()) {
             return Ok(());
         }
-        let healed = self.present.healed(&healing.brokers())?.states();
+        let healed = self.lasting(&self.present.healed(&healing.brokers())?);
         let stuck: Vec<_> = healed.iter().filter(|state| state.leader.is_none()).collect();
         if !stuck.is_empty() {
             let text = format!(

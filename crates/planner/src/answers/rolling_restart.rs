@@ -18,7 +18,8 @@ impl Planner {
         for &id in &order {
             let mut impact = self.impact_of_stop(&trial, &[id])?;
             if let Some(cure) = self.cure(&trial, &[id], &impact)? {
-                self.add_healing_steps(&mut answer, &trial, &cure.healing);
+                // Later steps count on everything that healed here, so the plan waits for all of it.
+                self.add_healing_steps(&mut answer, &trial, &cure.all_that_healed(&trial));
                 let back = format!("Back in sync: {}.", words::brokers(&cure.healing.brokers()));
                 answer.play += &cure.healing.story_lines(&trial);
                 answer.play +=
@@ -26,7 +27,7 @@ impl Planner {
                 awaited.extend(cure.healing.brokers());
                 (trial, impact) = (cure.healed, cure.remaining);
             }
-            let mut text = format!("Stop broker {id}.");
+            let mut text = format!("Stop broker {id}, on its machine.");
             if !impact.is_harmless() {
                 harmful.push(id);
                 text += &format!(" {}", impact.sentences());
@@ -73,6 +74,11 @@ impl Planner {
             answer.conclude(Tone::Good, "Yes, with waits.", reason);
         } else {
             answer.conclude(Tone::Good, "Yes.", format!("{in_order} No partition stops taking writes."));
+        }
+        let mut down = self.layout.down();
+        down.retain(|id| !trial.runs(*id));
+        if !order.is_empty() && !down.is_empty() {
+            answer.reason += &format!(" The plan leaves {} down.", words::brokers(&down));
         }
         self.qualify(&mut answer);
         Ok(answer)

@@ -46,7 +46,7 @@ impl Planner {
 
     pub(crate) fn restart_label(&self, broker: &Broker) -> Result<(Tone, String), String> {
         if broker.down {
-            return Ok((Tone::Bad, "down".into()));
+            return Ok((Tone::Bad, if broker.guessed { "taken as down" } else { "down" }.into()));
         }
         let impact = self.impact_of_stop(&self.present, &[broker.id])?;
         Ok(match impact.headline() {
@@ -82,7 +82,10 @@ impl Planner {
         }
         let text = format!("Just before, check that {target} is in no ISR that has no replica to spare.");
         answer.step(text, self.describe("at-min-isr") + "\n" + &self.describe("under-min-isr"));
-        answer.step(format!("Stop {target} with a controlled shutdown."), commands::STOP.to_string());
+        answer.step(
+            format!("Stop {target} with a controlled shutdown. The script stops every Kafka process on the machine."),
+            commands::STOP.to_string(),
+        );
         answer.step("Start it again once the process has ended.", commands::START.to_string());
         Ok(answer)
     }

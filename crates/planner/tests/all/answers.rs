@@ -103,8 +103,9 @@ fn a_rolling_restart_waits_where_it_must() {
     let answer = ask(CLUSTER, Question::RollingRestart);
     let steps =
         answer.steps.iter().map(|step| &step.text).filter(|text| text.starts_with("Stop") || text.starts_with("Wait"));
+    let stop = |id| format!("Stop broker {id}, on its machine.");
     let wait = "Wait until broker 3 is in the ISR of orders-1.";
-    assert_eq!(Vec::from_iter(steps), ["Stop broker 3.", "Stop broker 4.", wait, "Stop broker 1.", "Stop broker 2."]);
+    assert_eq!(Vec::from_iter(steps), [&stop(3), &stop(4), wait, &stop(1), &stop(2)]);
 }
 
 /// PartitionReassignmentReplicas.maybeCompleteReassignment: a late replica that stays matters only if the copies shrink.
@@ -161,4 +162,16 @@ fn weak_spots_need_no_failure() {
     assert_eq!(found(&answer, "min.insync.replicas is 1"), ["near-0"]);
     assert_eq!(found(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
     assert_eq!(ask(CLUSTER, Question::WeakSpots).verdict, "None found.");
+}
+
+#[test]
+fn a_rolling_restart_names_every_wait_that_later_steps_count_on() {
+    let text = CLUSTER.replace("Isr: 2,3,4", "Isr: 2,4");
+    says(&ask(&text, Question::RollingRestart), "Wait until broker 3 is in the ISR of orders-1 and orders-2.");
+}
+
+#[test]
+fn a_topic_that_is_being_deleted_needs_no_repair() {
+    let deleted = "Topic:old Configs: MarkedForDeletion:true\nTopic: old Partition: 0 Leader: -1 Replicas: 1 Isr: 1";
+    assert!(found(&ask(&format!("{CLUSTER}{deleted}"), Question::Health), "No leader").is_empty());
 }

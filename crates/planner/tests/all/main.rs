@@ -1,5 +1,6 @@
 mod answers;
 mod foretold;
+mod language;
 mod restored;
 
 use planner::Planner;

@@ -79,6 +79,8 @@ fn unknown_command(words: &[Token], at: At) -> StoryError {
     let first_words = COMMANDS.iter().flat_map(|spec| [spec.name, spec.name.split(' ').next().unwrap_or_default()]);
     let expected = if first.key.is_some() {
         "a key=value stands on the same line as its command".into()
+    } else if first.text.starts_with("Topic:") {
+        "this is output of kafka-topics: paste it into Your cluster, or use highwater import".into()
     } else if family(first).next().is_some() {
         second_word_meant(words).unwrap_or_else(|| format!("commands are {}", choices(family(first))))
     } else {
