@@ -44,12 +44,15 @@ impl Planner {
             let opening = if *tone == Tone::Bad { "No:" } else { "Yes, but" };
             let verdict =
                 format!("{opening} {} {}.", count(partitions.len(), "partition"), agree(partitions.len(), one, many));
-            let concerned =
-                Healing::of(&self.present, states.iter().filter(|state| partitions.contains(&state.name())));
-            let cause = if concerned.0.is_empty() {
-                "no election has taken place".into()
-            } else {
-                concerned.cause(&self.present)
+            // Where a running member of the ISR was not elected, the other replicas are not the cause.
+            let is_explained =
+                |state: &&PartitionState| state.leader.is_some() || !state.isr.iter().any(|id| self.present.runs(*id));
+            let concerned = states.iter().filter(|state| partitions.contains(&state.name())).filter(is_explained);
+            let cause = match Healing::of(&self.present, concerned) {
+                none if none.0.is_empty() => {
+                    "an in-sync replica was not elected, so its broker may just have failed".into()
+                }
+                healing => healing.cause(&self.present),
             };
             answer.conclude(*tone, verdict, format!("{} {meaning}: {cause}.", list(partitions)));
         } else if !self.layout.has_isr {

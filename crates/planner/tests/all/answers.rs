@@ -175,3 +175,9 @@ fn a_topic_that_is_being_deleted_needs_no_repair() {
     let deleted = "Topic:old Configs: MarkedForDeletion:true\nTopic: old Partition: 0 Leader: -1 Replicas: 1 Isr: 1";
     assert!(found(&ask(&format!("{CLUSTER}{deleted}"), Question::Health), "No leader").is_empty());
 }
+
+#[test]
+fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
+    let text = format!("{CLUSTER}Topic: t Partition: 0 Leader: none Replicas: 9,3 Isr: 3");
+    says(&ask(&text, Question::Health), "nor read: an in-sync replica was not elected");
+}
