@@ -1,5 +1,5 @@
-// From the reel to the engine. A shipped story is shown and played from its reel at once; what a reel does not hold waits until
-// the engine is there, which takes over at the place that is shown.
+// The switch from reel to engine. A shipped story plays from its reel at once. Intents that need more are queued until the
+// engine has loaded and taken over at the current position.
 
 import type { EngineRoom } from '../engine/engine';
 import type { Trouble } from '../text/trouble';
@@ -7,7 +7,7 @@ import type { Intent } from './intent';
 import { listsOf } from './opening';
 import type { Showing } from './showing';
 
-/** A reel is enough for these. What is asked about a selection is answered when the engine is there. */
+/** Intents that a reel can serve. Questions about a selection are answered once the engine has loaded. */
 const ON_REEL: ReadonlySet<Intent['want']> = new Set([
   ...(['play', 'pause', 'moment', 'next', 'at', 'scrub', 'start', 'end', 'faster', 'slower', 'pace'] as const),
   ...([
@@ -36,14 +36,14 @@ const BETTER_WITH_ENGINE: ReadonlySet<Intent['want']> = new Set(['select', 'ask'
 export class Handover {
   readonly #showing: Showing;
   #waiting: Intent[] = [];
-  /** The engine is there, and comes in when nothing moves. */
+  /** The loaded engine, waiting for playback to pause. */
   #next: EngineRoom | null = null;
 
   constructor(showing: Showing) {
     this.#showing = showing;
   }
 
-  /** Whether an intent has to wait for the engine; it is then kept. */
+  /** Queues an intent that needs the engine, and returns whether it did. */
   keeps(intent: Intent): boolean {
     const { recorded } = this.#showing.room;
     if (recorded === undefined) return false;
@@ -71,7 +71,7 @@ export class Handover {
     this.#showing.room.recorded?.engineWanted();
   }
 
-  /** The engine is there. Gives it back once nothing is played any more, or when something waits for it. */
+  /** The engine has loaded. It becomes `due` when playback pauses or an intent needs it. */
   offer(room: EngineRoom): void {
     // Each caller that waited for the engine offers it. A second takeover would drop the acts done after the first.
     if (this.#showing.room.recorded !== undefined) this.#next = room;
@@ -83,7 +83,7 @@ export class Handover {
     return playing === null || shown?.live || this.#waiting.length > 0 ? this.#next : null;
   }
 
-  /** The engine shows the place that the reel showed. Gives what waited for it. */
+  /** Moves the run to the engine, at the same position. Returns the queued intents. */
   takeOver(room: EngineRoom): readonly Intent[] {
     const showing = this.#showing;
     const { run } = showing;
@@ -100,14 +100,14 @@ export class Handover {
     return waited;
   }
 
-  /** Another story stands in the place of the one that something waited for. */
+  /** Drops the queue, because another story was opened. */
   forget(): void {
     this.#waiting = [];
     this.#next = null;
     this.#showing.set({ waiting: false });
   }
 
-  /** There will be no engine; what waited for it is told so, and the reel goes on. */
+  /** The engine failed to load. Reports that if an intent was waiting; the reel plays on. */
   refuse(trouble: Trouble): void {
     if (this.#showing.state.waiting) this.#showing.set({ trouble });
     this.#waiting = [];
