@@ -118,5 +118,5 @@ export async function playUntilLogged(page, words) {
  * @param {Page} page
  */
 export function playToRest(page) {
-  return playUntil(page, async () => (await of(page, 'playing')) === undefined);
+  return playUntil(page, async () => (await of(page, 'playing')) === undefined, 10_000);
 }

@@ -86,11 +86,11 @@ test('long text is sent whole or refused, never cut, and a header may have a bla
     await field(page, 'headers').pressSequentially('by:a b');
     await send(page);
     assert.ok((await of(page, 'text')).includes(`key=${key} value=${value} headers="by:a b"`));
-    await field(page, 'value').fill('v'.repeat(100_000));
+    await field(page, 'value').fill('v'.repeat(300_000));
     await send(page);
     await form(page)
       .getByRole('alert')
       .getByText(/at most \d+/)
       .waitFor();
-    assert.equal((await field(page, 'value').inputValue()).length, 100_000);
+    assert.equal((await field(page, 'value').inputValue()).length, 300_000);
   }));
