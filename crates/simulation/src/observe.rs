@@ -128,6 +128,18 @@ events! {
         }
     }
 
+    /// After a crash a log begins at its checkpointed start again: deleted records are back.
+    LogStartRestored { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
+        moment LogStartRestored("log-start-restored", 7, "deleted records back") in partition;
+        trace Always format!("{broker} has deleted records of {} again: log start {from} → {to}", partition.label(cluster));
+        page "log-start-restored";
+        rule &START_IS_CHECKPOINTED;
+        where {
+            START_IS_CHECKPOINTED "start-is-checkpointed" "LogLoader.load, LogManager.checkpointLogStartOffsets"
+                "DeleteRecords moves the log start offset in memory. It is written to disk every log.flush.start.offset.checkpoint.interval.ms and at a clean stop; a crash before that undoes it.";
+        }
+    }
+
     /// The end of a log moved back.
     Truncated { broker: BrokerId, partition: TopicPartition, from: Offset, to: Offset } => {
         moment Truncated("truncated", 9, "log truncated") in partition;
@@ -229,6 +241,18 @@ events! {
             LEAVES_ISR "leaves-isr" "Partition.maybeShrinkIsr"
                 "A leader proposes to take out of the ISR whoever has not been caught up for replica.lag.time.max.ms. How many records it lags does not count."
                 - LeavingMemberHoldsHighWatermark, RefusedProposalStaysPending;
+        }
+    }
+
+    /// The controller refused the ISR that this leader proposed.
+    ProposalRefused { broker: BrokerId, partition: TopicPartition, error: ErrorCode } => {
+        moment ProposalRefused("proposal-refused", 7, "ISR proposal refused") in partition;
+        trace Always format!("c1 refuses the isr that {broker} asks for of {}: {}", partition.label(cluster), error.name());
+        page "proposal-refused";
+        rule &PROPOSAL_IS_CHECKED;
+        where {
+            PROPOSAL_IS_CHECKED "proposal-is-checked" "ReplicationControlManager.validateAlterPartitionData; KIP-497, KIP-841"
+                "The controller accepts an ISR only from the present leader, for the present partition epoch, and with members whose brokers are active.";
         }
     }
 
@@ -393,7 +417,7 @@ events! {
         to: Option<BrokerId>,
         epoch: LeaderEpoch,
         partition_epoch: PartitionEpoch,
-        /// The new leader was neither in the ISR nor in the ELR.
+        /// The new leader may lack committed records.
         unclean: bool,
     } => {
         moment LeaderChanged("leader-changed", 9, "leader changed") in partition;
@@ -452,7 +476,7 @@ events! {
         rule &FENCED;
         where {
             FENCED "fenced" "ReplicationControlManager.maybeFenceStaleBroker; KIP-631"
-                "The controller fences a broker of which it heard no heartbeat for broker.session.timeout.ms. A fenced broker is in no ISR and leads nothing.";
+                "The controller fences a broker of which it heard no heartbeat for broker.session.timeout.ms. A fenced broker leads nothing and leaves its ISRs; with ELR off, the last member of an ISR stays.";
         }
     }
 
@@ -474,7 +498,7 @@ events! {
         rule &FORGOTTEN;
         where {
             FORGOTTEN "forgotten" "ReplicationControlManager.handleBrokerUnregistered"
-                "A controller that is told to forget a broker takes it out of every ISR first and gives its leaderships to others. It asks nobody whether the broker still runs; one that does registers anew.";
+                "A controller that is told to forget a broker takes it out of its ISRs (with ELR off, a last member stays) and gives its leaderships to others. It asks nobody whether the broker still runs; one that does is refused until it is started again.";
         }
     }
 

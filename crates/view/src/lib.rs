@@ -13,7 +13,7 @@ pub mod event_rule;
 pub mod health;
 pub mod lane;
 pub mod ledger;
-pub mod metadata;
+
 pub mod metric;
 pub mod name;
 pub mod printed;

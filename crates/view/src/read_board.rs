@@ -28,7 +28,6 @@ use simulation::network::{Condition, Path};
 
 use crate::board::*;
 use crate::health;
-use crate::metadata::metadata;
 use crate::name::{self, numbers};
 use crate::read_message::messages;
 use crate::seen::{Seen, Shown, ShownPartition};
@@ -36,8 +35,8 @@ use crate::time::Clock;
 
 /// The board at the cluster's present step: as much of it as is asked for.
 pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> Board {
-    let image = metadata(cluster);
-    let image = image.as_deref();
+    let image = cluster.metadata();
+    let image = image;
     let mut shown = image.map(|image| Shown::choose(image, seen)).unwrap_or_default();
     let topics = std::mem::take(&mut shown.topics);
     let reading = Reading { cluster, image, clock, seen, shown };

@@ -18,7 +18,6 @@ use simulation::world::World;
 
 use crate::event::{Event, Learnt, OutOfSyncView, PlainEvent};
 use crate::health;
-use crate::metadata::metadata;
 use crate::name::{self, numbers};
 use crate::read_board::{acks, held};
 use crate::read_message::{error_name, response_fields};
@@ -42,7 +41,7 @@ pub fn finding_event(finding: &Finding, after: &World) -> Event {
     let told: Vec<String> = told.into_iter().filter(|part| !part.is_empty()).collect();
     Event::Finding {
         invariant: finding.invariant.to_string(),
-        partition: Some(name::partition(metadata(&after.cluster).as_deref(), finding.partition)),
+        partition: Some(name::partition(after.cluster.metadata(), finding.partition)),
         text: told.join("; "),
     }
 }
@@ -55,7 +54,7 @@ struct Reading<'a> {
 
 impl Reading<'_> {
     fn partition(&self, id: TopicPartition) -> String {
-        name::partition(metadata(self.after).as_deref(), id)
+        name::partition(self.after.metadata(), id)
     }
 
     fn node(&self, id: NodeId) -> String {
@@ -200,9 +199,9 @@ impl Reading<'_> {
                 epoch: producer.map(|producer| i32::from(producer.epoch)),
             },
             Change::IsrChanged { partition, from, to } => {
-                let image = metadata(self.after);
-                let record = image.as_ref().and_then(|image| image.partitions.get(partition));
-                let config = image.as_ref().map(|image| image.topic_config(partition.topic)).unwrap_or_default();
+                let image = self.after.metadata();
+                let record = image.and_then(|image| image.partitions.get(partition));
+                let config = image.map(|image| image.topic_config(partition.topic)).unwrap_or_default();
                 Event::IsrChanged {
                     partition: self.partition(*partition),
                     from: numbers(from),
@@ -295,7 +294,7 @@ impl Reading<'_> {
         };
         let (error, fields) = match answer {
             Answer::Response(response) => {
-                let fields = response_fields(metadata(self.after).as_deref(), response);
+                let fields = response_fields(self.after.metadata(), response);
                 (error_name(response.first_error()), fields)
             }
             Answer::Disconnected => (Some("disconnected".to_string()), Vec::new()),

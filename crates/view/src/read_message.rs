@@ -15,7 +15,6 @@ use simulation::cluster::Cluster;
 use simulation::network::{Content, Lane, Link, Parcel};
 
 use crate::board::{FieldView, MessageKind, MessagePartView, MessageView};
-use crate::metadata::metadata;
 use crate::name;
 use crate::read_board::held;
 use crate::seen::{Seen, Shown};
@@ -60,8 +59,8 @@ fn message(
     if idle && !seen.idle && !opened {
         return None;
     }
-    let image = metadata(cluster);
-    let image = image.as_deref();
+    let image = cluster.metadata();
+    let image = image;
     let (parts, out_of_sight) = parts(cluster, image, envelope, shown);
     if parts.is_empty() && out_of_sight && !opened {
         return None;

@@ -5,7 +5,6 @@ use scenario::runner::Mark as StoryMark;
 use scenario::session::Session;
 use simulation::track::MomentKind;
 
-use crate::metadata::metadata;
 use crate::name;
 use crate::time::Clock;
 use crate::timeline::{ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart};
@@ -25,8 +24,8 @@ pub fn timeline(session: &mut Session, from: u64, clock: Clock) -> TimelinePart 
     let history = session.history_mut();
     let last = history.world_at(history.end()).cluster;
     let end = StoryMark { position: last.steps, time: last.now.0 };
-    let image = metadata(&last);
-    let image = image.as_deref();
+    let image = last.metadata();
+    let image = image;
     let track = session.history().track();
     let named = |id: &_| name::partition(image, *id);
     TimelinePart {

@@ -463,6 +463,11 @@ pub enum Because {
         partition: Option<String>,
         error: String,
     },
+    ProposalRefused {
+        leader: i32,
+        partition: String,
+        error: String,
+    },
     NotEnoughReplicas {
         partition: String,
         isr: Vec<i32>,
@@ -722,6 +727,8 @@ pub enum Because {
     },
     NoneRefused {
         node: String,
+        /// There are more refusals than were searched: so many of the newest.
+        among_last: Option<u32>,
     },
     /// What a client does about a refusal; whom the controller has on record.
     AsksForMetadata {

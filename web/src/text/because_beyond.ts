@@ -219,7 +219,11 @@ export function beyondSentence(because: Beyond): string {
     case 'read-failed':
       return `poll() of ${because.consumer} failed for ${because.partition}: its application has to say where to go on.`;
     case 'none-refused':
-      return `No request of ${nodeName(because.node)} was refused so far.`;
+      return because.amongLast === null
+        ? `No Produce, Fetch or ISR proposal of ${nodeName(because.node)} was refused so far.`
+        : `None of the last ${because.amongLast} refusals was of a request of ${nodeName(because.node)}.`;
+    case 'proposal-refused':
+      return `The controller refused the ISR that broker ${because.leader} proposed for ${because.partition}. ${errorSentence(because.error)}`;
     case 'asks-for-metadata':
       return because.leader === null
         ? `${because.node} asks for metadata and tries again. Nobody led it then.`

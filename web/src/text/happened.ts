@@ -58,6 +58,10 @@ export function happenedSentence(event: Event): string {
       return isrChanged(event);
     case 'isr-proposed':
       return isrProposed(event);
+    case 'proposal-refused':
+      return `The controller refused the ISR that broker ${event.broker} proposed. ${errorSentence(event.error)}`;
+    case 'log-start-restored':
+      return `Broker ${event.broker} has deleted records of ${event.partition} again: its log begins at ${event.to} instead of ${event.from}. The log start offset was not on disk yet when it crashed.`;
     case 'elr-changed':
       if (event.to.length === 0) return `The ELR was emptied; it was ${brokers(event.from)}.`;
       return `ELR ${brokers(event.from)} → ${brokers(event.to)}. Its members hold every committed record and may lead, though they are not in the ISR.`;
@@ -86,7 +90,7 @@ export function happenedSentence(event: Event): string {
     case 'broker-unfenced':
       return `The controller unfenced broker ${event.broker}. It may serve and join ISRs again.`;
     case 'broker-unregistered':
-      return `The controller forgot broker ${event.broker}: it is in no ISR any more, and its place in assignments stays empty until somebody fills it.`;
+      return `The controller forgot broker ${event.broker}: it leads nothing and joins no ISR any more, and its place in assignments stays empty until somebody fills it.`;
     case 'partitions-added':
       return event.count === 1
         ? `Topic ${event.topic} got partition ${event.first}. A key may belong to another partition from now on; records stay where they are.`
@@ -158,7 +162,7 @@ export function logLines(events: readonly Happened[]): LogLine[] {
     text: all.length === 1 ? happenedSentence(first.event) : together(all),
     partition: partitionOf(first.event),
     rule: first.rule,
-    refused: first.event.kind === 'refused' || first.event.kind === 'send-failed',
+    refused: ['refused', 'proposal-refused', 'send-failed'].includes(first.event.kind),
   }));
 }
 
@@ -268,7 +272,7 @@ function isrProposed({ broker, from, to, outOfSync, caughtUp }: Of<'isr-proposed
   const out = outOfSync.map(
     (late) => `broker ${late.broker} had not caught up for ${duration(late.behindFor)} and is at ${late.logEndOffset}`,
   );
-  const joining = caughtUp.map((id) => `broker ${id} has caught up`);
+  const joining = caughtUp.map((id) => `broker ${id} has reached the high watermark`);
   const reasons = [...out, ...joining].join('; ');
   const proposal = `Broker ${broker} asked the controller for ISR ${brokers(from)} → ${brokers(to)}`;
   return reasons === '' ? `${proposal}.` : `${proposal}: ${reasons}.`;

@@ -58,7 +58,7 @@ it('what a reel answers is said without the words that come with the engine', as
   for (const { name } of engine.stories()) {
     for (const { why } of (await reelOf(name)).frames) Object.values(why).flat().flatMap(said);
   }
-  const asked: Cause = { because: { kind: 'none-refused', node: 'b1' }, branches: [] };
+  const asked: Cause = { because: { kind: 'none-refused', node: 'b1', amongLast: null }, branches: [] };
   expect(() => said(asked)).toThrow(/before its words were there/);
 }, 60_000);
 

@@ -111,7 +111,7 @@ describe('what happened is said with numbers and consequence', () => {
     ],
     [
       { kind: 'isr-proposed', broker: 1, partition: p0, from: [1, 2], to: [1, 2, 3], outOfSync: [], caughtUp: [3] },
-      'Broker 1 asked the controller for ISR 1, 2 → 1, 2, 3: broker 3 has caught up.',
+      'Broker 1 asked the controller for ISR 1, 2 → 1, 2, 3: broker 3 has reached the high watermark.',
     ],
     [
       { kind: 'leader-elected', partition: p0, from: 1, to: null, epoch: 3, unclean: false },

@@ -128,6 +128,12 @@ fn log_changes(
     {
         changes.push(Change::LogStartMoved { broker, partition, from: before.start, to: log.log_start_offset() });
     }
+    if let Some(before) = before
+        && before.start > log.log_start_offset()
+        && to >= from
+    {
+        changes.push(Change::LogStartRestored { broker, partition, from: before.start, to: log.log_start_offset() });
+    }
     // A log that lagged behind its leader's start begins anew there: nothing was copied up to it.
     let from = from.max(log.log_start_offset());
     if to > from {

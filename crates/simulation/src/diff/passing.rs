@@ -1,5 +1,6 @@
 //! Changes that leave no trace in a process: messages sent, reasons given, results handed to an application.
 
+use replication::base::error_code::ErrorCode;
 use replication::base::id::NodeId;
 use replication::base::offset::Offset;
 use replication::base::why::Why;
@@ -33,6 +34,10 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
             Some(Change::PositionReset { consumer, partition, from, to })
         }
         (&Why::LogRemoved { partition }, NodeId::Broker(broker)) => Some(Change::LogRemoved { broker, partition }),
+        // NEW_LEADER_ELECTED is no refusal: the proposal was accepted, and moved the leadership.
+        (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
+            Some(Change::ProposalRefused { broker: *leader, partition: *partition, error: *error })
+        }
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
             Some(Change::ProducerEpochBumped { client, producer: *producer })
         }

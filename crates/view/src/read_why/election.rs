@@ -9,14 +9,13 @@ use simulation::history::History;
 use simulation::lens::Role;
 
 use super::{Asking, Chain, Past, branch, one};
-use crate::metadata::metadata;
 use crate::name::{self, numbers};
 use crate::read_board::held;
 use crate::why::{Because, Ground, Unelected};
 
 /// Who leads, and why. How the leader was elected is asked of the step in which it was.
 pub(super) fn leadership(history: &mut History, past: &mut Past, partition: &str) -> Option<Chain> {
-    let id = name::find_partition(&*metadata(&history.world().cluster)?, partition)?;
+    let id = name::find_partition(history.world().cluster.metadata()?, partition)?;
     let began = began(&history.world().ghosts, id);
     let ground = began.and_then(|(term, _)| {
         let known = past.elections.get(&(id, term.step)).copied();
@@ -27,8 +26,8 @@ pub(super) fn leadership(history: &mut History, past: &mut Past, partition: &str
         })
     });
     let world = history.world();
-    let image = metadata(&world.cluster)?;
-    Some(Asking::of(world, &image).leadership(id, began.zip(ground)))
+    let image = world.cluster.metadata()?;
+    Some(Asking::of(world, image).leadership(id, began.zip(ground)))
 }
 
 /// The term in which the present leader came to lead, and who led before it.

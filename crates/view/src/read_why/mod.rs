@@ -36,7 +36,6 @@ use simulation::history::{History, Position};
 use simulation::world::World;
 
 use crate::board::ProcessState;
-use crate::metadata::metadata;
 use crate::name;
 use crate::read_board::{as_broker, held, process_state};
 use crate::why::{Because, Branch, Cause, Ground, Question};
@@ -66,8 +65,8 @@ fn answer(history: &mut History, past: &mut Past, question: &Question) -> Option
         Question::Leadership { partition } => election::leadership(history, past, partition),
         _ => {
             let world = history.world();
-            let image = metadata(&world.cluster)?;
-            Asking::of(world, &image).answer(question)
+            let image = world.cluster.metadata()?;
+            Asking::of(world, image).answer(question)
         }
     }
 }

@@ -12,7 +12,6 @@ use simulation::ledger::{self, Fate, Ledger};
 
 use super::producing::in_flight;
 use super::{Asking, Chain, branch, one};
-use crate::metadata::metadata;
 use crate::read_board::{self, held};
 use crate::read_ledger;
 use crate::why::{Because, LostBy};
@@ -195,16 +194,16 @@ impl<'a> Asking<'a> {
 /// What a producer was told of its record, or why it was told nothing yet.
 pub(super) fn acknowledgement(history: &History, producer: &str, n: u32) -> Option<Chain> {
     let world = history.world();
-    let image = metadata(&world.cluster)?;
+    let image = world.cluster.metadata()?;
     let ledger = Ledger::new(world, history.track());
-    Asking::of(world, &image).acknowledgement(&ledger, producer, n)
+    Asking::of(world, image).acknowledgement(&ledger, producer, n)
 }
 
 /// Whether a record is lost, and how that came; where it lies when it is not.
 pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     let world = history.world();
-    let image = metadata(&world.cluster)?;
-    let asking = Asking::of(world, &image);
+    let image = world.cluster.metadata()?;
+    let asking = Asking::of(world, image);
     let (id, _, batch) = asking.sent(producer, n)?;
     let ledger = Ledger::new(world, history.track());
     let fate = match batch {

@@ -10,7 +10,6 @@ use simulation::observe::Change;
 use simulation::track::MomentKind;
 
 use super::{Asking, Chain, Past, branch, one};
-use crate::metadata::metadata;
 use crate::name::{self, numbers};
 use crate::read_board::held;
 use crate::why::{Because, ProducerFaultView, Question};
@@ -43,7 +42,12 @@ pub(super) fn refusal(history: &mut History, past: &mut Past, question: &Questio
 /// Positions of refusals up to the one looked at, newest first.
 fn refusals(history: &History) -> impl Iterator<Item = Position> {
     let here = history.position();
-    let is_refusal = |kind| matches!(kind, MomentKind::ProduceRefused | MomentKind::FetchRefused | MomentKind::Refused);
+    let is_refusal = |kind| {
+        matches!(
+            kind,
+            MomentKind::ProduceRefused | MomentKind::FetchRefused | MomentKind::ProposalRefused | MomentKind::Refused
+        )
+    };
     let moments = history.track().moments().rev();
     let refusals = moments.filter(move |moment| moment.position <= here && is_refusal(moment.kind));
     refusals.map(|moment| moment.position)
@@ -57,16 +61,17 @@ fn last_refusal(history: &mut History, node: &str) -> Option<Chain> {
             return chain;
         }
     }
+    let among_last = refusals(history).nth(LOOKED_AT).map(|_| LOOKED_AT as u32);
     let cluster = &history.world().cluster;
     let there = cluster.slots.keys().any(|id| name::node(cluster, *id) == node);
-    there.then(|| one(Because::NoneRefused { node: node.to_string() }))
+    there.then(|| one(Because::NoneRefused { node: node.to_string(), among_last }))
 }
 
 /// The refusal in the step that led to a position: of anybody's request, or of this process's.
 fn told(history: &mut History, position: Position, node: Option<&str>) -> Option<Chain> {
     let (observed, world) = history.step_at(position)?;
-    let image = metadata(&world.cluster)?;
-    let asking = Asking::of(&world, &image);
+    let image = world.cluster.metadata()?;
+    let asking = Asking::of(&world, image);
     let of_node = |change: &&Change| {
         let asked = asking.refuses(change);
         asked.is_some_and(|asked| node.is_none_or(|node| asking.node(asked) == node))
@@ -94,6 +99,7 @@ impl Asking<'_> {
         match change {
             Change::ProduceAnswered { client, error, .. } if error.is_error() => Some(NodeId::Client(*client)),
             Change::FetchAnswered { reader, error, .. } if error.is_error() => Some(*reader),
+            Change::ProposalRefused { broker, .. } => Some(NodeId::Broker(*broker)),
             Change::Told { client, completion } => {
                 matches!(completion, Completion::Sent { outcome: SendOutcome::Failed { .. }, .. })
                     .then_some(NodeId::Client(*client))
@@ -120,6 +126,15 @@ impl Asking<'_> {
             Change::FetchAnswered { broker, partition, error, .. } => {
                 let mut chain = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
                 chain.extend(self.because_of(*error, from, *broker, *partition));
+                Some(chain)
+            }
+            Change::ProposalRefused { broker, partition, error } => {
+                let mut chain = one(Because::ProposalRefused {
+                    leader: broker.0,
+                    partition: self.name(*partition),
+                    error: error.name().into(),
+                });
+                chain.extend(self.metadata(*broker));
                 Some(chain)
             }
             Change::Told { completion: Completion::Sent { records, .. }, .. } => {

@@ -242,3 +242,41 @@ fn a_fetch_that_asks_for_more_bytes_than_there_are_waits_for_them() {
         "{chain:?}"
     );
 }
+
+/// Every fact of an answer, those in its branches too.
+fn all_facts(chain: Vec<view::why::Cause>) -> Vec<Because> {
+    let mut facts = Vec::new();
+    for cause in chain {
+        facts.push(cause.because);
+        facts.extend(cause.branches.into_iter().flat_map(|branch| all_facts(branch.chain)));
+    }
+    facts
+}
+
+/// The partition epoch moves on while the proposal is held. Source: ReplicationControlManager.validateAlterPartitionData.
+#[test]
+fn a_refused_proposal_is_named_with_its_error_and_waits_for_metadata() {
+    let mut showing = at_end(
+        "stop b3\nrun 12s\nbegin\nhold b1>c1:alter-partition\nstart b3\nrun 3s\nhold c1>b1:metadata\n\
+         reassign t-0 replicas=1,3,2\nrun 100ms\nrelease b1>c1:alter-partition\nrun 100ms\n",
+    );
+    let (partition, error) = ("t-0".to_string(), "INVALID_UPDATE_VERSION".to_string());
+    let chain = why(&mut showing, &Question::Membership { partition: partition.clone(), broker: 3 });
+    assert_eq!(
+        chain[1],
+        Because::ProposalPending { partition: partition.clone(), leader: 1, refused: Some(error.clone()) }
+    );
+    assert!(matches!(chain[2], Because::MetadataBehind { broker: 1, .. }), "{chain:?}");
+    let chain = why(&mut showing, &Question::LastRefusal { node: "b1".into() });
+    assert_eq!(chain[0], Because::ProposalRefused { leader: 1, partition, error });
+}
+
+#[test]
+fn an_unclean_election_is_offered_only_if_it_would_find_a_replica() {
+    for (then, is_offered) in [("", false), ("start b3\nrun 5s\n", true)] {
+        let mut showing = at_end(&format!("begin\nstop b3\nrun 12s\ncrash b1 b2\nrun 12s\n{then}"));
+        let facts = all_facts(showing.why(&Question::Leadership { partition: "t-0".into() }));
+        assert!(matches!(facts[0], Because::NoLeader { .. }), "{facts:?}");
+        assert_eq!(facts.iter().any(|fact| matches!(fact, Because::UncleanElection { .. })), is_offered, "{facts:?}");
+    }
+}

@@ -10,7 +10,6 @@ use simulation::history::History;
 use super::super::tests::BROKERS;
 use super::look::{Acts, Look};
 use crate::board::ProcessState;
-use crate::metadata::metadata;
 use crate::why::Because;
 
 /// What is foretold of a time, and whether it has come.
@@ -138,7 +137,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
         // Fenced at the first look of the controller after that, unless it is heard from again.
         SessionEnds { broker, ends_in, every } => {
             let heard = move |look: Look<'_>| {
-                let image = metadata(look.cluster)?;
+                let image = look.cluster.metadata()?;
                 let epoch = image.brokers.get(&BrokerId(broker))?.broker_epoch;
                 let nodes = look.cluster.slots.values();
                 nodes.filter_map(|slot| slot.node()).find_map(|node| match node {
@@ -151,7 +150,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
                 // One at a look, the next look 10 ms later.
                 after(ends_in + every + 10_000 * i64::from(BROKERS)),
                 Box::new(move |later| {
-                    let image = metadata(later.cluster).unwrap();
+                    let image = later.cluster.metadata().unwrap();
                     let fenced = image.brokers.get(&BrokerId(broker)).is_none_or(|one| one.fenced);
                     fenced || heard(later) > before
                 }),
@@ -180,7 +179,7 @@ pub fn foretells(look: Look<'_>, because: &Because) -> Option<Foretold> {
         PreferredCheck { broker, ends_in: Some(ends_in) } => foretold(
             after(ends_in),
             Box::new(move |later| {
-                let image = metadata(later.cluster).unwrap();
+                let image = later.cluster.metadata().unwrap();
                 image.partitions.values().all(|record| {
                     let preferred = record.replicas[0];
                     let able = record.isr.contains(&preferred) && image.is_active(preferred);

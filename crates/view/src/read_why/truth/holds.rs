@@ -12,7 +12,6 @@ use simulation::network::Content;
 
 use super::look::{Acts, Look};
 use crate::board::{LinkState, ProcessState};
-use crate::metadata::metadata;
 use crate::name;
 use crate::read_board::as_broker;
 use crate::why::{Because, CountedAs, Unelected};
@@ -181,7 +180,7 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
         }
         NotElected { broker, partition, because } => {
             let record = look.record(look.partition(partition));
-            let image = metadata(look.cluster).unwrap();
+            let image = look.cluster.metadata().unwrap();
             let registered = image.brokers.get(&BrokerId(*broker));
             let in_isr = record.isr.contains(&BrokerId(*broker));
             let fenced = registered.is_some_and(|registration| registration.fenced);
@@ -199,22 +198,22 @@ pub fn holds(look: Look<'_>, because: &Because) -> Option<bool> {
                 Unelected::Leaving | Unelected::UncleanShutdown | Unelected::LastKnownButElrNotEmpty => return None,
             }
         }
-        BrokerIsFenced { broker, .. } => metadata(look.cluster).unwrap().brokers[&BrokerId(*broker)].fenced,
-        BrokerNotRegistered { broker } => !metadata(look.cluster).unwrap().brokers.contains_key(&BrokerId(*broker)),
+        BrokerIsFenced { broker, .. } => look.cluster.metadata().unwrap().brokers[&BrokerId(*broker)].fenced,
+        BrokerNotRegistered { broker } => !look.cluster.metadata().unwrap().brokers.contains_key(&BrokerId(*broker)),
         BrokerIsUnfenced { broker, .. } | LeadsUntil { broker, .. } => {
-            let image = metadata(look.cluster).unwrap();
+            let image = look.cluster.metadata().unwrap();
             let registration = &image.brokers[&BrokerId(*broker)];
             !registration.fenced && !registration.in_controlled_shutdown
         }
         MetadataUpToDate { broker, metadata_offset } => {
-            let newest = metadata(look.cluster).unwrap().end_offset;
+            let newest = look.cluster.metadata().unwrap().end_offset;
             let has = look.process(*broker)?.metadata.image.end_offset;
             has == *metadata_offset && has >= newest
         }
         MetadataBehind { broker, metadata_offset, newest, behind } => {
             let has = look.process(*broker)?.metadata.image.end_offset;
             has == *metadata_offset
-                && metadata(look.cluster).unwrap().end_offset == *newest
+                && look.cluster.metadata().unwrap().end_offset == *newest
                 && has + behind == (*newest).max(has)
         }
         ProcessIs { node, state } => look.down(node) == Some(*state),

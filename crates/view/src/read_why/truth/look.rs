@@ -14,7 +14,6 @@ use simulation::network::{Content, Link};
 use simulation::world::World;
 
 use crate::board::{LinkState, ProcessState};
-use crate::metadata::metadata;
 use crate::name;
 use crate::read_board::as_broker;
 
@@ -39,16 +38,16 @@ impl<'a> Look<'a> {
     }
 
     pub fn partition(self, name: &str) -> TopicPartition {
-        name::find_partition(&metadata(self.cluster).unwrap(), name).unwrap()
+        name::find_partition(self.cluster.metadata().unwrap(), name).unwrap()
     }
 
     pub fn record(self, id: TopicPartition) -> PartitionRegistration {
-        let image = metadata(self.cluster).unwrap();
+        let image = self.cluster.metadata().unwrap();
         PartitionRegistration::clone(&image.partitions[&id])
     }
 
     pub fn ids(self) -> Vec<TopicPartition> {
-        metadata(self.cluster).unwrap().partitions.keys().copied().collect()
+        self.cluster.metadata().unwrap().partitions.keys().copied().collect()
     }
 
     pub fn held(self, broker: i32, id: TopicPartition) -> Option<&'a Partition> {
