@@ -1,7 +1,7 @@
 // @ts-check
 // The controls of the page, used as a person uses them.
 
-import { playUntil } from './clock.mjs';
+import { playFor, playUntil } from './clock.mjs';
 import { engineThere, of, withPage } from './site.mjs';
 
 /** @import { Locator, Page } from 'playwright-core' */
@@ -118,5 +118,9 @@ export async function playUntilLogged(page, words) {
  * @param {Page} page
  */
 export function playToRest(page) {
-  return playUntil(page, async () => (await of(page, 'playing')) === undefined, 10_000);
+  return playUntil(page, async () => {
+    // Time that passes after the stop changes nothing, so long strides are safe.
+    await playFor(page, 10_000);
+    return (await of(page, 'playing')) === undefined;
+  });
 }
