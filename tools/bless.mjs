@@ -7,7 +7,7 @@ import { setup } from './setup.mjs';
 
 await script(async () => {
   setup({ tests: true });
-  // What these use, the npm packages, is there only now.
+  // Imported late: they need the npm packages that setup installs.
   const { blessPictures } = await import('../web/test/golden/bless.mjs');
   const { bless } = await import('./budget/bytes.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);

@@ -1,5 +1,5 @@
-// Brings everything that a build or a test needs, and says what it does. Nothing to do: it is silent and takes well
-// under a second. It runs before the npm packages are there, so it uses only what comes with Node.
+// Installs what a build or test needs, and is silent if nothing is missing. It runs before the npm packages exist, so
+// it uses only Node's own modules.
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

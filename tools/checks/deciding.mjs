@@ -2,7 +2,7 @@
 // offsets, epochs, leaders, members, times and errors. That something is absent (`=== null`) or has a name (`=== 'leader'`) is
 // read, not decided.
 
-/** Names of the view behind which there is a fact of Kafka that another one is easily compared with. */
+/** View fields that hold Kafka facts and invite comparison. */
 const names = [
   ...['offset', 'fetchOffset', 'baseOffset', 'requiredOffset', 'startOffset', 'logStartOffset', 'logEndOffset'],
   ...['highWatermark', 'lastStableOffset', 'leaderKnows', 'knew', 'flushed', 'divergesAt', 'saved'],
@@ -20,7 +20,7 @@ const names = [
 const before = new RegExp(`(?:^|[^\\w$])(?:${names})(?:\\.length)?(?:\\s*\\?\\?\\s*[\\w.'-]+)?[)!\\]]*$`);
 /** The beginning of one. */
 const after = new RegExp(`^[(!]*(?:[\\w$]+(?:\\[\\w+\\])?[?!]*\\.)*(?:${names})(?:\\.length)?(?![\\w$(.]|\\?\\.)`);
-/** That it is there at all, has a name of its own, or is one that the view has only as "not known". */
+/** Harmless comparisons: with null, a literal name, or the value for "unknown". */
 const plain = /^(?:null|undefined|'[^']*'|''|-?1\b|0\b)(?!\s*[-+*/])/;
 const plainBefore = /(?:^|[^\w$.])(?:null|undefined|'[^']*'|-1|0)$/;
 

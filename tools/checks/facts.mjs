@@ -1,5 +1,5 @@
-// No text of the page decides a fact of the protocol: who is in sync, what is committed, who leads, what is under min ISR.
-// It shows what the engine's view says (crates/view). What looks like a decision and is none stands here, with the reason.
+// Checks that the page derives no Kafka fact (in sync, committed, leader, under min ISR) and only shows what
+// crates/view says. False alarms are listed here, each with its reason.
 
 import { decidingPlaces } from './deciding.mjs';
 import { files, place, read, report } from './files.mjs';

@@ -1,6 +1,5 @@
-// What the papers name exists: files and folders in backticks or links, npm scripts, crates that `cargo run` is told to
-// run. A path may be written from the top, from the paper's own folder, or from the `src` of a crate; a Rust file may
-// be named without its ending.
+// Checks that the paths, npm scripts and crates named in the docs exist. A path may be relative to the top, to the
+// page's folder, to crates or web, or to a crate's `src`; `.rs` may be omitted.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';

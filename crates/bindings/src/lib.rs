@@ -65,7 +65,7 @@ pub fn configs() -> JsValue {
     out(&view::config::configs())
 }
 
-/// All that is wrong with a story as far as it can be told without running it.
+/// Every error in a story that can be found without running it.
 #[wasm_bindgen]
 #[must_use]
 pub fn mistakes(text: &str) -> JsValue {
@@ -84,7 +84,7 @@ pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<
     showing::with_setting(text, whose, name, value).map_err(|mistake| out(&mistake))
 }
 
-/// A story with what it expects as comments.
+/// A story with its `expect` lines commented out.
 #[wasm_bindgen(js_name = withoutExpectations)]
 #[must_use]
 pub fn without_expectations(text: &str) -> String {
@@ -203,7 +203,7 @@ impl Session {
         out(&self.showing.scheduled())
     }
 
-    /// The same run once more. Each goes its own way from here.
+    /// An independent clone of the run.
     #[must_use]
     pub fn fork(&self) -> Session {
         Session { showing: self.showing.clone() }
@@ -222,7 +222,7 @@ impl Session {
         out(&self.showing.happened(whole(position), count as usize))
     }
 
-    /// Nothing when the question names nothing that is there.
+    /// `undefined` if the subject of the question does not exist.
     pub fn why(&mut self, question: &JsValue) -> JsValue {
         let question = question::read(question);
         out(&question.map_or_else(Vec::new, |question| self.showing.why(&question)))
@@ -296,7 +296,7 @@ impl Session {
     }
 }
 
-/// A number from JavaScript as a whole one; what is not one becomes 0 or the largest.
+/// Converts a JavaScript number to an integer, saturating; NaN becomes 0.
 fn whole(number: f64) -> u64 {
     number as u64
 }

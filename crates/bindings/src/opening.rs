@@ -6,8 +6,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 
 use crate::{Session, out, whole};
 
-/// Plays a story, what a person did in it, and on to a time, with at most so much work; each only if it is given. Throws a
-/// `StoryError` when something is wrong with one of them.
+/// Runs a story, then optionally the user's lines and on to a time, within an optional work limit. Throws a
+/// `StoryError`.
 #[wasm_bindgen]
 pub fn open(
     text: &str,

@@ -1,4 +1,4 @@
-//! Draws that depend on the seed and on how many were made before, and on nothing else.
+//! Random numbers that depend only on the seed and on the number of earlier draws.
 
 use simulation::chooser::draw;
 
@@ -28,7 +28,7 @@ impl Dice {
         self.between(0, 99) < chance
     }
 
-    /// One of them; there has to be one.
+    /// A random element of a non-empty list.
     pub fn pick<T: Copy>(&mut self, from: &[T]) -> T {
         from[self.between(0, from.len() as u64 - 1) as usize]
     }
@@ -37,7 +37,7 @@ impl Dice {
         if from.is_empty() { None } else { Some(self.pick(from)) }
     }
 
-    /// An index, the more often the heavier it is; one has to weigh something.
+    /// A random index, in proportion to its weight. At least one weight must be positive.
     pub fn weighed(&mut self, weights: &[u64]) -> usize {
         let mut rest = self.between(1, weights.iter().sum());
         for (index, weight) in weights.iter().enumerate() {

@@ -11,7 +11,7 @@ use crate::walk::Walk;
 /// What is the same for every seed.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Plan {
-    /// Model time of a walk before everything is repaired, in µs.
+    /// Model time, in µs, after which all faults are healed.
     pub length: u64,
     /// Rules that are switched off from the beginning.
     pub without: Vec<&'static str>,
@@ -23,7 +23,7 @@ impl Default for Plan {
     }
 }
 
-/// Steps after which a walk is repaired before its time, so that what it finds is a story that may be played.
+/// A walk ends early after this many steps, so that its story stays within the limits of the language.
 const STEPS: u64 = 800_000;
 
 /// What a seed came to.
@@ -47,7 +47,7 @@ pub struct Found {
     pub story: String,
 }
 
-/// Walks one seed to its end, or to the first thing that does not hold.
+/// Runs one seed to its end or to the first violation.
 pub fn fuzz(seed: u64, plan: &Plan) -> Outcome {
     let (walk, ended) = walked(seed, plan);
     let world = walk.world();

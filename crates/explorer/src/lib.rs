@@ -1,12 +1,12 @@
-//! Tries many runs and says what does not hold in them.
+//! The fuzzer: runs random stories and reports violated invariants.
 //!
-//! A walk is one random run: a cluster, clients and harm drawn from a seed, ten model minutes long, with every invariant
-//! looked at after every step, and, once all harm has stopped, whether everything comes to rest. It is driven by story lines
-//! only, as a person could, so that what it finds is a story file from the start.
+//! A *walk* is one random run of ten model minutes: cluster, clients and faults are drawn from a seed. Invariants are
+//! checked after every step, and once all faults are healed the cluster must settle. A walk acts only through story
+//! lines, so whatever it finds is already a story file.
 //!
-//! Evenly random walks do not find the interesting faults: those need few records, news that reaches one broker late, and
-//! elections close together. So a walk is made of `gambit`s, each a short, varied plan of that kind, and each seed prefers
-//! some of them over others.
+//! Uniformly random faults miss the interesting bugs, which need few records, metadata that reaches one broker late,
+//! and elections close together. So a walk is made of *gambits*, short fault plans of that kind, and each seed weights
+//! them differently.
 
 mod dice;
 mod fuzz;

@@ -1,4 +1,4 @@
-//! Rules to take away, so that the walks can show that they would notice.
+//! Rules to switch off, to prove that the fuzzer notices their absence.
 
 /// A safety rule of Kafka to switch off.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

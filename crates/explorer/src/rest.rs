@@ -22,20 +22,20 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
             walk.run_line(format!("resume {broker}"));
         }
     }
-    // A process that could not register for a while may yet end by itself, and one that was told to stop ends when others have
-    // taken over what it leads.
+    // A broker that could not register may still exit by itself, and a stopping one exits once its leaderships have
+    // moved.
     for wait in [1_000_000, 1_000_000, 20_000_000] {
         walk.run(wait);
         start_those_down(walk);
     }
-    // One that was changed under way may add and remove the same broker, as in Kafka: it can only be cancelled.
+    // A reassignment that was changed midway may add and remove the same broker, as in Kafka. It can only be cancelled.
     for picture in walk.pictures() {
         let record = &picture.record;
         if record.adding_replicas.iter().any(|broker| record.removing_replicas.contains(broker)) {
             walk.run_line(format!("reassign cancel {}", picture.name()));
         }
     }
-    // Nobody is left who is known to have everything: for ever, unless an operator decides.
+    // No replica is known to be complete: the partition stays offline until an operator forces an election.
     for picture in walk.pictures() {
         let record = &picture.record;
         let last_known = record.elr.is_empty() && !record.last_known_elr.is_empty();
@@ -67,7 +67,7 @@ pub(crate) fn start_those_down(walk: &mut Walk) {
     }
 }
 
-/// What is wrong with a world at rest.
+/// The first liveness violation of a settled cluster.
 pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     let down = cluster.brokers().find(|(_, slot)| slot.process.is_none());

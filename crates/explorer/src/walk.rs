@@ -1,4 +1,4 @@
-//! A run that is made line by line, and what the next line may want to know of it.
+//! A random run, built line by line, and the queries from which gambits choose the next line.
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
@@ -30,9 +30,9 @@ pub(crate) struct Walk {
     /// µs after which a follower is out of sync, and after which a session ends.
     pub lag: u64,
     pub session: u64,
-    /// µs that the careful producer waits for an answer.
+    /// Request time-out of the acks=all producer, in µs.
     pub patience: u64,
-    /// µs for which brokers remember a silent producer, where that is not for longer than a walk.
+    /// Producer id expiration in µs, if it is shorter than a walk.
     pub remembered: Option<u64>,
     partitions: u64,
     brokers: u64,
@@ -187,8 +187,8 @@ impl Walk {
         self.run_line(format!("run {}", print_duration(micros.max(1))));
     }
 
-    /// Lets time pass until something is so, or as long as it may take. It is looked for ahead of time, so that the line names
-    /// the time.
+    /// Runs until a condition holds or the time is up. It looks ahead first, so that the story line can name the exact
+    /// time.
     pub fn run_to(&mut self, at_most: u64, is_so: impl Fn(&Self, &World) -> bool) {
         let mut ahead = self.world().clone();
         let until = ahead.cluster.now.0 + at_most;
@@ -199,7 +199,7 @@ impl Walk {
         self.run(micros);
     }
 
-    /// Lets a span of time pass, of any order between a message and a session.
+    /// Runs for a random time, between a message's latency and a session time-out.
     pub fn pause(&mut self) {
         let (session, lag) = (self.session, self.lag);
         let (least, most) = match self.dice.weighed(&[4, 4, 3, 2, 1]) {
@@ -251,7 +251,7 @@ impl Walk {
         slot.is_some_and(|slot| slot.process.is_none())
     }
 
-    /// Whether news from the controller waits at its door.
+    /// Whether its metadata from the controller is being held.
     pub fn is_held_up(&self, broker: BrokerId) -> bool {
         let links = self.world().cluster.network.links();
         let mut news = links.filter(|link| {

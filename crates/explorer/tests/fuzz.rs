@@ -1,9 +1,9 @@
-//! Two hundred seeds, ten model minutes each: every invariant after every step, rest after all harm has stopped. `highwater fuzz`
-//! walks as many more as one likes, `highwater fuzz mutations` shows what they notice.
+//! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
+//! healed. `highwater fuzz` runs more.
 
 use explorer::{MUTATIONS, Plan, fuzz};
 
-/// Ten of them at a time, so that the threads of the test runner share them.
+/// A range of seeds for each test, so that the test runner's threads share the work.
 fn clean(first: u64, seeds: u64) {
     for seed in first..first + seeds {
         if let Some(found) = fuzz(seed, &Plan::default()).found {
@@ -32,7 +32,7 @@ fn seeds_151_to_200_find_nothing() {
     clean(151, 50);
 }
 
-/// The first twenty seeds, for one model minute each: the numbers that WebAssembly has to come to as well.
+/// Twenty seeds of one model minute. WebAssembly must give the same digests.
 #[test]
 fn twenty_seeds_come_to_the_digests_on_record() {
     assert_eq!(explorer::digests(), include_str!("../digests.txt"));

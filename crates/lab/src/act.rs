@@ -26,7 +26,7 @@ pub enum Act {
         #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
         config: BTreeMap<String, String>,
     },
-    /// One Produce request. Who sent it goes on after `patience_ms`, answered or not.
+    /// One Produce request. The story continues after `patience_ms`, answered or not.
     Produce {
         partition: String,
         to: i32,
@@ -151,7 +151,7 @@ pub enum Act {
     ReassignPlan {
         plan: BTreeMap<String, Option<Vec<i32>>>,
         allow_replication_factor_change: bool,
-        /// Also while something is being moved; a tool refuses it if not.
+        /// Allowed while another reassignment runs, as with `--additional`.
         additional: bool,
     },
     /// Of a topic, or of the cluster when there is none; a value that is null is deleted.
@@ -233,7 +233,7 @@ fn is_false(flag: &bool) -> bool {
     !flag
 }
 
-/// Numbers on a batch, as an idempotent producer gives them.
+/// Producer id, epoch and sequence of an idempotent batch.
 #[derive(Serialize, Deserialize, Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Numbered {
     pub producer_id: i64,
@@ -264,7 +264,7 @@ pub struct Link {
 }
 
 impl Link {
-    /// Whether a message on its way is meant.
+    /// Whether a message in flight is on this link.
     pub fn covers(&self, from: i32, to: i32, purpose: Purpose) -> bool {
         let way = (self.from, self.to) == (from, to) || self.both_ways && (self.to, self.from) == (from, to);
         way && self.purpose.is_none_or(|only| only == purpose)

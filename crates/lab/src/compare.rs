@@ -28,7 +28,7 @@ pub struct Difference {
 }
 
 impl Difference {
-    /// Of what the story expects, and not of what Kafka and the engine were seen to do.
+    /// Whether this is a failed `expect` rather than a difference between Kafka and the engine.
     pub fn is_expected(&self) -> bool {
         self.point.starts_with("line ")
     }
@@ -41,7 +41,7 @@ impl fmt::Display for Difference {
     }
 }
 
-/// What came of laying two recordings side by side.
+/// The result of comparing two recordings.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Comparison {
     pub story: String,
@@ -62,8 +62,8 @@ impl Comparison {
     }
 }
 
-/// Plays a recording on the engine and compares all of it; without one of Kafka's rules the engine is not Kafka, and a
-/// comparison worth its name says so.
+/// Replays a recording on the engine and compares the two. Tests switch a rule off to prove that the comparison can
+/// fail.
 pub fn with_engine(kafka: &Recording, without: Option<Rule>) -> Result<Comparison, Unsupported> {
     if pauses(kafka) {
         return Ok(compare(kafka, kafka));
@@ -222,7 +222,7 @@ impl Comparing {
     fn step(&mut self, partition: &str, kafka: &Value, ours: &Value) {
         let of = |name: &str| format!("{partition} {name}");
         self.named("step: request", &of("request"), &kafka["req"], &ours["req"]);
-        // A partition without news is left out of the answer.
+        // An unchanged partition is omitted from the response.
         if kafka["resp"].is_null() || ours["resp"].is_null() {
             self.named("step: answer", &of("answer"), &kafka["resp"], &ours["resp"]);
             return;
@@ -280,7 +280,7 @@ impl Comparing {
         }
     }
 
-    /// One by one where there are as many, else as a whole.
+    /// Compares record by record if the counts match, else as whole lists.
     fn records(&mut self, counted: &str, partition: &str, mut kafka: Vec<Value>, mut ours: Vec<Value>) {
         for _ in 0..without_order_of_joining(&mut kafka, &mut ours) {
             self.leave_out(TimeDependent::OrderOfJoining);

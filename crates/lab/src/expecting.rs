@@ -1,7 +1,7 @@
-//! What became of a story's `expect` lines on a real cluster: fact by fact what was found, or why nobody looked.
+//! The results of a story's `expect` lines on a real cluster: for each fact, the value found or why it was not checked.
 //!
-//! A story looks at moments of the model; the lab looks at a cluster at rest. A fact that Kafka does not have then and the
-//! engine, left alone from that moment, does not have either speaks of a moment that passes, and proves nothing.
+//! A story can expect a transient state, but the lab reads only a settled cluster. If Kafka lacks a fact and the
+//! engine, run on from that line, loses it too, the fact is treated as transient and skipped.
 
 use std::fmt;
 
@@ -92,8 +92,7 @@ impl Expect {
         self.facts.iter().any(|fact| fact.checked.found().is_some())
     }
 
-    /// The same line of the engine's recording: a story's run on the engine stops where it is not as expected, so what the
-    /// engine has is what is wanted, unless it was found not to be.
+    /// This line as the engine would record it: the wanted values, except where the engine was found to differ.
     pub fn of_the_engine(&self) -> Expect {
         let mut ours = self.clone();
         for fact in &mut ours.facts {

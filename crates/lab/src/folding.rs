@@ -1,7 +1,7 @@
-//! Looks as they are written down: of each partition what is not as in the look before.
+//! Delta encoding of looks: each stores only what changed since the previous one.
 //!
-//! A field that is left out stands as it stood; a replica that is gone is null. Of a log that grew or was cut `kept` entries are
-//! as they were, and `log` follows them.
+//! An omitted field is unchanged, and a removed replica is null. A changed log is its first `kept` entries followed by
+//! `log`.
 
 use serde_json::{Map, Value, json};
 

@@ -1,7 +1,9 @@
-//! The engine beside a real Apache Kafka cluster: recordings of what the cluster did, and the comparison. Native only.
+//! Compares the engine with recordings of a real Apache Kafka cluster. It only reads files; the crate `real_kafka` runs
+//! the cluster.
 //!
-//! `recording` is the format, `act` what can be done to either, `tool` a tool run on either, `replay` the engine under a recording, `compare` the two
-//! side by side, `conformance` the page made of them, `expecting` what became of a story's `expect` lines. The real cluster itself is in the crate `cluster`.
+//! `recording` is the format; `act` and `tool` are what can be done to either side; `replay` runs a recording on the
+//! engine; `compare` finds the differences; `expecting` holds the results of `expect` lines; `conformance` renders the
+//! page.
 
 pub mod act;
 pub mod compare;

@@ -1,5 +1,5 @@
-//! Metadata records and AlterPartition requests without what depends on real time: how often something was said that changes
-//! nothing, and which of two brokers that do the same was first.
+//! Normalises metadata records and AlterPartition requests for comparison. It removes what depends on timing: repeats
+//! that change nothing, and the order in which two brokers did the same thing.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -94,7 +94,7 @@ pub enum Want {
     Unfenced {
         broker: i32,
     },
-    /// A message waits at the door of a held link.
+    /// A message is queued on a held link.
     Held {
         link: crate::act::Link,
     },
@@ -139,7 +139,7 @@ pub struct Partition {
     pub on: BTreeMap<i32, Replica>,
 }
 
-/// JSON's keys are texts, and within a tagged line serde does not make numbers of them.
+/// JSON keys are strings, and serde does not parse them as numbers inside a tagged enum.
 fn by_broker<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<BTreeMap<i32, T>, D::Error> {
     let by_text = BTreeMap::<String, T>::deserialize(from)?;
     let number = |(id, value): (String, T)| Ok((id.parse().map_err(serde::de::Error::custom)?, value));

@@ -1,8 +1,7 @@
-//! A tool of Kafka's, run on a real cluster, and what the engine's console shows for it.
+//! One of Kafka's command-line tools, run on a real cluster and printed by the engine.
 //!
-//! Some only look. Others make a request, which is then an act of its own inside: the tool does it, and both what it did and
-//! what it said are compared. The command is the one that the console shows; the lab runs that very command. What a plan or a
-//! list of topics says stands in a file beside it.
+//! Some only read. Others wrap an act, and then both effect and output are compared. The lab runs exactly the command
+//! that the console shows, with plans and topic lists in files.
 
 use replication::base::config::ConfigResource;
 use replication::base::id::BrokerId;

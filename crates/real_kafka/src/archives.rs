@@ -10,7 +10,7 @@ use crate::kafka::{Kafka, locked};
 use crate::lab::Lab;
 use crate::processes::Plan;
 
-/// Makes them, once, by letting a small cluster live a short life.
+/// Builds the archives once, by briefly running a small cluster.
 pub async fn build(kafka: &Kafka) -> Outcome<()> {
     let lock = File::create(kafka.cache.join("archives.lock")).doing("the lock of the archives")?;
     locked(&lock).await?;
@@ -26,7 +26,7 @@ pub async fn build(kafka: &Kafka) -> Outcome<()> {
         properties: crate::lab::properties(),
     };
     let mut lab = Lab::prepare(kafka, plan).await?;
-    // The names appear when the archives are whole.
+    // Write under temporary names, and rename when complete.
     let new = |path: &std::path::Path| path.with_extension("new");
     lab.processes.start_archiving(FIRST_CONTROLLER, &new(&controller))?;
     lab.processes.start_archiving(1, &new(&broker))?;

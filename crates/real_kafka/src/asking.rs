@@ -25,7 +25,7 @@ const CONSUMER: i32 = -1;
 const ID_PATIENCE: Duration = Duration::from_secs(10);
 const ID_POLL: Duration = Duration::from_millis(50);
 
-/// What a broker that could not be asked leaves.
+/// The recorded result for a broker that could not be reached.
 fn or_disconnected(result: Outcome<Value>) -> Value {
     result.unwrap_or_else(|_| json!({"error": "DISCONNECTED"}))
 }
@@ -229,7 +229,8 @@ pub async fn init_producer_id(port: u16) -> Outcome<(i64, i16)> {
     }
 }
 
-/// What one request says, for every act that is one; None for the others. `port` is the asked broker's, or any live one's.
+/// Sends the request for an act and returns its result; `None` if the act is not a request. `port` is that of the
+/// target broker, or of any live one.
 pub async fn answer(port: u16, act: &Act) -> Outcome<Option<Value>> {
     Ok(Some(match act {
         Act::CreateTopic { topic, assignment, config, .. } => {

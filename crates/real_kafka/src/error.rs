@@ -1,4 +1,4 @@
-//! What went wrong with the lab itself, in words for whoever ran it.
+//! Errors of the lab itself, worded for the person who runs it.
 
 use std::fmt;
 

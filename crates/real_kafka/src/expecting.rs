@@ -1,9 +1,9 @@
-//! A story's `expect` lines on a real cluster: each fact is looked for in what the lab wrote down last.
+//! Checks a story's `expect` lines against a real cluster.
 //!
-//! The controller's record, logs, high watermarks and leader epochs come from the last look; answers from the act that asked; what
-//! producers and consumers know from the lab's own. Two things are asked for at the line itself: whether a replica leads, by
-//! ListOffsets, which only a leader answers, and which leader epoch it is in, by a Fetch that names one. The engine
-//! is played along, so that a line it does not meet is told apart from one that Kafka does not meet.
+//! Partition records, logs, high watermarks and epochs come from the last look; responses from the act that sent the
+//! request; client state from the lab's clients. Two facts need a request of their own: a replica's role (ListOffsets,
+//! which only a leader answers) and its leader epoch (a Fetch that names one). The engine runs the same story
+//! alongside, to tell a line that fails everywhere from one that fails only on Kafka.
 
 use std::collections::BTreeMap;
 
@@ -22,15 +22,15 @@ use serde_json::Value;
 
 use crate::clients::Clients;
 
-/// What is on its way has arrived by then, and neither a session nor a lag time is over, in µs.
+/// Long enough for messages in flight to arrive, and shorter than a session or lag time. In µs.
 const ARRIVAL: u64 = 3_000_000;
 /// Sessions and lag times are over by then: so many seconds of the story.
 const AHEAD: u64 = 60;
 
-/// The engine, told the same story beside the cluster.
+/// The engine, running the same story alongside the cluster.
 #[derive(Debug)]
 pub struct Engine {
-    /// None from the line on at which the story stops on it.
+    /// `None` once the story has failed on the engine.
     runner: Option<Runner>,
     rules_off: bool,
 }
@@ -65,7 +65,7 @@ impl Engine {
         image == Some(true)
     }
 
-    /// What a line expects and is not so: now, and after all that is on its way has arrived.
+    /// The unmet facts of a line: now, and after the messages in flight have arrived.
     fn unmet(&self, line: &StoryLine, condition: &Condition) -> [BTreeMap<String, String>; 2] {
         let Some(runner) = &self.runner else {
             return Default::default();
@@ -77,7 +77,8 @@ impl Engine {
         [by_name(condition, runner), by_name(condition, &later)]
     }
 
-    /// Whether a fact becomes what Kafka has by itself, when a session or a lag time is over that the lab has shortened.
+    /// Whether the engine reaches Kafka's value once a session or lag time expires. The lab's are shorter than a
+    /// story's.
     fn comes_to(&self, line: &StoryLine, condition: &Condition, name: &str, found: &str) -> bool {
         let Some(mut later) = self.runner.clone() else {
             return false;
@@ -90,7 +91,7 @@ impl Engine {
     }
 }
 
-/// What is not as a condition wants it, on the engine.
+/// The facts of a condition that the engine does not meet.
 fn by_name(condition: &Condition, runner: &Runner) -> BTreeMap<String, String> {
     let unmet = unmet(condition, &runner.history, &runner.memory);
     let named = unmet.iter().filter_map(|fact| fact.split_once('='));
@@ -116,7 +117,7 @@ fn unseen<T>(why: &'static str) -> Result<T, (NotChecked, Option<&'static str>)>
     Err((NotChecked::Unseen, Some(why)))
 }
 
-/// What has to be asked for before a line can be judged: requests that change nothing.
+/// The read-only requests needed to check a line.
 pub fn questions(condition: &Condition, lines: &[Line]) -> Vec<Act> {
     let Subject::Replica { broker, partition } = &condition.subject else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! Ctrl-C and its kin: what is being done is dropped, and with it every process and folder of its lab.
+//! Handles Ctrl-C and other signals by dropping the running task, which stops its processes and removes its folder.
 
 use tokio::signal::unix::{SignalKind, signal};
 

@@ -83,7 +83,7 @@ impl Kafka {
         words
     }
 
-    /// The jars appear under their name when all of them are there.
+    /// Downloads to a temporary folder and renames it when complete.
     async fn fetch_jars(&self) -> Outcome<()> {
         let (libs, done) = (self.cache.join("libs"), self.cache.join("libs.complete"));
         let broker = format!("kafka_2.13-{VERSION}.jar");
@@ -119,7 +119,7 @@ impl Kafka {
         fs::write(done, "").doing("libs.complete")
     }
 
-    /// What labs that were killed have left.
+    /// Removes partial downloads of labs that were killed.
     fn forget_broken_downloads(&self) {
         let entries = fs::read_dir(&self.cache).into_iter().flatten();
         for path in entries.filter_map(|entry| Some(entry.ok()?.path())) {

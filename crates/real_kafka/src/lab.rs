@@ -28,11 +28,10 @@ const CHECKPOINT: Duration = Duration::from_millis(450);
 
 /// Nothing may move for so long before the cluster counts as at rest.
 pub const QUIET: Duration = Duration::from_millis(500);
-/// A lag time no story lives through.
+/// A lag time longer than any story.
 pub const NO_LAG: &str = "3600000";
 
-/// What every node of a lab is started with: times short enough to wait for and long enough for a busy machine, and no actor
-/// but the story.
+/// Properties of every node: time-outs short enough to wait for but safe on a busy machine, and no automatic actions.
 pub fn properties() -> BTreeMap<String, String> {
     let properties = [
         ("auto.create.topics.enable", "false"),
@@ -139,7 +138,7 @@ impl Lab {
         }
     }
 
-    /// The log of the live controller that has most of it.
+    /// The longest metadata log among the live controllers.
     pub fn metadata(&mut self) -> MetadataLog {
         let controllers = self.processes.plan.controllers.clone();
         let live = self.processes.live(&controllers);
@@ -159,7 +158,7 @@ impl Lab {
         Ok(leader.filter(|leader| self.processes.state(*leader) == "up"))
     }
 
-    /// A live broker that hears of the controllers.
+    /// A live broker that can reach the controllers.
     fn any(&mut self) -> Outcome<i32> {
         let brokers = self.processes.plan.brokers.clone();
         let live = self.processes.live(&brokers);
@@ -326,7 +325,7 @@ impl Lab {
         Ok(said.into())
     }
 
-    /// Waits; says whether it came to that.
+    /// Waits for a condition; false on time-out.
     pub async fn wait(&mut self, want: &Want) -> Outcome<bool> {
         match want {
             Want::Held { link } => return Ok(self.gate.held(*link, PATIENCE).await),

@@ -1,7 +1,7 @@
-//! A look at the cluster at rest: the controller's record of each partition and what each replica has.
+//! Takes a *look*: reads each partition's record and each replica's state once the cluster has settled.
 //!
-//! Logs and epochs are read from disk, also of dead brokers; the high watermark of a live replica is what it tells a consumer,
-//! which followers do as well (KIP-392).
+//! Logs and epochs are read from disk, so dead brokers are included. A live replica's high watermark comes from a
+//! consumer Fetch, which followers serve too (KIP-392).
 
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
@@ -137,7 +137,7 @@ fn without_checkpoints(partitions: &BTreeMap<String, Partition>) -> BTreeMap<Str
     partitions
 }
 
-/// As a consumer at the log's start is told; or why it is told nothing.
+/// The high watermark from a consumer Fetch at the log start, or its error.
 async fn high_watermark(port: u16, partition: &str, start: i64) -> Value {
     let told = fetch(port, partition, Reading::at(start)).await;
     match told {

@@ -1,8 +1,8 @@
 //! The processes of one cluster: a folder, a block of ports, and a JVM for each node.
 //!
-//! Ports come in blocks of a hundred below the range from which systems lend ports; the lab that holds a block's first port has
-//! the block, so that two labs never meet. A shell watches over the folder: when the lab is gone for whatever reason, its end
-//! of a pipe closes, and the shell kills what still runs and removes the folder.
+//! Ports come in blocks of a hundred below the ephemeral range. A lab reserves a block by binding its first port, so
+//! two labs never collide. A watchdog shell reads a pipe from the lab: however the lab dies, the pipe closes, and the
+//! shell kills the nodes and removes the folder.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -110,7 +110,7 @@ impl Processes {
         self.ports.first + 30 + small(node)
     }
 
-    /// Where it says that it listens: the gate.
+    /// The node's advertised port, which is the gate's.
     pub fn gate_port(&self, node: i32) -> u16 {
         self.ports.first + 60 + small(node)
     }
@@ -185,7 +185,7 @@ impl Processes {
         let folder = self.node_folder(node);
         let out = fs::OpenOptions::new().create(true).append(true).open(folder.join("out.log")).doing("out.log")?;
         let java = self.kafka.command();
-        // The process names itself before it becomes a JVM: whoever is left to end it knows it, or it does not begin.
+        // The shell writes the pid file before it execs the JVM, so no node can run unknown to the watchdog.
         let child = Command::new("sh")
             .args(["-c", r#"echo $$ > pid && exec "$@""#, "sh", &java[0]])
             .args(option)

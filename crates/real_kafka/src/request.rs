@@ -57,7 +57,7 @@ fn encoded<R: Request>(version: i16, request: &R) -> Bytes {
     framed.freeze()
 }
 
-/// Sends a request that is not answered; says whether the broker closed the connection on it, which is all it can say.
+/// Sends a request that has no response, and returns whether the broker closed the connection.
 pub async fn tell<R: Request>(port: u16, version: i16, request: &R) -> Outcome<bool> {
     let telling = async {
         let mut stream = TcpStream::connect(("127.0.0.1", port)).await?;
@@ -115,7 +115,7 @@ pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numb
         producer_epoch: numbered.map_or(-1, |numbered| numbered.producer_epoch),
         timestamp_type: TimestampType::Creation,
         offset: n as i64,
-        // The encoder makes one batch only of records whose sequences count on, numbered or not.
+        // The encoder starts a new batch unless sequences are consecutive, even without idempotence.
         sequence: numbered.map_or(-1, |numbered| numbered.sequence) + n as i32,
         timestamp: now,
         key: bytes(key),

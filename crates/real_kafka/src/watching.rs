@@ -1,4 +1,4 @@
-//! A recording as it is made, for somebody who watches: what was done and answered, how things stand, what the story expected.
+//! Prints a recording's acts, results, states and expectations while it is being made.
 
 use lab::act::{Act, FIRST_CONTROLLER, Link};
 use lab::recording::{Line, Look, Partition, Want};
@@ -124,7 +124,7 @@ fn done(act: &Act) -> String {
     }
 }
 
-/// Fields that say nothing where they are as always.
+/// Whether a field differs from its usual value.
 fn is_news(name: &str, value: &Value) -> bool {
     let usual: &[(&str, i64)] = &[("preferred_read_replica", -1), ("epoch", -1), ("timestamp", -1)];
     !value.is_null() && !usual.iter().any(|(field, usual)| *field == name && value == usual)

@@ -1,4 +1,4 @@
-//! What can happen to a running process.
+//! The inputs that a running process handles.
 
 use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;

@@ -1,4 +1,4 @@
-//! What a handler wants done: an append-only list. The world carries it out; a handler cannot read it back.
+//! The effects that a handler requests: an append-only list that the simulation applies afterwards.
 
 use crate::base::id::{CorrelationId, NodeId};
 use crate::base::time::{Micros, Millis};
@@ -79,7 +79,7 @@ impl Outbox {
         self.effects.push(Effect::Exit);
     }
 
-    /// An outbox that uses the room of a list it is given.
+    /// An outbox that reuses a list's allocation.
     pub fn reusing(mut effects: Vec<Effect>) -> Self {
         effects.clear();
         Outbox { effects }

@@ -7,11 +7,11 @@ use replication::client::producer::Producer;
 use replication::node::Node;
 use simulation::cluster::Cluster;
 
-/// Connections, replicas, and records that wait in producers, that make a step dearer by one unit each.
+/// The number of connections, replicas or queued records that add one unit to a step.
 const LINKS: u64 = 150;
 const REPLICAS: u64 = 100;
 const PENDING: u64 = 50;
-/// After so many steps the size of the cluster is looked at again.
+/// The cost of a step is recomputed at this interval.
 const LOOK: u64 = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
-//! Changes the head of a story: what a process is started with.
+//! Edits the start-up settings in a story's text.
 //!
-//! In Kafka most settings are read once, when a process starts. To try another value the run is made anew from a text in which
-//! the line that starts the process says so; everything else in the text stays as it was written.
+//! Kafka reads most settings once, when a process starts. To try another value, the line that starts the process is
+//! changed and the story is run again. All other text stays as written.
 
 use replication::base::config::{Acks, ProducerConfig};
 

@@ -1,9 +1,8 @@
-//! A story in which a person acts: what the page holds.
+//! An interactive run of a story, as the page holds it.
 //!
-//! Opening plays the whole story at once. Acting at a position does one story line there by hand; what lay ahead is gone, and
-//! later one can play on. Who wants to keep that future clones the session before: a clone goes its own way, and shares with it
-//! what neither has changed. The run is always also a text: the story's lines that happened, those done by hand, and between
-//! them `run to` lines that place them. Reading that text again gives the same run, step for step.
+//! Opening plays the whole story. Acting runs one line at a position and drops the future; clone the session first to
+//! keep it. A session can always be written as text: the story's lines that ran, the user's lines, and `run to` lines
+//! that place them. That text reproduces the run step for step.
 
 use std::sync::Arc;
 
@@ -69,7 +68,7 @@ impl Session {
         self.runner.begin.unwrap_or(Mark { position: 0, time: 0 })
     }
 
-    /// Where what was played so far ends.
+    /// The last position played so far.
     pub fn end(&mut self) -> Mark {
         let end = self.runner.history.end();
         let time = self.runner.history.world_at(end).cluster.now.0;
@@ -120,7 +119,7 @@ impl Session {
         Err(StoryError::new(Code::NotPossible, line.at, line.text.clone(), "it belongs into the story itself"))
     }
 
-    /// What one line did in several steps belongs together: within it means after it.
+    /// A line of several steps is atomic: a position inside it moves to its end.
     fn between_lines(&self, position: Position) -> Position {
         let within = self.acts().find(|done| done.from.position < position && position < done.to.position);
         within.map_or(position, |done| done.to.position)

@@ -40,7 +40,7 @@ pub enum Direction {
     Response,
 }
 
-/// What a person, a story or a search can do.
+/// An operation on the cluster, by a user, a story or the fuzzer.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Operation {
     /// Introduces a controller process and starts it.
@@ -68,8 +68,7 @@ pub enum Operation {
         client: ClientId,
         feed: Feed,
     },
-    /// All that a client's application still has to send goes on at another rate: so long from one record to the next, or
-    /// not at all.
+    /// Changes the interval between the records that an application still has to send, or pauses it.
     Rate {
         client: ClientId,
         every: Option<Micros>,
@@ -134,7 +133,7 @@ pub enum Operation {
         name: Arc<str>,
         value: Arc<str>,
     },
-    /// Takes one of Kafka's safety rules away from everybody, or gives it back.
+    /// Switches one of Kafka's safety rules off or on in every process.
     SwitchRule {
         rule: Rule,
         on: bool,

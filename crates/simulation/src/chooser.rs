@@ -1,8 +1,8 @@
-//! Who decides what the rules leave open.
+//! The source of all randomness in a run.
 //!
-//! A handler never draws: it says "between a and b", and the world asks. An answer is a hash of the seed, the question and
-//! how many times it was asked before, not the next number of a stream; so a changed setting does not reshuffle everything
-//! else. A script answers first from its list; a search may answer as it likes.
+//! A handler never draws a number: it gives a range, and the simulation asks a chooser. The default answer is a hash of
+//! the seed, the question and how often it was asked before. With a stream of numbers, one changed setting would
+//! reshuffle every later latency. A scripted chooser answers from its list first.
 
 use std::collections::VecDeque;
 use std::hash::Hash;
@@ -12,7 +12,7 @@ use replication::base::timer::Timer;
 
 use crate::digest::Digest;
 
-/// Something left open. The answer lies in `least..=most`.
+/// A request for a random number in `least..=most`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Question {
     pub topic: Topic,

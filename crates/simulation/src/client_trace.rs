@@ -1,8 +1,6 @@
-//! What clients did and were told, for their lane of the time line.
+//! Client activity for the time line: one mark for each request sent, refused, acknowledged, failed or read.
 //!
-//! One mark for each request sent, refused, acknowledged, failed or read. A run of an hour has more of them than a page can
-//! draw or a history should hold: when there are too many, neighbours that say the same become one mark with a count, so
-//! that none is forgotten and the kinds stay apart.
+//! A long run has too many to keep or draw. Neighbouring marks of the same kind are then merged into one with a count.
 
 use replication::base::id::TopicPartition;
 use replication::base::map::Map;
@@ -41,7 +39,7 @@ signs! {
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct ClientMark {
-    /// After the first step of those that this stands for.
+    /// The position after the first of the merged steps.
     pub position: Position,
     pub at: SimTime,
     pub sign: ClientSign,
@@ -97,7 +95,7 @@ impl ClientTrace {
         }
     }
 
-    /// A raw Produce that was taken. One that was refused is noted where the broker refuses it.
+    /// Records an accepted raw Produce. A refused one is recorded when the broker refuses it.
     fn answered(&mut self, step: &Step, answer: &Answer) {
         let Answer::Response(response) = answer else { return };
         let Response::Produce(produced) = &**response else {

@@ -1,9 +1,8 @@
-//! The cluster as a value: every process, its disk, what is on its way and what is on the schedule.
+//! The cluster as a value: every process, its disk, the messages in flight and the schedule.
 //!
-//! `apply` is the only thing that changes it. By itself the earliest entry of the schedule happens; entries of the same
-//! microsecond happen in the order in which they were entered. A process that is handed an input gets an empty outbox, and
-//! what it put there is carried out in order. Processes sit behind `Arc`: a copy of the cluster shares all that neither
-//! copy has changed since.
+//! Only `apply` changes it. By default it runs the earliest entry of the schedule; entries of the same microsecond run
+//! in insertion order. A process handles its input with an empty outbox, whose effects are then applied in order.
+//! Processes sit behind `Arc`, so a clone of the cluster shares everything that neither side has changed.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -90,7 +89,7 @@ pub struct Cluster {
     asked: Map<Topic, u32>,
 }
 
-/// Looks on while a cluster changes. It sees every process before and after each input.
+/// An observer of the cluster. It sees every process before and after each input.
 pub trait Watch {
     fn before(&mut self, cluster: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>);
     fn after(&mut self, cluster: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]);
@@ -98,13 +97,13 @@ pub trait Watch {
     fn started(&mut self, cluster: &Moment, id: NodeId, node: &Node, disk: &Disk, effects: &[Effect]);
     /// A process ended, in whatever way.
     fn ended(&mut self, cluster: &Moment, id: NodeId, end: End);
-    /// An empty list that was used before, if there is one: steps come by the million.
+    /// A recycled empty list, to avoid an allocation in every step.
     fn spare_effects(&mut self) -> Vec<Effect> {
         Vec::new()
     }
     /// Takes a list back.
     fn keep_effects(&mut self, _: Vec<Effect>) {}
-    /// Something went from a disk other than by its process.
+    /// A fault, and not its process, removed data from a disk.
     fn harmed(&mut self, cluster: &Moment, broker: BrokerId, before: &Disk, after: &Disk);
 }
 
@@ -134,7 +133,7 @@ impl Watch for () {
     fn harmed(&mut self, _: &Moment, _: BrokerId, _: &Disk, _: &Disk) {}
 }
 
-/// What an act in progress needs: who decides, who looks on, what the step will say.
+/// The context of one act: its chooser, its observer and the step being reported.
 pub(crate) struct Doing<'a, 'b, W> {
     pub decide: &'a mut Chooser<'b>,
     pub watch: &'a mut W,
@@ -171,7 +170,7 @@ impl Cluster {
         self.queue.next_at()
     }
 
-    /// Every order in which messages may arrive next, in a stable order. What people may do besides is not listed.
+    /// The deliveries that could happen next, in a stable order. Operations are not listed.
     pub fn enabled(&self) -> Vec<Act> {
         let mut acts = Vec::from_iter(self.next_due());
         for link in self.network.links() {
@@ -347,7 +346,7 @@ impl Cluster {
         }
     }
 
-    /// A message is dropped at its receiver's door and its connection reset: both sides are told.
+    /// Drops a message on arrival and resets its connection. Both sides are notified.
     fn lose(&mut self, id: LinkId, direction: Direction, parcel: Parcel) -> Happening {
         let path = self.network.link(id).path(direction);
         self.network.change(path.into(), |condition| condition.lose = false);
@@ -363,7 +362,7 @@ impl Cluster {
         }
     }
 
-    /// Ends a connection from the middle: what is in flight is gone, both sides are told.
+    /// Resets a connection: messages in flight are lost and both sides are notified.
     pub(crate) fn reset(&mut self, id: LinkId) {
         let (now, step) = (self.now, self.steps);
         self.network.link_mut(id).reset(now, step);
@@ -386,7 +385,7 @@ impl Cluster {
         Happening::TimerFired { node, timer, because: alarm.because }
     }
 
-    /// A running process handles an input, and what it wants is carried out.
+    /// Lets a running process handle an input, and applies its effects.
     pub(crate) fn run<W: Watch>(&mut self, id: NodeId, input: Input<'_>, doing: &mut Doing<'_, '_, W>) {
         let moment = self.moment();
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
@@ -492,7 +491,7 @@ impl Cluster {
         slot.overdue.retain(|(other, _)| *other != timer);
     }
 
-    /// Asks who decides, and brings the answer within bounds.
+    /// Asks the chooser and clamps its answer.
     pub(crate) fn ask(&mut self, topic: Topic, least: u64, most: u64, decide: &mut Chooser<'_>) -> u64 {
         let asked = self.asked.entry(topic).or_default();
         let question = Question { topic, nth: *asked, least, most: most.max(least) };
@@ -563,7 +562,7 @@ impl Cluster {
         self.network.link(id).lane(direction).parcels.front()
     }
 
-    /// A message by what it answers or asks, wherever it is on its lane.
+    /// Finds a request or response in flight.
     pub fn parcel(&self, connection: Connection, direction: Direction, correlation: CorrelationId) -> Option<&Parcel> {
         let id = self.network.find(connection)?;
         let carries = |parcel: &&Parcel| matches!(&parcel.content, Content::Message(m) if m.correlation == correlation);
@@ -621,7 +620,7 @@ mod tests {
         });
     }
 
-    /// Lets happen what is due within a second; returns what arrived, as `correlation` or `-1` for a lost connection.
+    /// Runs for a second. Returns the correlation ids that arrived, and -1 for a lost connection.
     fn settle(cluster: &mut Cluster) -> Vec<i64> {
         let end = cluster.now + Micros(1_000_000);
         let mut arrived = Vec::new();

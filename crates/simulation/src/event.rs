@@ -1,4 +1,4 @@
-//! What is on the schedule, and what came of a step.
+//! Scheduled events, and the report of one step.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! What can be done to a cluster from outside: introduce, start, stop, break and mend.
+//! Operations on a cluster from outside: adding, starting and stopping processes, injecting and healing faults.
 
 use std::sync::Arc;
 

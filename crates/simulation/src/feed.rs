@@ -1,7 +1,7 @@
-//! Applications that hand records to their producers one after another, at a rate, as kafka-producer-perf-test does.
+//! Feeds: applications that send records at a rate, as kafka-producer-perf-test does.
 //!
-//! A feed belongs to the world and not to Kafka: nobody else is told that records are still to come. Each record is handed over
-//! by an entry of the schedule, which enters the next one; a feed without a rate stands still.
+//! A feed is part of the simulation, because no Kafka process knows which records are still to come. Each record is a
+//! schedule entry that schedules the next. A feed without a rate is paused.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ pub struct Feed {
     pub next: i64,
     /// Numbers are padded with zeros to this width.
     pub digits: u8,
-    /// Records still to be sent, more than none.
+    /// Records still to be sent; at least one.
     pub left: u64,
     /// From one record to the next; `None` while it stands still.
     pub every: Option<Micros>,

@@ -1,8 +1,8 @@
-//! What no process may know but people and checkers must: what became of each record, and how far anything was ever committed.
+//! Ghost state: facts that no Kafka process can know but that users and invariants need, such as the fate of each
+//! record and the highest offset ever committed.
 //!
-//! Ghosts watch every input that a process handles, at both speeds, and look only at the partitions that the input can touch.
-//! They never feed back: a run with and without ghosts is the same run. They grow with what was sent, a few bytes per
-//! record and some more per batch, shared between copies.
+//! It is updated after every input, for the partitions that the input can touch, and never influences the run. It grows
+//! by a few bytes per record and some more per batch, and is shared between clones.
 
 use std::sync::Arc;
 
@@ -29,11 +29,11 @@ pub struct Ghosts {
     pub partitions: Arc<Map<TopicPartition, Arc<PartitionGhost>>>,
     /// What each consumer was given, as runs of one leader epoch.
     pub reads: Map<(ClientId, TopicPartition), Arc<Vec<Read>>>,
-    /// Consumers that did not go on where they had been, nor were told to: where they should have, and where they did.
+    /// Consumer positions that jumped without a seek: the expected and the actual offset.
     pub jumps: Chunks<Jump>,
-    /// Assignments that no record has come of yet.
+    /// Assignments that have not delivered a record yet.
     pub(crate) assigned: Set<(ClientId, i32)>,
-    /// Every time records went from a log.
+    /// Every removal of records from a log.
     pub losses: Chunks<Arc<Loss>>,
     /// How and when each process last ended, oldest first.
     pub ends: Chunks<Ended>,
@@ -51,7 +51,7 @@ pub struct Sender {
     /// By `RecordId::n`.
     pub records: Chunks<RecordGhost>,
     pub batches: Chunks<BatchGhost>,
-    /// Records whose fate the application was told.
+    /// Records whose result the application has received.
     pub told: u32,
 }
 
@@ -71,13 +71,13 @@ pub struct BatchGhost {
     /// `None` if it never got one.
     pub partition: Option<TopicPartition>,
     pub acks: Option<Acks>,
-    /// When it first went on its way; `None` if it never did.
+    /// When it was first sent; `None` if never.
     pub sent_at: Option<SimTime>,
     /// How many times it was sent.
     pub attempts: u32,
     /// To whom it was sent last.
     pub sent_to: Option<BrokerId>,
-    /// Of one sent with acks=0: the broker that read it last and wrote nothing, which it tells nobody.
+    /// With acks=0: the last broker that silently refused the batch.
     pub turned_away: Option<TurnedAway>,
     /// A raw request with the numbers of an earlier batch: the leader answered for that one and wrote nothing.
     pub is_raw_copy: bool,
@@ -115,7 +115,7 @@ pub struct Append {
     pub step: u64,
 }
 
-/// What a producer told its application, once and for all.
+/// The final result that a producer gave its application.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Told {
     pub outcome: Outcome,
@@ -135,21 +135,22 @@ pub enum Outcome {
     Unknown,
 }
 
-/// How far a partition ever got, and under whom.
+/// A partition's highest committed offset and its leaders so far.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct PartitionGhost {
     /// Highest high watermark that a leader legitimately reached in the current lineage.
     pub true_high_watermark: Offset,
     /// Each leader epoch that the controller wrote, oldest first.
     pub terms: Vec<Term>,
-    /// Harm since the ISR was last full and everybody in it had everything.
+    /// Failures since the ISR was last full and caught up.
     pub harm: Harm,
-    /// The most there ever was at a time, lost records among it.
+    /// The most simultaneous failures so far that included lost records.
     pub worst: Harm,
     /// The least effective min ISR that it ever had.
     pub least_min_isr: i32,
-    /// Where its leader stood when metadata made it give up a proposal of which it had not heard: the controller may have
-    /// accepted that, and until the leader knows more it counts without those who joined. Source: Partition.makeLeader.
+    /// The leader's state when new metadata made it drop an unanswered proposal. The controller may have accepted the
+    /// proposal; until the leader learns that, it does not count the new members.
+    /// Source: Partition.makeLeader.
     pub overtaken: Option<(LeaderEpoch, PartitionEpoch)>,
     /// A leader was elected again without having heard that another led meanwhile, and kept what it remembered of followers that
     /// may have cut their logs since. It may take for committed what they do not have. Source: Replica.resetReplicaState, which
@@ -167,7 +168,7 @@ pub struct Term {
     /// `None`: the controller wrote that there is no leader.
     pub leader: Option<BrokerId>,
     pub election: Election,
-    /// kafka-leader-election asked for it, so that no setting would have stood in the way.
+    /// Requested by kafka-leader-election, so no setting could have prevented it.
     pub asked: bool,
     pub at: SimTime,
     pub step: u64,
@@ -175,16 +176,16 @@ pub struct Term {
     pub start_offset: Option<Offset>,
 }
 
-/// How a leader came to its epoch.
+/// How a leader was elected.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Election {
     /// From the ISR or ELR, or there is no leader.
     Clean,
     /// ISR and ELR were empty, and it had led last.
     LastKnownLeader,
-    /// From outside, where the topic allows it or somebody asked for it.
+    /// From outside ISR and ELR, allowed by the topic or requested by an operator.
     Unclean,
-    /// From outside, although nobody allowed it: Kafka never does.
+    /// From outside ISR and ELR without permission. Kafka never does this.
     WithoutConsent,
 }
 

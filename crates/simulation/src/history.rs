@@ -55,7 +55,7 @@ impl Observed {
     }
 }
 
-/// A run that is only checked is looked at as a whole so often.
+/// In check-only mode, the full invariant check runs at this interval.
 const STEPS_BETWEEN_CHECKS: Position = 1_000;
 /// After a long replay the state this many steps before is kept, so that going on backwards is cheap.
 const NEAR: Position = 128;
@@ -100,8 +100,8 @@ impl History {
         }
     }
 
-    /// For a run that is only to be checked: looks at every invariant of what each step touches, and at all of them now and
-    /// then. `Track::findings` has what it finds; one cannot go back in it.
+    /// Switches to check-only mode: invariants are checked on what each step touches, and periodically on everything.
+    /// Violations go to `Track::findings`. Seeking back is no longer possible.
     pub fn check_every_step(&mut self) {
         self.checks = Some(Glances::default());
     }
@@ -124,7 +124,7 @@ impl History {
         self.begin = position.min(self.end);
     }
 
-    /// Where what was played so far ends.
+    /// The last position played so far.
     pub fn end(&self) -> Position {
         self.end
     }
@@ -190,15 +190,15 @@ impl History {
         Observed { act: act.clone(), step, changes }
     }
 
-    /// The step that led to a position, looked at closely, and the world after it. The current position stays.
+    /// Replays the step before a position and returns its changes and the world after it. The current position is
+    /// unchanged.
     pub fn step_at(&mut self, position: Position) -> Option<(Observed, World)> {
         let mut found = None;
         self.steps_at(&[position], &mut |observed, after| found = Some((observed, after.clone())));
         found
     }
 
-    /// The steps that led to some positions, the earliest first, each looked at closely, with the world after it. What lies
-    /// between them is replayed once.
+    /// `step_at` for ascending positions, replaying the steps between them only once.
     pub fn steps_at(&mut self, positions: &[Position], look: &mut dyn FnMut(Observed, &World)) {
         let mut here = None;
         for position in positions.iter().copied() {
@@ -257,7 +257,7 @@ impl History {
         self.world_from(None, position)
     }
 
-    /// The same, where one more world of this run is at hand.
+    /// Like `world_at`, with one more known world to replay from.
     fn world_from(&mut self, here: Option<World>, position: Position) -> World {
         let known = self.latest_known(|world| world.cluster.steps <= position);
         let here = here.filter(|here| (known.cluster.steps..=position).contains(&here.cluster.steps));

@@ -1,7 +1,7 @@
-//! How the world reads the inside of a process: the few facts that ghosts, checkers and the page ask for.
+//! Read-only access to the state of processes, for ghost state, invariants and the view.
 //!
-//! Only what a broker itself believes is here, next to what the controller has on record. Nothing is computed that the process
-//! does not hold; decisions and their reasons are in the replication crate and are called there.
+//! It returns what a broker believes and what the controller has recorded, and derives nothing. Decisions and their
+//! reasons are in the replication crate.
 
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -179,8 +179,8 @@ impl Cluster {
         leading_of(self.node(NodeId::Broker(broker))?, partition)
     }
 
-    /// Whether a follower has been told the leader's high watermark and log start, could make nothing of the answer, and will not
-    /// be told again until one of them moves or records come.
+    /// Whether the fetch session counts the high watermark and log start as sent although the follower discarded that
+    /// response. They are sent again only when they change or records arrive.
     pub fn is_told_no_more(&self, leader: BrokerId, follower: BrokerId, partition: TopicPartition) -> bool {
         let connection =
             Connection { from: NodeId::Broker(follower), to: NodeId::Broker(leader), purpose: Purpose::Fetch };

@@ -1,7 +1,8 @@
-//! The world: which process runs when, what gets lost or breaks, and what is remembered of it.
+//! The simulation: scheduling, network, faults and history.
 //!
-//! A `Cluster` is a value, and `Cluster::apply` is the only thing that changes it. It knows no rule of Kafka: it carries
-//! messages, fires timers and does harm. `World` adds ghosts: what no process may know but people and checkers must.
+//! A `Cluster` is a value that only `Cluster::apply` changes. It contains no Kafka rule: it delivers messages, fires
+//! timers and injects faults. `World` adds ghost state, the facts that no process can know but that users and
+//! invariants need.
 
 pub mod act;
 mod checkpoints;

@@ -1,13 +1,18 @@
-//! Connections between processes, as TCP gives them: ordered, delayed, closed, never lossy while they live.
+//! The network: TCP-like connections that are ordered, delayed, and lose nothing while they are open. It knows no Kafka
+//! rule beyond which requests get a response, and changes no process.
 //!
-//! A connection has two lanes, requests one way and responses back, each strictly in order. A message takes its pair's one-way
-//! latency (a fixed draw per pair) and, if a request, the receiver's service time; so two followers never move in the same
-//! microsecond. As in Kafka's socket server, a process reads the next request of a connection only when it has answered the
-//! one before (`SocketServer` mutes the channel); the admin client's raw requests are exempt: each stands for a connection
-//! of its own. Cutting is a black hole: TCP keeps what was sent, and it arrives after the cut is healed unless either side
-//! has closed the connection by then. Closing takes along what the closing side had not received and, unless it ends in an
-//! orderly way, what it had sent. Simplified: connecting costs nothing but the first request's way; a request to a process
-//! that is not there comes back as a refusal. No bandwidth.
+//! A connection has two *lanes*, one for requests and one for responses. A message takes the one-way latency of its
+//! pair of processes (drawn once per pair), and a request also the receiver's service time. So two followers never act
+//! in the same microsecond.
+//!
+//! As in Kafka's `SocketServer`, a process mutes a connection until it has answered the current request. The admin
+//! client's raw requests are exempt: each stands for a connection of its own.
+//!
+//! A cut is a black hole. TCP retransmits, so messages arrive after healing unless either side has closed the
+//! connection. Closing drops what the closing side had not received and, unless it is orderly, what it had sent.
+//!
+//! Simplified: connecting takes no time beyond the first request; a request to a process that is down is refused; there
+//! is no bandwidth limit.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -30,7 +35,7 @@ const SERVICE: (u64, u64) = (50, 100);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct LinkId(pub u32);
 
-/// Everything on its way, and in what condition the ways are.
+/// All messages in flight, and the faults on the links.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Network {
     seed: u64,
@@ -38,11 +43,11 @@ pub struct Network {
     links: Vec<Arc<Link>>,
     /// By the connection, packed.
     index: Map<(u64, u64), LinkId>,
-    /// What somebody did to the ways. Lanes keep a copy of what concerns them.
+    /// Injected faults by path. Each lane caches those that apply to it.
     conditions: Map<Path, Condition>,
 }
 
-/// One way between two processes, for one purpose or for all.
+/// One direction between two processes, for one purpose or for all.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Path {
     pub from: NodeId,
@@ -64,7 +69,7 @@ impl From<Path> for Links {
     }
 }
 
-/// The condition of a way. All off = as new.
+/// The faults on a path; by default none.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Condition {
     pub cut: bool,
@@ -84,7 +89,7 @@ pub struct Link {
     pub open: bool,
     pub requests: Lane,
     pub responses: Lane,
-    /// Requests sent and not yet answered, oldest first. A reply to anything else has nobody to go to.
+    /// Unanswered requests, oldest first. A response to any other is dropped.
     pub unanswered: Vec<Unanswered>,
     /// The receiver answers one request before it reads the next.
     pub one_at_a_time: bool,
@@ -214,8 +219,7 @@ impl Link {
         self.lane_mut(direction).push(content, now, delay, service, because);
     }
 
-    /// Puts a message on its lane. A message that no longer has a connection goes nowhere. `append` is what the receiver's
-    /// disk adds.
+    /// Queues a message, or drops it if its connection is gone. `append` is the delay of the receiver's disk.
     pub(crate) fn send(&mut self, envelope: Envelope, now: SimTime, append: Micros, because: u64) {
         let direction = direction_of(&envelope);
         match direction {
@@ -270,7 +274,7 @@ impl Link {
         }
     }
 
-    /// The connection ends from the middle. Both sides are told.
+    /// Resets the connection and notifies both sides.
     pub(crate) fn reset(&mut self, now: SimTime, because: u64) {
         let was_open = self.open;
         self.close(self.connection.to, false, now, because);
@@ -279,7 +283,7 @@ impl Link {
         }
     }
 
-    /// What a cut kept back sets out again.
+    /// Retransmits what a cut held back.
     pub(crate) fn send_again(&mut self, direction: Direction, now: SimTime) {
         let delay = self.delay(direction);
         let lane = self.lane_mut(direction);
@@ -360,7 +364,7 @@ impl Network {
         Arc::make_mut(&mut self.links[id.0 as usize])
     }
 
-    /// What was done to the ways, by hand.
+    /// The injected faults by path.
     pub fn conditions(&self) -> &Map<Path, Condition> {
         &self.conditions
     }
@@ -401,7 +405,7 @@ impl Network {
         Condition { held: way.held && !(way.answers_pass && direction == Direction::Response), ..way }
     }
 
-    /// The condition of one way: what was done to it by name, and what was done to the pair.
+    /// The faults on a path: those of its purpose, or of the whole pair.
     pub fn condition_of(&self, path: Path) -> Condition {
         let of = |purpose| self.conditions.get(&Path { purpose, ..path }).copied().unwrap_or_default();
         let (named, whole) = (of(path.purpose), of(None));
@@ -414,8 +418,8 @@ impl Network {
         }
     }
 
-    /// Changes the condition of these ways, also for links that are made later, and returns the lanes concerned. What is
-    /// done to all purposes of a pair is done to each purpose that has a condition of its own as well.
+    /// Changes the faults on these paths, for future links too, and returns the affected lanes. A change to all
+    /// purposes of a pair also applies to each purpose with its own entry.
     pub(crate) fn change(&mut self, links: Links, change: impl Fn(&mut Condition)) -> Vec<(LinkId, Direction)> {
         for (from, to) in ways(links) {
             let path = Path { from, to, purpose: links.purpose };
@@ -435,7 +439,7 @@ impl Network {
         lanes
     }
 
-    /// The existing lanes that these ways name.
+    /// The existing lanes on these paths.
     pub(crate) fn lanes_of(&self, links: Links) -> Vec<(LinkId, Direction)> {
         let mut lanes = Vec::new();
         for (n, link) in self.links.iter().enumerate() {
@@ -453,7 +457,7 @@ impl Network {
     }
 }
 
-/// Two words that name a connection: looked up for every message, and quicker to compare.
+/// A connection as two integers, which compare faster in the lookup made for every message.
 fn packed(connection: Connection) -> (u64, u64) {
     let word = |node: NodeId| match node {
         NodeId::Controller(id) => u64::from(id.0 as u32),

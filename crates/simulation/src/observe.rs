@@ -48,7 +48,7 @@ events! {
     step_moment Finding("finding", 10, "rule broken");
     ---
 
-    /// Records came to the end of a replica's log.
+    /// Records were appended to a replica's log.
     Appended {
         broker: BrokerId,
         partition: TopicPartition,

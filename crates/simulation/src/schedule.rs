@@ -1,6 +1,6 @@
-//! What will happen by itself, and when: by time, then by order of entry.
+//! The event queue, ordered by time and then by insertion.
 //!
-//! Most of what is entered happens soon, so the list is kept with the next entry last: entering and taking move little.
+//! Most events are due soon, so the list is sorted with the next one last: inserting and removing move few entries.
 
 use replication::base::time::SimTime;
 

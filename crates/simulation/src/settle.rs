@@ -1,7 +1,7 @@
-//! Whether a run has come to rest: nothing is under way that will change anything by itself, apart from what recurs for ever.
+//! Whether a cluster has settled: nothing is pending except periodic work.
 //!
-//! Heartbeats, idle long polls, checkpoints and periodic checks go on; a dead broker's session, a record nobody was told
-//! about, a follower behind its leader are not rest.
+//! Heartbeats, idle long polls, checkpoints and periodic checks do not count. A dead broker's session, an
+//! unacknowledged record or a lagging follower does.
 
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
@@ -17,7 +17,7 @@ use crate::world::World;
 /// Something that is still under way.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum NotSettled {
-    /// A producer's application waits to hear of so many records.
+    /// A producer has this many records without a result.
     RecordsUntold {
         client: ClientId,
         records: u32,
@@ -39,7 +39,7 @@ pub enum NotSettled {
     TimerRuns(NodeId, Timer),
     /// The controller still counts on a broker that is down.
     SessionRuns(BrokerId),
-    /// A broker is up, and the controller has not let it in yet.
+    /// A broker is up but still fenced.
     NotUnfenced(BrokerId),
     MetadataBehind {
         broker: BrokerId,
@@ -141,7 +141,7 @@ fn asks(link: &Link) -> bool {
     !link.one_at_a_time && !link.unanswered.is_empty()
 }
 
-/// A producer's request is on its way. With acks=0 its records are told before, and no answer will come.
+/// Whether a Produce is in flight. With acks=0 its records already count as sent, and no response will come.
 fn sends(world: &World, client: ClientId, link: &Link) -> bool {
     world.ghosts.senders.contains_key(&client) && !link.requests.parcels.is_empty()
 }
@@ -153,8 +153,7 @@ fn timers(world: &World, open: &mut Vec<NotSettled>) {
     }
 }
 
-/// Whether a timer that runs means that something is under way. The others recur for ever, or guard something that is
-/// looked at by itself.
+/// Whether a running timer means pending work. The others are periodic, or guard something that is checked separately.
 fn is_consequential(timer: Timer) -> bool {
     matches!(
         timer,

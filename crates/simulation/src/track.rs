@@ -210,7 +210,7 @@ impl Track {
         })
     }
 
-    /// The partitions by the place that a page knows them by. A place is never given to another one.
+    /// The partitions in the order of their indexes in the view. An index is never reused.
     pub fn partitions(&self) -> &[TopicPartition] {
         &self.partitions
     }
@@ -223,7 +223,7 @@ impl Track {
         &self.lanes
     }
 
-    /// Notes what no longer holds; what is known of a partition already is not noted again.
+    /// Records findings, each only once per invariant and partition.
     pub(crate) fn findings_of(&mut self, step: &Step, findings: Vec<Finding>) {
         for finding in findings {
             let same = |known: &Finding| known.invariant == finding.invariant && known.partition == finding.partition;
@@ -234,8 +234,8 @@ impl Track {
         }
     }
 
-    /// The first finding of each invariant and partition, with the position after its step. Looked for only while one of
-    /// Kafka's rules is switched off: with all of them on a page need not pay for it, and the tests look.
+    /// The first finding of each invariant and partition, with the position after its step. To save time, invariants
+    /// are checked during play only while a rule is switched off.
     pub fn findings(&self) -> &[(Position, Finding)] {
         &self.findings
     }
@@ -276,7 +276,7 @@ pub(crate) fn moments_of(observed: &Observed) -> impl Iterator<Item = (MomentKin
 
 impl Lane {
     fn add(&mut self, point: OffsetPoint) {
-        // Between two kept points the last one known moves along, so that a lane always ends with the truth.
+        // Between samples the last point is overwritten, so that a lane always ends with the current value.
         if self.skipped < self.stride
             && let Some(last) = self.offsets.last_mut()
         {

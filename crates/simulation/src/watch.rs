@@ -1,7 +1,7 @@
-//! How ghosts look on: before and after each input, at the partitions that the input can touch.
+//! Updates ghost state by comparing replicas before and after each input.
 //!
-//! The cost follows the input, not the cluster. A replica's log is kept (by pointer) from before only where the input may
-//! cut it, because keeping it makes the process copy it.
+//! Only partitions that the input can touch are compared, so the cost does not grow with the cluster. The old log is
+//! kept only where the input may truncate it, because holding the pointer forces a copy on write.
 
 use std::sync::Arc;
 
@@ -315,7 +315,7 @@ impl Watching<'_> {
         }
     }
 
-    /// What a broker sends away, and what it keeps silent about.
+    /// Records a broker's responses, and the acks=0 batches that it silently refuses.
     fn broker_did(&mut self, broker: BrokerId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]) {
         for effect in effects {
             if let (Effect::Explain(Why::DuplicateBatch { partition, .. }), Input::Message(request)) = (effect, input)
@@ -708,7 +708,7 @@ impl Ghosts {
         }
     }
 
-    /// A client was told how a batch ended. What it is told first stands.
+    /// Records the result of a batch. The first result is final.
     fn tell(&mut self, moment: &Moment, records: &[RecordId], outcome: Outcome) {
         let Some(first) = records.first() else { return };
         let sender = self.senders.entry(first.producer).or_default();

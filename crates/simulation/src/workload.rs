@@ -64,7 +64,7 @@ pub struct Workload {
     pub load: SteadyProduce,
 }
 
-/// The load itself: what happens next, as long as nobody interferes.
+/// The load generator: yields the next act.
 #[derive(Clone, Debug)]
 pub struct SteadyProduce {
     producer: ClientId,

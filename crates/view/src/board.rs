@@ -14,7 +14,7 @@ pub struct Board {
     /// Of a small board all; of a larger one those in sight and those that are open.
     pub partitions: Vec<PartitionView>,
     pub partition_count: u32,
-    /// Of a board whose partitions are not all given; empty else.
+    /// Topic summaries, present only when not all partitions are included.
     pub topics: Vec<TopicView>,
     pub producers: Vec<ProducerView>,
     pub consumers: Vec<ConsumerView>,
@@ -81,7 +81,7 @@ pub struct BrokerView {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct TopicView {
     pub name: String,
-    /// Partitions that fit what is sought; all while nothing is.
+    /// Partitions that match the filter; all without one.
     pub matching: u32,
     pub no_leader: u32,
     pub under_min_isr: u32,
@@ -112,11 +112,11 @@ pub struct PartitionView {
     pub last_known_elr: Vec<i32>,
     /// As it is set.
     pub min_insync_replicas: i32,
-    /// As it counts: never more than are assigned.
+    /// min.insync.replicas, capped at the number of replicas.
     pub effective_min_insync_replicas: i32,
     /// acks=all is refused, and the high watermark stands.
     pub under_min_isr: bool,
-    /// A replica is outside the ISR; those that a reassignment adds are not missed.
+    /// A replica is outside the ISR, not counting those that a reassignment is adding.
     pub under_replicated: bool,
     /// In the order of the assignment.
     pub replicas: Vec<ReplicaView>,
@@ -202,9 +202,9 @@ pub struct ReplicaView {
     pub counts: bool,
     /// Of a follower: when the leader last found it caught up.
     pub caught_up_at: Option<i64>,
-    /// The same, of one that has not everything, as far as the leader knows.
+    /// The same, only while the leader considers it behind.
     pub behind_since: Option<i64>,
-    /// Of a member of the ISR that has not everything: from when on the leader's next check takes it out.
+    /// For a lagging ISR member: the time after which the leader's next check removes it.
     pub lag_ends: Option<i64>,
 }
 
@@ -232,7 +232,7 @@ pub struct RecordView {
     pub n: u32,
     /// It is below the high watermark that this replica knows; none when its process is down.
     pub committed: Option<bool>,
-    /// This replica's disk has it for certain.
+    /// The record is flushed to this replica's disk.
     pub flushed: bool,
     /// The log of the leader on record does not have it: it goes when this replica follows that leader.
     pub diverges: bool,
@@ -335,7 +335,7 @@ pub struct MessageView {
     pub parts: Vec<MessagePartView>,
     /// Decoded fields, in Kafka's order and names: of a message that is not opened only the first few.
     pub fields: Vec<FieldView>,
-    /// Nothing of it would be missed: an idle fetch, a heartbeat.
+    /// Routine traffic: an empty fetch or a heartbeat.
     pub idle: bool,
 }
 

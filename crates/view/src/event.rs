@@ -141,7 +141,7 @@ pub enum Event {
         partition: String,
         from: Vec<i32>,
         to: Vec<i32>,
-        /// As it counts: never more than are assigned.
+        /// min.insync.replicas, capped at the number of replicas.
         min_insync_replicas: i32,
         under_min_isr: bool,
     },
@@ -250,7 +250,7 @@ pub enum Learnt {
     First,
     /// It has more than was known.
     More,
-    /// It has less: it cut its log, or lost it.
+    /// Its log end offset went back, by truncation or data loss.
     Less,
 }
 

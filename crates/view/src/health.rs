@@ -1,7 +1,7 @@
-//! How a partition is by the controller's record: whether the ISR is whole, and whether it is large enough.
+//! A partition's health: under-replicated, under min ISR or offline.
 //!
-//! Kafka judges both on the leader; here the record is judged, which the leader follows. Replicas that a reassignment adds are
-//! not missed before it is over, and `min.insync.replicas` never asks for more than are assigned.
+//! Kafka computes this on the leader; here it comes from the controller's record. Replicas that a reassignment is
+//! adding do not count, and `min.insync.replicas` is capped at the number of replicas.
 //!
 //! Source: Partition.isUnderReplicated, isUnderMinIsr, effectiveMinIsr; OngoingReassignmentState.replicationFactor.
 

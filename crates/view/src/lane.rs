@@ -1,15 +1,15 @@
-//! The lanes of the time line, as far as they can be seen.
+//! The lanes of the time line, reduced to screen resolution.
 //!
-//! Whoever draws them says which place of the run each column of pixels begins at. Of what falls into one column only as much
-//! is told as can be told apart there: the answer follows the screen, however long the run was.
+//! The caller gives the position at which each pixel column starts. Changes within a column are merged, so the result's
+//! size depends on the screen and not on the length of the run.
 
 use serde::Serialize;
 
-/// Where what is told of lies on screen.
+/// The pixel columns of the time line.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Columns {
-    /// Where the columns begin, and where the last one ends: time and position, ascending. Several may be at one place, while
-    /// time stands there. Without any, all is told.
+    /// Time and position of each column edge, ascending. Edges repeat where playback holds. With none, nothing is
+    /// merged.
     pub edges: Vec<(i64, u64)>,
     /// Marks of clients in so many columns become one with a count.
     pub per_mark: u32,

@@ -31,7 +31,7 @@ pub struct LedgerCounts {
     pub undecided: u32,
     pub not_stored: u32,
     pub lost: u32,
-    /// Lost although the producer had been told, or with acks=0 took it, that they are stored.
+    /// Lost although the producer reported success (with acks=0: sent).
     pub lost_though_promised: u32,
     pub duplicated: u32,
 }
@@ -67,7 +67,7 @@ pub struct LedgerRow {
     /// Logs it went from, oldest first.
     pub removed: Vec<Removed>,
     pub loss: Option<LedgerLoss>,
-    /// What would have kept it from being there twice; none when it is there once.
+    /// Settings that would have prevented the duplicate; none if there is no duplicate.
     pub once_with: Option<Vec<Vec<SettingValue>>>,
 }
 
@@ -100,7 +100,7 @@ pub enum Told {
         at: i64,
         after: i64,
     },
-    /// acks=0: done when it was sent, told by nobody.
+    /// acks=0: complete when sent, without a response.
     Unasked {
         at: i64,
         after: i64,
@@ -179,9 +179,9 @@ pub struct LedgerLoss {
     pub cause: LossCause,
     /// When that was settled; the last copy may go later.
     pub at: i64,
-    /// Its producer had been told, or with acks=0 took it, that it is stored.
+    /// The producer reported success (with acks=0: sent).
     pub promised: bool,
-    /// Each entry would have changed it, settings of one entry together. Empty: none would.
+    /// Alternatives that would have kept it; the settings within one are needed together. Empty if there is none.
     pub kept_with: Vec<Vec<SettingValue>>,
 }
 

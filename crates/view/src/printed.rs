@@ -32,7 +32,7 @@ pub struct Printed {
 pub struct Watched(Vec<Console>);
 
 impl Watched {
-    /// Another run, or another past of it.
+    /// Drops the cache after the run or its past changed.
     pub fn forget(&mut self) {
         self.0.clear();
     }

@@ -229,7 +229,7 @@ impl Reading<'_> {
         }
     }
 
-    /// Where a log leaves that of the leader on record. One epoch has one history, so their epochs tell.
+    /// The offset at which a log diverges from the leader's, found by comparing their leader epochs.
     fn diverges_at(
         &self,
         id: TopicPartition,

@@ -61,7 +61,7 @@ fn bands(points: &[LeaderPoint], columns: &Columns, clock: Clock) -> Vec<Band> {
     for point in since_begin(points, |point| clock.time(point.at)) {
         let at = columns.of(clock.time(point.at).max(0), point.position);
         match shown.last_mut() {
-            // What is worse keeps its column; what came of it shows in the next.
+            // The worse state keeps this column, and the later one moves to the next.
             Some((last, worse)) if last.column == at.column && badness(point) < badness(worse) => {
                 let next = columns.next(*last);
                 shown.extend(next.map(|next| (next, point)));
@@ -130,7 +130,7 @@ fn offsets(points: &[OffsetPoint], columns: &Columns, clock: Clock) -> Vec<LaneO
     shown.into_iter().map(|(_, offsets)| offsets).collect()
 }
 
-/// Behind a column in which the offsets moved to and fro stands where they came to, unless they move on there.
+/// After a column with merged offsets, adds their final values, unless the next column has its own.
 fn settle(shown: &mut Vec<(At, LaneOffsets)>, truth: Option<LaneOffsets>, columns: &Columns, until: usize) {
     let (Some((last, seen)), Some(truth)) = (shown.last(), truth) else {
         return;

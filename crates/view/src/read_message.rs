@@ -20,7 +20,7 @@ use crate::read_board::held;
 use crate::seen::{Seen, Shown};
 use crate::time::Clock;
 
-/// What travels and is asked for, in the order of the links' first use. Requests before responses, oldest first.
+/// The requested messages in flight, by link; requests before responses, oldest first.
 pub fn messages(cluster: &Cluster, clock: Clock, seen: &Seen, shown: &Shown<'_>) -> Vec<MessageView> {
     let links = cluster.network.links();
     links.flat_map(|link| messages_on(cluster, clock, link, seen, shown)).collect()
@@ -266,7 +266,7 @@ pub fn error_name(error: ErrorCode) -> Option<String> {
     error.is_error().then(|| error.name().to_string())
 }
 
-/// Nothing of it would be missed: it carries no record, no news and no error.
+/// Whether it is routine: no records, no change and no error.
 fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
     match kind(envelope) {
         MessageKind::Heartbeat

@@ -1,8 +1,8 @@
-//! What of the board is asked for, and which partitions that is.
+//! The visible part of the board, and the partitions in it.
 //!
-//! Only this is read, so that the board's cost follows the screen and not the cluster. A board of few partitions is given
-//! whole. Of a larger one there are its topics, one sign of how each of their partitions is, and the rows that are in sight.
-//! A row is a partition of an unfolded topic; the rows are numbered through, from topic to topic.
+//! Only these are read, so the cost depends on the screen and not on the cluster. A small board is returned whole. A
+//! larger one has topic summaries and the visible rows. A row is a partition of an expanded topic, numbered across
+//! topics.
 
 use std::sync::Arc;
 
@@ -28,11 +28,11 @@ pub struct Seen {
     pub open: Vec<String>,
     /// Topics whose partitions have rows.
     pub unfolded: Vec<String>,
-    /// Only partitions whose name has this in it. While something is sought, no topic is folded.
+    /// Only partitions whose name contains this. A filter expands all topics.
     pub find: String,
     /// Only partitions that lack a leader or a member of the ISR.
     pub troubled: bool,
-    /// Messages of which nothing would be missed, too.
+    /// Include routine messages.
     pub idle: bool,
     /// First fields of each message.
     pub fields: usize,

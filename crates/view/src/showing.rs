@@ -1,4 +1,4 @@
-//! A session as the outside looks at it: the board, what happened, why, and the time line.
+//! The API of a session for the page: board, events, explanations and time line.
 
 use replication::base::map::Map;
 use replication::base::time::SimTime;
@@ -38,17 +38,17 @@ use crate::timeline::{Mark, PlayedOn, Scheduled, TimelinePart};
 use crate::travelled::{Travelled, travelled};
 use crate::why::{Cause, Question};
 
-/// Steps whose events are kept once they were read off.
+/// The number of steps whose events are cached.
 const KEPT: usize = 512;
 /// Steps gone back through at most for the last few events, but for those of one time.
 const BACK: usize = 64;
 
-/// A story that is open, and where one looks. A clone goes its own way.
+/// An open story and the current position. Clones are independent.
 #[derive(Clone, Debug)]
 pub struct Showing {
     session: Session,
     clock: Clock,
-    /// What had been carried when the story began.
+    /// Bytes transferred before the story's `begin`.
     carried: Carried,
     /// Events by position, of steps asked for lately.
     read: Map<u64, Vec<(Event, &'static str)>>,
@@ -159,8 +159,8 @@ impl Showing {
         Mark { position: cluster.steps, time: self.clock.time(cluster.now) }
     }
 
-    /// The last `count` events up to a position, oldest first, and those before them that happened at the same time as the
-    /// oldest: what is told together is there as a whole.
+    /// The last `count` events up to a position, oldest first, extended back so that events of the same instant stay
+    /// together.
     pub fn happened(&mut self, position: u64, count: usize) -> Vec<Happened> {
         let begin = self.session.begin().position;
         let moments = self.session.history().track().moments_up_to(position).rev();
@@ -318,7 +318,7 @@ impl Showing {
         travelled(self.session.history_mut(), self.clock, from, to, idle, most)
     }
 
-    /// Of what came of the run up to the position looked at last: the same in every version that plays it alike.
+    /// The digest of the outcome at the current position. It is stable across engine versions.
     pub fn outcome_digest(&self) -> u64 {
         self.session.history().world().outcome_digest()
     }

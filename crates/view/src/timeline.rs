@@ -13,8 +13,8 @@ pub struct TimelinePart {
     pub end: Mark,
     /// Names of partitions. Moments and lanes speak of a partition by its place here, which it keeps.
     pub partitions: Vec<String>,
-    /// What is worth an eye, four numbers each: position, time, place of the kind in the list of kinds, place of the partition
-    /// or -1. Plain numbers, because a long run has tens of thousands.
+    /// Four numbers for each moment: position, time, index of its kind, and index of its partition or -1. A flat list,
+    /// because a long run has tens of thousands.
     pub moments: Vec<i64>,
     pub captions: Vec<Caption>,
     /// What the story and the person did.
@@ -36,7 +36,7 @@ pub struct Mark {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct MomentKindView {
     pub name: String,
-    /// 1 barely worth an eye, 10 above all.
+    /// Importance, from 1 (least) to 10.
     pub weight: u32,
 }
 

@@ -125,7 +125,7 @@ pub enum Because {
         ever_sent: bool,
         after: i64,
     },
-    /// A leader wrote it, so often more after that.
+    /// A leader appended it, and possibly duplicates of it later.
     StoredBy {
         broker: i32,
         partition: String,
@@ -150,7 +150,7 @@ pub enum Because {
     /// Settings that would have kept it: each entry by itself, those of one entry together.
     KeptWith {
         ways: Vec<Vec<SettingValue>>,
-        /// Its producer had been told, or with acks=0 took it, that it is stored.
+        /// The producer reported success (with acks=0: sent).
         promised: bool,
     },
 
@@ -283,7 +283,7 @@ pub enum Because {
         broker: i32,
         epoch: i32,
     },
-    /// Its last fetch was of an earlier life of the broker.
+    /// Its last fetch came from an earlier incarnation of the broker.
     FetchedAsFormer {
         broker: i32,
     },
@@ -541,7 +541,7 @@ pub enum Because {
         offset: i64,
         position: i64,
     },
-    /// It went on behind it without having read it.
+    /// The consumer skipped it.
     ConsumerPassedOver {
         consumer: String,
         offset: i64,
@@ -560,8 +560,8 @@ pub enum Because {
         partition: String,
         to: i64,
     },
-    /// The answer that told it made it cut its log; it takes nothing else from such an answer, and the leader does not repeat
-    /// itself until something is new.
+    /// The high watermark came with a diverging epoch, so the follower ignored it. The fetch session sends it again
+    /// only when it changes.
     ToldWithDivergence {
         broker: i32,
         partition: String,
@@ -601,7 +601,7 @@ pub enum Because {
         setting: String,
         ends_in: i64,
     },
-    /// There is something to give, but less than was asked for at least.
+    /// Records are available, but fewer bytes than the fetch's minimum.
     FetchWaitsForBytes {
         node: String,
         setting: String,
@@ -631,8 +631,8 @@ pub enum Because {
         broker: i32,
         partition: String,
     },
-    /// It leaves the ISR if it stays so: its lag is too long then, and a check finds it so then. After that the high
-    /// watermark can move to `to`.
+    /// If nothing changes, it exceeds the lag time and the next check removes it from the ISR. The high watermark can
+    /// then move to `to`.
     WillLeaveIsr {
         broker: i32,
         partition: String,

@@ -1,5 +1,5 @@
-//! Plans about who leads: elections close together, news of them late, leaders that are gone or do not know that they lead no
-//! more.
+//! Fault plans around elections: quick successive ones, delayed metadata, and leaders that are down or deposed without
+//! knowing it.
 
 use super::moves::{elect, end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
 use crate::rest::start_those_down;
@@ -21,7 +21,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
             break;
         };
         match walk.dice.between(0, 3) {
-            // The controller loses sight of it, and it lives on.
+            // The broker stays up but cannot reach the controller.
             0 => {
                 walk.run_line(format!("cut {leader}-c1"));
                 let wait = walk.session + 300_000;
@@ -49,7 +49,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         walk.pause();
     }
     if walk.dice.percent(60) {
-        // One piece of news, or all of it; nothing may be waiting for a step.
+        // Deliver one metadata response or all of them. There may be none to deliver.
         let deed = walk.dice.pick(&["step", "release"]);
         if deed == "release" || walk.is_held_up(behind) {
             walk.run_line(format!("{deed} c1>{behind}:metadata"));
@@ -70,8 +70,8 @@ pub(crate) fn late_news(walk: &mut Walk) {
     walk.pause();
 }
 
-/// Two elections in two seconds, of which one broker hears nothing and another only of the first: each knows another epoch. Then
-/// the hindmost hears of the first, and follows a leader of the past.
+/// Two elections in two seconds. One broker hears of neither and another only of the first, so each knows a different
+/// epoch. Then the first broker hears of the first election and follows a deposed leader.
 pub(crate) fn old_epochs(walk: &mut Walk) {
     let picture = walk.picture();
     let partition = picture.partition;
@@ -93,7 +93,7 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
     if let Some(between) = walk.picture_of(partition).leader() {
         walk.run_line(format!("hold c1>{between}:metadata"));
         walk.run_line(format!("elect preferred {}", picture.name()));
-        // Whoever does not follow the new leader leaves its ISR, where that is a matter of a second.
+        // With a short lag time, replicas that do not follow the new leader leave its ISR.
         walk.run_to(1_200_000, |walk, world| !walk.isr_in(world, partition).contains(&between));
     }
     for _ in 0..walk.dice.between(1, 2) {
@@ -114,7 +114,7 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
     walk.pause();
 }
 
-/// The leader goes, and its successor does not hear of the others before it goes too.
+/// The leader fails, and its successor fails too before any follower has fetched from it.
 pub(crate) fn new_leader_in_trouble(walk: &mut Walk) {
     let picture = walk.picture();
     let Some((leader, _)) = leader_and_follower(walk, &picture) else {
@@ -144,7 +144,7 @@ pub(crate) fn new_leader_in_trouble(walk: &mut Walk) {
     walk.pause();
 }
 
-/// Every replica of a partition ends, one after the other, and they come back in another order.
+/// All replicas of a partition go down one by one and return in another order.
 pub(crate) fn everybody_down(walk: &mut Walk) {
     let picture = walk.picture();
     let mut replicas = picture.record.replicas.clone();

@@ -1,4 +1,5 @@
-//! Plans about who is in sync: followers fall behind, restart and return while messages about them are on their way.
+//! Fault plans around the ISR: followers fall behind, restart and return while AlterPartition requests about them are
+//! in flight.
 
 use super::moves::{end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
 use crate::walk::Walk;

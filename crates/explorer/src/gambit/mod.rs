@@ -1,5 +1,5 @@
-//! Short plans that lead near where replication could go wrong. Each varies in whom it hits, how long it waits, and whether
-//! it cleans up behind itself.
+//! Gambits: short fault plans aimed at the places where replication could go wrong. Each varies its victims, its
+//! timing, and whether it heals its faults afterwards.
 
 mod election;
 mod in_sync;
@@ -54,7 +54,7 @@ pub(crate) fn gambit(walk: &mut Walk) {
     }
 }
 
-/// Ends what harm there is and lets some time pass.
+/// Heals the current faults and lets some time pass.
 fn calm(walk: &mut Walk) {
     walk.run_line("release all".into());
     walk.heal_all();
@@ -80,7 +80,7 @@ fn controller_outage(walk: &mut Walk) {
     walk.pause();
 }
 
-/// Any one thing of those a person can do.
+/// A single random operation.
 fn one_thing(walk: &mut Walk) {
     let picture = walk.picture();
     match walk.dice.between(0, 9) {

@@ -21,7 +21,7 @@ pub fn leader_and_follower(walk: &mut Walk, picture: &Picture) -> Option<(Broker
     Some((leader, walk.dice.maybe(&others)?))
 }
 
-/// Those who will follow the next leader do not get through to each other.
+/// Obstructs the connections between the replicas that remain after the leader.
 pub fn slow_to_tell(walk: &mut Walk, picture: &Picture, gone: BrokerId) {
     let left: Vec<BrokerId> = picture.record.replicas.iter().copied().filter(|broker| *broker != gone).collect();
     for _ in 0..walk.dice.between(1, 2) {

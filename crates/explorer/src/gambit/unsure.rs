@@ -1,10 +1,10 @@
-//! Plans about a producer that cannot know what became of a batch: answers are lost or late, it tries again elsewhere, or it is
-//! silent for so long that it is forgotten.
+//! Fault plans that leave a producer unsure about a batch: responses are lost or late, it retries at another broker, or
+//! it is idle until its producer id expires.
 
 use super::moves::{end, everyday, hand_over, leader_and_follower, short};
 use crate::walk::Walk;
 
-/// Batches are written and their answers do not arrive, in time or at all; then somebody else may lead.
+/// Batches are appended, but their responses are late or lost. Then the leader may change.
 pub(crate) fn lost_answer(walk: &mut Walk) {
     let picture = walk.picture();
     let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
@@ -46,7 +46,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
     }
     walk.produce(picture.partition);
     walk.pause();
-    // Somebody who only knows the producer from the log.
+    // A new leader, which knows the producer only from its log.
     let next = walk.picture_of(picture.partition);
     if let Some(next_leader) = next.leader().filter(|next| walk.is_up(*next))
         && walk.dice.percent(40)
@@ -58,7 +58,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
     }
 }
 
-/// The producer is silent for longer than it is remembered, and then goes on where it was.
+/// The producer is idle until its state expires, then continues with its next sequence number.
 pub(crate) fn long_silence(walk: &mut Walk) {
     let picture = walk.picture();
     walk.produce(picture.partition);

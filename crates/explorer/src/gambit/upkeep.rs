@@ -1,5 +1,4 @@
-//! Plans of operators: a partition moves to other brokers while some of them are slow or gone, and records are deleted from its
-//! start.
+//! Operator's plans: reassignments while brokers are slow or down, and deletion of records.
 
 use replication::base::id::BrokerId;
 
@@ -7,7 +6,8 @@ use super::moves::{end, everyday, hand_over, leader_and_follower, short};
 use crate::rest::start_those_down;
 use crate::walk::{Picture, Walk};
 
-/// A partition is moved. Meanwhile the newcomer or the leader may be slow or end, and somebody may think better of it.
+/// Reassigns a partition. Meanwhile the new replica or the leader may be slow or down, and the move may be changed or
+/// cancelled.
 pub(crate) fn move_of_replicas(walk: &mut Walk) {
     let picture = walk.picture();
     let Some((leader, _)) = leader_and_follower(walk, &picture) else {
@@ -33,7 +33,7 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
     match walk.dice.between(0, 5) {
         0 => walk.run_line(format!("reassign cancel {}", picture.name())),
         1 => {
-            // Another order before the first is carried out.
+            // A second reassignment before the first has completed.
             let next = self::target(walk, &picture);
             reassign(walk, &picture, &next);
         }

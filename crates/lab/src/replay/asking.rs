@@ -324,7 +324,7 @@ fn produced(answer: Option<Answer>) -> Value {
     json
 }
 
-/// The records of an answer, in the recording's words.
+/// The records of a response, in the recording's format.
 pub(super) fn entries(part: &FetchedPartition) -> Vec<Entry> {
     part.records.iter().flat_map(|batch| batch_entries(batch)).collect()
 }

@@ -1,4 +1,4 @@
-//! The engine's state in the recording's words.
+//! The engine's state in the recording's format.
 
 use std::collections::BTreeMap;
 

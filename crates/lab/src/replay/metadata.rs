@@ -1,4 +1,4 @@
-//! The engine's metadata log in the recording's words.
+//! The engine's metadata log in the recording's format.
 
 use std::collections::BTreeMap;
 

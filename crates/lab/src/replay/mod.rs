@@ -1,9 +1,8 @@
-//! The engine under a recording: built as the recorded cluster was, given the recorded acts, looked at where the cluster was.
+//! Replays a recording on the engine: the same configuration, the same acts, and state read at the same points.
 //!
-//! What comes of it is a recording too, to be laid beside Kafka's. Sessions, lag checks, checkpoints and elections come from
-//! the engine's own timers, set as the recorded brokers had theirs; so that they happen, and in which order, is compared as
-//! well. Where the lab waited, the engine runs until the same is so; where it let things settle, until nothing has moved for a
-//! while.
+//! The result is a second recording to compare with Kafka's. Sessions, lag checks, checkpoints and elections run on the
+//! engine's own timers, so their occurrence and order are compared too. Where the lab waited for a condition or for the
+//! cluster to settle, so does the engine.
 //!
 //! Differs: several controllers are one here, because the engine has one; a crash of one of several changes nothing.
 
@@ -35,7 +34,7 @@ use crate::recording::{Header, Line, Look, Played, Recording, Wait, Want, has_fa
 
 /// How long nothing may move before the cluster counts as at rest: longer than the longest wait for another attempt to connect.
 const QUIET: Millis = Millis(600);
-/// The lab looks so often; what it waited for is as old by then, and brokers have heard of it.
+/// The lab's polling interval. When it notices a change, brokers have had this long to learn of it.
 const POLL: Millis = Millis(30);
 /// How long the lab waits for anything.
 const PATIENCE: Millis = Millis(40_000);
@@ -150,7 +149,7 @@ impl Replay {
         found
     }
 
-    /// Does what the lab did, and gives what came of it in the recording's words.
+    /// Runs an act on the engine and returns its result in the recording's format.
     fn act(&mut self, n: u32, act: &Act) -> Outcome<Value> {
         match act {
             Act::Crash { node } | Act::Stop { node } | Act::Start { node }
@@ -254,7 +253,7 @@ impl Replay {
         found.ok_or_else(|| Unsupported(format!("{name} does not exist")))
     }
 
-    /// Runs until something is so; false if it does not come to that.
+    /// Runs until a condition holds; false on time-out.
     fn until(&mut self, mut is_so: impl FnMut(&Self) -> bool) -> bool {
         let end = self.cluster().now + PATIENCE;
         loop {

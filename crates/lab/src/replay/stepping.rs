@@ -56,7 +56,7 @@ impl Replay {
         Ok(dialogue.into())
     }
 
-    /// The message that waits at the door of a held link; a request rather than an answer.
+    /// The first message queued on a held link; requests come before responses.
     pub(super) fn held(&self, link: Links) -> Option<Envelope> {
         let now = self.cluster().now;
         let mut answers = None;

@@ -1,7 +1,7 @@
-//! One connection through the gate: two readers, two pumps, and a door each way.
+//! One proxied connection: a reader and a forwarding task for each direction.
 //!
-//! A reader of its own sees that a side has closed while a message of it still waits at the door; that message is then dropped,
-//! as it would be in a socket.
+//! The reader is separate so that it notices a closed socket while a message from it is still held. That message is
+//! then dropped, as it would be in a socket buffer.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
@@ -29,7 +29,7 @@ struct Pending {
     session: Session,
 }
 
-/// Carries what a node that has connected says to `to`, until either side ends.
+/// Proxies an accepted connection to `to` until either side closes.
 pub async fn carry(state: Arc<State>, client: TcpStream, to: i32, port: u16) {
     let Ok(server) = TcpStream::connect(("127.0.0.1", port)).await else {
         return;
@@ -84,7 +84,7 @@ impl Carrier {
         }
     }
 
-    /// Keeps what the answer will have to be read with.
+    /// Remembers what is needed to decode the response.
     fn notice(&self, heading: &Heading, way: Way) {
         let mut pending = self.pending.lock().expect("no task panics while it holds this");
         match heading.api {
@@ -129,7 +129,7 @@ impl Carrier {
         }
     }
 
-    /// Waits at the door as long as it must; false if the message goes no further.
+    /// Waits while the link is held; false if the message is dropped.
     async fn pass(&self, way: Way, frames: &mpsc::UnboundedReceiver<Bytes>) -> bool {
         let mut changed = self.state.changed.subscribe();
         let mut waits = false;
@@ -184,7 +184,7 @@ impl Carrier {
     }
 }
 
-/// If the connection ends while its message waits, the message waits no more.
+/// Unregisters a held message when its connection ends.
 struct Waiting<'a> {
     state: &'a State,
     way: Way,

@@ -1,4 +1,4 @@
-//! What may pass: the rules a person has set on links, and who waits because of them. No sockets here.
+//! Decides which messages the gate forwards, from the holds and cuts set on links. It does no I/O.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +23,7 @@ impl Way {
     }
 }
 
-/// What becomes of a message at the door.
+/// What the gate does with a message.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Verdict {
     Pass,
@@ -117,7 +117,7 @@ impl Doors {
         }
     }
 
-    /// A way on this link on which a message waits; requests first.
+    /// A direction of this link with a held message; requests first.
     pub fn waiting_on(&self, link: Link) -> Option<Way> {
         let mut ways = self.waiting.iter().filter(|(way, count)| **count > 0 && way.is_on(&link));
         let first = ways.clone().find(|(way, _)| way.is_request);
@@ -125,7 +125,7 @@ impl Doors {
     }
 }
 
-/// Rules less what is covered by links. A rule both ways splits into its ways.
+/// Removes the given links from the rules. A two-way rule splits into its directions.
 fn subtract(rules: &[Link], less: &[Link]) -> Vec<Link> {
     let one_way = |link: &Link| {
         let forth = Link { both_ways: false, ..*link };

@@ -26,7 +26,7 @@ use door::{Doors, Way};
 
 /// How long a step may take, with the next message of its kind arriving.
 const STEP: Duration = Duration::from_secs(15);
-/// How long after an answer let through alone its reader may be busy with it.
+/// Time allowed for a broker to process a response that was stepped through.
 const DIGEST: Duration = Duration::from_millis(150);
 
 #[derive(Debug)]
@@ -38,7 +38,7 @@ pub struct Gate {
 #[derive(Debug, Default)]
 pub struct State {
     inner: Mutex<Inner>,
-    /// Counts changes, so that whoever waits at a door looks again.
+    /// A change counter that wakes held messages.
     changed: watch::Sender<u64>,
 }
 
@@ -131,7 +131,7 @@ impl Gate {
         self.state.touch();
     }
 
-    /// Waits until a message waits at the door of a held link.
+    /// Waits until a message is queued on a held link.
     pub async fn held(&self, link: Link, limit: Duration) -> bool {
         self.state.until(limit, |inner| inner.doors.waiting_on(link).is_some()).await
     }

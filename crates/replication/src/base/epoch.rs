@@ -1,4 +1,4 @@
-//! Epochs: numbers that only rise, by which a process tells news from history.
+//! Epochs: increasing numbers by which a process recognises stale messages.
 
 use std::fmt;
 

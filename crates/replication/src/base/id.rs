@@ -18,7 +18,7 @@ pub struct ControllerId(pub i32);
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ClientId(pub u16);
 
-/// Chosen anew by each start of a broker process; Kafka uses a random `Uuid`, here the how-manieth start it is.
+/// Identifies one start of a broker process. Kafka uses a random `Uuid`; here starts are counted.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct IncarnationId(pub u32);
 
@@ -84,8 +84,7 @@ impl TopicPartition {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct CorrelationId(pub u64);
 
-/// What people call a record, whatever the brokers call it: the n-th record its producer was asked to send. It travels in
-/// the record so that a run can be explained; no rule reads it.
+/// The n-th record given to a producer. It exists only to explain a run; no Kafka rule reads it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct RecordId {
     pub producer: ClientId,
@@ -98,7 +97,7 @@ impl RecordId {
     pub const CONTROL: RecordId = RecordId { producer: ClientId(u16::MAX), n: 0 };
 }
 
-/// Who numbers batches: an id that the cluster handed out once, and an epoch that the producer raises when it numbers anew.
+/// The identity of an idempotent producer. It bumps the epoch when it restarts its sequences.
 /// Source: ProducerIdAndEpoch; KIP-98, KIP-360.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ProducerIdAndEpoch {

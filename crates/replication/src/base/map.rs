@@ -1,9 +1,9 @@
-//! A sorted map for state: `BTreeMap` by its meaning and its names, a sorted list by its build.
+//! The `BTreeMap` API over a sorted `Vec`.
 //!
-//! A run keeps a map of nearly every pair of its types, and nearly all of them are small: brokers, partitions, timers, open
-//! requests. In a list such a map is copied in one piece when a node is copied to be written, and its code is a tenth of
-//! that of a tree, once for each pair of types. Looking up is a binary search. Adding or removing in the middle moves what
-//! lies behind: a map of thousands that changes in the middle is better a `BTreeMap`.
+//! The state has many map types, and nearly all maps are small: brokers, partitions, timers, open requests. A `Vec` is
+//! cloned in one piece on copy-on-write, and compiles to a tenth of a tree's code for each type. Lookup is a binary
+//! search. Inserting or removing shifts the tail, so use a `BTreeMap` for thousands of entries that change in the
+//! middle.
 //!
 //! Differs: Kafka uses hash maps in most of these places; the order by key is what makes a run repeatable.
 
@@ -285,7 +285,7 @@ mod tests {
 
     use super::*;
 
-    /// The twin: the same operations on a `BTreeMap`, chosen by a fixed sequence of pseudo-random numbers.
+    /// Compares with a `BTreeMap` over a fixed pseudo-random sequence of operations.
     #[test]
     fn behaves_as_a_tree() {
         let mut state = 1_u64;

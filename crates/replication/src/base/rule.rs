@@ -1,8 +1,7 @@
-//! Kafka's safety rules that can be taken away, one variant each. All on = Kafka 4.3.
+//! Kafka's safety rules that a story can switch off. With all of them on, the engine is Kafka 4.3.
 //!
-//! Each rule is asked in exactly one place of the code, by `Rules::on`. A variant is added together with the line that
-//! asks it and a test that shows what goes wrong without it. Each says of itself, for the page, what it demands and what
-//! goes wrong without it.
+//! Each rule is checked in one place, by `Rules::on`, and has a test that shows what breaks without it. The page shows
+//! the descriptions given here.
 
 use crate::base::set::Set;
 

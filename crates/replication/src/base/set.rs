@@ -1,4 +1,4 @@
-//! A sorted set for state: `BTreeSet` by its meaning and its names, a sorted list by its build; see `map`.
+//! The `BTreeSet` API over a sorted `Vec`; see `map`.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -135,7 +135,7 @@ mod tests {
 
     use super::*;
 
-    /// The twin: the same operations on a `BTreeSet`, chosen by a fixed sequence of pseudo-random numbers.
+    /// Compares with a `BTreeSet` over a fixed pseudo-random sequence of operations.
     #[test]
     fn behaves_as_a_tree() {
         let mut state = 1_u64;

@@ -17,8 +17,8 @@ pub enum Timer {
     IsrExpiration,
     /// A parked acks=all produce runs out of time.
     DelayedProduce(CorrelationKey),
-    /// The parked fetch that was to wait least long when this was set has waited long enough. One for all parked fetches, and
-    /// not taken back when they complete early.
+    /// The earliest deadline of the parked fetches. They share this timer, and it is not cancelled when one completes
+    /// early.
     DelayedFetch,
     /// AlterPartition is sent again, 50 ms after a top-level failure.
     AlterPartitionRetry,
@@ -63,7 +63,7 @@ pub enum Timer {
     Reconnect(BrokerId),
     /// A send() has waited `max.block.ms`.
     MaxBlock,
-    // What was added later, so that the draws of the others stay what they were.
+    // New variants go last: the position of a variant seeds its random draws.
     /// A producer may ask for an id again. `retry.backoff.ms`.
     ProducerIdRetry,
     /// A broker looks for producers to forget. `producer.id.expiration.check.interval.ms`.

@@ -89,7 +89,8 @@ pub enum Why {
     },
     /// The controller refused an ISR that a leader proposed. Source: ReplicationControlManager.validateAlterPartitionData.
     IsrProposalRefused { partition: TopicPartition, leader: BrokerId, error: ErrorCode, because: ProposalFault },
-    /// A broker was not heard of for longer than its session. Source: ReplicationControlManager.maybeFenceStaleBroker.
+    /// A broker sent no heartbeat within its session time-out.
+    /// Source: ReplicationControlManager.maybeFenceStaleBroker.
     SessionExpired { broker: BrokerId, last_contact: SimTime },
     /// A restarted broker has to wait until its former incarnation's session is over. Source: ClusterControlManager.registerBroker.
     OldSessionMayBeAlive { broker: BrokerId, ends_after: SimTime },
@@ -114,8 +115,9 @@ pub enum Why {
     },
     /// A batch waits in its producer's queue. Source: RecordAccumulator.ready.
     BatchWaits { partition: TopicPartition, because: BatchWaits },
-    /// A producer raises its epoch and numbers these partitions' batches anew: it cannot know what became of some of its
-    /// numbers. Source: TransactionManager.bumpIdempotentProducerEpoch; KIP-360.
+    /// A producer bumps its epoch and restarts these partitions' sequences, because it does not know whether some
+    /// batches were stored.
+    /// Source: TransactionManager.bumpIdempotentProducerEpoch; KIP-360.
     EpochBumped {
         /// `None`: the epochs are used up, and a new id is asked for.
         producer: Option<ProducerIdAndEpoch>,
@@ -141,7 +143,7 @@ pub enum Why {
     /// An answer's entry for a partition is older than what the client knows, and is ignored.
     /// Source: Metadata.updateLatestMetadata.
     MetadataIsOlder { partition: TopicPartition, leader_epoch: LeaderEpoch, last_seen_leader_epoch: LeaderEpoch },
-    /// A consumer goes back to where the logs part: what it read beyond is not in the leader's log.
+    /// A consumer rewinds to the divergence point, because what it read beyond is not in the leader's log.
     /// Source: SubscriptionState.maybeCompleteValidation; KIP-320.
     PositionTruncated { partition: TopicPartition, position: Offset, end_offset: Offset, leader_epoch: LeaderEpoch },
     /// A consumer goes on where `auto.offset.reset` says. Source: SubscriptionState.maybeSeekUnvalidated.
@@ -152,7 +154,8 @@ pub enum Why {
     PositionOutOfRange { partition: TopicPartition, position: Offset },
 }
 
-/// What is wrong with a batch or marker, as its producer stands with a leader. Source: ProducerAppendInfo.
+/// Why a batch or marker conflicts with the leader's producer state.
+/// Source: ProducerAppendInfo.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum ProducerFault {
     /// A later epoch of the producer has written here; a marker of transactions of version 2 needs one of its own.
@@ -242,7 +245,7 @@ pub enum ProposalFault {
         broker: BrokerId,
         registered: BrokerEpoch,
     },
-    /// Not refused for itself: with it the sender leads no more.
+    /// The proposal was applied, and moved the leadership away from its sender.
     NewLeader(Option<BrokerId>),
 }
 
@@ -280,9 +283,9 @@ pub enum BatchWaits {
     Muted,
     /// An idempotent producer has no id yet.
     NoProducerId,
-    /// Batches of the partition numbered under an earlier epoch must come to their ends first.
+    /// The partition's batches of an earlier producer epoch must complete first.
     EarlierEpochInFlight,
-    /// What became of an earlier batch, given up after it had been sent, must show first.
+    /// An earlier batch expired after it was sent, and its result is still unknown.
     UnresolvedSequence,
     /// Numbered batches are sent again one at a time, in order; this one is not the lowest.
     EarlierSequenceInFlight { first: i32 },

@@ -1,8 +1,7 @@
-//! The way of ISR proposals to the controller.
+//! Sends ISR proposals to the controller.
 //!
-//! One queue per broker, at most one proposal per partition in it, at most one request on its way; that request carries all
-//! that is queued. A proposal leaves the queue only by its answer. Without a controller the ISRs stay as they are, and nothing
-//! else changes.
+//! Each broker has one queue, with at most one proposal per partition and at most one request in flight, which carries
+//! the whole queue. Only its response removes a proposal. Without a controller the ISRs stay as they are.
 //!
 //! Source: AlterPartitionManager, NodeToControllerChannelManager.
 
@@ -70,8 +69,9 @@ impl Broker {
         context.repeat(Timer::IsrExpiration, period);
     }
 
-    /// Queues a proposal and sends it if nothing is on its way. With an earlier one of the partition still queued it is not
-    /// even attempted. Source: AlterPartitionManager.submit.
+    /// Queues a proposal and sends it if no request is in flight. It is not attempted while an earlier one for the
+    /// partition is queued.
+    /// Source: AlterPartitionManager.submit.
     pub(super) fn submit_alter_partition(&mut self, context: &mut Context<'_>, proposal: ProposedIsr) {
         let id = proposal.partition;
         if self.alter_partition.queued.contains_key(&id) {
@@ -105,7 +105,8 @@ impl Broker {
         self.alter_partition.in_flight = Some(InFlight { correlation: Some(correlation), request });
     }
 
-    /// The request is kept and sent again, without end. Source: NodeToControllerRequestThread.handleResponse.
+    /// The request is retried indefinitely.
+    /// Source: NodeToControllerRequestThread.handleResponse.
     pub(super) fn alter_partition_disconnected(&mut self, context: &mut Context<'_>) {
         let Some(in_flight) = &mut self.alter_partition.in_flight else {
             return;

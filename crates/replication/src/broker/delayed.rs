@@ -1,7 +1,7 @@
-//! Requests that wait at the broker: acks=all produces for the high watermark, fetches for records.
+//! The purgatory: acks=all Produces that wait for the high watermark, and Fetches that wait for records.
 //!
-//! Nothing is pushed to a parked request. Whenever something happens to a partition, the requests that watch it are examined
-//! again, in the order in which they came, and answered by what is the case then; or their time runs out.
+//! Nothing is pushed to a parked request. When a partition changes, the requests that watch it are checked in arrival
+//! order and answered from the current state. Otherwise they time out.
 //!
 //! Source: DelayedOperationPurgatory, DelayedProduce, DelayedFetch.
 
@@ -28,7 +28,7 @@ pub struct Requester {
     pub lost: bool,
 }
 
-/// What asked for the appends, and so what answers.
+/// The request behind the appends, which decides the type of the response.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Reply {
     Produce,
@@ -247,7 +247,8 @@ impl Broker {
         context.out.set_timer(Timer::DelayedProduce(CorrelationKey(key)), delay);
     }
 
-    /// Settles what can be settled, and says whether nothing is left to wait for. Source: DelayedProduce.tryComplete.
+    /// Resolves the partitions that are done, and returns whether all are.
+    /// Source: DelayedProduce.tryComplete.
     fn examine_produce(&mut self, key: u64) -> bool {
         let Some(mut produce) = self.produces.parked.remove(&key) else {
             return false;
@@ -267,7 +268,8 @@ impl Broker {
         done
     }
 
-    /// How an appended batch fares; `None`: it has to wait. Source: DelayedProduce.tryComplete.
+    /// The result for an appended batch; `None` while it must wait.
+    /// Source: DelayedProduce.tryComplete.
     fn settle(&self, waiting: &ParkedProducePartition) -> Option<ErrorCode> {
         let partition = match self.hosted(waiting.answer.partition) {
             Ok(partition) => partition,
@@ -293,7 +295,8 @@ impl Broker {
         answer(context, produce.requester, produce.reply.response(partitions));
     }
 
-    /// Its time is over: what is still pending is answered REQUEST_TIMED_OUT. Source: DelayedProduce.onExpiration.
+    /// On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
+    /// Source: DelayedProduce.onExpiration.
     pub(super) fn expire_produce(&mut self, context: &mut Context<'_>, key: u64) {
         let partitions = self.produces.get(key).into_iter().flat_map(|produce| &produce.partitions);
         self.meters.produce_expires += partitions.filter(|waiting| waiting.pending).count() as u32;
@@ -358,8 +361,9 @@ impl Broker {
         if partition.has_diverged(log, asked, rules) {
             return None;
         }
-        // A reader beyond the end is answered at once, unless its offset lies within the batch that begins at the end: where it
-        // would read is where the end is. Source: observed on 4.3.1; LogOffsetMetadata.
+        // A fetch beyond the end is answered at once, unless its offset is inside the batch that starts at the end:
+        // both then have the same file position.
+        // Source: observed on 4.3.1; LogOffsetMetadata.
         if asked.fetch_offset > end && log.batch_at(asked.fetch_offset).is_none_or(|batch| batch.base_offset > end) {
             return None;
         }

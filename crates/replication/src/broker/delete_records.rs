@@ -157,7 +157,8 @@ impl Broker {
         ParkedDeletePartition { pending: false, answer: DeletedRecords { partition, error, low_watermark }, ..waiting }
     }
 
-    /// Its time is over: what is still pending is answered REQUEST_TIMED_OUT. Source: DelayedDeleteRecords.onComplete.
+    /// On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
+    /// Source: DelayedDeleteRecords.onComplete.
     pub(super) fn complete_delete(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(delete) = self.deletes.take(key) else { return };
         context.out.cancel_timer(Timer::DelayedDeleteRecords(CorrelationKey(key)));

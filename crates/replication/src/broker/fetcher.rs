@@ -24,7 +24,7 @@ use crate::message::fetch_session::{FetchRequestData, FetchSessionHandler};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Fetcher {
     pub partitions: Map<TopicPartition, FetchState>,
-    /// The request on its way. Nothing else is sent before it is answered.
+    /// The request in flight. Nothing else is sent until it is answered.
     pub awaited: Option<Awaited>,
     pub session: FetchSessionHandler,
     /// Partitions whose offset the leader does not have; it will be asked where its log begins and ends.
@@ -48,9 +48,10 @@ pub struct FetchState {
     pub current_leader_epoch: LeaderEpoch,
     /// Epoch of the last record it holds; `None` for a log that never had one.
     pub last_fetched_epoch: Option<LeaderEpoch>,
-    /// The leader's high watermark minus the own end, at the last answer that brought the follower forward.
+    /// The leader's high watermark minus this log's end, at the last response that made progress.
     pub lag: Option<i64>,
-    /// The same at the last answer of all: the metric. Source: FetcherLagStats.
+    /// The same at the latest response; this is the metric.
+    /// Source: FetcherLagStats.
     pub reported_lag: i64,
     /// Left out until then, after an error.
     pub delayed_until: Option<SimTime>,

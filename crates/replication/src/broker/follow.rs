@@ -396,7 +396,7 @@ impl Broker {
     }
 }
 
-/// Whether a follower compares the epochs of its log with its leader's. One of before says nothing of them in its fetches.
+/// Whether the follower truncates by leader epoch. Before KIP-101 it sent no epoch.
 fn knows_epochs(rules: &Rules) -> bool {
     rules.on(Rule::TruncationByEpoch)
 }

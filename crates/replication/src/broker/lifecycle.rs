@@ -21,7 +21,8 @@ use crate::outbox::Delay;
 
 /// While it waits to have caught up a broker asks again this soon. Source: BrokerLifecycleManager.
 const CATCH_UP_HEARTBEAT: Millis = Millis(10);
-/// After the first answer to a broker that wants to go. Source: BrokerLifecycleManager.
+/// Heartbeat delay after the first response in controlled shutdown.
+/// Source: BrokerLifecycleManager.
 const FIRST_SHUTDOWN_HEARTBEAT: Millis = Millis(50);
 /// How long a stopping broker waits for the controller. Source: KafkaRaftServer.shutdown.
 const CONTROLLED_SHUTDOWN_TIMEOUT: Millis = Millis(300_000);

@@ -42,7 +42,7 @@ pub struct MetadataLoader {
     reconnect: Option<Millis>,
 }
 
-/// What a piece of the metadata log touched.
+/// What a batch of metadata records changed.
 #[derive(Default)]
 struct Delta {
     partitions: Set<TopicPartition>,
@@ -252,7 +252,7 @@ impl Broker {
         }
     }
 
-    /// Takes a partition in, with a new log if there is none. A new log reads the newest settings at once.
+    /// Starts hosting a partition, and creates its log if needed. A new log takes the latest settings.
     /// Source: Partition.createLogIfNotExists.
     fn host(&mut self, context: &mut Context<'_>, id: TopicPartition) {
         if self.partitions.contains_key(&id) {

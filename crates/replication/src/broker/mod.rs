@@ -101,7 +101,7 @@ pub struct Broker {
     next_correlation: u64,
 }
 
-/// What every handler is given beside its own process.
+/// What a handler gets besides the broker's own state.
 pub(crate) struct Context<'a> {
     disk: &'a mut Disk,
     at: SimTime,
@@ -151,7 +151,7 @@ impl Broker {
             alter_partition: AlterPartitionQueue::default(),
             producer_ids: ProducerIdManager::default(),
             meters: metrics::Meters::default(),
-            // Never the number of an earlier life, so that no late answer is taken for a present one.
+            // Distinct from the ids of earlier incarnations, so that a late response matches no current request.
             next_correlation: u64::from(incarnation.0) << 32,
         };
         let mut context = Context { disk, at, config, out };
@@ -280,7 +280,7 @@ impl Broker {
                 Purpose::Client => {}
             }
         } else {
-            // What the lost side had parked here stays parked; its answer goes nowhere.
+            // Requests parked by the lost peer stay parked; their responses are dropped.
             self.produces.requester_lost(connection);
             self.fetches.requester_lost(connection);
             self.deletes.requester_lost(connection);

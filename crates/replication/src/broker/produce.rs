@@ -1,5 +1,5 @@
-//! Produce: each partition of the request is checked and appended by itself; then the request is answered, parked, or, with
-//! acks=0, met with silence. With acks=0 an error closes the connection, which is all a producer learns.
+//! Handles Produce. Each partition is validated and appended separately; then the request is answered or parked. With
+//! acks=0 there is no response, and an error closes the connection.
 //!
 //! Source: KafkaApis.handleProduceRequest, ReplicaManager.handleProduceAppend, appendRecords.
 

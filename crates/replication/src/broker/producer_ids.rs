@@ -45,7 +45,7 @@ impl ProducerIdManager {
         self.awaited == Some(correlation)
     }
 
-    /// An id nobody has, if there is one, and whether another block should be asked for.
+    /// The next unused id, if any, and whether to request another block.
     /// Source: RPCProducerIdManager.generateProducerId.
     fn claim(&mut self) -> (Option<i64>, bool) {
         let used_up = self.current.is_none_or(|claimed| claimed.next >= claimed.end());
@@ -56,6 +56,7 @@ impl ProducerIdManager {
             Some(claimed) if claimed.next < claimed.end() => {
                 let id = claimed.next;
                 claimed.next += 1;
+                // Equality, so that the next block is requested once and usually arrives before this one runs out.
                 (Some(id), id == claimed.prefetch_at())
             }
             _ => (None, true),

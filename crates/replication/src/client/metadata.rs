@@ -92,7 +92,7 @@ pub struct Metadata {
     last_refresh: Option<SimTime>,
     /// Failures in a row.
     attempts: u32,
-    /// Answers in a row that taught nothing new.
+    /// Consecutive responses without new information.
     equivalent_count: u32,
     need_full_update: bool,
     need_partial_update: bool,
@@ -154,7 +154,7 @@ impl Metadata {
         self.in_flight.is_some()
     }
 
-    /// Somebody wants an update that is not on its way.
+    /// Whether an update is needed and not yet in flight.
     pub fn update_requested(&self) -> bool {
         self.need_full_update || self.need_partial_update
     }

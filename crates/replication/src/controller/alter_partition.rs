@@ -39,7 +39,7 @@ impl Controller {
     }
 }
 
-/// Decides on one proposal: adds to the batch what is to be written, returns what is to be answered.
+/// Handles one proposal: adds its records to the batch and returns its response.
 fn apply(
     image: &MetadataImage,
     rules: &Rules,
@@ -99,7 +99,7 @@ fn validate<'a>(
     }
 }
 
-/// Who proposes, and on which state of the partition. A sender that is ahead means that this controller is behind.
+/// Validates the sender and its epochs. Epochs ahead of the controller's mean that this controller is stale.
 fn validate_epochs(
     current: &PartitionRegistration,
     sender: BrokerId,

@@ -40,7 +40,8 @@ impl Controller {
                     batch.change(id, built);
                     (ErrorCode::None, None)
                 }
-                // The error's own words are not sent. Source: ApiError.fromThrowable; observed on 4.3.1.
+                // The default message of an error is not sent.
+                // Source: ApiError.fromThrowable; observed on 4.3.1.
                 Err((error, text)) => (error, Some(text).filter(|text| !text.is_empty())),
             };
             partitions.push((wanted.partition.clone(), error, message));
@@ -107,7 +108,7 @@ fn start(
     allow_change: bool,
 ) -> Result<Built, (ErrorCode, String)> {
     validate_assignment(image, target, target.len()).map_err(|text| (ErrorCode::InvalidReplicaAssignment, text))?;
-    // What the partition is on its way to, if it is on its way.
+    // The target replication factor, if a reassignment is under way.
     let factor = without(&current.replicas, &current.removing_replicas).len();
     if !allow_change && target.len() != factor {
         let text = format!("The replication factor is changed from {factor} to {}", target.len());

@@ -46,7 +46,7 @@ fn config_records(
             return Err((ErrorCode::InvalidConfig, text.into()));
         }
         if let Some(value) = value {
-            // A value for the whole cluster is looked at by the broker that is asked, in other words of its own code.
+            // A cluster-wide value is validated by the broker that receives the request, with its own error code.
             // Source: DynamicBrokerConfig.validateConfigs; observed on 4.3.1.
             validate_topic_config(name, value).map_err(|text| match resource {
                 ConfigResource::Topic(_) => (ErrorCode::InvalidConfig, text),

@@ -52,7 +52,7 @@ impl Controller {
         }
         let partitions = match &request.assignments {
             Some(assignments) => self.assigned(assignments, more, current, replication_factor)?,
-            // Unlike a topic's, the placer's own text is the answer.
+            // Unlike in CreateTopics, the placer's message is returned as it is.
             None => self.placed(more, replication_factor as i32, |text| text)?,
         };
         Ok(records(id, current, partitions))

@@ -65,7 +65,7 @@ impl Controller {
                 }
                 Err((error, message)) => (error, Some(message)),
             };
-            // Whoever asks for all partitions is not told of those that needed nothing.
+            // A request for all partitions omits those that needed no election.
             if request.partitions.is_some() || error != ErrorCode::ElectionNotNeeded {
                 partitions.push((named, error, message));
             }
@@ -133,7 +133,7 @@ impl Batch {
     }
 }
 
-/// The partition that goes by this name, or what an election says when there is none.
+/// The partition with this name, or the election's error for an unknown one.
 pub(super) fn find_partition<'a>(
     image: &'a MetadataImage,
     named: &NamedPartition,

@@ -21,7 +21,8 @@ use crate::base::why::{NotElected, Why};
 use crate::log::metadata_record::{MetadataRecord, PartitionRegistration};
 use crate::quorum::image::MetadataImage;
 
-/// Until the next look when there may be more to do at once. Source: QuorumController, PeriodicTask.
+/// Delay before the next pass when work may be left.
+/// Source: QuorumController, PeriodicTask.
 pub const AGAIN_SOON: Millis = Millis(10);
 
 /// What happens to a broker, as far as partitions care.
@@ -35,8 +36,8 @@ enum Fate {
 }
 
 impl Controller {
-    /// Fences one broker whose session is over, if there is one, and looks again soon; so brokers that died together go
-    /// one by one, each decision seeing the one before.
+    /// Fences one broker whose session has expired, and checks again soon. Brokers that failed together are thus fenced
+    /// one by one, and each election sees the one before.
     pub(super) fn maybe_fence_stale_broker(&mut self, turn: &mut Turn<'_>) {
         let expired = self.sessions.maybe_remove_expired(turn.at, turn.config.session_timeout);
         let Some((broker, epoch, last_contact)) = expired else {
@@ -82,7 +83,7 @@ pub(super) fn begin_controlled_shutdown(image: &MetadataImage, rules: &Rules, br
     batch
 }
 
-/// A new incarnation registers: whatever the old one was in sync with, this one is not.
+/// Removes a broker from all ISRs because a new incarnation registers.
 /// Source: ReplicationControlManager.handleBrokerShutdown; KIP-966.
 pub(super) fn shut_down(image: &MetadataImage, rules: &Rules, broker: BrokerId, clean: bool) -> Batch {
     if !rules.on(Rule::NewIncarnationLeavesIsr) {
@@ -145,7 +146,8 @@ fn leader_and_isr_updates(
     batch
 }
 
-/// How hard the controller tries by itself to find a leader. Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic.
+/// The election type that the controller uses by itself for this topic.
+/// Source: ReplicationControlManager.uncleanLeaderElectionEnabledForTopic.
 pub(super) fn election_allowed(image: &MetadataImage, rules: &Rules, topic: TopicId) -> Election {
     let consent = image.topic_config(topic).unclean_leader_election;
     if consent || !rules.on(Rule::UncleanElectionNeedsConsent) { Election::Unclean } else { Election::Online }

@@ -164,7 +164,7 @@ impl Controller {
         self.image.clone()
     }
 
-    /// When each incarnation of a broker was last heard of.
+    /// The last heartbeat of each broker incarnation.
     pub fn sessions(&self) -> &BrokerHeartbeatTracker {
         &self.sessions
     }

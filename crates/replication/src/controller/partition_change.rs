@@ -71,7 +71,7 @@ pub struct ChangeRules<'a> {
     pub rules: &'a Rules,
 }
 
-/// A wanted change; what the caller leaves alone stays as the partition has it.
+/// A requested change. Fields that the caller does not set keep their values.
 #[derive(Clone, Debug)]
 pub struct PartitionChangeBuilder<'a> {
     partition: &'a PartitionRegistration,
@@ -85,7 +85,7 @@ pub struct PartitionChangeBuilder<'a> {
     target_elr: Vec<BrokerId>,
 }
 
-/// Who is to lead, and why not the others.
+/// The elected leader, and why each other replica was not chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Elected {
     pub leader: Option<BrokerId>,
@@ -100,7 +100,7 @@ impl Elected {
     }
 }
 
-/// What came out: nothing to write, or one record's fields.
+/// The result: the fields of one record, or no change.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Built {
     pub change: Option<PartitionChange>,
@@ -134,6 +134,8 @@ impl<'a> PartitionChangeBuilder<'a> {
     /// Source: PartitionChangeBuilder.build.
     pub fn build(mut self) -> Built {
         let mut change = PartitionChange::default();
+        // Order matters. A completed reassignment can remove the leader, and the ELR supplies candidates, so both come
+        // before the election. The election can replace ISR and ELR, so they are written after it.
         if let Some(completed) = self.target.completed() {
             self.target = completed;
         }
@@ -159,8 +161,8 @@ impl<'a> PartitionChangeBuilder<'a> {
         self.elect()
     }
 
-    /// Who leaves the ISR for below min ISR, or while it is below, still has everything committed: the high watermark
-    /// stands still meanwhile.
+    /// A replica that leaves the ISR when it falls or is below min ISR still has every committed record, because the
+    /// high watermark is frozen. It joins the ELR.
     /// Source: PartitionChangeBuilder.maybePopulateTargetElr; KIP-966.
     fn populate_target_elr(&mut self) {
         if !self.rules.elr_enabled {
@@ -212,14 +214,17 @@ impl<'a> PartitionChangeBuilder<'a> {
         if self.election == Election::Preferred && preferred.is_some_and(|id| self.is_valid_leader(id)) {
             return (preferred, ElectionGround::Preferred);
         }
+        // A change of leader interrupts clients, so a valid leader stays.
         if self.partition.leader.is_some_and(|id| self.is_valid_leader(id)) {
             return (self.partition.leader, ElectionGround::LeadsAlready);
         }
+        // Every valid candidate has all committed records, so the order of the assignment can decide.
         if let Some(first) = assigned.iter().copied().find(|id| self.is_valid_leader(*id)) {
             let from_isr = self.target.isr.contains(&first);
             let ground = if from_isr { ElectionGround::FirstInIsr } else { ElectionGround::FirstInElr };
             return (Some(first), ground);
         }
+        // From here on no candidate is known to be complete, and committed records may be lost.
         if let Some(last) = self.last_known_leader() {
             return (Some(last), ElectionGround::LastKnownLeader);
         }
@@ -270,6 +275,7 @@ impl<'a> PartitionChangeBuilder<'a> {
             self.target_elr.retain(|id| *id != leader);
         }
         change.leader = Some(elected.leader);
+        // The new leader's log is now the truth. The former members may differ from it and must catch up to rejoin.
         if elected.is_unclean() {
             change.isr = elected.leader.map(|leader| vec![leader]);
             if self.partition.leader_recovery_state != LeaderRecoveryState::Recovering {
@@ -278,7 +284,7 @@ impl<'a> PartitionChangeBuilder<'a> {
         }
     }
 
-    /// A replica that is gone must not go on as a follower: its leader's epoch is over.
+    /// Bumps the leader epoch when a replica is dropped, so that its fetches are fenced.
     /// Source: PartitionChangeBuilder.triggerLeaderEpochBumpForReplicaReassignmentIfNeeded.
     fn bump_epoch_for_dropped_replicas(&self, change: &mut PartitionChange) {
         if change.leader.is_none() && !contains_all(&self.target.assigned, &self.partition.replicas) {

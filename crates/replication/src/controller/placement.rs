@@ -55,7 +55,7 @@ impl Random {
     }
 }
 
-/// Brokers that are handed out in turn, from a start that moves by one whenever a new epoch asks.
+/// Round robin over brokers, from a start that advances with each new epoch.
 #[derive(Clone, Debug, Default)]
 struct BrokerList {
     brokers: Vec<BrokerId>,

@@ -52,8 +52,8 @@ impl Controller {
         BrokerRegistrationResponse { error: ErrorCode::None, broker_epoch }
     }
 
-    /// The end of a session that forbids this registration: another incarnation was heard of within it, whether fenced or
-    /// stopping. No session is known of a broker that this controller has not heard of.
+    /// When the session of another incarnation ends, if one still blocks this registration, even a fenced or stopping
+    /// one. A broker that has sent this controller no heartbeat has no session.
     fn old_session(&self, request: &BrokerRegistrationRequest, turn: &Turn<'_>) -> Option<SimTime> {
         let known = self.image.brokers.get(&request.broker)?;
         let session = turn.config.session_timeout;

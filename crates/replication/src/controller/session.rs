@@ -28,7 +28,8 @@ impl BrokerHeartbeatTracker {
         self.last_contacts.get(&(broker, epoch)).copied()
     }
 
-    /// Heard of, and not longer ago than a session. Source: BrokerHeartbeatTracker.hasValidSession.
+    /// Whether the last heartbeat is within the session time-out.
+    /// Source: BrokerHeartbeatTracker.hasValidSession.
     pub fn has_valid_session(&self, broker: BrokerId, epoch: BrokerEpoch, at: SimTime, session: Millis) -> bool {
         self.last_contact(broker, epoch).is_some_and(|last| !is_expired(last, at, session))
     }

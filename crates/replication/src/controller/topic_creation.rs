@@ -109,7 +109,7 @@ impl Controller {
         self.placed(partitions, replication_factor, unable)
     }
 
-    /// The first states of so many partitions, their brokers chosen by the placer, whose faults `say` puts into words.
+    /// Places new partitions automatically. `say` words the placer's errors.
     pub(super) fn placed(
         &mut self,
         partitions: i32,
@@ -148,7 +148,7 @@ fn unable_to_replicate(replication_factor: i32, why: &str) -> String {
     format!("Unable to replicate the partition {replication_factor} time(s): {why}")
 }
 
-/// What is said of an assignment of which nobody is active.
+/// The error for an assignment without an active broker.
 pub(super) fn no_active_replica(partition: i32) -> String {
     format!(
         "All brokers specified in the manual partition assignment for partition {partition} are fenced or in controlled \

@@ -193,7 +193,7 @@ impl Log {
             self.log_start_offset = self.log_start_offset.min(target);
             self.recovery_point = self.recovery_point.min(target);
             self.aborted.truncate_to(target);
-            // Nothing is looked for where nothing was known; so what had expired at the start does not come back.
+            // No producer state before means none after, so expired producers do not return.
             let nothing_known = self.producers.is_empty();
             let from = self.producers.truncate_and_reload(self.log_start_offset, target, expired_until);
             if !nothing_known {
@@ -246,7 +246,7 @@ impl Log {
         self.log_start_offset = start;
     }
 
-    /// After an unclean stop the whole log says who wrote what; it is put into a snapshot, and from that it is loaded.
+    /// After an unclean stop, producer state is rebuilt from the whole log and reloaded through a snapshot.
     /// Source: LogLoader.recoverSegment, UnifiedLog.rebuildProducerState.
     fn load_producers(&mut self, clean: bool, expired_until: i64) {
         let (start, end) = (self.log_start_offset, self.log_end_offset);

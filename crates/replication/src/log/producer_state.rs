@@ -19,7 +19,7 @@ use crate::log::record_batch::{EndTransactionMarker, NO_SEQUENCE, RecordBatch, i
 /// Batches that are remembered of a producer; as many as it may have in flight. Source: ProducerStateEntry.NUM_BATCHES_TO_RETAIN.
 pub const RETAINED_BATCHES: usize = 5;
 
-/// A batch in the log, as far as a copy of it must be recognised.
+/// What is needed of an appended batch to recognise its duplicate.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct BatchMetadata {
     pub base_sequence: i32,
@@ -111,8 +111,8 @@ impl ProducerStateEntry {
         }
     }
 
-    /// Takes over what a batch says that now stands in the log, whatever it is. The offset at which the transaction began
-    /// that a marker ended, if it had one here. Source: ProducerAppendInfo.appendDataBatch, appendEndTxnMarker.
+    /// Updates the entry from an appended batch. For a marker, returns the first offset of the transaction it ended.
+    /// Source: ProducerAppendInfo.appendDataBatch, appendEndTxnMarker.
     pub(super) fn appended(known: Option<Self>, producer_epoch: i16, batch: &RecordBatch) -> (Self, Option<Offset>) {
         let mut entry = known.unwrap_or(ProducerStateEntry::new(producer_epoch));
         entry.maybe_update_producer_epoch(producer_epoch);
@@ -134,7 +134,7 @@ impl ProducerStateEntry {
     }
 }
 
-/// The batch in the log that this one is a copy of: of the same epoch, with exactly the same numbers, and among the last five.
+/// The retained batch with the same epoch and sequence range, if this one is a duplicate.
 /// Source: ProducerStateEntry.findDuplicateBatch.
 pub fn find_duplicate(
     entry: &ProducerStateEntry,
@@ -148,8 +148,8 @@ pub fn find_duplicate(
     retained.copied().find(|known| producer.epoch == entry.producer_epoch && same(&known))
 }
 
-/// Whether a leader takes a client's batch that is no copy. `entry`: what is known of its producer.
-/// A producer of which nothing is known may begin with any number: its state may have expired, or its records have been deleted.
+/// Validates a client's batch that is not a duplicate. A producer without an `entry` may start at any sequence, because
+/// its state may have expired or its records been deleted.
 /// Source: ProducerAppendInfo.checkProducerEpoch, checkSequence, appendDataBatch.
 pub fn may_append(
     entry: Option<&ProducerStateEntry>,

@@ -46,16 +46,16 @@ pub struct CompletedTransaction {
     pub result: TransactionResult,
 }
 
-/// What a leader makes of a batch before it writes it.
+/// The result of validating a batch before the append.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Examined {
     ToBeAppended,
-    /// It stands in the log already, there.
+    /// The batch is already in the log, at these offsets.
     Duplicate(BatchMetadata),
     Refused(ProducerFault),
 }
 
-/// As the timestamp up to which producers are forgotten: none is.
+/// An expiry timestamp at which no producer expires.
 pub const NOTHING_EXPIRES: i64 = i64::MIN;
 
 /// Who wants a batch written. Source: AppendOrigin.
@@ -95,7 +95,7 @@ impl ProducerStateManager {
         may.map_or_else(Examined::Refused, |()| Examined::ToBeAppended)
     }
 
-    /// Takes over a batch that now stands in the log; no check fails. The transaction that it ended.
+    /// Updates the state from an appended batch, without validation. Returns the transaction it completed.
     /// Source: ProducerStateManager.update, completeTxn.
     pub(super) fn appended(&mut self, batch: &RecordBatch) -> Option<CompletedTransaction> {
         let producer = batch.producer?;
@@ -190,7 +190,8 @@ impl ProducerStateManager {
         snapshot.offset
     }
 
-    /// Nothing is known and nothing can be missing. Source: ProducerStateManager.isEmpty.
+    /// Whether there is no producer state.
+    /// Source: ProducerStateManager.isEmpty.
     pub(super) fn is_empty(&self) -> bool {
         self.producers.is_empty() && self.unreplicated.is_empty()
     }

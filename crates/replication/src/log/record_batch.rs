@@ -49,8 +49,7 @@ pub struct RecordBatch {
     pub control: Option<EndTransactionMarker>,
     /// How many times the producer had sent this batch before. No rule reads it.
     pub attempt: u32,
-    /// Bits of it have changed since it was made, so that its checksum does not match. Who writes it down looks; who reads it
-    /// off a log and sends it on does not.
+    /// Its checksum does not match. Appending checks this; serving a fetch does not.
     pub is_corrupt: bool,
     /// Never empty.
     pub records: Arc<[Record]>,
@@ -70,7 +69,8 @@ pub enum TransactionResult {
     Abort,
 }
 
-/// `base_sequence` of a batch that nobody numbered. Source: RecordBatch.NO_SEQUENCE.
+/// `base_sequence` of a batch without idempotence.
+/// Source: RecordBatch.NO_SEQUENCE.
 pub const NO_SEQUENCE: i32 = -1;
 
 /// The sequence number so many records later: after the largest comes 0. Source: DefaultRecordBatch.incrementSequence.

@@ -69,7 +69,7 @@ pub struct FetchedPartition {
     pub last_stable_offset: Offset,
     /// -1 with an error.
     pub log_start_offset: Offset,
-    /// The reader's log does not continue this one; no records come with it.
+    /// Set when the reader's log has diverged; there are no records then.
     pub diverging_epoch: Option<EpochEndOffset>,
     pub preferred_read_replica: Option<BrokerId>,
     /// With `NOT_LEADER_OR_FOLLOWER` and `FENCED_LEADER_EPOCH` (KIP-951).

@@ -133,7 +133,7 @@ impl Partition {
         Ok(())
     }
 
-    /// What the leader's answer says of the high watermark, within what this replica has; it may go back.
+    /// The leader's high watermark, clamped to this replica's log. It may decrease.
     /// Source: UnifiedLog.maybeUpdateHighWatermark.
     pub fn bounded_high_watermark(&self, log: &Log, of_leader: Offset) -> Offset {
         of_leader.clamp(log.log_start_offset(), log.log_end_offset())

@@ -28,7 +28,7 @@ pub enum IsrState {
 /// What the answer to a proposal did.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum ProposalOutcome {
-    /// The partition has moved on since; the answer says nothing any more.
+    /// The partition changed since the proposal, so the response is stale.
     Ignored,
     /// The new ISR is in force; whether the high watermark rose with it.
     Committed { high_watermark_rose: bool },

@@ -37,7 +37,7 @@ pub struct LogOffsetSnapshot {
 pub struct LogReadInfo {
     /// As they were before the read.
     pub offsets: LogOffsetSnapshot,
-    /// The reader's log does not continue this one; then there are no records.
+    /// Set when the reader's log has diverged; there are no records then.
     pub diverging_epoch: Option<EpochEndOffset>,
     /// The consumer shall read there; then there are no records either.
     pub preferred_read_replica: Option<BrokerId>,

@@ -57,8 +57,8 @@ impl Replica {
         }
     }
 
-    /// Takes note of a fetch. One sent by an earlier life of the broker is refused: the follower it speaks of is gone.
-    /// `registered` is the broker's epoch as the leader's metadata has it, if the broker is not fenced.
+    /// Records a fetch, or refuses it if it comes from an earlier incarnation of the broker. `registered` is the
+    /// broker's epoch in the leader's metadata, if it is not fenced.
     /// Source: Replica.updateFetchStateOrThrow; KIP-903.
     pub fn update_fetch_state(
         &mut self,

@@ -13,7 +13,7 @@ use crate::base::set::Set;
 use crate::log::log::Log;
 use crate::log::metadata_record::PartitionRegistration;
 
-/// What becoming leader did; `None` of it when the metadata was older than what the partition has.
+/// The result of becoming leader.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct LeaderChange {
     pub is_new_leader: bool,

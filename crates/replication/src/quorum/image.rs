@@ -171,7 +171,7 @@ impl MetadataImage {
                 .into_iter()
                 .find_map(|resource| self.configs.get(&(resource, setting.name.into())));
             if let Some(value) = value {
-                // The controller refused what does not fit, so what stands in the log fits.
+                // The controller validated these values before it wrote them.
                 let _ = config.set(setting.name, value);
             }
         }

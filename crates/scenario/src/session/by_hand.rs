@@ -62,7 +62,7 @@ impl Session {
         found
     }
 
-    /// Goes where a person first acted. The future that the story has from there is left and forgotten.
+    /// Seeks to the user's first act and drops the rest of the story.
     pub(super) fn go_to_anchor(&mut self, number: u32, text: &str) -> Result<(), StoryError> {
         let anchor = line(number, text, &mut self.declared.clone())?;
         let Some((time, steps)) = anchor.as_ref().and_then(|anchor| match anchor.command {

@@ -10,7 +10,7 @@ use crate::event::Step;
 use crate::network::{Content, Link};
 use crate::observe::Change;
 
-/// What a process did that leaves no trace in its state, and of which it said why.
+/// Changes that leave no trace in the state, taken from the reasons that the process reported.
 pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
     if step.explained.is_empty() {
         return;

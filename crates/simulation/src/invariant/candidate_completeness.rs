@@ -1,4 +1,4 @@
-//! I-13: every running member of the controller's ISR and ELR reaches to the highest high watermark ever.
+//! I-13: the log of every running ISR and ELR member reaches the highest high watermark so far.
 
 use replication::base::id::{NodeId, TopicPartition};
 

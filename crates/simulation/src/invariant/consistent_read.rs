@@ -1,4 +1,4 @@
-//! I-25: what a consumer was given at an offset is what whoever leads later has there.
+//! I-25: a record that a consumer has read is at the same offset in every later leader's log.
 
 use replication::base::id::TopicPartition;
 

@@ -1,8 +1,8 @@
-//! What invariants read of a partition, kept from one step to the next, so that no world is copied to be compared.
+//! Snapshots of what invariants read of each partition, so that comparing two steps needs no copy of the world.
 //!
-//! A glance shares with the world what it keeps (a replica, its log, the controller's record). The world copies what it is about
-//! to write, so that another pointer tells a replica that a step wrote to. Whether it reads differently is asked then: a fetch
-//! that only says that its follower is alive is nothing to look at. A step lets one process act; only that one is looked at.
+//! A snapshot shares replicas, logs and partition records with the world by `Arc`. The world copies on write, so a
+//! changed pointer marks a replica that the step wrote to. Only those are compared by content; an idle fetch then
+//! counts as no change. One process acts in a step, and only that one is examined.
 
 use std::sync::Arc;
 
@@ -49,7 +49,7 @@ impl Held {
         }
     }
 
-    /// Whether no step can have written to it since.
+    /// Whether all pointers are unchanged, so that nothing was written.
     fn is_still(&self, slot: &Slot, partition: TopicPartition) -> bool {
         let process = match slot.node() {
             Some(Node::Broker(broker)) => Some(broker),
@@ -61,7 +61,7 @@ impl Held {
             && same(self.applied.as_ref(), applied)
     }
 
-    /// Whether it reads as before, whoever wrote to it.
+    /// Whether the fields that invariants read are unchanged.
     fn reads_like(&self, old: &Held) -> bool {
         let facts = |held: &Held| (held.replica(), held.leading());
         same(self.log.as_ref(), old.log.as_ref())
@@ -161,7 +161,7 @@ impl Glances {
             Some(NodeId::Controller(_)) if self.metadata_end == metadata_end(&after.cluster) => Vec::new(),
             Some(NodeId::Controller(_)) => self.anybody_acted(after),
             None => match step.happening {
-                // On the way, or at the door of a process.
+                // No process handled an input.
                 Happening::Refused { .. }
                 | Happening::InSocket { .. }
                 | Happening::Lost { .. }

@@ -55,7 +55,7 @@ pub struct Invariant {
     /// Where the rule that it watches comes from.
     pub source: &'static str,
     pub check: Check,
-    /// The twin: what a run must show at least once, so that the statement is not empty.
+    /// A situation that some test run must reach, so that the invariant does not hold vacuously.
     pub sometimes: &'static str,
     pub seen: fn(&World, TopicPartition) -> bool,
 }
@@ -64,9 +64,9 @@ pub struct Invariant {
 pub enum Check {
     /// Holds of one world.
     State(fn(&World, TopicPartition, &mut Report)),
-    /// Holds of one world; looked at only when everything is, because it reads whole logs.
+    /// A property of one state. It reads whole logs, so only the full check runs it.
     Whole(fn(&World, TopicPartition, &mut Report)),
-    /// Holds between what was and the next world.
+    /// A property of two consecutive states.
     Step(fn(&Glance, &World, TopicPartition, &mut Report)),
 }
 
@@ -117,7 +117,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// Looks at all that can be looked at of a partition.
+    /// Runs every applicable invariant on a partition.
     fn look(&mut self, before: Option<&Glance>, after: &World, partition: TopicPartition, whole_logs: bool) {
         // Kafka promises nothing about the records of a deleted topic.
         if after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.deleted_at.is_some()) {
@@ -233,8 +233,8 @@ fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId>
     record.isr.iter().chain(record.elr.iter().filter(stays))
 }
 
-/// A broker whose disk has lost records of a partition and of which some process does not know that it came back so: to that
-/// process it is still in the ISR or ELR by right, until it hears of a registration that came after.
+/// Whether a broker lost records of the partition and a process has not yet seen its new registration. That process
+/// rightly still counts it in the ISR or ELR.
 fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partition: TopicPartition) -> bool {
     let node = NodeId::Broker(broker);
     let mut losses = world.ghosts.losses.iter();
@@ -267,7 +267,7 @@ fn first_difference(a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
     }
 }
 
-/// Runs of a test that have seen what each invariant's twin asks for.
+/// The invariants whose `sometimes` situation a test has reached.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Seen(Set<&'static str>);
 

@@ -1,4 +1,4 @@
-//! I-26: a consumer goes on where it was, unless its application tells it otherwise.
+//! I-26: a consumer reads on from its position unless its application seeks.
 
 use replication::base::id::TopicPartition;
 

@@ -1,7 +1,8 @@
-//! I-24: an idempotent producer's records stand in a log in the order in which its application sent them.
+//! I-24: an idempotent producer's records are in the log in the order in which they were sent.
 //!
-//! Looked at within one epoch of the producer: when it begins a new one it may write again what it could not be sure of, behind
-//! what was there. Nor is a copy looked at that a leader took because it had forgotten the producer. Producers without numbers promise an order only with one request in flight.
+//! Checked within one producer epoch, because after a bump the producer may resend batches whose result it did not
+//! learn. Duplicates accepted after the producer's state expired are exempt. Without idempotence, order holds only with
+//! one request in flight.
 
 use replication::base::id::{NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::map::Map;

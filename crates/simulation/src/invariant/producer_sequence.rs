@@ -1,8 +1,7 @@
-//! I-23: no number of a producer stands in a log twice, and within an epoch its numbers follow each other without a gap.
+//! I-23: no sequence number of a producer is in a log twice, and within an epoch there is no gap.
 //!
-//! Legitimately broken where the contract of acks=all does not cover the partition any more, and where a leader had forgotten
-//! the producer: by Kafka's own rule it then takes any number, also one that it had. A batch that is written again in a later
-//! epoch is another number.
+//! Exempt where acks=all no longer protects the partition, and where the producer's state had expired: Kafka then
+//! accepts any sequence. A batch resent in a later epoch has a new sequence.
 
 use replication::base::id::{ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;

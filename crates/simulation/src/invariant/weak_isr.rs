@@ -43,7 +43,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
 }
 
-/// Reports members that do not hold what the leader holds below its high watermark, as far as who believes in them knows.
+/// Reports members that lack records below the leader's high watermark.
 pub fn holds_committed(
     world: &World,
     known: &MetadataImage,

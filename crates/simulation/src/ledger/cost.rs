@@ -19,7 +19,7 @@ pub struct Waited {
     pub records: u32,
     /// From `send()` to the acknowledgement.
     pub least: Micros,
-    /// Of an even number the lower of the two in the middle.
+    /// For an even count, the lower of the two middle values.
     pub median: Micros,
     pub most: Micros,
 }
@@ -85,7 +85,7 @@ impl Ledger<'_> {
     }
 }
 
-/// By halving the range between the least and the most: a sort would be a larger piece of the module.
+/// By bisection on the value, because a sort would add more code to the WebAssembly module.
 fn median(waits: &[u64], mut low: u64, mut high: u64) -> u64 {
     let before = waits.len().div_ceil(2);
     while low < high {

@@ -23,9 +23,9 @@ pub struct Lost {
     pub cause: Cause,
     /// When that was settled; the last copy may go later.
     pub at: SimTime,
-    /// Its producer had been told that it is stored, or with acks=0 took it for stored.
+    /// The producer reported success, which with acks=0 means only that it was sent.
     pub promised: bool,
-    /// Each entry would have changed it; settings of one entry only together.
+    /// Alternatives that would have changed the outcome. The settings within one are needed together.
     pub kept_with: Vec<Vec<Setting>>,
 }
 
@@ -45,7 +45,7 @@ pub enum Cause {
         leader: BrokerId,
         epoch: LeaderEpoch,
     },
-    /// A broker appended it that led no more, and had not heard so.
+    /// A deposed leader appended it before learning of the election.
     DeposedLeader {
         appended_by: BrokerId,
         leader: BrokerId,
@@ -76,7 +76,7 @@ pub enum Cause {
         leader: BrokerId,
         epoch: LeaderEpoch,
     },
-    /// A leader came without it, and nothing of the above is why.
+    /// A leader without the record took over, for none of the reasons above.
     LeaderWithout {
         leader: BrokerId,
         epoch: LeaderEpoch,
@@ -211,7 +211,7 @@ impl Ledger<'_> {
         }
     }
 
-    /// No leader has come without it: its last copies went from their disks.
+    /// The cause when no election lost the record: disks lost its last copies.
     fn cause_without_election(&self, case: &Case<'_>, append: &Append) -> Cause {
         let harm = |removal: &&Removal| removal.cause != LossCause::Truncation;
         match case.removals.iter().rfind(harm) {
@@ -294,7 +294,7 @@ impl Ledger<'_> {
 }
 
 impl Case<'_> {
-    /// With one more in-sync replica asked for than there were, the produce would have been refused.
+    /// With min.insync.replicas one above the ISR size, the Produce would have been refused.
     fn refused_below(&self) -> Option<Vec<Setting>> {
         let in_sync = self.in_sync.filter(|members| *members < self.replication_factor)?;
         Some(self.with_acks_all(Setting::MinInsyncReplicas(in_sync + 1)))
@@ -308,7 +308,7 @@ impl Case<'_> {
     }
 }
 
-/// Disks lost it: these brokers', until somebody led without it.
+/// The brokers whose disks lost the record before a leader without it took over.
 fn harmed(case: &Case<'_>, cause: LossCause, elected: Option<(BrokerId, LeaderEpoch)>) -> Cause {
     let in_time = |removal: &&Removal| case.term.is_none_or(|term| removal.step < term.step);
     let same = case.removals.iter().filter(in_time).filter(|removal| removal.cause == cause);

@@ -36,7 +36,7 @@ pub enum Fate {
     Committed,
     /// Nobody leads. It lies on some disk; who leads next decides.
     Undecided,
-    /// No log ever held it, and nobody said otherwise.
+    /// It was never appended and never reported as sent.
     NotStored,
     Lost,
 }
@@ -88,7 +88,7 @@ impl<'a> Ledger<'a> {
         }
     }
 
-    /// Whether the producer called it done, with acks=0 on its own account.
+    /// Whether the producer reported success, with acks=0 too.
     pub fn is_acknowledged(&self, batch: &BatchGhost) -> bool {
         let acknowledged = |outcome| matches!(outcome, Outcome::Acknowledged { .. });
         batch.told.is_some_and(|told| acknowledged(told.outcome))
@@ -195,7 +195,7 @@ impl<'a> Ledger<'a> {
         !passed_over
     }
 
-    /// A producer that runs goes on until it can tell its application something. A raw request is sent once.
+    /// Whether the batch may be retried. A raw request is sent only once.
     fn still_tries(&self, sender: ClientId) -> bool {
         let slot = self.world.cluster.slots.get(&NodeId::Client(sender));
         slot.is_some_and(|slot| slot.process.is_some() && matches!(slot.config.process, ProcessConfig::Producer(_)))

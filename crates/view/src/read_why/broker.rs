@@ -43,7 +43,7 @@ impl Asking<'_> {
             );
         }
         chain.extend(self.next_heartbeat(id));
-        // A heartbeat that cannot come leaves the session to its end.
+        // If no heartbeat can arrive, the session will expire.
         if self.is_cut_off(id) {
             chain.extend(self.session_end(id).map(Into::into));
         }
@@ -92,7 +92,7 @@ impl Asking<'_> {
         self.controller()?.0.why_heartbeat_waits(&heartbeat)
     }
 
-    /// A broker's next word to the controller: on its way, kept, or due.
+    /// A broker's next heartbeat: in flight, blocked or scheduled.
     pub(super) fn next_heartbeat(self, id: BrokerId) -> Chain {
         let node = NodeId::Broker(id);
         if let Some(obstacle) = self.process_obstacle(node) {

@@ -9,7 +9,7 @@ use replication::message::{Connection, Purpose};
 use super::{Asking, Chain, one};
 use crate::why::Because;
 
-/// What of a client's connections does not depend on what its application asks.
+/// The state of a client's connections, apart from its application's requests.
 pub(super) struct Lines {
     client: ClientId,
     /// The Metadata request without an answer.
@@ -76,7 +76,7 @@ impl Asking<'_> {
         obstacle.into_iter().chain(again).map(Into::into).collect()
     }
 
-    /// What a client's wish for metadata waits for.
+    /// What a client's metadata update waits for.
     pub(super) fn metadata_request(self, lines: &Lines) -> Chain {
         let client = NodeId::Client(lines.client);
         if let Some((broker, correlation)) = lines.metadata {

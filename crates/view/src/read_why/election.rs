@@ -203,7 +203,7 @@ impl Asking<'_> {
         if let Some(leader) = record.leader {
             let mut chain = one(Because::DoesNotActYet { broker: leader.0, partition, epoch: record.leader_epoch.0 });
             chain.extend(match self.process_obstacle(NodeId::Broker(leader)) {
-                // It is down or stands still: its session decides.
+                // The leader is down or paused: nothing changes until its session expires.
                 Some(obstacle) => std::iter::once(obstacle).chain(self.session_end(leader)).map(Into::into).collect(),
                 None => self.metadata(leader),
             });

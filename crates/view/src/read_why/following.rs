@@ -12,7 +12,7 @@ use super::{Asking, Chain, one};
 use crate::why::{Because, Cause};
 
 impl Asking<'_> {
-    /// Where a follower's fetching from a leader stands, down to what will go on with it.
+    /// The state of a follower's fetching, down to what will happen next.
     pub(super) fn fetching(self, id: TopicPartition, leader: BrokerId, follower: BrokerId) -> Chain {
         if let Some(obstacle) = self.process_obstacle(NodeId::Broker(follower)) {
             return one(obstacle);
@@ -31,7 +31,7 @@ impl Asking<'_> {
                 epoch: own.map_or(-1, |held| held.leader_epoch.0),
                 on_record: epoch,
             };
-            // Whoever is behind has to hear; a leader that was deposed has to hear it too.
+            // The broker with the older epoch, follower or deposed leader, waits for metadata.
             let late = if own.is_some_and(|held| held.leader_epoch.0 > epoch) { leader } else { follower };
             return std::iter::once(acts.into()).chain(self.metadata(late)).collect();
         }
@@ -43,7 +43,7 @@ impl Asking<'_> {
         }
         let fetcher = broker.fetchers.get(&leader);
         let Some((fetcher, state)) = fetcher.and_then(|fetcher| Some((fetcher, fetcher.state(id)?))) else {
-            // One that stops gives up what it has lost its place in.
+            // A stopping broker no longer fetches partitions whose ISR it has left.
             let stops = Because::BrokerIsShuttingDown { broker: follower.0 };
             return std::iter::once(stops.into()).chain(self.next_heartbeat(follower)).collect();
         };

@@ -1,9 +1,8 @@
-//! Answers to "why", built from the reasons of those who decide.
+//! Answers "why?" with a chain of facts.
 //!
-//! The functions by which brokers, controller and clients act say what is the case; what stands around it (a message on its
-//! way, a cut link, a process that is down, a timer that runs) is added from the state of the world, down to what will
-//! change it. Nothing is answered that the state does not say; only for how a leader was elected and why something was
-//! refused is the step looked at in which that happened.
+//! The first facts come from the same functions by which brokers, controller and clients decide. The simulation's state
+//! (a message in flight, a cut link, a dead process, a timer) continues the chain to what will change the situation.
+//! Only elections and refusals are looked up in past steps; everything else is read from the current state.
 
 mod broker;
 mod client;
@@ -48,7 +47,7 @@ pub fn why(history: &mut History, past: &mut Past, question: &Question) -> Vec<C
     answer(history, past, question).unwrap_or_default()
 }
 
-/// What was looked up in steps of the past. It stays true as long as nobody acts in that past.
+/// A cache of lookups in past steps, valid until the past changes.
 #[derive(Clone, PartialEq, Debug, Default)]
 pub struct Past {
     /// How leaders were elected, by partition and step.

@@ -162,7 +162,7 @@ impl<'a> Asking<'a> {
                 let request = requests.find(|(broker, .., batches)| *broker == to && batches.iter().any(has));
                 request.map_or(Chain::new(), |request| self.in_flight(client, request))
             }
-            // The process that sent it is gone, and with it whoever would be told.
+            // The producer's process has ended, so no result will be reported.
             None => one(Because::SenderGone { producer: self.node(NodeId::Client(client)) }),
         })
     }

@@ -160,7 +160,7 @@ impl Asking<'_> {
         let Some(parked) = process.produces.get(key) else {
             return Chain::new();
         };
-        // While it stands still nothing wakes a request and nothing ends it.
+        // A paused broker neither completes nor expires requests.
         let waits = match self.process_obstacle(NodeId::Broker(broker)) {
             Some(obstacle) => vec![one(obstacle)],
             None => waits.collect(),
@@ -250,7 +250,7 @@ impl Asking<'_> {
         branch(head, waits)
     }
 
-    /// What somebody did to a way, if it keeps messages from arriving.
+    /// The fault that blocks a link, if any.
     pub(super) fn link_is(self, path: Path) -> Option<Because> {
         let state = match self.cluster.network.condition_of(path) {
             Condition { cut: true, .. } => LinkState::Cut,

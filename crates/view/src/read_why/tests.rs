@@ -1,5 +1,5 @@
-//! Every question has an answer that ends in a root, in the states of random runs; and the answers are true where a slow
-//! look at the same state can tell.
+//! In random states, every question has an answer that ends in a root cause, and the answers agree with an independent,
+//! slow reading of the state.
 
 use std::sync::Arc;
 

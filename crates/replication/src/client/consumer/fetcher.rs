@@ -78,7 +78,7 @@ impl Consumer {
         }
     }
 
-    /// Whom it asks for a partition's records, if it knows of anybody.
+    /// The broker that a partition is fetched from, if one is known.
     pub fn reads_from(&self, name: &NamedPartition, at: SimTime) -> Option<BrokerId> {
         self.target(name, self.assigned.get(name)?, at)
     }

@@ -1,6 +1,6 @@
-//! Questions about a position, put to the leader: where the log begins or ends, and whether it still has what was read.
+//! ListOffsets and OffsetForLeaderEpoch requests, by which a consumer resets or validates its position.
 //!
-//! A question that fails is put again after `retry.backoff.ms`, which does not grow here, with fresh metadata.
+//! A failed request is retried with fresh metadata after a constant `retry.backoff.ms`.
 //!
 //! Source: OffsetFetcher, OffsetFetcherUtils, OffsetsForLeaderEpochUtils; KIP-320.
 

@@ -38,7 +38,7 @@ pub enum FetchState {
     AwaitReset(ResetStrategy),
     /// The leader is asked whether its log still has the position.
     AwaitValidation(FetchPosition),
-    /// The application has been told, and has not said where to go on.
+    /// An exception was reported, and the application has not called seek yet.
     Failed(FetchPosition, ReadError),
 }
 
@@ -109,7 +109,7 @@ pub struct AssignedPartition {
 pub enum Validation {
     /// The leader's log has it.
     Valid,
-    /// It does not: go back to where the logs part.
+    /// The log was truncated: rewind to the divergence point.
     Truncated { to: Offset, epoch: LeaderEpoch },
     /// The leader knows nothing of that epoch: start over as `auto.offset.reset` says.
     Reset(ResetStrategy),

@@ -288,7 +288,8 @@ impl RecordAccumulator {
         Some(batch)
     }
 
-    /// The partition's batch came to its end, or is back in the queue. Source: RecordAccumulator.unmutePartition.
+    /// The partition's batch completed or was re-enqueued.
+    /// Source: RecordAccumulator.unmutePartition.
     pub fn unmute(&mut self, partition: TopicPartition) {
         self.muted.remove(&partition);
     }
@@ -315,7 +316,7 @@ impl RecordAccumulator {
         batches.insert(place, batch);
     }
 
-    /// Batches of an idempotent producer, by their number, that are numbered otherwise from now on.
+    /// Gives these batches new producer epochs and sequences.
     pub fn renumber(&mut self, number: u64, state: ProducerState) {
         let queued = self.queues.values_mut().flat_map(|queue| &mut queue.batches);
         if let Some(batch) = queued.into_iter().find(|batch| batch.number == number) {

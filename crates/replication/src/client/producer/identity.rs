@@ -1,9 +1,10 @@
-//! What an idempotent producer does before a pass of the sender's loop looks for batches: it concludes what became of those given
-//! up, ends its epoch if it must, and asks for an id while it has none.
+//! The first part of an idempotent producer's sender loop: resolve the sequences of expired batches, bump the epoch if
+//! needed, and request a producer id if it has none.
 //!
-//! As long as it has none, a pass does nothing else; so nothing is sent, and nothing expires.
+//! Without an id the loop does nothing else, so nothing is sent and nothing expires.
 //!
-//! Differs: Kafka's thread sleeps through `retry.backoff.ms` before it asks for an id again, and takes no answer meanwhile.
+//! Differs: Kafka's thread sleeps through `retry.backoff.ms` before it asks for an id again, and takes no answer
+//! meanwhile.
 //!
 //! Source: Sender.runOnce, maybeSendAndPollTransactionalRequest; TransactionManager.InitProducerIdHandler.
 

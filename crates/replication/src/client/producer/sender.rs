@@ -22,7 +22,7 @@ use crate::message::produce::{ProduceRequest, ProducedPartition};
 use crate::message::{Body, Envelope, Request, Response};
 use crate::outbox::Outbox;
 
-/// What is to be done with a batch whose request came to its end.
+/// What to do with a batch after its request completed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Verdict {
     /// Its outcome was reported before; nothing.
@@ -201,7 +201,7 @@ impl Producer {
             self.client.send(node, request, Asked::Produce(batches), at, settings, out);
             return;
         }
-        // Nobody answers: what has left is done.
+        // With acks=0 a batch is complete once it is sent.
         self.client.send_unanswered(node, request, out);
         for batch in batches {
             let nobody_asks = Carrier { correlation: CorrelationId(0), disconnected_from: None };

@@ -1,14 +1,14 @@
-//! How an idempotent producer numbers its batches, and what it concludes when an answer does not fit.
+//! Sequence numbers and epochs of an idempotent producer.
 //!
-//! Every batch gets its sequence number when it is first drained and keeps it through all retries, so that a leader
-//! recognises a copy and refuses a gap. Up to five may be in flight; once one fails, the numbered ones are sent again one at a time, in
-//! order. Where the producer cannot know what became of a number it raises its epoch and numbers anew from 0: what had been
-//! stored under the old epoch may then be stored twice, which is preferred to losing it.
+//! A batch gets its sequence when it is first drained and keeps it through retries, so a leader can recognise a
+//! duplicate and refuse a gap. Up to five may be in flight; after a failure they are resent one at a time, in order.
+//! When the producer cannot know whether a batch was stored, it bumps its epoch and restarts at sequence 0. That risks
+//! a duplicate rather than a loss.
 //!
 //! Not built yet: `transactional.id`.
 //!
-//! Differs: when the epochs of an id are used up, batches that are to be numbered anew wait for the new id; Kafka numbers them
-//! under no id first.
+//! Differs: when the epochs of an id are used up, batches that are to be numbered anew wait for the new id; Kafka
+//! numbers them under no id first.
 //!
 //! Source: TransactionManager, TxnPartitionMap, TxnPartitionEntry; KIP-98, KIP-360.
 
@@ -21,7 +21,7 @@ use crate::base::set::Set;
 use crate::base::why::BatchWaits;
 use crate::log::record_batch::increment_sequence;
 
-/// How the producer stands with its id.
+/// The state of the request for a producer id.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum IdState {
     /// It is asked for as soon as a broker takes the request.
@@ -32,7 +32,7 @@ pub enum IdState {
     Known(ProducerIdAndEpoch),
 }
 
-/// A batch that was numbered and has not come to its end: on its way, or back in the queue.
+/// A batch with a sequence that has not completed: in flight or re-enqueued.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 struct InFlight {
     producer: ProducerIdAndEpoch,
@@ -80,7 +80,7 @@ pub enum Retry {
 pub struct Bump {
     /// `None` when the id's epochs are used up.
     pub producer: Option<ProducerIdAndEpoch>,
-    /// Those for which it was asked for.
+    /// The partitions that required the bump.
     pub partitions: Vec<TopicPartition>,
     /// Batches by their number, and how they are numbered now.
     pub rewritten: Vec<(u64, ProducerState)>,
@@ -296,8 +296,9 @@ impl TransactionManager {
         self.unresolved.insert(batch.partition, known.map_or(after, |known| known.max(after)));
     }
 
-    /// Nothing of the partition is in flight any more: either a later batch was acknowledged, which shows that the one given up
-    /// was stored, or nobody knows. Source: TransactionManager.maybeResolveSequences.
+    /// Once nothing of the partition is in flight: if a later batch was acknowledged, the expired one was stored;
+    /// otherwise its result stays unknown.
+    /// Source: TransactionManager.maybeResolveSequences.
     pub(super) fn maybe_resolve_sequences(&mut self) {
         let drained = |partition: &&TopicPartition| !self.has_in_flight(**partition);
         let resolved: Vec<TopicPartition> = self.unresolved.keys().filter(drained).copied().collect();
@@ -377,7 +378,7 @@ pub struct Numbering {
     pub last_acked_sequence: Option<i32>,
     pub last_acked_offset: Option<Offset>,
     pub in_flight: u32,
-    /// The sequence number after a batch of which nobody knows.
+    /// The sequence after a batch whose result is unknown.
     pub unresolved: Option<i32>,
 }
 

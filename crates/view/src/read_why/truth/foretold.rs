@@ -1,4 +1,4 @@
-//! What an answer foretells: nobody acts any more, so it has to come when the clock goes on.
+//! Checks predictions: without further faults, what an answer predicts must happen.
 
 use replication::base::id::{BrokerId, NodeId};
 use replication::base::time::SimTime;

@@ -1,4 +1,4 @@
-//! A state as one finds it: who acts as leader, what each leader has heard, what lies where, what is on its way.
+//! An independent reading of a state: acting leaders, their knowledge of followers, logs and messages in flight.
 
 use std::collections::BTreeSet;
 

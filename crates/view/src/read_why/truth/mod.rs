@@ -35,7 +35,7 @@ const SEEDS: std::ops::RangeInclusive<u64> = 1..=20;
 /// So many states of each run.
 const STATES: u32 = 8;
 
-/// Kinds of facts that have to come up, so that none holds because nobody says it.
+/// Kinds of facts that must occur, so that their checks are not vacuous.
 const SEEN: [&str; 26] = [
     "ActsInEpoch",
     "AtLeadersEnd",
