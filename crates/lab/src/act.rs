@@ -183,6 +183,8 @@ pub enum Act {
 pub enum Tool {
     /// The tool that a story line stands for.
     Line {
+        // In a recording `line` is the number of the line.
+        #[serde(rename = "text")]
         line: String,
         /// It changes the cluster.
         #[serde(default, skip_serializing_if = "is_false")]
