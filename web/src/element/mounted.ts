@@ -110,7 +110,6 @@ export class Mounted {
 
   /** Kept while there is no story yet. */
   send(intent: Intent): void {
-    if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
     if (this.#store === null || this.#isReadyDue) this.#early.push(intent);
     else this.#store.send(intent);
   }
@@ -308,7 +307,10 @@ export class Mounted {
       playground(
         state,
         this.#isBare,
-        (intent) => this.#store?.send(intent),
+        (intent) => {
+          if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
+          this.#store?.send(intent);
+        },
         canOpenInFull(this.#host) ? this.#openInFull : null,
       ),
       this.#root,

@@ -234,7 +234,7 @@ for (const width of [1280, 390]) {
     const page = await embed(t, { story, width });
     await button(page, 'Crash: broker 44256').click();
     await playUntil(page, headline(page, 'Broker 0 leads now.'));
-    assert.match(await wordsOf(rowOf(page, 0)), /★ leader/);
+    await playUntil(page, rowOf(page, 0).getByText('★ leader'));
     assert.deepEqual(await collisions(page), []);
   });
 }
