@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { singleRecords, steady, waitingRecords } from './stories.mjs';
+import '../node20.mjs';
 
 /** @import { Build } from '../budget.mjs' */
 /** @import { Figure } from './report.mjs' */

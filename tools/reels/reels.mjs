@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { record } from './record.mjs';
+import '../node20.mjs';
 
 /** Names of files and what is in them. */
 export async function reels(engineFolder) {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import * as glue from '../engine/engine.js';
 import { beside } from '../src/engine/beside';
 import type { Engine } from '../src/engine/engine';
+import '../../tools/node20.mjs';
 
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 

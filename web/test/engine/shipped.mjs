@@ -3,6 +3,7 @@
 import '../../../tools/node_20.mjs';
 import { readFileSync } from 'node:fs';
 import * as engine from '../../engine/engine.js';
+import '../../../tools/node20.mjs';
 
 /** A board of which as little as possible is read, for who only wants to be at a position. */
 export const nothingSeen = {
