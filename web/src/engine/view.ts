@@ -10,7 +10,7 @@ position: number, time: number, controllers: Array<ControllerView>, brokers: Arr
  */
 partitions: Array<PartitionView>, partitionCount: number, 
 /**
- * Of a board whose partitions are not all given; empty else.
+ * Topic summaries, present only when not all partitions are included.
  */
 topics: Array<TopicView>, producers: Array<ProducerView>, consumers: Array<ConsumerView>, messages: Array<MessageView>, parked: Array<ParkedView>, links: Array<LinkView>, 
 /**
@@ -54,7 +54,7 @@ sessionEnds: number | null, };
 
 export type TopicView = { name: string, 
 /**
- * Partitions that fit what is sought; all while nothing is.
+ * Partitions that match the filter; all without one.
  */
 matching: number, noLeader: number, underMinIsr: number, 
 /**
@@ -88,7 +88,7 @@ assigned: Array<number>, isr: Array<number>, elr: Array<number>, lastKnownElr: A
  */
 minInsyncReplicas: number, 
 /**
- * As it counts: never more than are assigned.
+ * min.insync.replicas, capped at the number of replicas.
  */
 effectiveMinInsyncReplicas: number, 
 /**
@@ -96,7 +96,7 @@ effectiveMinInsyncReplicas: number,
  */
 underMinIsr: boolean, 
 /**
- * A replica is outside the ISR; those that a reassignment adds are not missed.
+ * A replica is outside the ISR, not counting those that a reassignment is adding.
  */
 underReplicated: boolean, 
 /**
@@ -168,11 +168,11 @@ counts: boolean,
  */
 caughtUpAt: number | null, 
 /**
- * The same, of one that has not everything, as far as the leader knows.
+ * The same, only while the leader considers it behind.
  */
 behindSince: number | null, 
 /**
- * Of a member of the ISR that has not everything: from when on the leader's next check takes it out.
+ * For a lagging ISR member: the time after which the leader's next check removes it.
  */
 lagEnds: number | null, };
 
@@ -192,7 +192,7 @@ producer: string, n: number,
  */
 committed: boolean | null, 
 /**
- * This replica's disk has it for certain.
+ * The record is flushed to this replica's disk.
  */
 flushed: boolean, 
 /**
@@ -265,7 +265,7 @@ parts: Array<MessagePartView>,
  */
 fields: Array<FieldView>, 
 /**
- * Nothing of it would be missed: an idle fetch, a heartbeat.
+ * Routine traffic: an empty fetch or a heartbeat.
  */
 idle: boolean, };
 
@@ -327,24 +327,6 @@ position: number, time: number, event: Event,
  */
 rule: string, };
 
-export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: Learnt, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
-/**
- * Of a leader: records that it passed, which are committed now.
- */
-committed: number, } | { "kind": "acknowledged", producer: string, partition: string | null, baseOffset: number | null, records: number, acks: string, after: number, } | { "kind": "send-failed", producer: string, partition: string | null, records: number, error: string, everSent: boolean, } | { "kind": "duplicate-recognised", broker: number, partition: string, producerId: number, epoch: number, sequence: number, lastSequence: number, baseOffset: number, } | { "kind": "producer-epoch-bumped", producer: string, epoch: number | null, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "answered", client: string, api: string, from: string, 
-/**
- * None when it was not refused.
- */
-error: string | null, fields: Array<FieldView>, } | { "kind": "consumer-read", consumer: string, partition: string, from: number, position: number, } | { "kind": "consumer-saved", consumer: string, partition: string, offset: number, } | { "kind": "isr-changed", partition: string, from: Array<number>, to: Array<number>, 
-/**
- * As it counts: never more than are assigned.
- */
-minInsyncReplicas: number, underMinIsr: boolean, } | { "kind": "isr-proposed", broker: number, partition: string, from: Array<number>, to: Array<number>, outOfSync: Array<OutOfSyncView>, 
-/**
- * Who is to come in.
- */
-caughtUp: Array<number>, } | { "kind": "elr-changed", partition: string, from: Array<number>, to: Array<number>, } | { "kind": "leader-elected", partition: string, from: number | null, to: number | null, epoch: number, unclean: boolean, } | { "kind": "became-leader", broker: number, partition: string, epoch: number, logEndOffset: number, highWatermark: number, } | { "kind": "became-follower", broker: number, partition: string, leader: number | null, epoch: number, } | { "kind": "replicas-changed", partition: string, from: Array<number>, to: Array<number>, } | { "kind": "replica-deleted", broker: number, partition: string, } | { "kind": "log-start-moved", broker: number, partition: string, from: number, to: number, } | { "kind": "truncated", broker: number, partition: string, from: number, to: number, } | { "kind": "broker-registered", broker: number, epoch: number, } | { "kind": "broker-fenced", broker: number, } | { "kind": "broker-unfenced", broker: number, } | { "kind": "controlled-shutdown-began", broker: number, } | { "kind": "process-started", node: string, } | { "kind": "process-crashed", node: string, } | { "kind": "process-stopped", node: string, } | { "kind": "process-paused", node: string, } | { "kind": "process-resumed", node: string, } | { "kind": "broker-unregistered", broker: number, } | { "kind": "partitions-added", topic: string, first: number, count: number, } | { "kind": "topic-created", topic: string, partitions: number, } | { "kind": "config-changed", resource: string, name: string, value: string | null, } | { "kind": "link-cut", from: string, to: string, } | { "kind": "link-healed", from: string, to: string, } | { "kind": "link-held", from: string, to: string, } | { "kind": "link-slowed", from: string, to: string, latency: number, } | { "kind": "finding", invariant: string, partition: string | null, text: string, };
-
 export type Learnt = "first" | "more" | "less";
 
 export type OutOfSyncView = { broker: number, logEndOffset: number, 
@@ -369,7 +351,7 @@ foldedHarmed: number, costs: Costs, };
 
 export type LedgerCounts = { sent: number, waiting: number, uncommitted: number, committed: number, undecided: number, notStored: number, lost: number, 
 /**
- * Lost although the producer had been told, or with acks=0 took it, that they are stored.
+ * Lost although the producer reported success (with acks=0: sent).
  */
 lostThoughPromised: number, duplicated: number, };
 
@@ -411,7 +393,7 @@ readable: boolean, readBy: Array<string>,
  */
 removed: Array<Removed>, loss: LedgerLoss | null, 
 /**
- * What would have kept it from being there twice; none when it is there once.
+ * Settings that would have prevented the duplicate; none if there is no duplicate.
  */
 onceWith: Array<Array<SettingValue>> | null, };
 
@@ -457,15 +439,15 @@ export type LedgerLoss = { cause: LossCause,
  */
 at: number, 
 /**
- * Its producer had been told, or with acks=0 took it, that it is stored.
+ * The producer reported success (with acks=0: sent).
  */
 promised: boolean, 
 /**
- * Each entry would have changed it, settings of one entry together. Empty: none would.
+ * Alternatives that would have kept it; the settings within one are needed together. Empty if there is none.
  */
 keptWith: Array<Array<SettingValue>>, };
 
-export type LossCause = { "kind": "never-appended", sentTo: number | null, readBy: number | null, led: boolean, } | { "kind": "not-copied", appendedBy: number, ended: ProcessEnd | null, leader: number, epoch: number, } | { "kind": "deposed-leader", appendedBy: number, leader: number, epoch: number, } | { "kind": "unclean-election", leader: number, epoch: number, asked: boolean, } | { "kind": "last-known-leader", leader: number, epoch: number, } | { "kind": "unflushed", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "disk-lost", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "rule-off", leader: number, epoch: number, } | { "kind": "leader-without", leader: number, epoch: number, };
+export type LossCause = { "kind": "never-appended", sentTo: number | null, readBy: number | null, led: boolean, } | { "kind": "not-copied", appendedBy: number, ended: ProcessEnd | null, leader: number, epoch: number, } | { "kind": "deposed-leader", appendedBy: number, leader: number, epoch: number, } | { "kind": "unclean-election", leader: number, epoch: number, asked: boolean, } | { "kind": "last-known-leader", leader: number, epoch: number, } | { "kind": "unflushed", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "disk-lost", brokers: Array<number>, leader: number | null, epoch: number | null, } | { "kind": "rule-off", leader: number, epoch: number, } | { "kind": "topic-deleted" } | { "kind": "leader-without", leader: number, epoch: number, };
 
 export type ProcessEnd = "stopped" | "crashed" | "power-lost" | "disk-lost";
 
@@ -573,13 +555,17 @@ export type Because = { "kind": "record-committed", partition: string, offset: n
  */
 committed: boolean, ago: number, } | { "kind": "kept-with", ways: Array<Array<SettingValue>>, 
 /**
- * Its producer had been told, or with acks=0 took it, that it is stored.
+ * The producer reported success (with acks=0: sent).
  */
 promised: boolean, } | { "kind": "high-watermark-is-smallest", partition: string, highWatermark: number, counted: Array<Position>, } | { "kind": "high-watermark-does-not-go-back", partition: string, highWatermark: number, counted: Array<Position>, } | { "kind": "high-watermark-frozen", partition: string, highWatermark: number, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "held-back-by", broker: number, partition: string, logEndOffset: number, lastFetchAgo: number | null, } | { "kind": "counted-though", broker: number, because: CountedAs, } | { "kind": "has-more-than-leader-knows", broker: number, partition: string, logEndOffset: number, leaderKnows: number, } | { "kind": "follower-high-watermark", broker: number, partition: string, highWatermark: number, leader: number, leaders: number, } | { "kind": "fetch-without-it", broker: number, leader: number, partition: string, } | { "kind": "not-arrived", api: string, answer: boolean, from: string, to: string, ago: number, } | { "kind": "asked", api: string, from: string, to: string, ago: number, } | { "kind": "waits-in-socket", api: string, node: string, } | { "kind": "behind", api: string, before: number, } | { "kind": "answers-one-at-a-time", node: string, api: string, answersFirst: string, } | { "kind": "link-slow", from: string, to: string, by: number, } | { "kind": "in-isr", broker: number, partition: string, logEndOffset: number, 
 /**
  * `None`: not since the leader was elected.
  */
-caughtUpAgo: number | null, } | { "kind": "not-in-isr", broker: number, partition: string, } | { "kind": "joining", broker: number, partition: string, } | { "kind": "leaving", broker: number, partition: string, logEndOffset: number, caughtUpAgo: number | null, } | { "kind": "needs-high-watermark", broker: number, logEndOffset: number, highWatermark: number, } | { "kind": "needs-epoch-start", broker: number, logEndOffset: number, epochStartOffset: number, } | { "kind": "never-fetched-in-epoch", broker: number, epoch: number, } | { "kind": "fetched-as-former", broker: number, } | { "kind": "isr-needs-controller", leader: number, partition: string, } | { "kind": "proposal-pending", partition: string, leader: number, } | { "kind": "leader-has-other-isr", leader: number, isr: Array<number>, onRecord: Array<number>, } | { "kind": "acts-in-epoch", broker: number, partition: string, epoch: number, onRecord: number, } | { "kind": "leads", broker: number, partition: string, epoch: number, preferred: boolean, } | { "kind": "elected", broker: number, epoch: number, ground: Ground, ago: number, 
+caughtUpAgo: number | null, } | { "kind": "not-in-isr", broker: number, partition: string, } | { "kind": "joining", broker: number, partition: string, } | { "kind": "leaving", broker: number, partition: string, logEndOffset: number, caughtUpAgo: number | null, } | { "kind": "needs-high-watermark", broker: number, logEndOffset: number, highWatermark: number, } | { "kind": "needs-epoch-start", broker: number, logEndOffset: number, epochStartOffset: number, } | { "kind": "never-fetched-in-epoch", broker: number, epoch: number, } | { "kind": "fetched-as-former", broker: number, } | { "kind": "isr-needs-controller", leader: number, partition: string, } | { "kind": "proposal-pending", partition: string, leader: number, 
+/**
+ * The error that it was answered with, if the leader now waits for metadata instead.
+ */
+refused: string | null, } | { "kind": "leader-has-other-isr", leader: number, isr: Array<number>, onRecord: Array<number>, } | { "kind": "acts-in-epoch", broker: number, partition: string, epoch: number, onRecord: number, } | { "kind": "leads", broker: number, partition: string, epoch: number, preferred: boolean, } | { "kind": "elected", broker: number, epoch: number, ground: Ground, ago: number, 
 /**
  * Who led before it, if somebody did.
  */
@@ -599,7 +585,7 @@ behind: number, } | { "kind": "producer-has", producer: string, waiting: number,
 /**
  * It asks where the log begins or ends, else whether its position is still there.
  */
-resets: boolean, } | { "kind": "produce-waits", partition: string, requiredOffset: number, highWatermark: number, endsIn: number, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "not-enough-replicas", partition: string, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "producer-fault", partition: string, producerId: number, epoch: number, 
+resets: boolean, } | { "kind": "produce-waits", partition: string, requiredOffset: number, highWatermark: number, endsIn: number, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "proposal-refused", leader: number, partition: string, error: string, } | { "kind": "not-enough-replicas", partition: string, isr: Array<number>, minInsyncReplicas: number, } | { "kind": "producer-fault", partition: string, producerId: number, epoch: number, 
 /**
  * -1 of a marker.
  */
@@ -615,7 +601,7 @@ leads: boolean, } | { "kind": "spoke-of-epoch", node: string, partition: string,
 /**
  * Of these, those whose disk has it for certain.
  */
-flushed: Array<number>, allFlushed: boolean, } | { "kind": "lies-nowhere", partition: string, offset: number, } | { "kind": "never-stored", producer: string, } | { "kind": "sender-gone", producer: string, } | { "kind": "promised", acks: string, } | { "kind": "acknowledged", producer: string, acks: string, partition: string | null, baseOffset: number | null, after: number, } | { "kind": "consumer-has-read", consumer: string, offset: number, position: number, } | { "kind": "consumer-passed-over", consumer: string, offset: number, position: number, } | { "kind": "not-assigned", consumer: string, partition: string, } | { "kind": "high-watermark-at-log-end", partition: string, highWatermark: number, } | { "kind": "high-watermark-may-move", partition: string, to: number, } | { "kind": "told-with-divergence", broker: number, partition: string, leader: number, highWatermark: number, } | { "kind": "follower-has-high-watermark", broker: number, partition: string, highWatermark: number, } | { "kind": "on-its-way", api: string, from: string, to: string, arrivesIn: number, } | { "kind": "link-is", from: string, to: string, state: LinkState, } | { "kind": "process-is", node: string, state: ProcessState, } | { "kind": "gives-up", node: string, setting: string, endsIn: number, } | { "kind": "tries-again", node: string, setting: string, endsIn: number, } | { "kind": "fetch-waits-for-bytes", node: string, setting: string, minBytes: number, endsIn: number, } | { "kind": "fetch-parked", broker: number, leader: number, partition: string, fetchOffset: number, endsIn: number, } | { "kind": "fetch-waits", partition: string, fetchOffset: number, endsIn: number, } | { "kind": "fetching-stopped", broker: number, partition: string, } | { "kind": "will-leave-isr", broker: number, partition: string, lagEndsIn: number, checkedIn: number, 
+flushed: Array<number>, allFlushed: boolean, } | { "kind": "lies-nowhere", partition: string, offset: number, } | { "kind": "never-stored", producer: string, } | { "kind": "sender-gone", producer: string, } | { "kind": "promised", acks: string, } | { "kind": "acknowledged", producer: string, acks: string, partition: string | null, baseOffset: number | null, after: number, } | { "kind": "consumer-has-read", consumer: string, offset: number, position: number, } | { "kind": "consumer-passed-over", consumer: string, offset: number, position: number, } | { "kind": "not-assigned", consumer: string, partition: string, } | { "kind": "high-watermark-at-log-end", partition: string, highWatermark: number, } | { "kind": "high-watermark-may-move", partition: string, to: number, } | { "kind": "told-with-divergence", broker: number, partition: string, leader: number, highWatermark: number, } | { "kind": "follower-has-high-watermark", broker: number, partition: string, highWatermark: number, } | { "kind": "on-its-way", api: string, from: string, to: string, arrivesIn: number, } | { "kind": "link-is", from: string, to: string, state: LinkState, } | { "kind": "process-is", node: string, state: ProcessState, } | { "kind": "gives-up", node: string, setting: string, endsIn: number, } | { "kind": "tries-again", node: string, setting: string, endsIn: number, } | { "kind": "fetch-waits-for-bytes", node: string, setting: string, minBytes: number, endsIn: number, } | { "kind": "fetch-parked", broker: number, leader: number, partition: string, fetchOffset: number, endsIn: number, } | { "kind": "fetch-waits", partition: string, fetchOffset: number, endsIn: number, } | { "kind": "replica-held-back", broker: number, partition: string, } | { "kind": "fetching-stopped", broker: number, partition: string, } | { "kind": "will-leave-isr", broker: number, partition: string, lagEndsIn: number, checkedIn: number, 
 /**
  * Where the high watermark moves then, if nothing else changes; none when it stays.
  */
@@ -623,7 +609,11 @@ to: number | null,
 /**
  * The ISR has fewer members then than `min.insync.replicas` asks for.
  */
-underMinIsr: boolean, } | { "kind": "may-lag", broker: number, limit: number, endsIn: number, } | { "kind": "at-leaders-end", broker: number, limit: number, } | { "kind": "leader-is-in-isr", broker: number, partition: string, } | { "kind": "joins-with-next-fetch", broker: number, partition: string, } | { "kind": "not-a-replica", broker: number, partition: string, assigned: Array<number>, } | { "kind": "leads-until", broker: number, sessionEndsIn: number, } | { "kind": "preferred-check", broker: number, endsIn: number | null, } | { "kind": "unclean-election", allowed: boolean, endsIn: number | null, } | { "kind": "session-ends", broker: number, endsIn: number, every: number, } | { "kind": "next-heartbeat", broker: number, endsIn: number, } | { "kind": "old-session", broker: number, endsIn: number, } | { "kind": "metadata-up-to-date", broker: number, metadataOffset: number, } | { "kind": "lingers", partition: string, endsIn: number, } | { "kind": "nothing-waits", node: string, } | { "kind": "read-failed", consumer: string, partition: string, } | { "kind": "none-refused", node: string, } | { "kind": "asks-for-metadata", node: string, leader: number | null, };
+underMinIsr: boolean, } | { "kind": "may-lag", broker: number, limit: number, endsIn: number, } | { "kind": "at-leaders-end", broker: number, limit: number, } | { "kind": "leader-is-in-isr", broker: number, partition: string, } | { "kind": "joins-with-next-fetch", broker: number, partition: string, } | { "kind": "not-a-replica", broker: number, partition: string, assigned: Array<number>, } | { "kind": "leads-until", broker: number, sessionEndsIn: number, } | { "kind": "preferred-check", broker: number, endsIn: number | null, } | { "kind": "awaits-election", broker: number, endsIn: number | null, } | { "kind": "cannot-start", broker: number, setting: string, } | { "kind": "unclean-election", allowed: boolean, endsIn: number | null, } | { "kind": "session-ends", broker: number, endsIn: number, every: number, } | { "kind": "next-heartbeat", broker: number, endsIn: number, } | { "kind": "old-session", broker: number, endsIn: number, } | { "kind": "metadata-up-to-date", broker: number, metadataOffset: number, } | { "kind": "lingers", partition: string, endsIn: number, } | { "kind": "nothing-waits", node: string, } | { "kind": "read-failed", consumer: string, partition: string, } | { "kind": "none-refused", node: string, 
+/**
+ * There are more refusals than were searched: so many of the newest.
+ */
+amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, };
 
 export type Position = { broker: number, 
 /**
@@ -639,7 +629,7 @@ export type CountedAs = "joining" | "leaving" | "caught-up";
 
 export type Ground = "led-already" | "preferred" | "first-in-isr" | "first-in-elr" | "last-known-leader" | "unclean" | "without-consent";
 
-export type Unelected = "not-registered" | "fenced" | "shutting-down" | "leaving" | "unclean-shutdown" | "not-in-isr" | "in-elr-but-isr-not-empty" | "last-known-but-elr-not-empty" | "eligible";
+export type Unelected = "not-registered" | "fenced" | "shutting-down" | "leaving" | "unclean-shutdown" | "directory-lost" | "not-in-isr" | "in-elr-but-isr-not-empty" | "last-known-but-elr-not-empty" | "eligible";
 
 export type TimelinePart = { 
 /**
@@ -655,8 +645,8 @@ end: Mark,
  */
 partitions: Array<string>, 
 /**
- * What is worth an eye, four numbers each: position, time, place of the kind in the list of kinds, place of the partition
- * or -1. Plain numbers, because a long run has tens of thousands.
+ * Four numbers for each moment: position, time, index of its kind, and index of its partition or -1. A flat list,
+ * because a long run has tens of thousands.
  */
 moments: Array<number>, captions: Array<Caption>, 
 /**
@@ -668,7 +658,7 @@ export type Mark = { position: number, time: number, };
 
 export type MomentKindView = { name: string, 
 /**
- * 1 barely worth an eye, 10 above all.
+ * Importance, from 1 (least) to 10.
  */
 weight: number, };
 
@@ -891,3 +881,86 @@ column: number, found: string, expected: string,
  * The sentence in English: "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3".
  */
 message: string, };
+
+export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: Learnt, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
+/**
+ * Of a leader: records that it passed, which are committed now.
+ */
+committed: number, } | { "kind": "acknowledged", producer: string, partition: string | null, baseOffset: number | null, records: number, acks: string, after: number, } | { "kind": "send-failed", producer: string, partition: string | null, records: number, error: string, everSent: boolean, } | { "kind": "duplicate-recognised", broker: number, partition: string, producerId: number, epoch: number, sequence: number, lastSequence: number, baseOffset: number, } | { "kind": "producer-epoch-bumped", producer: string, epoch: number | null, } | { "kind": "refused", broker: number, api: string, from: string, partition: string | null, error: string, } | { "kind": "answered", client: string, api: string, from: string, 
+/**
+ * None when it was not refused.
+ */
+error: string | null, fields: Array<FieldView>, } | { "kind": "consumer-read", consumer: string, partition: string, from: number, position: number, } | { "kind": "consumer-saved", consumer: string, partition: string, offset: number, } | { "kind": "isr-changed", partition: string, from: Array<number>, to: Array<number>, 
+/**
+ * min.insync.replicas, capped at the number of replicas.
+ */
+minInsyncReplicas: number, underMinIsr: boolean, } | { "kind": "isr-proposed", broker: number, partition: string, from: Array<number>, to: Array<number>, outOfSync: Array<OutOfSyncView>, 
+/**
+ * Who is to come in.
+ */
+caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from: number | null, to: number | null, epoch: number, unclean: boolean, } | { "kind": "became-leader", broker: number, partition: string, epoch: number, logEndOffset: number, highWatermark: number, } | { "kind": "became-follower", broker: number, partition: string, leader: number | null, epoch: number, } | { "kind": "process-crashed", node: string, } | { "kind": "process-stopped", node: string, } | { "kind": "topic-created", topic: string, partitions: number, } | { "kind": "link-cut", from: string, to: string, } | { "kind": "link-healed", from: string, to: string, } | { "kind": "link-held", from: string, to: string, } | { "kind": "link-slowed", from: string, to: string, latency: number, } | { "kind": "finding", invariant: string, partition: string | null, text: string, }
+| { "kind": "replica-deleted", broker: number, partition: string, }
+| { "kind": "log-removed", broker: number, partition: string, }
+| { "kind": "stray-log-found", broker: number, partition: string, }
+| { "kind": "log-start-moved", broker: number, partition: string, from: number, to: number, }
+| { "kind": "log-start-restored", broker: number, partition: string, from: number, to: number, }
+| { "kind": "truncated", broker: number, partition: string, from: number, to: number, }
+| { "kind": "proposal-refused", broker: number, partition: string, error: string, }
+| { "kind": "elr-changed", partition: string, from: Array<number>, to: Array<number>, }
+| { "kind": "replicas-changed", partition: string, from: Array<number>, to: Array<number>, }
+| { "kind": "broker-registered", broker: number, epoch: number, }
+| { "kind": "broker-fenced", broker: number, }
+| { "kind": "broker-unfenced", broker: number, }
+| { "kind": "broker-unregistered", broker: number, }
+| { "kind": "controlled-shutdown-began", broker: number, }
+| { "kind": "partitions-added", topic: string, first: number, count: number, }
+| { "kind": "topic-deleted", topic: string, }
+| { "kind": "config-changed", resource: string, name: string, value: string | null, }
+| { "kind": "position-truncated", consumer: string, partition: string, from: number, to: number, }
+| { "kind": "position-reset", consumer: string, partition: string, from: number, to: number, }
+| { "kind": "process-started", node: string, }
+| { "kind": "process-paused", node: string, }
+| { "kind": "process-resumed", node: string, };
+
+export const momentLabels: Record<string, string> = {
+  "appended": "appended",
+  "pulled": "records copied",
+  "replica-deleted": "replica deleted",
+  "log-removed": "log directory removed",
+  "log-start-moved": "old records deleted",
+  "log-start-restored": "deleted records back",
+  "truncated": "log truncated",
+  "high-watermark-moved": "high watermark moved",
+  "high-watermark-learnt": "high watermark heard of",
+  "role-changed": "role taken up",
+  "fetched": "follower's progress heard",
+  "isr-proposed": "ISR proposed",
+  "proposal-refused": "ISR proposal refused",
+  "produce-sent": "records sent",
+  "produce-refused": "refused and tried again",
+  "duplicate-recognised": "duplicate recognised",
+  "fetch-refused": "fetch refused",
+  "fetch-answered": "fetch answered",
+  "isr-changed": "ISR changed",
+  "elr-changed": "ELR changed",
+  "leader-changed": "leader changed",
+  "replicas-changed": "replicas changed",
+  "broker-registered": "broker registered",
+  "broker-fenced": "broker fenced",
+  "broker-unfenced": "broker unfenced",
+  "broker-unregistered": "broker unregistered",
+  "process": "process started or ended",
+  "partitions-added": "partitions added",
+  "topic-created": "topic created",
+  "topic-deleted": "topic deleted",
+  "config-changed": "config changed",
+  "producer-epoch-bumped": "producer's epoch raised",
+  "position-jumped": "consumer's position jumped",
+  "consumer-saved": "position saved",
+  "acknowledged": "acknowledged",
+  "refused": "failed",
+  "consumer-read": "records read",
+  "connection-lost": "connection lost",
+  "acted": "act",
+  "finding": "rule broken",
+};
