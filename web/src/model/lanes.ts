@@ -16,6 +16,8 @@ const BESIDE = 3;
 export interface Rows {
   /** Drawn in full. */
   open: number | null;
+  /** Partitions of later topics with the same name; their lanes continue the open one. */
+  successors: readonly number[];
   /** One line each, below one another; only those in sight are asked for. */
   others: readonly number[];
   /** The first of the others that is in sight. */
@@ -24,11 +26,17 @@ export interface Rows {
 
 export function rowsOf(partitions: readonly string[], open: string | null, first: number): Rows {
   const place = open === null ? -1 : partitions.indexOf(open);
-  const others = [...partitions.keys()].filter((other) => other !== place);
+  const successors = [...partitions.keys()].filter((other) => other > place && partitions[other] === open);
+  const others = [...partitions.keys()].filter((other) => partitions[other] !== open);
   const parts = partitions.map((name) => name.match(/^(.*)-(\d+)$/) ?? [name, name, '0']);
   const [topic, number] = [(i: number) => parts[i]?.[1] ?? '', (i: number) => Number(parts[i]?.[2])];
   others.sort((a, b) => topic(a).localeCompare(topic(b), 'en') || number(a) - number(b));
-  return { open: place < 0 ? null : place, others, first: Math.max(0, Math.min(first, others.length - IN_SIGHT)) };
+  return {
+    open: place < 0 ? null : place,
+    successors,
+    others,
+    first: Math.max(0, Math.min(first, others.length - IN_SIGHT)),
+  };
 }
 
 /** The other partitions whose lanes are drawn, each with its row. */
@@ -45,5 +53,22 @@ export function lanesOf(run: Run, course: Course, rows: Rows): Lanes {
     edges[2 * column + 1] = place?.least ?? 0;
   }
   const others = drawn(rows).map(({ place }) => place);
-  return run.lanes(edges, PER_MARK, rows.open === null ? [] : [rows.open], others);
+  return joined(run.lanes(edges, PER_MARK, rows.open === null ? [] : [rows.open, ...rows.successors], others), rows);
+}
+
+/** A topic that was deleted and created again is drawn as one lane. */
+export function joined(all: Lanes, { open, successors }: Rows): Lanes {
+  if (open === null || successors.length === 0) return all;
+  const isOpen = ({ partition }: { partition: number | null }) =>
+    partition !== null && [open, ...successors].includes(partition);
+  const parts = all.lanes.filter(isOpen);
+  const lane = {
+    partition: open,
+    bands: parts.flatMap(({ bands }) => bands),
+    offsets: parts.flatMap(({ offsets }) => offsets),
+  };
+  return {
+    lanes: [lane, ...all.lanes.filter((other) => !isOpen(other))],
+    clients: all.clients.map((mark) => (isOpen(mark) ? { ...mark, partition: open } : mark)),
+  };
 }

@@ -4,7 +4,7 @@ import { plural } from './quantity';
 
 export const stageText = {
   stage: 'The cluster: a row for each broker, a column for each partition',
-  noTopic: 'no topic yet',
+  noTopic: 'no topic',
   morePartitions: (count: number) => `+${count}`,
   showPartition: (name: string) => `Show ${name}`,
   isr: (ids: readonly number[]) => `in sync (ISR): ${ids.length === 0 ? 'nobody' : ids.join(', ')}`,
