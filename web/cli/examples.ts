@@ -24,65 +24,70 @@ type Element = ReturnType<typeof DomUtils.getElementsByTagName>[number];
 export function examplesIn({ path, text }: SourceFile): Example[] {
   if (!/highwater/i.test(text)) return [];
   const code = codeIn(path, text);
-  // The HTML parser gets the page with its code blanked out, and a tag in the place of each code block. That tells which
-  // element a block is in, and hides the blocks that are commented out.
-  const options = { withStartIndices: true, withEndIndices: true, recognizeSelfClosing: true };
-  const page = parseDocument(masked(text, code), options);
+  const markup = masked(text, code);
   const lineAt = lineFinder(text);
-  const blockAt = new Map(code.map(({ start, block }) => [start, block]));
 
-  const blocksIn = (parent: Element | typeof page) =>
-    DomUtils.getElementsByTagName('c', parent).flatMap((node) => {
-      const block = blockAt.get(node.startIndex ?? -1);
-      if (block === undefined) return [];
-      const story = { text: block.text, line: lineAt(node.startIndex) + block.headLines };
-      const isStory = /^[{. ]*highwater(?![\w-])/i.test(block.info);
-      return [{ node, story, isStory, isSkipped: /\bnocheck\b/.test(block.info) }];
+  // By offset, the code blocks that are not commented out. One that an element plays is taken out.
+  const blocks = new Map<number | null, { story: WrittenStory; isStory: boolean; isSkipped: boolean }>();
+  for (const { start, block } of code) {
+    if (block === undefined || markup[start] !== '<') continue;
+    blocks.set(start, {
+      story: { text: block.text, line: lineAt(start) + block.headLines },
+      isStory: /^[{. ]*highwater(?![\w-])/i.test(block.info),
+      isSkipped: /\bnocheck\b/.test(block.info),
     });
-
-  const inMarkup = (element: Element): WrittenStory | null => {
-    const own = inlineStory<MarkupNode>(element);
-    if (own === null) return null;
-    const { children, name, startIndex } = own.node as Element;
-    const start = children[0]?.startIndex ?? startIndex ?? 0;
-    // From the page itself: backticks in a script were masked as if they were Markdown.
-    const source = text.slice(start, (children.at(-1)?.endIndex ?? start - 1) + 1);
-    const before = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
-    const line = lineAt(start + before.length);
-    const template = /^\s*\{\s*`([\s\S]*)`\s*\}\s*$/.exec(source)?.[1];
-    if (template !== undefined)
-      return { text: unindented(template.replace(/\\([\\`$])/g, '$1')), line, escaping: 'template' };
-    return name === 'script' ? { text: unindented(source), line } : { text: own.text, line, escaping: 'html' };
+  }
+  const takeBlock = (element: Element) => {
+    const starts = DomUtils.getElementsByTagName('c', element).map(({ startIndex }) => startIndex);
+    const start = starts.find((one) => blocks.get(one)?.isStory) ?? (element.attribs.story ? null : starts[0]) ?? null;
+    const block = blocks.get(start);
+    blocks.delete(start);
+    return block;
   };
 
-  const played = new Set<Element>();
-  const elements = DomUtils.getElementsByTagName('highwater-playground', page).flatMap((element): Example[] => {
+  const page = parseDocument(markup, { withStartIndices: true, withEndIndices: true, recognizeSelfClosing: true });
+  const examples = DomUtils.getElementsByTagName('highwater-playground', page).flatMap((element): Example[] => {
     const { attribs: attributes, startIndex } = element;
-    const blocks = attributes.src || attributes.link ? [] : blocksIn(element);
-    const story = inMarkup(element);
-    const block = story
-      ? undefined
-      : (blocks.find(({ isStory }) => isStory) ?? (attributes.story ? undefined : blocks[0]));
-    if (block !== undefined) played.add(block.node);
+    const story = storyInMarkup(element, text, lineAt);
+    const block = story || attributes.src || attributes.link ? undefined : takeBlock(element);
     if (block?.isSkipped || 'data-nocheck' in attributes) return [];
     return [{ line: lineAt(startIndex), attributes, story: block?.story ?? story }];
   });
-  const alone = blocksIn(page).filter(({ node, isStory, isSkipped }) => isStory && !isSkipped && !played.has(node));
-  return [...elements, ...alone.map(({ story }) => ({ line: story.line, attributes: {}, story }))].sort(
-    (a, b) => a.line - b.line,
-  );
+  for (const { story, isStory, isSkipped } of blocks.values()) {
+    if (isStory && !isSkipped) examples.push({ line: story.line, attributes: {}, story });
+  }
+  return examples.sort((a, b) => a.line - b.line);
 }
 
+/** The element's story if it is a script, a `<pre>`, or Markdown's indented code. */
+function storyInMarkup(element: Element, page: string, lineAt: (offset: number) => number): WrittenStory | null {
+  const inline = inlineStory<MarkupNode>(element);
+  const { children, name, startIndex } = (inline?.node ?? element) as Element;
+  const start = children[0]?.startIndex ?? startIndex ?? 0;
+  // From the page itself: backticks in a script were masked as if they were Markdown.
+  const source = page.slice(start, (children.at(-1)?.endIndex ?? start - 1) + 1);
+  const before = /^(\s|<[^>]*>|\{\s*`|```.*)*/.exec(source)?.[0] ?? '';
+  const line = lineAt(start + before.length);
+  if (inline === null) {
+    const isIndentedCode = !element.attribs.story && /^\n\n+( {4}|\t)\s*(#|cluster )/.test(source);
+    return isIndentedCode ? { text: unindented(source), line } : null;
+  }
+  const template = /^\s*\{\s*`([\s\S]*)`\s*\}\s*$/.exec(source)?.[1]?.replace(/\\([\\`$])/g, '$1');
+  if (template !== undefined) return { text: unindented(template), line, escaping: 'template' };
+  return name === 'script' ? { text: unindented(source), line } : { text: inline.text, line, escaping: 'html' };
+}
+
+/** The page for the HTML parser: code and comments are blanked out, and `<c/>` marks the start of each code block. */
 function masked(text: string, code: Code[]): string {
   const parts = code.map(({ start, end, block }, i) => {
     const mask = (block === undefined ? '' : '<c/>').padEnd(end - start);
     return text.slice(code[i - 1]?.end ?? 0, start) + mask;
   });
-  const mdxComment = /\{\/\*[\s\S]*?\*\/\}/g;
+  const comment = /<!--[\s\S]*?-->|\{\/\*[\s\S]*?\*\/\}/g;
   // In prose, `a<b` or an unclosed `<title>` would make the parser swallow what follows. Slides keep Markdown in a textarea.
-  const notATag = /<(?=\w[^<>]*<)|<(title|style|xmp|script)>(?![^<]*<\/)|<\/?textarea\b/gi;
+  const notATag = /<!--|<(?=\w[^<>]*<)|<(title|style|xmp|script)>(?![^<]*<\/)|<\/?textarea\b/gi;
   const whole = parts.join('') + text.slice(code.at(-1)?.end ?? 0);
-  return whole.replace(mdxComment, blanked).replace(notATag, blanked);
+  return whole.replace(comment, blanked).replace(notATag, blanked);
 }
 
 function lineFinder(text: string): (offset: number | null) => number {

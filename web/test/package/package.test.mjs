@@ -48,6 +48,8 @@ const forms = {
   'element.md': (text) => `# Title 🙂\n\nA <title> and \`<script>\` in prose.\n\n${element(fence(text))}`,
   'tight.md': (text) => `<highwater-playground>\n${fence(text)}\n</highwater-playground>`,
   'unnamed.md': (text) => element(fence(text, '')),
+  'stray_tags.md': (text) => `An <a href="x> and a <!-- never closed.\n\n${fence(text)}\n`,
+  'indented.md': (text) => element(indented('    ', text)),
   'list.md': (text) => `1. Item\n\n${indented('   ', fence(text, 'Highwater title="x"'))}\n`,
   'quote.md': (text) => indented('> ', fence(text)),
   'admonition.md': (text) => `!!! note\n\n${indented('    ', `~~~highwater\n${text}\n~~~`)}\n`,
