@@ -20,6 +20,7 @@ export function driveClock(page) {
     const [request, cancel] = [requestAnimationFrame, cancelAnimationFrame];
     const pending = new Map();
     let now = 0;
+    /** @param {number} id */
     const call = (id) => {
       const callback = pending.get(id);
       cancelAnimationFrame(id);
@@ -34,10 +35,12 @@ export function driveClock(page) {
       pending.delete(id);
       cancel(id);
     };
-    globalThis.nextFrame = (ms) => {
+    /** @param {number} ms */
+    const nextFrame = (ms) => {
       now += ms;
       for (const id of [...pending.keys()]) call(id);
     };
+    Object.assign(globalThis, { nextFrame });
   });
 }
 
@@ -50,7 +53,7 @@ export function playFor(page, ms) {
   return page.evaluate(
     async ({ frames, each }) => {
       // Awaiting lets the page's microtasks run between frames, as they would.
-      for (let i = 0; i < frames; i++) await globalThis.nextFrame(each);
+      for (let i = 0; i < frames; i++) await Reflect.get(globalThis, 'nextFrame')(each);
     },
     { frames: Math.ceil(ms / FRAME_MS), each: FRAME_MS },
   );

@@ -32,7 +32,10 @@ for (const [bundler, command] of Object.entries(bundlers)) {
         if (lacksEngine) return page.getByRole('alert').getByText("import 'highwater-playground/inline'").waitFor();
         await playsAStep(page.locator('highwater-playground'));
         await page.getByRole('button', { name: 'Open in full' }).click();
-        await page.locator(':fullscreen').getByRole('button', { name: 'Tools' }).waitFor();
+        await page.locator(':fullscreen').getByRole('button', { name: 'Your cluster' }).click();
+        // This needs the second WebAssembly module.
+        await page.getByRole('button', { name: 'Try an example' }).click();
+        await page.getByText('2 partitions lack a copy').first().waitFor();
       });
     });
   }
