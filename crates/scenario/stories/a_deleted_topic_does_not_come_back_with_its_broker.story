@@ -35,3 +35,52 @@ say stray "No: the old log has the old topic's id." "Broker 3 set it aside as st
 expect b3 renamed-logs=orders-0-stray
 expect b3.orders-0 log=new-0 hw=1
 run 1s
+---
+   0.000000    -- Three brokers hold three records.
+   1.000000  > stop b3
+   1.000416  c1 orders-0: isr 1,2,3 → 1,2
+   1.000416  c1 fences b3
+   1.000749  b3 stops
+   1.000796    -- Broker 3 is down, with its copy on disk.
+   2.000796  > delete-topic orders as=deletion
+   2.001257  c1 deletes orders
+   2.001619  b1 deletes its replica of orders-0
+   2.001626  admin has the answer to DeleteTopics
+   2.001637  b2 deletes its replica of orders-0
+   2.001637  > print deletion
+   2.001637    -- The topic is gone.
+   3.001637  > topic orders assignment=1,2,3
+   3.002098  c1 creates orders with 1 partitions
+   3.002098  c1 orders-0: isr none → 1,2
+   3.002098  c1 orders-0: leader none → b1 in epoch 0, partition epoch 0
+   3.002460  b1 is leader of orders-0 in epoch 0: leo 0, hw 0
+   3.002467  admin has the answer to CreateTopics
+   3.002478  b2 is follower of orders-0 in epoch 0: leo 0, hw 0
+   3.002478    -- A new topic has the same name, and another id.
+   3.002478  > produce orders new-0 from=shop
+   3.002896  b1 hears that b2 is at 0 of orders-0 (knew -1)
+   3.007478  shop sends 1 record of orders-0 to b1
+   3.007852  b1 answers the produce of shop to orders-0: UNKNOWN_TOPIC_ID
+   3.117680  shop sends 1 record of orders-0 to b1
+   3.118054  b1 appends 0 of orders-0: leo 1, hw 0, epoch 0
+   3.118388  b2 copies 0 of orders-0: leo 1, hw 0, epoch 0
+   3.118806  b1 hears that b2 is at 1 of orders-0 (knew 0)
+   3.118806  b1 (leader) orders-0: hw 0 → 1
+   3.118806  b1 answers the produce of shop to orders-0: NONE
+   3.119105  shop is told: 1 record acknowledged, from 0 of orders-0
+   3.619140  b2 (follower) orders-0: hw 0 → 1
+   3.619140    -- Broker 3 returns with the three old records.
+   3.619140  > start b3
+   3.619140  b3 starts
+  10.631693  c1 fences b3
+  11.622552  c1 registers b3, broker epoch 18
+  11.634383  b3 sets its log of orders-0 aside as stray
+  11.634383  b3 is follower of orders-0 in epoch 0: leo 0, hw 0
+  11.634636  b1 hears that b3 is at 0 of orders-0 (knew -1)
+  11.634799  c1 unfences b3
+  11.634839  b3 copies 0 of orders-0: leo 1, hw 1, epoch 0
+  11.634839  b3 (follower) orders-0: hw 0 → 1
+  11.635092  b1 hears that b3 is at 1 of orders-0 (knew 0)
+  12.135548  b1 asks for isr 1,2 → 1,2,3 of orders-0
+  12.136001  c1 orders-0: isr 1,2 → 1,2,3
+  12.136889    -- No: the old log has the old topic's id.

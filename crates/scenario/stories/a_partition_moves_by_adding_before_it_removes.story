@@ -72,6 +72,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=1
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,4	Isr: 1,2,4	Elr: 	LastKnownElr: 
    0.022594  b4 is follower of orders.placed-0 in epoch 1: leo 20, hw 20
+   0.022675  b3 deletes its replica of orders.placed-0
    0.022704  b1 is leader of orders.placed-0 in epoch 1: leo 20, hw 20
    0.022704  b1 has isr 1,2,4 of orders.placed-0
    0.022722  b2 is follower of orders.placed-0 in epoch 1: leo 20, hw 20
@@ -91,6 +92,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    0.024360  b1 is follower of orders.placed-0 in epoch 2: leo 20, hw 20
    0.024432  b2 is follower of orders.placed-0 in epoch 2: leo 20, hw 20
    0.024474  admin has the answer to AlterPartitionReassignments
+   0.024569  b4 deletes its replica of orders.placed-0
    0.025175  b1 is follower of orders.placed-0 in epoch 3: leo 20, hw 20
    0.025287  b2 is leader of orders.placed-0 in epoch 3: leo 20, hw 20
    0.025287    -- A move that is under way can be taken back.

@@ -97,6 +97,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   15.788543    -- Somebody did not want to wait: an unclean election.
   15.788912  admin has the answer to ElectLeaders
   15.788923  b2 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
+  15.863408  reporting finds orders.placed-0 truncated: position 3 → 1
   16.788923  > produce orders.placed c1 from=order-service
   16.993904  order-service sends 1 record of orders.placed-0 to b2
   16.994175  b2 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER

@@ -49,6 +49,7 @@ run 20ms
   20.005708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
   20.006126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
   43.693924  b1 asks for isr 1,2,3,4 → 1,2 of orders.placed-0
+  43.694377  c1 refuses the isr that b1 asks for of orders.placed-0: INVALID_UPDATE_VERSION
   43.694739  b1 has isr 1,2 of orders.placed-0
   43.694739  b1 (leader) orders.placed-0: hw 1 → 2
   43.694739  b1 answers the produce of app to orders.placed-0: NONE

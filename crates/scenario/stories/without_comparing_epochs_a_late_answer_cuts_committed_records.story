@@ -97,19 +97,21 @@ run 20ms
   10.333184  b2 truncates orders.placed-0: leo 2 → 1
   10.333184    -- Broker 3 leads again, in epoch 2, and k1 has gone.
   10.333184  > produce orders.placed k2 from=app partition=0
-  10.333568  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  10.333568  b3 (leader) orders.placed-0: hw 0 → 1
   10.339046  app sends 1 record of orders.placed-0 to b3
-  10.339525  b3 appends 1 of orders.placed-0: leo 2, hw 1, epoch 2
-  10.339728  b1 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
-  10.339814  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 2
+  10.339525  b3 appends 1 of orders.placed-0: leo 2, hw 0, epoch 2
+  10.339728  b1 copies 1 of orders.placed-0: leo 2, hw 0, epoch 2
+  10.339728  b1 (follower) orders.placed-0: hw 1 → 0
   10.340029  b3 hears that b1 is at 2 of orders.placed-0 (knew 1)
-  10.340198  b3 hears that b2 is at 2 of orders.placed-0 (knew 1)
-  10.340198  b3 (leader) orders.placed-0: hw 1 → 2
-  10.340198  b3 answers the produce of app to orders.placed-0: NONE
-  10.340581  app is told: 1 record acknowledged, from 1 of orders.placed-0
-  10.840232  b1 (follower) orders.placed-0: hw 1 → 2
-  10.840487  b2 (follower) orders.placed-0: hw 1 → 2
+  11.333568  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
+  11.333568  b3 (leader) orders.placed-0: hw 0 → 1
+  11.333857  b2 copies 1 of orders.placed-0: leo 2, hw 0, epoch 2
+  11.333857  b2 (follower) orders.placed-0: hw 1 → 0
+  11.334241  b3 hears that b2 is at 2 of orders.placed-0 (knew 1)
+  11.334241  b3 (leader) orders.placed-0: hw 1 → 2
+  11.334241  b3 answers the produce of app to orders.placed-0: NONE
+  11.334624  app is told: 1 record acknowledged, from 1 of orders.placed-0
+  11.340736  b1 (follower) orders.placed-0: hw 0 → 2
+  11.834530  b2 (follower) orders.placed-0: hw 0 → 2
   12.333184  > stop b3
   12.333600  c1 lets b3 shut down
   12.333600  c1 orders.placed-0: isr 1,2,3 → 1,2

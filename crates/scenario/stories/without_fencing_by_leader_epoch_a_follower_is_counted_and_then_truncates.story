@@ -73,6 +73,7 @@ run 20ms
    9.589886  b1 asks for isr 1,2,3 → 1,3 of orders.placed-0
    9.590006  b2 asks for isr 1,2,3 → 1,2 of orders.placed-0
    9.590339  c1 orders.placed-0: isr 1,2,3 → 1,3
+   9.590481  c1 refuses the isr that b2 asks for of orders.placed-0: FENCED_LEADER_EPOCH
    9.865232    -- Broker 3 fetches, and stays in the ISR; broker 2 has left.
    9.865232  > produce orders.placed k1 acks=all
    9.865232  producer-acks-all starts

@@ -61,5 +61,6 @@ run 20ms
   10.035211  b2 hears that b3 is at 2 of orders.placed-0 (knew 1)
   10.035211  b2 (leader) orders.placed-0: hw 1 → 2
   10.535500  b3 (follower) orders.placed-0: hw 1 → 2
+  10.732347  reporting finds orders.placed-0 truncated: position 2 → 1
   10.732835  reporting reads orders.placed-0 from 1, position 2
   15.027964    -- k1 is gone, and at its offset is k2.

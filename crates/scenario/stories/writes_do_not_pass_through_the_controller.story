@@ -64,3 +64,16 @@ run 20ms
   17.046806  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
   17.046806    -- The controller runs again, and broker 2 leads.
   17.047120  b2 hears that b3 is at 2 of orders.placed-0 (knew -1)
+  17.056426  c1 orders.placed-0: isr 2,3 → 3
+  17.056426  c1 orders.placed-0: elr none → 2
+  17.056426  c1 orders.placed-0: leader b2 → b3 in epoch 2, partition epoch 2
+  17.056426  c1 fences b2
+  17.056759  b3 is leader of orders.placed-0 in epoch 2: leo 2, hw 2
+  17.056806  b2 is follower of orders.placed-0 in epoch 2: leo 2, hw 2
+  17.057863  b3 hears that b2 is at 2 of orders.placed-0 (knew -1)
+  17.066426  c1 orders.placed-0: isr 3 → none
+  17.066426  c1 orders.placed-0: elr 2 → 2,3
+  17.066426  c1 orders.placed-0: leader b3 → none in epoch 3, partition epoch 3
+  17.066426  c1 fences b3
+  17.066759  b3 is offline of orders.placed-0 in epoch 3: leo 2, hw 2
+  17.066806  b2 is offline of orders.placed-0 in epoch 3: leo 2, hw 2
