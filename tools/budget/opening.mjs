@@ -11,7 +11,8 @@ export const figures = (build) =>
     // Another build may need minutes for the larger size.
     for (const records of build.isOurs ? [6000, 60_000] : [6000]) {
       const tab = await site.newTab();
-      const tasks = await traced(site, tab, ['toplevel'], 'ThreadControllerImpl::RunTask', async () => {
+      // Unlike the scheduler's own event, this one includes the microtasks that follow a task.
+      const tasks = await traced(site, tab, ['disabled-by-default-devtools.timeline'], 'RunTask', async () => {
         await tab.goto(site.hosting(element(singleRecords(records))));
         await tab.locator('.time-bar').waitFor();
         await tab.waitForTimeout(300);
