@@ -17,6 +17,10 @@ const allowed = {
     ['one.offset === offset', found],
   ],
   'web/src/panel/inspector.ts': [['offset === thing.offset', found]],
+  'web/src/render/stage/record_nodes.ts': [
+    ['now.offset - before.offset', drawn],
+    ['offset - this.#shift', drawn],
+  ],
   'web/src/panel/lanes.ts': [
     ['const sameLeader =', grouped],
     ['const sameIsr =', grouped],

@@ -12,7 +12,9 @@ const crates = order(
 const replication = order(
   'base < log < message < outbox < input < replica < partition < quorum < controller < coordinator < broker < client < node',
 );
-const web = order('{engine tokens} < text < model < scene < render < panel < {lesson share edit terminal} < cluster < element');
+const web = order(
+  '{engine tokens} < text < model < scene < render < panel < {lesson share edit terminal} < cluster < element',
+);
 
 report([...betweenCrates(), ...insideReplication(), ...insideWeb()]);
 

@@ -85,7 +85,7 @@ impl Session {
         match line(1, text, &mut self.declared.clone())?.map(|line| line.command) {
             Some(Command::Print(tool)) => Ok(tool),
             _ => {
-                let expected = "a line that prints is right here, such as describe";
+                let expected = "expected a line that prints, such as describe";
                 Err(StoryError::new(Code::NotPossible, (1, 1), text, expected))
             }
         }
@@ -102,7 +102,7 @@ impl Session {
         next.go_back(position);
         for text in text.trim_end_matches('\n').split('\n') {
             let Some(line) = line(1, text, &mut next.declared)? else {
-                return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "a story line is right here"));
+                return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "expected a story line"));
             };
             Session::may_be_done_by_hand(&line)?;
             next.runner.line(&line, true)?;

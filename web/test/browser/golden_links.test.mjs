@@ -23,11 +23,11 @@ for (const hasReels of [true, false]) {
   test(`golden links open at their moment ${hasReels ? 'with' : 'without'} reels`, async () => {
     const { page } = await openPage(site, { reducedMotion: 'reduce' });
     if (!hasReels) await page.route('**/stories/*', (route) => route.fulfill({ status: 404 }));
-    for (const [i, { about, link, position, otherwise }] of [...golden, minutesAfterTheEnd].entries()) {
+    for (const [i, { about, link, position, corrected, otherwise }] of [...golden, minutesAfterTheEnd].entries()) {
       // A new query loads the page afresh. With only a new fragment the engine would be there already.
       await page.goto(`${site.address}?${i}${link}`);
       await engineThere(page);
-      if (otherwise === undefined) assert.equal(await of(page, 'position'), position, about);
+      if (otherwise === undefined) assert.equal(await of(page, 'position'), corrected?.position ?? position, about);
       assert.equal(await page.locator('.trouble').count(), otherwise === undefined ? 0 : 1, about);
     }
     await page.close();

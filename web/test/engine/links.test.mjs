@@ -40,7 +40,7 @@ test('there are golden links of every kind', async () => {
   has('the longest story', ({ story }) => (story.text?.length ?? 0) > 65_000);
 });
 
-for (const { about, link, position, time, outcome, selected = null, otherwise } of golden) {
+for (const { about, link, position, corrected, time, outcome, selected = null, otherwise } of golden) {
   test(`still opens: ${about}`, async () => {
     const opened = await share.openLink(link, engine);
     assert.equal(opened.trouble, undefined);
@@ -54,7 +54,7 @@ for (const { about, link, position, time, outcome, selected = null, otherwise } 
     assert.equal(found.story, opened.text);
     assert.equal(opened.linked.outcome, outcome);
     if (otherwise === undefined) {
-      assert.deepEqual([shown.position, shown.time], [position, time]);
+      assert.deepEqual([shown.position, shown.time], [corrected?.position ?? position, time]);
       assert.equal(found.outcome, outcome);
       assert.equal(trouble, null);
       assert.equal(await share.makeLink(store), link, 'it is written as it was');

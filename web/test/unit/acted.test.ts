@@ -1,10 +1,14 @@
 import { expect, it } from 'vitest';
-import registry from '../../../crates/scenario/src/language/registry.rs?raw';
 import { actedCaption, captioned } from '../../src/text/acted';
 import { comingAct } from '../../src/text/coming';
+import { startEngine } from '../fixtures/engine_in_node.mjs';
+
+const commands = startEngine()
+  .commands()
+  .map(({ name }) => name);
 
 it.each(captioned)('%s exists, and its caption is short', (command) => {
-  expect(registry).toContain(`name: "${command}"`);
+  expect(commands).toContain(command);
   const { headline, text } = actedCaption(`${command} b1`);
   expect(headline.split(' ').length, headline).toBeLessThanOrEqual(12);
   expect(text).toMatch(/\.$/);

@@ -503,8 +503,11 @@ impl Condition {
         for (key, text, key_at, text_at) in facts {
             let Some(spec) = known.iter().find(|spec| spec.name == key) else {
                 let names = || known.iter().map(|fact| fact.name);
-                let expected = did_you_mean(key, names())
-                    .unwrap_or_else(|| format!("one can ask {} about {}", choices(names()), subject.0));
+                // A fact of another subject is no typing error: `lag` does not mean `log`.
+                let is_a_fact = SUBJECTS.iter().flat_map(|(_, _, facts)| *facts).any(|fact| fact.name == key);
+                let expected = did_you_mean(key, names()).filter(|_| !is_a_fact).unwrap_or_else(|| {
+                    format!("one can ask {} about {}", Vec::from_iter(names()).join(", "), subject.0)
+                });
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };
             read.push((spec, Wanted::read(spec, text, *text_at, declared)?));

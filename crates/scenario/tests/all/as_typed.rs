@@ -40,8 +40,8 @@ fn unit_apart(word: &str) -> String {
 }
 
 fn en_dashes(words: &str) -> String {
-    let has_free_text =
-        words.starts_with("produce ") || ["key=", "value=", "producer="].iter().any(|key| words.contains(key));
+    let has_free_text = words.starts_with("produce ")
+        || ["key=", "value=", "producer=", "log=", "renamed-logs="].iter().any(|key| words.contains(key));
     if has_free_text { words.into() } else { words.replace('-', "–") }
 }
 

@@ -422,8 +422,19 @@ fn what_the_ledger_says_of_every_story_is_in_its_logs() {
 }
 
 fn check_row(story: &str, board: &Board, row: &LedgerRow) {
+    // A deleted topic is on no board, and a broker that is down still has its copy. A new topic may have its name.
+    if row.loss.as_ref().is_some_and(|loss| matches!(loss.cause, LossCause::TopicDeleted)) {
+        return assert!(row.fate == Fate::Lost && !row.readable, "{story}: {row:?}");
+    }
     let Some(partition) = board.partitions.iter().find(|p| Some(&p.name) == row.partition.as_ref()) else {
-        assert!(matches!(row.fate, Fate::Waiting | Fate::NotStored | Fate::Lost) && row.copies.is_empty());
+        // The controller has deleted the topic, and its leader serves it until the metadata arrives.
+        if story.contains("deleted_topic") && row.fate == Fate::Committed {
+            return assert!(row.copies.iter().any(|copy| copy.leads && copy.offset.is_some()), "{story}: {row:?}");
+        }
+        assert!(
+            matches!(row.fate, Fate::Waiting | Fate::NotStored | Fate::Lost) && row.copies.is_empty(),
+            "{story}: {row:?}"
+        );
         return;
     };
     for copy in &row.copies {

@@ -2,6 +2,7 @@
 
 mod asking;
 mod board;
+mod complete;
 mod ledger;
 mod producers;
 mod time_line;

@@ -1,0 +1,29 @@
+//! Two omissions that the compilers cannot see: a timer without words on the page, and a custom event that the view drops.
+
+#[test]
+fn every_timer_has_words_on_the_page() {
+    let page = include_str!("../../../../web/src/text/time.ts").replace('\'', "");
+    let arms = include_str!("../../src/read_schedule.rs").split("=> (\"").skip(1);
+    let timers = Vec::from_iter(arms.filter_map(|arm| arm.split('"').next()));
+    assert!(timers.contains(&"broker-heartbeat"));
+    for timer in timers {
+        assert!(page.contains(&format!(" {timer}: {{")), "web/src/text/time.ts has no words for {timer}");
+    }
+}
+
+#[test]
+fn every_custom_event_is_built_by_the_view() {
+    let (mut event, mut custom) = ("", Vec::new());
+    for line in include_str!("../../../simulation/src/observe.rs").lines() {
+        match line.strip_prefix("    ").unwrap_or_default() {
+            "    page custom;" => custom.push(event),
+            entry if entry.starts_with(char::is_uppercase) => event = entry.split(' ').next().unwrap(),
+            _ => {}
+        }
+    }
+    assert!(custom.contains(&"Appended"));
+    for event in custom {
+        let is_built = include_str!("../../src/read_event.rs").contains(&format!("Change::{event} {{"));
+        assert!(is_built, "{event} is `page custom`, but read_event.rs has no arm for it");
+    }
+}
