@@ -1,7 +1,6 @@
 // @ts-check
 // The shipped WebAssembly module in Node, at 1, 10 and 100 times the size. Times are processor time.
 
-import '../node_20.mjs';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -1,6 +1,5 @@
 // What is known of a built engine's stories without it, kept in its folder: recorded once for each engine.
 
-import '../node_20.mjs';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,6 +1,5 @@
 // The engine as it is shipped, optimised module included, started in Node.
 
-import '../../../tools/node_20.mjs';
 import { readFileSync } from 'node:fs';
 import * as engine from '../../engine/engine.js';
 import '../../../tools/node20.mjs';
