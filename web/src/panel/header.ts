@@ -10,7 +10,8 @@ import { frameWords } from '../text/frame';
 import { page } from '../text/page';
 
 export function header(state: State, send: Send): TemplateResult {
-  const current = state.clusterOpen ? 'yourCluster' : state.shown?.live ? 'freePlay' : 'stories';
+  const isOwnCluster = state.clusterOpen || state.story?.title === frameWords.yourCluster;
+  const current = isOwnCluster ? 'yourCluster' : state.shown?.live ? 'freePlay' : 'stories';
   const way = (name: 'freePlay' | 'stories' | 'yourCluster', intent: Intent) =>
     html`<button type="button" class="way" aria-current=${name === current ? 'page' : nothing}
       @click=${() => send(intent)}>${frameWords[name]}</button>`;

@@ -32,7 +32,12 @@ export function clickerKey(event: KeyboardEvent, { clusterOpen }: State, send: S
 }
 
 export function anywhereKey(event: KeyboardEvent, state: State, send: Send): void {
-  if (event.defaultPrevented || event.altKey || isTyping(event.target)) return;
+  if (event.defaultPrevented || event.altKey) return;
+  // The console opens with the focus in its prompt. Escape closes it from there too, and the focus goes back to its menu.
+  const target = event.target as Element;
+  if (event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null) {
+    (target.getRootNode() as ShadowRoot).querySelector<HTMLElement>('.tools-button')?.focus();
+  } else if (isTyping(target)) return;
   // In an embed these keys belong to the host page, which scrolls or moves its slides with them.
   if (((event.target as Node).getRootNode() as ShadowRoot).host.hasAttribute('fragment'))
     clickerKey(event, state, send);

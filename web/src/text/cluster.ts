@@ -1,9 +1,10 @@
 // The words of Your cluster. Notes and answers come from the planner, which the command line shares.
 
 import type { Fault, NoteKind, Role } from '../engine/plan';
+import { frameWords } from './frame';
 
 export const clusterWords = {
-  name: 'Your cluster',
+  name: frameWords.yourCluster,
   invitation: 'Bring your cluster, and ask what would happen.',
   promise: 'May I restart this broker now? What if a rack fails? Will this reassignment end?',
   pasteLabel: 'Paste or drop the output of',

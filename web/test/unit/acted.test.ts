@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
 import { actedCaption, captioned } from '../../src/text/acted';
 import { comingAct } from '../../src/text/coming';
+// @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 
 const commands = startEngine()
   .commands()
-  .map(({ name }) => name);
+  .map(({ name }: { name: string }) => name);
 
 it.each(captioned)('%s exists, and its caption is short', (command) => {
   expect(commands).toContain(command);
