@@ -24,11 +24,11 @@ interface OnReel {
   opened: OpenedLink;
 }
 
-/** Also true when a story is started over. A long link that is played after asking is in the address already. */
+/** Also true when a story is started over. A link is in the address already, however long it took to open. */
 function beginsAnotherStory(before: State, now: State): boolean {
-  const wasAsked = before.trouble?.kind === 'link' && before.trouble.words.way === 'play-anyway';
   const isStartedOver = now.branch !== before.branch && !now.touched;
-  return !wasAsked && (isStartedOver || now.story?.title !== before.story?.title);
+  const isLinkOpening = now.fromLink && !now.touched;
+  return !isLinkOpening && (isStartedOver || now.story?.title !== before.story?.title);
 }
 
 export class Linking {

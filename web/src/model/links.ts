@@ -100,6 +100,7 @@ export class Links {
       reducedMotion,
       ...branches,
       story: head,
+      fromLink: true,
       selected: linked.selected,
       openPartition: linked.openPartition,
       pace: linked.pace ?? pace,

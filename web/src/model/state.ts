@@ -109,6 +109,8 @@ export interface State {
   /** Playing has stopped at the end of the run, because nothing happens for a while. */
   stopped: Stopped | null;
   touched: boolean;
+  /** The story on screen was opened by a link. */
+  fromLink: boolean;
   selected: Thing | null;
   /** Brokers and controllers selected together with it, to act on all. */
   also: readonly Thing[];
@@ -178,6 +180,7 @@ export const initialState: State = {
   passing: null,
   stopped: null,
   touched: false,
+  fromLink: false,
   selected: null,
   also: [],
   adding: false,
