@@ -36,7 +36,6 @@ use crate::time::Clock;
 /// The board at the cluster's present step: as much of it as is asked for.
 pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> Board {
     let image = cluster.metadata();
-    let image = image;
     let mut shown = image.map(|image| Shown::choose(image, seen)).unwrap_or_default();
     let topics = std::mem::take(&mut shown.topics);
     let reading = Reading { cluster, image, clock, seen, shown };

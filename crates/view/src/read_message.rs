@@ -60,7 +60,6 @@ fn message(
         return None;
     }
     let image = cluster.metadata();
-    let image = image;
     let (parts, out_of_sight) = parts(cluster, image, envelope, shown);
     if parts.is_empty() && out_of_sight && !opened {
         return None;

@@ -25,7 +25,6 @@ pub fn timeline(session: &mut Session, from: u64, clock: Clock) -> TimelinePart 
     let last = history.world_at(history.end()).cluster;
     let end = StoryMark { position: last.steps, time: last.now.0 };
     let image = last.metadata();
-    let image = image;
     let track = session.history().track();
     let named = |id: &_| name::partition(image, *id);
     TimelinePart {
