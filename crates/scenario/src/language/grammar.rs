@@ -74,7 +74,11 @@ fn command(out: &mut String, spec: &Spec) {
     let mut notes: String = words.chain(spec.keys.iter().map(|arg| argument(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
         Extra::Settings(lists) => {
-            let scopes = SCOPES.iter().filter(|(_, list)| lists.iter().any(|taken| std::ptr::eq(*taken, *list)));
+            let scopes = SCOPES.iter().filter(|(_, list)| {
+                lists
+                    .iter()
+                    .any(|taken| taken.iter().map(|setting| setting.name).eq(list.iter().map(|setting| setting.name)))
+            });
             let scopes: Vec<_> = scopes.map(|(scope, _)| *scope).collect();
             writeln!(notes, "- any [setting](#settings) of a {}", scopes.join(" or "))
         }
