@@ -156,6 +156,10 @@ pub struct PartitionGhost {
     /// may have cut their logs since. It may take for committed what they do not have. Source: Replica.resetReplicaState, which
     /// forgets only if the broker did not lead.
     pub overslept: bool,
+    /// A crash brought deleted records back on a replica whose leader epoch cache was then empty. Such a replica truncates to
+    /// its high watermark, as before KIP-101: it may cut committed records, or keep records that differ from the leader's.
+    /// Source: LogLoader.load, AbstractFetcherThread.partitionFetchState.
+    pub lost_epochs: bool,
     /// When the controller deleted its topic.
     pub deleted_at: Option<SimTime>,
     /// The controller's record as last written.

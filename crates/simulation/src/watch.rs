@@ -216,6 +216,16 @@ impl Watching<'_> {
             }
         }
         let old_high_watermark = before.map(|replica| replica.high_watermark);
+        // Loading a log and truncating it can be one step, so a log that was wholly deleted and then cut counts too.
+        let has_records = |log: &Log| log.log_start_offset() < log.log_end_offset();
+        let was_cut_on_loading =
+            before.is_none() && new_end < old_end && old_log.as_deref().is_some_and(|old| !has_records(old));
+        if log.latest_epoch().is_none()
+            && (has_records(log) || was_cut_on_loading)
+            && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)
+        {
+            Arc::make_mut(ghost).lost_epochs = true;
+        }
         if let Some(old) = old_log.filter(|_| new_end < old_end) {
             self.lost(moment, broker, partition, &old, new_end, LossCause::Truncation, old_high_watermark);
         }
@@ -662,6 +672,7 @@ impl Ghosts {
                     least_min_isr: i32::MAX,
                     overtaken: None,
                     overslept: false,
+                    lost_epochs: false,
                     deleted_at: None,
                     registration,
                 };

@@ -235,9 +235,12 @@ impl Broker {
             self.remove_fetcher(*id);
         }
         for (id, registration) in &start {
-            self.truncate_to_high_watermark(context, *id);
             let source = registration.leader.filter(|leader| self.metadata.image.brokers.contains_key(leader));
-            if let (Some(source), Some(log)) = (source, context.disk.log(*id))
+            // Truncating is the fetcher's first step, and without a leader there is no fetcher. The log stays whole, which
+            // matters if this replica is elected next.
+            let Some(source) = source else { continue };
+            self.truncate_to_high_watermark(context, *id);
+            if let Some(log) = context.disk.log(*id)
                 && !context.disk.held_back.contains(id)
             {
                 self.add_fetcher(source, *id, registration.leader_epoch, log);
