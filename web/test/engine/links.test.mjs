@@ -46,6 +46,8 @@ for (const { about, link, position, corrected, time, outcome, selected = null, o
     assert.equal(opened.trouble, undefined);
     const store = new share.Store(roomOf(engine), () => {});
     store.openLink(roomOf(engine), opened);
+    // A long run opens in slices.
+    while (store.state.opening !== null) await new Promise(setImmediate);
     const { shown, trouble, selected: seen } = store.state;
     assert.notEqual(shown, null, trouble?.words?.text);
     assert.deepEqual(seen, selected);
