@@ -27,7 +27,7 @@ say again "A new topic has the same name, and another id." "Its offsets begin at
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "Broker 3 returns with the three old records." "Will they come back?"
+say returns "Broker 3 returns with the three old records." "Watch whether they come back."
 start b3
 run until orders-0 isr=1,2,3
 settle

@@ -6,7 +6,7 @@ import pixelmatch from 'pixelmatch';
 import { PNG } from 'pngjs';
 
 /** Of the blocks, this share may differ. */
-export const tolerance = 0.04;
+export const tolerance = 0.015;
 
 /** How much a block's colour may differ, as pixelmatch counts: 0 to 1. */
 const threshold = 0.06;

@@ -151,7 +151,7 @@ topic t assignment=1/2
 crash b2
 run until t-1 leader=none
 get-offsets
-expect printed "t:0:0" "Skip getting offsets for topic-partition t-1 due to error: org.apache.kafka.common.errors.TimeoutException: Call(callName=listOffsets(api=METADATA), deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)"
+expect printed "Skip getting offsets for topic-partition t-1 due to error: org.apache.kafka.common.errors.TimeoutException: Call(callName=listOffsets(api=METADATA), deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "t:0:0"
 pause b1
 get-offsets t-0
 expect printed "Skip getting offsets for topic-partition t-0 due to error: org.apache.kafka.common.errors.TimeoutException: Call(callName=listOffsets(api=METADATA), deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)""#,
@@ -238,24 +238,24 @@ topic t assignment=1
 begin
 pause c1
 elect preferred t-0 as=slow
-run 31s
+run 61s
 expect slow error=disconnected
 print slow
 expect printed "Timeout waiting for election results" "Timeout waiting for election results" "org.apache.kafka.tools.AdminCommandFailedException: Timeout waiting for election results" "Caused by: org.apache.kafka.common.errors.TimeoutException: Call(callName=electLeaders, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.DisconnectException: Cancelled electLeaders request with correlation id … due to node … being disconnected" ""
 config topic t min.insync.replicas=1 as=unset
-run 31s
+run 61s
 print unset
 expect printed "Error while executing config command with args '--alter --entity-type topics --entity-name t --add-config min.insync.replicas=1'" "java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Call(callName=incrementalAlterConfigs, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.TimeoutException: Call(callName=incrementalAlterConfigs, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.DisconnectException: Cancelled incrementalAlterConfigs request with correlation id … due to node … being disconnected"
 reassign t-0 replicas=1 as=stuck
-run 31s
+run 61s
 print stuck
 expect printed "Error: org.apache.kafka.common.errors.TimeoutException: Call(callName=listPartitionReassignments, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Call(callName=listPartitionReassignments, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.TimeoutException: Call(callName=listPartitionReassignments, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.DisconnectException: Cancelled listPartitionReassignments request with correlation id … due to node … being disconnected" ""
 unregister b1 as=deaf
-run 31s
+run 61s
 print deaf
 expect printed "org.apache.kafka.common.errors.TimeoutException: Call(callName=unregisterBroker, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Call(callName=unregisterBroker, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.TimeoutException: Call(callName=unregisterBroker, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)" "Caused by: org.apache.kafka.common.errors.DisconnectException: Cancelled unregisterBroker request with correlation id … due to node … being disconnected" ""
 topic u assignment=1 as=lost
-run 31s
+run 61s
 print lost
 expect printed "Error while executing topic command : Call(callName=createTopics, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)""#,
     );
@@ -417,7 +417,7 @@ fn a_record_that_is_sent_prints_nothing_and_one_that_fails_its_reason() {
     // Retries=3, linger.ms=1000: the layout of a warning, and of an error. Nothing listens to a Java console here.
     let warned = |left: u32, at: &str, correlation: u32| {
         format!(
-            "\"[1970-01-01 00:00:{at}] WARN [Producer clientId=shell] Got error produce response with correlation id \
+            "\"[1970-01-01 00:00:{at}] WARN [Producer clientId=console-producer] Got error produce response with correlation id \
              {correlation} on topic-partition t-0, retrying ({left} attempts left). Error: NOT_ENOUGH_REPLICAS \
              (org.apache.kafka.clients.producer.internals.Sender)\""
         )
