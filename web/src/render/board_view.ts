@@ -43,9 +43,9 @@ export class BoardView {
   readonly #motion = new MotionView();
   readonly #onTheWay = html('ul', 'hw-said');
   readonly #waiting: Keyed<TokenScene | DockScene>;
-  /** Of a stop on that list, the key of its token or dock. */
+  /** Maps each item of that list to the key of its message or parked request. */
   readonly #wayKeys = new WeakMap<HTMLElement, string>();
-  /** Ten digits of the text of offsets; it grows when the page's text does. */
+  /** Ten digits in the font of offsets, measured to follow the page's text size. */
   readonly #ruler = html('span', 'hw-ruler', '0000000000');
 
   readonly #resized = new ResizeObserver(() => this.#restyle());
@@ -58,7 +58,7 @@ export class BoardView {
   #em = drawnAt;
   #width = -1;
 
-  /** `host` must be in the page already: the board's style sheet goes to its root, where the tokens are. */
+  /** `host` must be connected: the style sheet is added to its root, which has the design tokens. */
   constructor(host: HTMLElement | ShadowRoot, intents: PictureIntents) {
     this.#intents = intents;
     const strips = svg('svg', { class: 'hw-layer', 'aria-hidden': 'true' }, this.#strips.element);
@@ -94,7 +94,7 @@ export class BoardView {
     return Math.max(8, Math.ceil(width / (sizes.cellWidth * this.#em)) + 2);
   }
 
-  /** Asks for what is shown now, if it is something else than before. */
+  /** Requests the visible part of the board, if that has changed. */
   #ask(frame: Frame): void {
     const { openPartition, focus, board } = frame;
     const details = rowDetails(board, this.#layout, openPartition, focus);
@@ -117,7 +117,7 @@ export class BoardView {
     const last = this.#frame;
     this.#frame = frame;
     if (last === null) {
-      // What it has room for is asked for before anything is drawn; the answer comes as another frame.
+      // Request as many records as fit before drawing; they arrive with the next frame.
       this.#size(frame);
       this.#ask(frame);
       if (this.#frame !== frame) return;
@@ -143,7 +143,7 @@ export class BoardView {
   }
 
   #restyle(): void {
-    // A log that needs less room than before moves what stands below it: the height counts as well.
+    // Watch the height too: a log that shrinks moves everything below it.
 
     const placed =
       this.#root.clientWidth === this.#width && Math.abs(this.#root.offsetHeight - (this.#geometry?.height ?? -1)) < 1;
@@ -159,7 +159,7 @@ export class BoardView {
     this.#overview?.move(time, reducedMotion);
   }
 
-  /** A board of many partitions has more to draw with, which a small one does not load. */
+  /** Loads the overview's code, which only large boards need. */
   #fetchOverview(): void {
     if (this.#fetching) return;
     this.#fetching = true;
@@ -173,7 +173,7 @@ export class BoardView {
     });
   }
 
-  /** Another part of the overview is in sight: it is asked for, and drawn when it comes. */
+  /** The overview has scrolled: request the newly visible rows. */
   #sightChanged(): void {
     if (!this.#frame) return;
     this.#geometry = null;
@@ -230,7 +230,7 @@ export class BoardView {
     this.#listOnTheWay(motion);
   }
 
-  /** Messages and waiting requests, for those who hear the board or reach it by keys. */
+  /** Lists messages and parked requests for screen readers and the keyboard. */
   #listOnTheWay({ tokens, docks }: MotionScene): void {
     this.#waiting.sync([...tokens, ...docks.filter(({ kind }) => kind !== 'session')]);
   }
@@ -261,7 +261,7 @@ export class BoardView {
     if (this.#overview !== null && !isOpen) this.#table.element.scrollIntoView({ block: 'nearest' });
   }
 
-  /** What is drawn for a stop that is not seen: a record, a message, a waiting request. */
+  /** The drawn shape of an invisible focus target: a record, a message or a parked request. */
   #signOf(stop: HTMLElement): Element | null {
     const key = this.#wayKeys.get(stop);
     if (key !== undefined) return this.#motion.sign(key);

@@ -1,5 +1,4 @@
-// Dragging the line between two processes away from where it is drawn: the further, the longer its messages take. A pointer and
-// a finger can; the same is an entry of the connection's menu.
+// Dragging a connection sideways adds latency: the further, the more. Keyboard users have the connection's menu.
 
 import type { Thing } from '../model/thing';
 import { html, write } from './nodes';
@@ -11,7 +10,7 @@ interface Drag {
   link: Connection;
   x: number;
   y: number;
-  /** ms for each message; 0 as long as it is no further than a hand shakes. */
+  /** Latency per message in ms; 0 below the drag threshold. */
   by: number;
 }
 
@@ -20,7 +19,7 @@ const STILL = 12;
 
 export function onLinkDragged(
   root: HTMLElement,
-  /** Of a message or a waiting request it is its connection. */
+  /** For a message or a parked request, the connection it is on. */
   linkOf: (thing: Thing) => Thing,
   said: (link: Connection, by: number) => string,
   slow: (link: Connection, by: number) => void,
@@ -60,7 +59,7 @@ export function onLinkDragged(
   });
   root.addEventListener('pointercancel', end);
   root.addEventListener('keydown', ({ key }) => key === 'Escape' && end());
-  // The click that ends a drag is no click.
+  // Ignore the click that ends a drag.
   root.addEventListener(
     'click',
     (event) => {
@@ -71,7 +70,7 @@ export function onLinkDragged(
   );
 }
 
-/** Two digits of ms, growing with the square of the way: 1 ms near by, 1 s at 320 px. */
+/** Latency in ms, to two digits. It grows with the square of the distance and reaches 1 s at 320 px. */
 export function latencyAt(way: number): number {
   if (way < STILL) return 0;
   const exact = Math.max(1, (way * way) / 100);

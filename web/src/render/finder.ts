@@ -1,5 +1,4 @@
-// Above the overview of a large board: how many partitions there are and how they are, a field to find some, and a switch to
-// see only those that are in trouble.
+// The bar above a large board: partition counts by health, a search field, and a filter for unhealthy partitions.
 
 import type { Board } from '../engine/view';
 import { boardText as text } from '../text/board';
@@ -18,7 +17,7 @@ export class Finder {
     this.#troubled.type = 'checkbox';
     this.#field.addEventListener('input', changed);
     this.#troubled.addEventListener('change', changed);
-    // Keys of the board and of the page are letters here.
+    // Typing here must not trigger keyboard shortcuts.
     this.#field.addEventListener('keydown', (event) => event.stopPropagation());
     this.#counts.setAttribute('role', 'status');
     const only = html('label', '', this.#troubled, ` ${text.onlyTroubled}`);

@@ -12,7 +12,7 @@ import { Tip, tipCss } from './tip';
 import { Walk } from './walk';
 
 export interface PictureIntents {
-  /** With `add`, beside what is selected already. */
+  /** With `add`, extends the selection. */
   select(thing: Thing, add: boolean): void;
   /** Opens a partition's row where only one can be open; null closes it. */
   open(partition: string | null): void;
@@ -106,7 +106,7 @@ export class Input {
     else if (thing) this.#intents.select(thing, false);
   }
 
-  /** What an event is about, and where that stands. */
+  /** The thing that an event targets, and its position. */
   #find(event: Event): Found | null {
     // A click made by a key has no place, and a `detail` of 0.
     const isAimed = event instanceof MouseEvent && !(event.type === 'click' && event.detail === 0);

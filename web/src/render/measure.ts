@@ -1,4 +1,4 @@
-// Reads from the page where the table has put things. Only after the structure or the size changed.
+// Measures the table's layout. Called only after its structure or size has changed.
 
 import type { Geometry, Layout, Rect, ReplicaPlace } from '../scene/geometry';
 import { scaleOf } from './nodes';
@@ -59,5 +59,5 @@ export function measure(
   };
 }
 
-/** One above the other, a client takes the whole line: its wire starts at the line's end. */
+/** In the stacked layout a client fills its line, so its wire starts at the line's end. */
 const whole = (element: HTMLElement): HTMLElement => element.closest<HTMLElement>('.hw-client') ?? element;

@@ -1,5 +1,5 @@
-// The layer that moves: a token for each message on its way and an arc for each request that waits. A frame changes only
-// transforms here (and how much of an arc is left, in whole steps); nodes come and go with the position.
+// The animated layer: a token per message in flight and an arc per parked request. Nodes are added and removed when the
+// position changes; a frame changes only transforms and arc lengths.
 
 import { type DockScene, dockLabel } from '../scene/dock';
 import type { LabelPlace } from '../scene/label';
@@ -45,14 +45,14 @@ export class MotionView {
     return this.#tokens.get(key) ?? this.#docks.get(key) ?? null;
   }
 
-  /** Marks all parts of a message, in whatever rows they are; none when there is none. */
+  /** Highlights a message's tokens in every row, or clears the highlight. */
   point(message: string | null): void {
     if (this.#pointed === message) return;
     this.#pointed = message;
     for (const { token, element } of this.#movers.values()) flag(element, 'data-kin', token.message === message);
   }
 
-  /** The position changed: other messages, other docks. */
+  /** Replaces the messages and parked requests after the position has changed. */
   update(scene: MotionScene): void {
     this.#movers.clear();
     this.#arcs.clear();

@@ -1,5 +1,5 @@
-// The two ways in which the board touches the DOM: keyed nodes that are made once, and values written only when they
-// differ. Text from outside is only ever text content or an attribute's value.
+// DOM helpers: keyed nodes that are created once, and setters that write only changed values. Users' text only ever
+// becomes text content or an attribute value.
 
 import type { Shape } from '../scene/sign';
 import { sheet } from './sheet';
@@ -37,12 +37,12 @@ export function attribute(element: Element, name: string, value: string | number
   return true;
 }
 
-/** A fact that the style sheet reads: present or not. */
+/** Sets or removes a boolean attribute for the style sheet. */
 export function flag(element: Element, name: string, on: boolean): boolean {
   return attribute(element, name, on ? '' : null);
 }
 
-/** A custom property that the style sheet computes with. */
+/** Sets a CSS custom property. */
 export function custom(element: HTMLElement, name: string, value: number): boolean {
   const text = String(value);
   if (element.style.getPropertyValue(name) === text) return false;
@@ -62,7 +62,7 @@ export function place(element: SVGElement, x: number, y: number, turn = 0): void
   if (element.style.transform !== transform) element.style.transform = transform;
 }
 
-/** A node and how to bring it in step with its scene. `update` says whether text or size may have changed. */
+/** A node and its update function, which returns whether text or size may have changed. */
 export interface Drawn<Scene> {
   element: Element;
   update(scene: Scene): boolean;
@@ -77,7 +77,7 @@ export class Keyed<Scene> {
     readonly parent: Element,
     private readonly key: (scene: Scene) => string,
     private readonly draw: (scene: Scene) => Drawn<Scene>,
-    /** A sibling that is not of the list and stands before it. */
+    /** A fixed sibling after which the list begins. */
     private readonly after: Element | null = null,
   ) {}
 
@@ -85,7 +85,7 @@ export class Keyed<Scene> {
     return this.#drawn.get(key)?.element;
   }
 
-  /** Says whether anything changed that may change the layout. */
+  /** Returns whether the layout may have changed. */
   sync(scenes: readonly Scene[]): boolean {
     let changed = false;
     const order: string[] = [];

@@ -1,4 +1,4 @@
-// The style sheet of the overview. Rows and cells stand where `scene/overview.ts` says: the style sheet only moves them there.
+// The overview's style sheet. Positions are computed in `scene/overview.ts`.
 
 import { sizes } from '../tokens/tokens';
 

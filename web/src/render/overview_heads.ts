@@ -1,4 +1,4 @@
-// The heads of the overview: a number for each broker, under its rack; where brokers have no columns, a line of them.
+// The overview's header: broker ids grouped by rack, above their columns or else in one line.
 
 import type { Board } from '../engine/view';
 import type { Thing } from '../model/thing';

@@ -1,4 +1,5 @@
-// The messages of the overview for those who hear the board or reach it by keys: one stop for each, where its first mark is.
+// Focus targets for the overview's messages, for screen readers and the keyboard. Each is placed at the message's first
+// mark.
 
 import type { Board } from '../engine/view';
 import { type MarkScene, markSpot } from '../scene/mark';
@@ -15,7 +16,7 @@ interface Stop {
   y: number;
 }
 
-/** More than this nobody goes through one by one. */
+/** Nobody steps through more than this by keyboard. */
 const most = 64;
 
 export class OverviewMarks {
@@ -31,7 +32,7 @@ export class OverviewMarks {
     );
   }
 
-  /** `top`: px of the list that are above what is in view. */
+  /** `top` is the scroll offset in px. */
   update(board: Board, marks: readonly MarkScene[], top: number, time: number, still: boolean): void {
     const first = new Map<string, MarkScene>();
     for (const mark of marks) if (first.size < most && !first.has(mark.message)) first.set(mark.message, mark);

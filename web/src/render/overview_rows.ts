@@ -1,5 +1,5 @@
-// Rows of the overview: of a topic its heading, of a partition its name and one cell for each replica. What a cell says is
-// kept beside it until there is time to say it.
+// Rows of the overview: a heading per topic, and per partition a name and a cell per replica. Accessible labels are
+// written later, when the page is idle.
 
 import type { Thing } from '../model/thing';
 import type { OverviewLayout, TopicBlock } from '../scene/overview';
@@ -111,7 +111,7 @@ function move(element: HTMLElement, y: number): void {
   if (element.style.transform !== place) element.style.transform = place;
 }
 
-/** The number is what tells partitions apart: of a long name the beginning goes. */
+/** Cuts a long name at the front, because the number at its end tells partitions apart. */
 function shortened(partition: string): string {
   return partition.length > 15 ? `…${partition.slice(-14)}` : partition;
 }

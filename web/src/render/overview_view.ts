@@ -1,5 +1,5 @@
-// The overview of many partitions: a table of which only the rows in sight are there, each cell in words, and a canvas below
-// it on which the tiles are drawn. Its rows stand where `scene/overview.ts` computes, so that a frame measures nothing.
+// The overview of many partitions: a virtualised, accessible table over a canvas of tiles. Positions come from
+// `scene/overview.ts`, so a frame measures nothing.
 
 import type { Seen } from '../engine/engine';
 import type { Board } from '../engine/view';
@@ -33,7 +33,7 @@ import { Surface } from './surface';
 import type { Meaning } from './things';
 import type { Painted } from './tile_paint';
 
-/** px around a mark at which it is meant. */
+/** Hit radius of a mark, in px. */
 const near = 12;
 
 export class OverviewView {
@@ -56,7 +56,7 @@ export class OverviewView {
   #room: OverviewRoom | null = null;
   #frame: Frame | null = null;
   #shown: readonly RowOfTiles[] = [];
-  /** What is to be drawn, and what is. */
+  /** The content to draw, and the content last drawn. */
   #painted: Painted | null = null;
   #drawn: Painted | null = null;
   #due = false;
@@ -66,11 +66,11 @@ export class OverviewView {
   #tall = 0;
   #wordsDue: number | null = null;
   #time = 0;
-  /** px that are in view, and from where: reading them from the page would make it compute its layout within a frame. */
+  /** Cached viewport in px. Reading it from the DOM would force a layout within a frame. */
   #view = { top: 0, height: 0 };
   readonly #resized = new ResizeObserver(() => this.#scrolled());
 
-  /** `changed` is called when something else of the board is in sight. */
+  /** `changed` is called when other rows become visible. */
   constructor(stops: Stops, changed: () => void) {
     this.#changed = changed;
     this.#heads = new OverviewHeads(stops);
@@ -135,7 +135,7 @@ export class OverviewView {
     this.#draw(time, reducedMotion);
   }
 
-  /** What the pointer is at, where nothing but the canvas shows it. */
+  /** Hit test for things that exist only on the canvas. */
   meaningAt({ clientX, clientY }: { clientX: number; clientY: number }): { meaning: Meaning; at: DOMRect } | null {
     if (this.#layout === null || this.#frame === null) return null;
     const list = this.#body.getBoundingClientRect();
@@ -234,12 +234,12 @@ export class OverviewView {
   }
 
   #drawRow(row: RowOfTiles | RowOfTopic, stops: Stops): Drawn<RowOfTiles | RowOfTopic> {
-    // A key stands for a row of one kind: its node is never given the other.
+    // Topics and partitions never share a key, so a node keeps its kind.
     const drawn = 'topic' in row ? drawTopic(row, stops, () => this.#fold(row.topic)) : drawRow(row, stops);
     return drawn as Drawn<RowOfTiles | RowOfTopic>;
   }
 
-  /** Topics and the partitions in sight, in the order in which they stand. */
+  /** Renders the topics and the visible partitions, in display order. */
   #fill(frame: Frame, layout: OverviewLayout): RowOfTiles[] {
     const { board } = frame;
     const open = wantedOpen(frame.openPartition, frame.focus);
@@ -271,7 +271,7 @@ export class OverviewView {
     return shown;
   }
 
-  /** What cells say to those who hear them is brought up to date when there is time: no ear follows a frame. */
+  /** Updates accessible labels when idle; screen readers do not need every frame. */
   #sayLater(): void {
     if (this.#wordsDue !== null) return;
     const say = () => {
@@ -346,7 +346,7 @@ export class OverviewView {
   }
 }
 
-/** The topic one looks at, or the first. */
+/** The focused topic, or the first. */
 function firstUnfolded({ board, openPartition, focus }: Frame): string[] {
   const open = wantedOpen(openPartition, focus);
   const topic = board.topics.find(({ name }) => open?.startsWith(`${name}-`)) ?? board.topics[0];

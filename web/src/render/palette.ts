@@ -1,5 +1,5 @@
-// The colours of the page as a canvas needs them: read from the style sheet, again whenever one of them changes, be it the
-// theme of the element, of the page around it, or the system's own colours.
+// Resolves the page's CSS colours for use on a canvas, and again whenever the element's, page's or system's theme
+// changes.
 
 export interface Palette {
   paper: string;
@@ -19,7 +19,7 @@ export interface Palette {
 }
 
 export class Colours {
-  /** Never seen. Its colour has a transition, so that a change of it is an event. */
+  /** An invisible probe. Its colour has a transition, so a change fires an event. */
   readonly element = document.createElement('span');
   readonly #gone = new AbortController();
   #palette: Palette | null = null;
@@ -32,7 +32,7 @@ export class Colours {
       changed();
     };
     this.element.addEventListener('transitionend', forget);
-    // The system's own colours, and paper, come without a transition.
+    // Forced colours and printing fire no transition.
     for (const media of ['(forced-colors: active)', 'print']) {
       matchMedia(media).addEventListener('change', forget, { signal: this.#gone.signal });
     }

@@ -1,6 +1,6 @@
-// Asking for the menu of a thing: the second button of a pointer, the menu key, or a finger that stays.
+// Opens a thing's menu on right click, the menu key or a long press.
 
-/** So long (ms) and so still (px) a finger has to stay. */
+/** A long press: its minimum duration (ms) and maximum movement (px). */
 const STAYS = 500;
 const STILL = 10;
 
@@ -23,7 +23,7 @@ export function onMenuAsked(root: HTMLElement, ask: (event: Event) => void): voi
     stop();
     if (event.pointerType !== 'touch') return;
     from = { x: event.clientX, y: event.clientY };
-    // The path is only known while the event is under way.
+    // `composedPath` is empty after dispatch.
     const path = event.composedPath();
     waiting = setTimeout(() => {
       asked = true;
@@ -34,7 +34,7 @@ export function onMenuAsked(root: HTMLElement, ask: (event: Event) => void): voi
     if (Math.hypot(clientX - from.x, clientY - from.y) > STILL) stop();
   });
   for (const end of ['pointerup', 'pointercancel']) root.addEventListener(end, stop);
-  // The click that ends a long press is no click.
+  // Ignore the click that ends a long press.
   root.addEventListener(
     'click',
     (event) => {

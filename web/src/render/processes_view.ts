@@ -1,5 +1,4 @@
-// Above the rows: the controllers, how far the metadata is, and on a board of many partitions the clients, which have no row
-// of their own to stand in.
+// The area above the rows: controllers, the metadata offset and, on a large board, the clients.
 
 import type { Thing } from '../model/thing';
 import type { ClientCell, ControllerCell, TableScene } from '../scene/table';
@@ -8,7 +7,7 @@ import { type Drawn, flag, html, Keyed, write } from './nodes';
 import type { Stops } from './stops';
 import { mean } from './things';
 
-/** More clients than this have no frames, so that they take little room. */
+/** Above this many, clients are drawn without borders to save space. */
 const many = 12;
 
 export class ProcessesView {

@@ -1,4 +1,4 @@
-// What the arrow keys reach on the board, and where processes stand on it. Every view of the board adds its own.
+// Registry of keyboard focus targets ("stops") and of process positions. Each view of the board adds its own.
 
 import { sameThing, type Thing } from '../model/thing';
 import { attribute } from './nodes';

@@ -39,7 +39,7 @@ function drawWire({ ends: { asker, hub } }: WireScene): Drawn<WireScene> {
   const cross = svg('path', { class: 'hw-wire-sign' });
   const label = svg('text', { class: 'hw-wire-label', x: 10, y: 0 });
   const sign = svg('g', {}, cross, label);
-  // Wide enough for a finger, and not seen.
+  // An invisible hit area, wide enough for a finger.
   const hit = svg('path', { class: 'hw-wire-hit' });
   const element = svg('g', {}, line, hit, sign);
   mean(element, { thing: { kind: 'connection', from: asker, to: hub }, said: boardText.between(asker, hub) });
@@ -138,7 +138,7 @@ function drawRecord(
   };
 }
 
-/** A line through the strip with its words above. Their places are relative to the line, which glides. */
+/** A line through the strip with a label above. The label is positioned relative to the line, so they move together. */
 function drawFlag(className: string) {
   const line = svg('path', {});
   const mark = svg('path', { class: 'hw-pennant' });

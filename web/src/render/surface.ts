@@ -1,17 +1,17 @@
-// A canvas over a part of a list: as sharp as the screen, moved to where it belongs, and cleared before it is drawn on.
+// A canvas that covers part of a scrolling list, at the screen's pixel density.
 
 import { html } from './nodes';
 import type { Palette } from './palette';
 import { TilePaint } from './tile_paint';
 
-/** What of the list it covers, in px. */
+/** The covered part of the list, in px. */
 export interface Cover {
   width: number;
   from: number;
   height: number;
 }
 
-/** More than this no eye sees on small tiles, and every pixel is drawn in software somewhere. */
+/** Maximum pixel ratio. More is invisible on small tiles and slow without a GPU. */
 const sharpest = 2;
 
 export class Surface {
@@ -25,7 +25,7 @@ export class Surface {
     this.canvas.setAttribute('aria-hidden', 'true');
   }
 
-  /** What draws on it, in px of the list; what was drawn before stays, if it is in its place. */
+  /** Returns a context in the list's coordinates. Earlier content is kept unless the canvas has moved. */
   begin(
     { width, from, height }: Cover,
     style: { palette: Palette; em: number },

@@ -1,4 +1,4 @@
-// The board's structure: an HTML table whose cells say everything in words. Strips and motion are drawn over it.
+// The board as an accessible HTML table. Logs and messages are drawn over it.
 
 import type { Thing } from '../model/thing';
 import { replicaKey } from '../scene/geometry';
@@ -59,7 +59,7 @@ export class TableView {
     return changed;
   }
 
-  /** Where a role takes more lines than its neighbours', their logs would stand higher: all take as many. */
+  /** Gives all role labels of a row the same height, so that the logs below them line up. */
   level(): void {
     const cells = [...this.slots.values()];
     for (const { panel } of cells) panel.style.removeProperty('--role');
@@ -276,7 +276,7 @@ export class TableView {
   }
 }
 
-/** Not seen: the drawn record shows the focus for it. */
+/** An invisible focus target; the drawn record shows the focus ring. */
 function recordNode(thing: Thing & { kind: 'record' }): Drawn<CellScene['records'][number]> {
   const element = html('span', 'hw-record-stop');
   element.setAttribute('role', 'button');

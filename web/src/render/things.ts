@@ -1,16 +1,16 @@
-// Which node stands for which thing, so that one listener serves the whole board.
+// Maps DOM nodes to the things they represent, so that one listener serves the whole board.
 
 import type { Thing } from '../model/thing';
 
-/** What a click, Enter or the pointer finds. */
+/** What a node does on click, Enter or hover. */
 export interface Meaning {
   thing?: Thing;
   /** Clicking it opens the partition's row, or asks to produce to it, instead of selecting. */
   opens?: string;
   produces?: string;
-  /** Something of the board itself, such as folding a topic. */
+  /** An action on the board itself, such as folding a topic. */
   acts?: () => void;
-  /** Shown beside the pointer, instead of what the thing says of itself. */
+  /** Overrides the tooltip. */
   said?: string;
 }
 

@@ -1,5 +1,5 @@
-// The overview on a canvas: tiles, maps of topics, and the marks of messages. Above so many cells nodes of their own would take
-// longer than a frame has. What it shows the table says in words.
+// Paints the overview's tiles, topic maps and message marks on a canvas. That many DOM nodes would not fit in a frame.
+// The table above it has the same content as text.
 
 import type { Rect } from '../scene/geometry';
 import { type MarkScene, markSpot } from '../scene/mark';
@@ -10,14 +10,14 @@ import { Words } from './words';
 export interface Painted {
   tiles: { tile: TileScene; rect: Rect }[];
   maps: { health: string; x: number; y: number; columns: number; cell: number }[];
-  /** Lines between racks, as long as what is drawn. */
+  /** Positions of the separators between racks. */
   seams: number[];
   width: number;
   from: number;
   height: number;
 }
 
-/** Of the same rows and topics, in the same places. */
+/** Whether both have the same rows and topics in the same places. */
 function isAlike(a: Painted, b: Painted): boolean {
   return (
     a.width === b.width &&
@@ -62,7 +62,7 @@ export class TilePaint {
   readonly #em: number;
   readonly #text: Words;
 
-  /** `sharp`: pixels of the screen for one px. */
+  /** `sharp` is the device pixel ratio. */
   constructor(context: CanvasRenderingContext2D, palette: Palette, em: number, sharp: number) {
     this.#context = context;
     this.#palette = palette;
@@ -70,7 +70,7 @@ export class TilePaint {
     this.#text = new Words(tileText * em, palette.mono, sharp);
   }
 
-  /** Where the same is drawn as before, apart from some tiles, only those. */
+  /** Repaints only the changed tiles if the layout is unchanged. */
   paint(next: Painted, before: Painted | null): void {
     const { tiles, maps, seams, from, height, width } = next;
     if (before !== null && isAlike(before, next)) {
@@ -119,7 +119,7 @@ export class TilePaint {
     this.#words(tile, rect, tile.role === 'leader' ? onEpoch : tile.out ? warning : ink);
   }
 
-  /** The bar of a follower: the shorter and the hotter, the farther it is behind. Of a broker that is down hatched. */
+  /** A follower's bar gets shorter and hotter with its lag. It is hatched if the broker is down. */
   #body(tile: TileScene, rect: Rect, tone: string): void {
     const { warning, wire } = this.#palette;
     if (tile.role === 'offline') {
@@ -130,7 +130,7 @@ export class TilePaint {
     this.#fill(hot ? warning : tone, hot ? 0.2 + 0.15 * tile.heat : 0.24, rect, barShare[tile.heat]);
   }
 
-  /** The preferred leader has a corner; one that joins a plus; an eligible one a ring. */
+  /** Badges: a corner for the preferred leader, a plus for a joining replica, a ring for an ELR member. */
   #corner({ preferred, joining, elr }: TileScene, { x, y, width, height }: Rect, colour: string): void {
     const context = this.#context;
     if (preferred) {
@@ -188,7 +188,7 @@ export class TilePaint {
 
   // ── maps ──
 
-  /** Well: quiet. Under-replicated: half full. Under min ISR: full. No leader: a cross. */
+  /** Healthy: faint. Under-replicated: half filled. Under min ISR: filled. Offline: a cross. */
   #map({ health, x, y, columns, cell }: Painted['maps'][number]): void {
     const { epochs, warning, error, ink } = this.#palette;
     const size = cell - 2;
@@ -198,7 +198,7 @@ export class TilePaint {
       width: size,
       height: size,
     });
-    // Nearly all of them: in one colour, set once.
+    // Most share one colour, which is set once.
     const context = this.#context;
     context.globalAlpha = 0.3;
     context.fillStyle = epochs[0] ?? ink;

@@ -1,4 +1,4 @@
-// The words beside what the pointer is over: what its sign stands for. The table says the same to those who hear it.
+// The board's tooltip. Screen readers get the same text from the table.
 
 import type { Board, MessageView, ParkedView } from '../engine/view';
 import type { Thing } from '../model/thing';

@@ -1,5 +1,5 @@
-// Keys on the board. It is one tab stop: arrows walk from thing to thing, Enter selects, and on a selected replica goes in
-// among its records. What is only drawn has a stop that is not seen; its sign shows the focus.
+// Keyboard navigation. The board is one tab stop: arrows move between things, Enter selects, and Enter on a selected
+// replica moves into its records. Drawn shapes have invisible focus targets.
 
 import { type Direction, inRows, nearest } from '../scene/navigate';
 
@@ -10,7 +10,7 @@ const arrows: Record<string, Direction> = {
   ArrowDown: 'down',
 };
 
-/** Of the overview, which is a table of rows. */
+/** Whether it is a cell of the overview. */
 const isCell = (key: string): boolean => /^(row|tile|topic)\|/.test(key);
 
 export class Walk {
@@ -42,7 +42,7 @@ export class Walk {
     return active instanceof HTMLElement && this.#root.contains(active) ? active : null;
   }
 
-  /** One stop is in the tab order. If it went away, a replica is, and takes the focus that was on the board before. */
+  /** Keeps exactly one stop in the tab order. If that stop is gone, a replica takes its place and its focus. */
   keep(focusedBefore: HTMLElement | null): void {
     if (this.#current !== null && this.#stops.get(this.#current)?.isConnected) return;
     const keys = [...this.#stops.keys()];

@@ -1,5 +1,5 @@
-// Words for a canvas, each drawn once beside the page and then copied: text drawn on a canvas that is in the page makes the
-// browser bring the style of the page up to date, in the middle of a frame.
+// A cache of text rendered off screen. Drawing text on a connected canvas forces a style recalculation within the
+// frame.
 
 import { html } from './nodes';
 
@@ -18,14 +18,14 @@ export class Words {
   readonly #sharp: number;
   readonly #drawn = new Map<string, Word>();
 
-  /** `sharp`: pixels of the screen for one px. */
+  /** `sharp` is the device pixel ratio. */
   constructor(size: number, font: string, sharp: number) {
     this.#font = `600 ${Math.round(size * sharp)}px ${font}`;
     this.#high = Math.ceil(size * 1.4);
     this.#sharp = sharp;
   }
 
-  /** Left end and middle of the line. */
+  /** The coordinates are the text's left edge and vertical centre. */
   draw(context: CanvasRenderingContext2D, words: string, colour: string, x: number, y: number): void {
     const key = `${colour} ${words}`;
     let word = this.#drawn.get(key);

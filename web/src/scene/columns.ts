@@ -1,9 +1,9 @@
-// The order of the brokers' columns: those of one rack stand together, so that a rack is one band over its columns.
+// Orders the brokers' columns by rack, so that one band spans each rack.
 
 import type { Board, BrokerView } from '../engine/view';
 
 export interface Band {
-  /** None of brokers that have no rack. */
+  /** Null for brokers without a rack. */
   rack: string | null;
   columns: number;
 }

@@ -8,19 +8,19 @@ import type { Layout } from './geometry';
 /** Open: strips and wires. Tile: role and offset of each replica in its broker's column. Line: one line of text. */
 export type Detail = 'open' | 'tile' | 'line';
 
-/** Side by side as long as each broker's column can show a log. */
+/** Brokers are side by side if each column is wide enough for a log, and stacked otherwise. */
 export function layoutFor(width: number, em: number, brokers: number): Layout {
   return (width / em - 2 * sizes.side) / Math.max(3, brokers) < sizes.column ? 'narrow' : 'wide';
 }
 
-/** Rows that are open side by side before the others become tiles. */
+/** Up to this many rows are all open. */
 const openRows = 3;
-/** Rows of the table itself; a board of more has the overview of small tiles, and only an open row in the table. */
+/** Above this many rows the board uses the overview, and the table has only the open row. */
 const tableRows = 8;
 
 export const hasOverview = ({ partitionCount }: Board): boolean => partitionCount > tableRows;
 
-/** The rows of the table. One is open where not all are: the one asked for, else the one that the caption speaks of. */
+/** The detail of each row. If only one can be open, it is the user's choice or else the caption's partition. */
 export function rowDetails(
   board: Board,
   layout: Layout,
@@ -35,7 +35,7 @@ export function rowDetails(
   return new Map(names.map((name) => [name, name === open ? 'open' : rest]));
 }
 
-/** The partition whose row is to be open, also before the board has it. */
+/** The partition to open, even if the board does not contain it yet. */
 export function wantedOpen(openPartition: string | null, focus: readonly string[]): string | null {
   return openPartition ?? focus.find((name) => /-\d+$/.test(name)) ?? null;
 }

@@ -1,5 +1,5 @@
-// What waits and runs out: requests parked at their broker, the session of a broker that is not heard of, and the time that a
-// follower has left to catch up before it leaves the ISR.
+// Countdown arcs ("docks"): parked requests, the session of a silent broker, and the time until a lagging follower
+// leaves the ISR.
 
 import type { Board, BrokerView, ParkedView, PartitionView } from '../engine/view';
 import type { Thing } from '../model/thing';
@@ -14,11 +14,11 @@ import { lagRuns, sessionRuns } from './timer';
 export interface DockScene {
   key: string;
   thing: Thing;
-  /** Without the time it counts: `dockLabel` adds that. */
+  /** Without the time, which `dockLabel` appends. */
   label: string;
   labelShown: boolean;
   place: LabelPlace;
-  /** What its label counts: for how long it has waited, or what is left. */
+  /** Whether the label shows elapsed or remaining time. */
   counts: 'waited' | 'left' | null;
   selected: boolean;
   said: string;
@@ -29,9 +29,9 @@ export interface DockScene {
   until: number;
 }
 
-/** µs; less is no waiting to an eye. */
+/** Shorter waits (µs) are not shown. */
 const leastWaited = 1_000;
-/** Half the width of an arc, px at text of 13 px. */
+/** Half an arc's width in px, at a font size of 13 px. */
 export const dockHalf = 8;
 
 export function dockLabel({ label, counts, since, until }: DockScene, time: number): string {
@@ -78,7 +78,7 @@ export function docksOf(
   });
 }
 
-/** On its own rail, beside where the line turns up to the hub: two that wait do not cover one another. */
+/** Places it on its own rail next to the receiver, so that two parked requests do not overlap. */
 function dockOn({ corners }: Route): Point {
   const turn = corners.at(-2) ?? { x: 0, y: 0 };
   const before = corners.at(-3) ?? turn;
@@ -99,7 +99,7 @@ function sessionOf(board: Board, broker: BrokerView, { heads, layout, overview, 
   const wide = layout === 'wide' && !overview;
   // Name, state and label stand in one line where there is room for them.
   const named = wide && head.width > 13 * em;
-  // One above the other, a replica's words take the whole line: it stands beside them.
+  // In the stacked layout a replica's text fills the line, so the arc goes beside it.
   const at = overview
     ? { x: middle(head).x, y: head.y + 0.7 * em }
     : { x: wide ? right(head) - 1.4 * em : right(head) + 0.9 * em, y: wide ? head.y + 0.7 * em : middle(head).y };
@@ -134,7 +134,7 @@ function lagsOf(board: Board, partition: PartitionView, geometry: Geometry): Doc
   });
 }
 
-/** The style sheet keeps this room free at the end of the line that says whether it is in the ISR. */
+/** The style sheet reserves this space after the ISR label. */
 const besideMembership = ({ panel }: ReplicaPlace, em: number): Point => ({
   x: round(right(panel) - 1.25 * em),
   y: round(panel.y + 1.3 * em),

@@ -1,4 +1,4 @@
-// What the stage is asked to show: a board, a moment of time on it, and what the person looks at.
+// The input of rendering: a board, a time, and the user's selection and options.
 
 import type { Seen } from '../engine/engine';
 import type { Board, Happened } from '../engine/view';
@@ -8,22 +8,22 @@ import type { Shown, State } from '../model/state';
 import type { Thing } from '../model/thing';
 
 export interface Frame {
-  /** The same object until the position (or the branch) changes: only a new one is compared and redrawn. */
+  /** Compared by identity: it stays the same object until the position or branch changes. */
   board: Board;
   /** µs; moves on between two positions, so that messages travel. */
   time: number;
   /** Partitions and processes the caption speaks of. */
   focus: string[];
   selected: Thing | null;
-  /** Selected together with it, to act on all. */
+  /** The rest of a multiple selection. */
   also: readonly Thing[];
   /** The partition whose row is open where only one can be; the first one if none. */
   openPartition: string | null;
-  /** Messages stand still in the middle of their way. */
+  /** Draw messages at rest, halfway along their route. */
   reducedMotion: boolean;
-  /** What the last step did; its signs are marked. */
+  /** The events of the last step, to be highlighted. */
   highlight: Happened[];
-  /** Every message has its label: when paused, and at a pace at which one can read. Else on hover only. */
+  /** Label every message, as when paused or slow. Otherwise labels appear on hover. */
   labels: boolean;
   /** Idle fetches and heartbeats are drawn too. */
   idleMessages: boolean;
@@ -97,7 +97,7 @@ export function isSamePicture(a: Frame, b: Frame): boolean {
   return inputs.every((name) => a[name] === b[name]) && equal(a.focus, b.focus) && equal(a.highlight, b.highlight);
 }
 
-/** A board of at most so many partitions is asked for whole. */
+/** Up to this many partitions, the whole board is requested. */
 const WHOLE_BOARD = 40;
 
 /** What any picture asks of the engine: the logs that it draws, and whatever is selected. */

@@ -1,4 +1,4 @@
-// Where the table has put things: measured by the render room, or written by hand in a test. px, from the board's corner.
+// The table's measured layout, in px from the board's top left corner.
 
 export interface Point {
   x: number;
@@ -20,9 +20,9 @@ export interface ReplicaPlace {
 }
 
 export interface Geometry {
-  /** Side by side, or (in a narrow board) one above the other. */
+  /** Side by side, or stacked on a narrow board. */
   layout: Layout;
-  /** There are many partitions: heads are those of the overview. */
+  /** Whether the broker headers belong to the overview. */
   overview: boolean;
   width: number;
   height: number;

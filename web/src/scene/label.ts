@@ -1,5 +1,5 @@
-// Where the label of something on a wire stands: beside its sign, where it covers nothing for as long as it moves. Labels of
-// messages that set out together from one place go apart; one that stands where it is gets out of the way of those that move.
+// Places the labels of messages and parked requests so that they overlap nothing along their whole route. Moving labels
+// are placed first, and fixed ones give way.
 
 import type { Board } from '../engine/view';
 import type { Geometry, Point, Rect } from './geometry';
@@ -7,7 +7,7 @@ import { lengthOf } from './length';
 import type { Ends } from './message';
 import type { Route } from './route';
 
-/** From the sign, px of text of 13 px: it grows with the text. `dy` is to the middle of the line. */
+/** Offset from the symbol in px, at a font size of 13 px. `dy` is to the text's vertical centre. */
 export interface LabelPlace {
   dx: number;
   dy: number;
@@ -20,7 +20,7 @@ export interface Labelled {
   place: LabelPlace;
   /** Half the width of its sign. */
   half: number;
-  /** Where it is at each of the moments looked at; none once it has arrived. */
+  /** Its position at each sampled time; none after it has arrived. */
   spots: readonly (Point | null)[];
   /** The free side, for its whole way. */
   side: LabelSide;
@@ -28,19 +28,19 @@ export interface Labelled {
 
 export type LabelSide = 'left' | 'right';
 
-/** Of labels' text, where the board's is 13 px. */
+/** The labels' font size when the board's is 13 px. */
 export const labelSize = 11.7;
 const high = 15;
 /** Between a sign and its label. */
 const gap = 6;
 
-/** On the asker's side between replicas, on the hub's side of a client; in a narrow board left of the rails. */
+/** Between replicas: the requester's side. For a client: the broker's side. On a narrow board: left of the rails. */
 export function sideOf(board: Board, geometry: Geometry, ends: Ends, way: Route): LabelSide {
   if (geometry.layout === 'narrow') return 'left';
   return askerIsRight(way) === isBroker(board, ends.asker) ? 'right' : 'left';
 }
 
-/** What waits stands at the hub: towards the asker there is room, and right of a client's place. */
+/** A parked request is drawn at its receiver. Its label goes towards the requester, or to the right for a client. */
 export function dockSide(board: Board, geometry: Geometry, ends: Ends, way: Route): LabelSide {
   if (geometry.layout === 'narrow') return 'left';
   return askerIsRight(way) || !isBroker(board, ends.asker) ? 'right' : 'left';
@@ -53,7 +53,7 @@ const isBroker = (board: Board, node: string): boolean => board.brokers.some((br
 export const beside = (side: LabelSide, half: number): LabelPlace =>
   side === 'right' ? { dx: half + gap, dy: 0, anchor: 'start' } : { dx: -half - gap, dy: 0, anchor: 'end' };
 
-/** In the order in which they are tried: beside it, above and below, and above and below to one side. */
+/** Candidate offsets in order of preference: beside, above and below, then diagonal. */
 function candidates({ side, half }: Labelled, narrow: boolean): LabelPlace[] {
   const other: LabelSide = side === 'right' ? 'left' : 'right';
   const over: LabelPlace[] = [-high, high].map((dy) => ({ dx: 0, dy, anchor: 'middle' }));
@@ -62,13 +62,13 @@ function candidates({ side, half }: Labelled, narrow: boolean): LabelPlace[] {
   return narrow ? [...over, ...level, ...apart] : [...level, ...over, ...apart];
 }
 
-/** Sets the place of each label that is shown, one after the other. `taken` is what is better not covered. */
+/** Places the visible labels greedily, avoiding the areas in `taken`. */
 export function placeLabels(items: readonly Labelled[], taken: readonly Rect[], geometry: Geometry): void {
   const unit = geometry.em / 13;
   const shown = items
     .filter(({ labelShown }) => labelShown)
     .map((item) => ({ item, width: lengthOf(item.label, labelSize) * unit, place: item.place, isPlaced: false }));
-  // Once more for all, now that each knows where the others are.
+  // A second pass, now that every label has a place.
   for (const one of [...shown, ...shown]) {
     const { item, width } = one;
     const costOf = (place: LabelPlace): number => {
@@ -76,7 +76,7 @@ export function placeLabels(items: readonly Labelled[], taken: readonly Rect[], 
       item.spots.forEach((spot, moment) => {
         if (spot === null) return;
         const box = boxOf(spot, place, width, unit);
-        // Where it is now counts most: one may have paused here.
+        // The current position weighs most, because the user may have paused here.
         const weight = moment === 0 ? 3 : 1;
         cost += weight * 400 * outside(box, geometry);
         for (const rect of taken) cost += weight * 0.6 * overlap(box, rect);

@@ -1,10 +1,10 @@
-// How long a text is, about, and on the long side: where labels stand is decided before anything is drawn.
+// Estimates the width of text, erring on the wide side, so that labels can be placed without measuring.
 
 const narrow = /[iIjlt.,;:'|!()[\] f·]/;
 const wide = /[mwMW@%—…★☆]/;
 const tall = /[A-Z0-9]/;
 
-/** In px, of text of a size. */
+/** Width in px at the given font size. */
 export function lengthOf(text: string, size: number, { bold = false, mono = false } = {}): number {
   let ems = 0;
   for (const letter of text) {

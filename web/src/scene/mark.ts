@@ -1,4 +1,4 @@
-// Messages in the overview: a mark in each row that is in sight, from tile to tile. One Fetch has one in every row it serves.
+// Messages in the overview: marks that travel from tile to tile. A Fetch has one in each visible row that it serves.
 
 import type { Board, MessageView, PartitionView } from '../engine/view';
 import { epochTones } from '../tokens/tokens';

@@ -25,7 +25,7 @@ export type Glyph = 'request' | 'records' | 'news' | 'done' | 'error' | 'proposa
 
 export const drawnRecords = 5;
 
-/** How far a token is, 0 to 1 from its sender; the middle of the way when it stands still there. */
+/** A token's progress from 0 (sender) to 1; one half if it is drawn at rest. */
 export function progress(token: Flight, time: number, reducedMotion: boolean): number {
   if (reducedMotion || token.held || token.deliverAt === null) return 0.5;
   const whole = token.deliverAt - token.sentAt;
@@ -78,7 +78,7 @@ export function glyphOf(kind: MessageKind, part: MessagePartView | null): Glyph 
   }
 }
 
-/** In words; in a narrow board only what the shape of the token does not say. */
+/** A message's label. On a narrow board it omits what the token's shape already shows. */
 export function messageLabel(message: MessageView, part: MessagePartView | null, layout: Layout): string {
   if (part?.error) return part.error;
   switch (message.kind) {
@@ -116,14 +116,14 @@ export function messageSaid(board: Board, message: MessageView, part: MessagePar
 
 /** A connection as the person sees it: between two processes, in one partition's row or above all rows. */
 export interface Ends {
-  /** Who answers: the leader of a fetch, the broker of a client. */
+  /** The responding end: the leader for a Fetch, the broker for a client. */
   hub: string;
   /** Who asked. */
   asker: string;
   partition: string | null;
 }
 
-/** Of the worst link between the two, either way, that carries what this line shows. */
+/** The worst state of the connections that this line represents, in either direction. */
 export function linkState(board: Board, { hub, asker, partition }: Ends): LinkState | null {
   const brokers = [hub, asker].every((end) => board.brokers.some(({ node }) => node === end));
   const states = board.links

@@ -1,4 +1,4 @@
-// Messages on their way: which token, on which line, how far. Pure in the frame's time, so that seeking is exact.
+// Tokens for messages in flight. They are a pure function of the frame's time, so seeking is exact.
 
 import type { Board, MessageKind, MessagePartView, MessageView } from '../engine/view';
 import { sameThing } from '../model/thing';
@@ -86,10 +86,10 @@ export function motionScene(frame: Frame, geometry: Geometry): MotionScene {
   };
 }
 
-/** Moments between now and the last arrival at which labels must not lie over each other. */
+/** How many times, from now to the last arrival, are sampled for overlapping labels. */
 const looks = 5;
 
-/** Those that are on their way first, then what waits: that stays, and is read at leisure. */
+/** Labels messages in flight first; parked requests stay long enough to be read later. */
 function setLabels(
   { board, time, reducedMotion }: Frame,
   geometry: Geometry,
@@ -132,11 +132,11 @@ function setLabels(
   for (const [scene, { place }] of all) scene.place = place;
 }
 
-/** Half the width of what is drawn of it, px at text of 13 px. */
+/** Half a token's width in px, at a font size of 13 px. */
 export const halfOf = ({ glyph, records }: TokenScene): number =>
   glyph === 'records' ? Math.max(1, Math.min(records, drawnRecords)) * 5 - 1 : 7;
 
-/** What waits goes on waiting: only where the caption looks does it say what for, if the caption looks at partitions. */
+/** If the caption focuses on partitions, only their parked requests are labelled. */
 function inFocus({ board, focus }: Frame, partition: string | null): boolean {
   const rows = board.partitions.filter(({ name }) => focus.includes(name));
   return rows.length === 0 || rows.some(({ name }) => name === partition);
@@ -162,7 +162,7 @@ function tokensOf(
   return way ? [tokenOf(board, message, message.parts[0] ?? null, ends, way, layout)] : [];
 }
 
-/** Of a partition whose row is not open: its tile shows the outcome. */
+/** For a closed row, the tile shows the outcome instead. */
 const carriesRecords = (kind: MessageKind): boolean => /^(produce|fetch|consumer-fetch)/.test(kind);
 
 function tokenOf(
@@ -197,5 +197,5 @@ function tokenOf(
   };
 }
 
-/** A message keeps to the rail: on the short ends it would cover what stands at them. */
+/** A token travels on the rail only; on the stubs it would cover the endpoints. */
 const railOf = ({ corners }: Route): Route => route(corners.slice(1, -1), 0);

@@ -1,12 +1,12 @@
-// Where an arrow key goes on the board: to the nearest thing on that side, whatever way the board is laid out.
+// Spatial navigation: finds the nearest focus target in an arrow key's direction, in any layout.
 
 import { middle, type Rect } from './geometry';
 
 export type Direction = 'left' | 'right' | 'up' | 'down';
 
 /**
- * The key of the nearest other stop in the direction; none at the edge. Left and right keep to what is straight ahead as
- * long as anything is; up and down also find what lies between two rows.
+ * The nearest stop in that direction, if any. Left and right prefer stops in line; up and down also reach stops between
+ * rows.
  */
 export function nearest(stops: ReadonlyMap<string, Rect>, from: string, direction: Direction): string | null {
   const start = stops.get(from);
@@ -60,6 +60,6 @@ export function inRows(cells: ReadonlyMap<string, Rect>, from: string, direction
 /** More than any board is wide. */
 const far = 100_000;
 
-/** How far a point is from a stretch of a line. */
+/** The distance from a coordinate to an interval. */
 const outside = (point: number, start: number, length: number): number =>
   Math.max(0, start - point, point - (start + length));

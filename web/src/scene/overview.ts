@@ -1,12 +1,11 @@
-// The overview of many partitions: a list of rows, of which only those in sight are there. The partitions of a large board
-// stand under their topics; a topic has a map with one cell for each of its partitions, and may be folded. All heights are
-// known, so that where a row stands is computed and nothing is measured.
+// Layout of the overview, a virtualised list of partitions grouped by topic. A topic can be folded and has a map with
+// one cell per partition. All heights are fixed, so positions are computed and never measured.
 
 import type { Board, PartitionView } from '../engine/view';
 import { sizes } from '../tokens/tokens';
 import { layoutFor } from './detail';
 
-/** What a person has made of the overview. */
+/** The user's settings of the overview. */
 export interface OverviewState {
   /** Topics whose partitions have rows. */
   unfolded: readonly string[];
@@ -49,7 +48,7 @@ export interface TopicBlock {
 export interface OverviewLayout {
   grid: TileGrid;
   rowHeight: number;
-  /** Of a board that is given whole one without a heading. */
+  /** A board that was fetched whole has one block, without a heading. */
   blocks: TopicBlock[];
   rows: number;
   height: number;
@@ -57,13 +56,13 @@ export interface OverviewLayout {
   cell: number;
 }
 
-/** A board that is given whole has rows close together from so many on. */
+/** From this many partitions on, a board that was fetched whole uses compact rows. */
 const denseFrom = 16;
 
 export function tileGrid({ width, em, brokers, coarse }: OverviewRoom): TileGrid {
   const abreast = layoutFor(width, em, brokers) === 'wide';
   const side = Math.min(sizes.tileSide * em, width * 0.36);
-  // Under the table's own columns where it has some.
+  // Align with the table's columns, if it has any.
   const end = abreast ? sizes.side * em : Math.min(sizes.tileEnd * em, width * 0.25);
   const column = (width - side - end) / brokers;
   if (column >= (coarse ? sizes.chip : sizes.tileColumn) * em) return { kind: 'columns', side, column, end };
@@ -106,7 +105,7 @@ export function overviewLayout(
   return { ...layout, blocks, rows: first, height: y };
 }
 
-/** Rows in sight, and some above and below, so that one does not scroll into nothing. In steps, so that it seldom changes. */
+/** The visible rows plus a margin, rounded so that the range seldom changes while scrolling. */
 export function rowsInSight(layout: OverviewLayout, scroll: number, height: number): { first: number; count: number } {
   const before = rowAt(layout, scroll - overscan * layout.rowHeight);
   const after = rowAt(layout, scroll + height + overscan * layout.rowHeight);
@@ -116,7 +115,7 @@ export function rowsInSight(layout: OverviewLayout, scroll: number, height: numb
 }
 
 const step = 8;
-/** Rows above and below those in sight that are there too. */
+/** Extra rows rendered above and below the viewport. */
 const overscan = 6;
 
 /** The row at a height, or the nearest one below it. */
@@ -150,7 +149,7 @@ export function mapCellAt(
   return null;
 }
 
-/** How to scroll so that a row is in sight; as it is when it is. */
+/** The scroll offset that reveals a row; unchanged if it is visible. */
 export function scrollTo(layout: OverviewLayout, row: number, scroll: number, height: number): number {
   const y = rowY(layout, row);
   return Math.max(Math.min(scroll, y), y + layout.rowHeight - height);

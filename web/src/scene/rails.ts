@@ -1,6 +1,5 @@
-// The rails of a row: below its cells side by side, or beside them one above the other. Followers' rails come first, the
-// nearest follower's on top; then the consumers', then the producers'. In this order, with the ports of `wire.ts`, no two
-// lines cross.
+// Rails are the lanes on which a row's connections run: below its cells, or beside them when stacked. The order is
+// followers (nearest first), consumers, producers. With the ports of `wire.ts`, that keeps lines from crossing.
 
 import type { Board, PartitionView } from '../engine/view';
 import type { Layout } from './geometry';

@@ -9,7 +9,7 @@ export type RecordState = 'below' | 'above' | 'unknown';
 
 export type Star = 'leads' | 'believes' | 'none';
 
-/** What the replica believes, next to what the controller has written down. */
+/** The replica's own view of its role, compared with the controller's metadata. */
 export function roleOf({ standing, leaderEpoch }: ReplicaView, broker: BrokerView): { star: Star; role: string } {
   switch (standing) {
     case 'leads':

@@ -1,4 +1,4 @@
-// The way of a message: a line with rounded corners, and the point at any fraction of its length.
+// A message's route: a polyline with rounded corners.
 
 import type { Point } from './geometry';
 
@@ -36,7 +36,7 @@ export function route(corners: readonly Point[], radius: number): Route {
   return { corners, points, lengths };
 }
 
-/** Where one is after a fraction of the way, 0 to 1, and which way one looks: degrees, 0 to the right. */
+/** The point and heading at a fraction (0 to 1) of the route. The heading is in degrees, with 0 pointing right. */
 export function along({ points, lengths }: Route, fraction: number): Point & { turn: number } {
   const total = lengths.at(-1) ?? 0;
   const target = Math.min(1, Math.max(0, fraction)) * total;
@@ -58,7 +58,7 @@ export function path({ points }: Route): string {
   return points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${round(x)} ${round(y)}`).join('');
 }
 
-/** To a tenth of a pixel: finer cannot be seen, and equal values are not written again. */
+/** Rounds to 0.1 px, so that invisible changes cause no DOM writes. */
 export const round = (value: number): number => Math.round(value * 10) / 10;
 
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);

@@ -1,4 +1,4 @@
-// The signs of the board as shapes around a point: what the board draws as nodes and a picture writes as text.
+// The board's symbols as shapes around an origin, shared by the DOM renderer and the SVG export.
 
 import type { LinkState, ParkedView } from '../engine/view';
 import { drawnRecords, type Glyph } from './message';
@@ -21,7 +21,7 @@ const little = { size: 8, step: 10 };
 
 const recordsWidth = (records: number): number => Math.max(1, Math.min(records, drawnRecords)) * little.step - 2;
 
-/** A message; requests and proposals look to the right. */
+/** A message's symbol; requests and proposals point right. */
 export function glyphShapes(glyph: Glyph, records: number): Shape[] {
   switch (glyph) {
     case 'request':
@@ -73,14 +73,14 @@ export function pennant(top: number, cellHeight: number): string {
   return `M0 ${round(top)}l${long} ${half}l${-long} ${half}z`;
 }
 
-/** Earlier records are there: two strokes before the first cell that is shown. */
+/** Two strokes before the first visible cell, meaning that earlier records exist. */
 export function earlierSign(x: number, y: number, cellHeight: number): string {
   const stroke = (right: number): string =>
     `M${round(x - right - 3)} ${round(y + cellHeight * 0.8)}L${round(x - right + 1)} ${round(y + cellHeight * 0.2)}`;
   return stroke(3) + stroke(6.5);
 }
 
-/** What a consumer has saved: a stroke at its place, or an arrow at the beginning of the line. */
+/** A consumer's saved offset: a tick, or an arrow if it is left of the visible range. */
 export function savedSign({ saved, savedBeyond, from, em }: Whisker, y: number): string | null {
   if (saved === null) return null;
   const tall = round(em * 0.3);
@@ -88,7 +88,7 @@ export function savedSign({ saved, savedBeyond, from, em }: Whisker, y: number):
   return `M${round(saved)} ${y - tall}v${2 * tall}`;
 }
 
-/** Followers a disc, consumers a diamond, the disk a square; an arrow to the left when the place is not shown. */
+/** A disc for a follower, a diamond for a consumer, a square for the disk; an arrow if left of the visible range. */
 export function whiskerDot({ beyond, kind, em }: Whisker, x: number, y: number): string {
   const size = round(em * (kind === 'consumer' ? 0.35 : 0.27));
   if (kind === 'disk') return beyond ? '' : `M${x - size} ${y - size}h${2 * size}v${2 * size}h${-2 * size}z`;

@@ -1,4 +1,4 @@
-// One log as a strip of record cells: which offsets are visible, what is solid, and where the signs stand.
+// One log as a strip of record cells, with its high watermark and other marks.
 
 import type { Happened, PartitionView, ReplicaView } from '../engine/view';
 import { sameThing } from '../model/thing';
@@ -19,12 +19,12 @@ export interface StripScene {
   cellWidth: number;
   cellHeight: number;
   cells: RecordCell[];
-  /** Earlier records are there and not shown: a sign, and where the log starts. */
+  /** Set if earlier records exist outside the visible range. */
   earlier: { x: number; label: string } | null;
-  /** Instead of cells: an empty log, or one that ends before what the row shows. */
+  /** Text shown when the log is empty or ends before the visible range. */
   instead: { x: number; label: string } | null;
   highWatermark: Flag | null;
-  /** A thin line where transactions hold readers back; none when it is the high watermark. */
+  /** The last stable offset; null if it equals the high watermark. */
   lastStable: Flag | null;
   end: Flag | null;
   whiskers: Whisker[];
@@ -39,11 +39,11 @@ export interface RecordCell {
   /** Index into the sequence of epoch colours. */
   tone: number;
   /**
-   * Below the high watermark as this replica knows it; unknown when its process is down; truncated by the last step, so
-   * that one sees what went.
+   * Relative to this replica's high watermark; unknown while its broker is down. Cells that the last step truncated are
+   * still drawn.
    */
   state: 'below' | 'above' | 'unknown' | 'truncated';
-  /** Not in the log of the leader on record: it goes when this replica follows that leader. */
+  /** Missing from the current leader's log, so it will be truncated. */
   doomed: boolean;
   /** The last step put it here. */
   fresh: boolean;
@@ -122,7 +122,7 @@ function isSelected({ selected }: Frame, partition: string, broker: number, offs
   return sameThing(selected, { kind: 'record', partition, broker, offset });
 }
 
-/** The lines through a strip, with their words side by side rather than one over the other. */
+/** The flags of a strip, with labels placed so that they do not overlap. */
 function flagsOf(
   { em, digit }: Geometry,
   { logEndOffset, highWatermark, lastStableOffset }: ReplicaView,
@@ -181,7 +181,7 @@ function flagsOf(
   };
 }
 
-/** What the last step cut off, in the places where it was. */
+/** The cells that the last step truncated, at their former offsets. */
 function truncatedCells(
   strip: string,
   cut: { from: number; to: number } | null,

@@ -1,4 +1,4 @@
-// The board's structure: what each cell of the table says. Words only; the strips are drawn over it.
+// The text of each cell of the board's table. The strips are drawn over it.
 
 import type {
   Board,
@@ -21,7 +21,7 @@ import { whiskerCount } from './whisker';
 
 export interface TableScene {
   controllers: ControllerCell[];
-  /** How far the metadata is, and who has it. */
+  /** The metadata offset, and which brokers have reached it. */
   metadata: string;
   /** Racks, over the columns of their brokers. */
   bands: { words: string; columns: number }[];
@@ -31,7 +31,7 @@ export interface TableScene {
   apart: Apart;
 }
 
-/** On a board with an overview: what stands above it instead of in rows. */
+/** What is shown above the overview instead of in rows. */
 export interface Apart {
   producers: ClientCell[];
   consumers: ClientCell[];
@@ -48,9 +48,9 @@ export interface ControllerCell {
 export interface HeadCell {
   id: number;
   name: string;
-  /** Not running as usual: the words for it. */
+  /** Its state as text, unless it is running normally. */
   state: string;
-  /** How far its metadata is behind, in words. */
+  /** Its metadata lag as text. */
   behind: string;
   /** What its arc says. */
   said: string;
@@ -77,7 +77,7 @@ export interface RowScene {
 
 export interface CellScene {
   broker: number;
-  /** Where the head of its column is not seen: how its broker is, and its rack. */
+  /** The broker's state and rack, for layouts without column headers. */
   state: string;
   rack: string;
   present: boolean;
@@ -89,14 +89,14 @@ export interface CellScene {
   /** Other marks, in words. */
   marks: string[];
   down: boolean;
-  /** An arc beside its membership runs out. */
+  /** Whether a countdown is drawn beside its ISR label. */
   timer: boolean;
   /** Lines below its strip. */
   whiskers: number;
   /** Instead of a strip, when the row is not open. */
   tile: string;
   said: string;
-  /** The newest records, for those who reach or hear them one by one. */
+  /** The newest records, for the keyboard and screen readers. */
   records: { offset: number; said: string }[];
 }
 
@@ -241,7 +241,7 @@ function cellScene(frame: Frame, partition: PartitionView, broker: BrokerView, d
   };
 }
 
-/** Records one can reach one by one; a longer window is read in the inspector. */
+/** How many records are focusable; the inspector shows more. */
 const reachable = 12;
 
 function recordsSaid(replica: ReplicaView): { offset: number; said: string }[] {

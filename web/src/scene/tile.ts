@@ -1,5 +1,5 @@
-// A replica in the overview: its role, how far it is behind as heat and as length, and what else is not as usual. Numbers
-// where there is room for them, and in words for those who point at it or hear it.
+// A replica's tile in the overview: role, lag (as colour and length) and anomalies, with text for tooltips and screen
+// readers.
 
 import type { Board, PartitionView, ReplicaView, Standing } from '../engine/view';
 import { boardText as text } from '../text/board';
@@ -14,7 +14,7 @@ export type TileRole = 'leader' | 'believes' | 'follower' | 'offline';
 export interface TileScene {
   partition: string;
   broker: number;
-  /** Its column, from 0; of chips its place in the assignment. */
+  /** Its column from 0; for chips, its index in the assignment. */
   column: number;
   role: TileRole;
   /** Index into the sequence of epoch colours. */
@@ -26,7 +26,7 @@ export interface TileScene {
   elr: boolean;
   /** First in the assignment, and does not lead. */
   preferred: boolean;
-  /** Its log is not that of the leader on record. */
+  /** Its log diverges from the current leader's. */
   diverges: boolean;
   words: string;
   said: string;
@@ -34,7 +34,7 @@ export interface TileScene {
 
 export type Heat = 0 | 1 | 2 | 3 | 4;
 
-/** By offsets behind, on a scale that tells one from none and many from some. */
+/** Buckets a lag in offsets, finely near zero and coarsely above. */
 export function heatOf(behind: number): Heat {
   if (behind <= 0) return 0;
   if (behind <= 2) return 1;
@@ -42,7 +42,7 @@ export function heatOf(behind: number): Heat {
   return behind <= 100 ? 3 : 4;
 }
 
-/** How much of a tile its bar takes: less, the farther it is behind. */
+/** The share of a tile that its bar fills. */
 export const barShare: Record<Heat, number> = { 0: 1, 1: 0.84, 2: 0.66, 3: 0.46, 4: 0.26 };
 
 /** Of text in tiles, in em. */
@@ -91,7 +91,7 @@ const roles: Record<Standing, TileRole> = {
   offline: 'offline',
 };
 
-/** What fits: of a chip the number of its broker; in a column where the log ends, or how far it is behind. */
+/** A tile's text: the broker id on a chip; in a column, the log end offset or the lag. */
 function wordsOf(
   { broker, logEndOffset }: ReplicaView,
   role: TileRole,

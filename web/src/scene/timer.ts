@@ -11,7 +11,7 @@ export function remaining({ since, until }: { since: number; until: number }, ti
 /** A session is drawn while it matters: the broker is silent, or a third of the time is over without a heartbeat. */
 const quietShare = 1 / 3;
 
-/** So much of its time has passed before a follower's arc is drawn: every follower is behind for a moment. */
+/** The share of its lag time after which a follower's countdown appears. Every follower lags briefly. */
 const behindShare = 0.05;
 
 export function sessionRuns(
@@ -25,7 +25,7 @@ export function sessionRuns(
   return time - lastHeartbeat > (sessionEnds - lastHeartbeat) * quietShare;
 }
 
-/** In the ISR, and behind for long enough that one wonders for how much longer it stays. */
+/** Whether an ISR member has lagged long enough to show its countdown. */
 export function lagRuns({ time }: Board, { caughtUpAt, lagEnds }: ReplicaView): boolean {
   return caughtUpAt !== null && lagEnds !== null && time - caughtUpAt > (lagEnds - caughtUpAt) * behindShare;
 }

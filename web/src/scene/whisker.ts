@@ -1,5 +1,5 @@
-// Thin lines below a strip, on the scale of its offsets: what the leader knows of its followers, so that the high watermark is
-// seen to be the smallest position that counts; where consumers are, at the replica they read from; what is flushed to disk.
+// Whiskers are thin lines below a strip, on its offset scale. They show the followers' offsets as the leader knows them
+// (the high watermark is their minimum), consumers' positions, and the flushed offset.
 
 import type { Board, PartitionView, ReplicaView } from '../engine/view';
 import type { Thing } from '../model/thing';
@@ -25,16 +25,16 @@ export interface Whisker {
   labelX: number;
   /** A follower that counts for the high watermark. */
   counts: boolean;
-  /** Its place is left of what is shown. */
+  /** Its offset is left of the visible range. */
   beyond: boolean;
-  /** Of a consumer: what it has saved; at the beginning of the line, with `savedBeyond`, when that is left of what is shown. */
+  /** A consumer's saved offset. If that is left of the visible range, it is clamped and `savedBeyond` is set. */
   saved: number | null;
   savedBeyond: boolean;
   /** px of one em: its signs grow with the text. */
   em: number;
 }
 
-/** Room is kept for a follower also before the leader knows of it, so that nothing moves when it does. */
+/** Reserves a line for every follower, known to the leader or not, so that the layout does not jump. */
 export function whiskerCount({ board, diskLayer }: Frame, partition: PartitionView, replica: ReplicaView): number {
   const followers = replica.named ? partition.assigned.length - 1 : 0;
   return followers + readersOf(board, partition, replica).length + (diskLayer ? 1 : 0);
@@ -65,10 +65,10 @@ export function whiskersOf(
   return lines.map(({ offset, saved, short, long, initial, ...line }, index) => {
     const to = at(Math.max(offset, window.first));
     const beside = to + 0.55 * em;
-    // The line of the high watermark goes down to the last follower that counts: no label across it.
+    // The high watermark's line extends to the last follower that counts; labels must not cross it.
     const isCrossed = index <= lastCounting && beside < mark && beside + short.length * digit * 0.8 > mark;
     const labelX = isCrossed ? mark + 0.4 * em : beside;
-    // One above the other, the name left of the line says whose it is: labels of messages need the room.
+    // When stacked, omit the label: the name is at the left, and message labels need the space.
     const isRoomy = geometry.layout === 'wide' || line.kind === 'disk';
     const fits = isRoomy && labelX + long.length * digit * 0.8 <= strip.x + strip.width;
     return {
@@ -87,7 +87,7 @@ export function whiskersOf(
   });
 }
 
-/** A line before it has a place. */
+/** A whisker before layout. */
 interface Line extends Pick<Whisker, 'key' | 'kind' | 'thing' | 'said' | 'counts'> {
   offset: number;
   saved: number | null;
@@ -149,7 +149,7 @@ function diskLine({ name }: PartitionView, { broker, flushed, allFlushed }: Repl
   };
 }
 
-/** For how long a follower that has not everything has been behind; none when it is too short to matter to an eye. */
+/** How long a follower has lagged; none if too short to show. */
 function lateness(board: Board, { behindSince }: ReplicaView): string | null {
   if (behindSince === null) return null;
   const late = board.time - behindSince;

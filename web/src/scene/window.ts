@@ -4,7 +4,7 @@ import type { PartitionView } from '../engine/view';
 import { sizes } from '../tokens/tokens';
 import type { Geometry, Rect } from './geometry';
 
-/** The offsets a row shows: the same for all its replicas, so that one sees who is ahead. */
+/** The visible offset range of a row. All its replicas share it, so that their logs line up. */
 export interface Window {
   first: number;
   count: number;

@@ -1,5 +1,5 @@
-// Connections: where the line between two processes runs. Side by side, the replicas of a row are joined by rails below
-// their cells; one above the other, the rails stand beside them.
+// Routes the lines between processes. A row's replicas are joined by rails below their cells, or beside them when
+// stacked.
 
 import type { Board, LinkState, PartitionView } from '../engine/view';
 import { boardText as text } from '../text/board';
@@ -25,9 +25,9 @@ const corner = 0.55;
 /** Between the band and what stands below it. */
 const bandRoom = 0.5;
 
-/** The line from the asker to the hub; none when one of them is nowhere on the board. */
+/** The route from requester to responder (the hub); none if either is not on the board. */
 export function routeOf(board: Board, geometry: Geometry, ends: Ends): Route | null {
-  // Over an overview clients stand in a line: one along it would run through their names.
+  // Above an overview the clients are in one line, and a horizontal wire would cross their names.
   if (ends.partition === null && geometry.overview && [ends.asker, ends.hub].some((end) => isClient(board, end)))
     return null;
   const corners = ends.partition === null ? aboveRows(board, geometry, ends) : inRow(board, geometry, ends);
@@ -125,7 +125,7 @@ function portsOf(columns: number[], partition: PartitionView, hub: number): stri
   return [...left.map(String), 'producer', 'consumer', ...rightOnes.map(String)];
 }
 
-/** One above the other, from top to bottom: the farthest from above and from below meet in the middle. */
+/** Ports in the stacked layout, top to bottom. The farthest peers from above and below get the middle ones. */
 function portsBeside(columns: number[], partition: PartitionView, hub: number): string[] {
   const at = (id: number): number => columns.indexOf(id) - columns.indexOf(hub);
   const others = partition.assigned.filter((id) => id !== hub).sort((a, b) => at(a) - at(b));

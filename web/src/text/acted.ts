@@ -1,4 +1,4 @@
-// The caption after a person has done something: what it was, and what to watch.
+// The caption after a user's action: what was done, and what to watch.
 
 import { listed, nodeName, sentenceCase } from './quantity';
 
@@ -13,7 +13,7 @@ const afterProduce: Record<string, string> = {
   all: 'The answer waits until every in-sync replica has it. Watch the followers ask, and the high watermark follow.',
 };
 
-/** What was done to processes: their names, with a word for one of them and a word for several. */
+/** Builds a caption from process names, with singular and plural wording. */
 type OfProcesses = (who: string, by: (one: string, several: string) => string) => Caption;
 
 const ofProcesses: Record<string, OfProcesses> = {
@@ -59,7 +59,7 @@ const ofProcesses: Record<string, OfProcesses> = {
   }),
 };
 
-/** Of those other commands that a menu offers and for which there is something to watch. `who` is the first word after it. */
+/** Captions for the other menu commands. `who` is the command's first argument. */
 const captions: Record<string, (who: string, rest: readonly string[]) => Caption> = {
   produce: (who, rest) => {
     const value = (key: string) => rest.find((word) => word.startsWith(`${key}=`))?.slice(key.length + 1);

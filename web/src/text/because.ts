@@ -1,5 +1,5 @@
-// Every fact of a chain as a sentence that can be checked on the screen; a root says what will change it. Here are those of why a
-// high watermark is where it is, which a story's reel has; all others come with the engine (because_beyond.ts).
+// Sentences for the causes in a Why? answer; a root cause also says what will change it. This file covers the high
+// watermark, which reels can explain. The rest loads with the engine (because_beyond.ts).
 
 import type { Because, CountedAs, LinkState, Position, ProcessState, Unelected } from '../engine/view';
 import { beyond } from './beyond';

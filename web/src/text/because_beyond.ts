@@ -1,4 +1,4 @@
-// The facts of a chain that only an engine answers; they are a file that comes with it. Those on a story's reel are in because.ts.
+// Sentences for the causes that only the engine reports, loaded with it. Those that reels contain are in because.ts.
 
 import type { Because, Ground, LostBy } from '../engine/view';
 import { errorSentence } from './error_code';

@@ -1,11 +1,10 @@
-// Sentences for what only an engine answers, or only a person does. The first picture of a story does without them: they are a
-// file that is fetched along with the engine.
+// Loads the sentences for engine answers and user actions, which the first picture does not need.
 
 type Beyond = typeof import('./because_beyond') & typeof import('./narration');
 
 let loaded: Beyond | null = null;
 
-/** To be waited for before anything is shown that an engine has answered. After a failure the next call tries again. */
+/** Await this before showing any answer of the engine. After a failure the next call tries again. */
 export async function fetchBeyond(): Promise<void> {
   if (loaded !== null) return;
   const [because, narration] = await Promise.all([import('./because_beyond'), import('./narration')]);

@@ -1,4 +1,4 @@
-// What the board says, in its signs and to those who hear it read.
+// The board's labels, visible and for screen readers.
 
 const list = (items: readonly (string | number)[]): string => items.join(', ');
 

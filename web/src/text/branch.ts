@@ -1,11 +1,11 @@
-// What is said of runs that one can go to. A run is called after the act by which it parted from another one.
+// Texts about branches. A branch is named after the action that started it.
 
 import { clock, plural } from './quantity';
 
 export const branchWords = {
   runs: (count: number) => `${plural(count, 'run')} of this cluster; this one:`,
   asTold: 'as told',
-  /** Its first run has no other to part from. */
+  /** The original run has no such action. */
   first: 'as the story tells it',
   /** Where a run parts from another. */
   parts: (from: string, time: number) => `parts from “${from}” at ${clock(time)} s`,
@@ -21,7 +21,7 @@ export const branchWords = {
   redo: 'Redo',
 } as const;
 
-/** Settings that tell one act from another at a glance. */
+/** The arguments worth keeping in a branch's name. */
 const TELLING = /^(key|acks|partition|by|to|replicas)=/;
 
 /** crash b1 · produce orders.placed key=ord-1045 acks=all */
@@ -31,7 +31,7 @@ export function actName(line: string): string {
   return short.length <= 48 ? short : `${short.slice(0, 47)}…`;
 }
 
-/** What a run is called: by the person, else after what parted it from another. */
+/** The name that the user gave, or else the action that started the branch. */
 export function runName({ title, act }: { title: string | null; act: { line: string; time: number } | null }): string {
   if (title !== null) return title;
   return act === null ? branchWords.asTold : `${actName(act.line)}, ${clock(act.time)} s`;

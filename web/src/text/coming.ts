@@ -1,8 +1,8 @@
-// What a story is about to do, for the button that goes there.
+// Describes the story's next action, for the button that jumps to it.
 
 import { listed, nodeName } from './quantity';
 
-/** What the story is about to do to a process: none for all else that it does. */
+/** Only actions on processes are described. */
 export function comingAct(line: string): string | null {
   const [command = '', ...rest] = line.split(/\s+/);
   const verb = coming[command];

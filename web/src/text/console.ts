@@ -42,7 +42,7 @@ export const consoleWords = {
   close: 'Close the console',
 } as const;
 
-/** How an option is called: as on Kafka's command line. */
+/** An option's name on Kafka's command line. */
 export function optionName(tool: Tool, option: string): string {
   if (option === '')
     return { describe: 'all partitions', 'get-offsets': '--time latest', consumer: 'values' }[tool as string] ?? '';
@@ -52,7 +52,7 @@ export function optionName(tool: Tool, option: string): string {
   return name === 'time' ? `--time ${value}` : name === 'only' ? `--${value}` : `--${name}`;
 }
 
-/** A stretch of the output; what means something says what. */
+/** A span of output, with an explanation if it has one. */
 export interface Piece {
   text: string;
   /** The name of a field. */
@@ -60,7 +60,7 @@ export interface Piece {
   meaning: string | null;
 }
 
-/** The output in pieces: put together they are the output again, letter for letter. */
+/** Splits output into spans that concatenate to exactly the original. */
 export function printed(output: string): Piece[] {
   return output.split(/(\n+)/).flatMap((line): Piece[] => {
     const whole = lines.find(([form]) => form.test(line));
@@ -113,7 +113,7 @@ const meanings: Record<string, (value: string) => string> = {
 
 export const consoleFields: readonly string[] = Object.keys(meanings);
 
-/** Lines that mean something as a whole. */
+/** Lines that are explained as a whole. */
 const lines: readonly (readonly [RegExp, (found: readonly string[]) => string])[] = [
   [
     /^([\w.-]+):(\d+):(\d+)$/,

@@ -1,4 +1,4 @@
-// Words of what changes the run as a whole: settings, Kafka's rules, the run as a text.
+// Texts of the dialog for settings, rules and story text.
 
 import type { ConfigListing, ConfigScope } from '../engine/view';
 import { nodeName } from './quantity';
@@ -91,13 +91,13 @@ export const storyWords = {
   language: 'A line is a command, its words, and key=value.',
 } as const;
 
-/** Where its numbers may lie: `from 1`, `0 to 1`; nothing for what has no bounds. */
+/** A setting's range: `from 1`, `0 to 1`, or nothing if unbounded. */
 export function boundsOf({ least, most, kind }: ConfigListing): string {
   if (kind !== 'number' || least === '') return '';
   return most === '' ? `from ${least}` : `${least} to ${most}`;
 }
 
-/** Who has settings, as a choice says it. */
+/** The label of a settings owner in the drop-down. */
 export function whoseName(scope: ConfigScope, of: string): string {
   if (of !== '') return nodeName(of);
   return scope === 'topic' ? settingWords.everyTopic : settingWords.everyBroker;

@@ -1,8 +1,8 @@
-// Every term of the page with one sentence that says what it is, and where in a text it stands.
+// The page's glossary, and finding its terms in a text.
 
 export interface Entry {
   term: string;
-  /** How it may stand in a text, besides the term itself. */
+  /** Other spellings and inflections. */
   forms?: readonly string[];
   definition: string;
 }
@@ -247,7 +247,7 @@ const anyForm = new RegExp(
 
 export type Span = { text: string; entry?: Entry };
 
-/** A text in spans, with the first place of each term marked. `seen` remembers terms over several texts of a panel. */
+/** Splits a text into spans and marks each term's first occurrence. `seen` carries over between a panel's texts. */
 export function markTerms(text: string, seen = new Set<Entry>()): Span[] {
   const spans: Span[] = [];
   let from = 0;
@@ -270,7 +270,7 @@ function entryOf(form: string, text: string): Entry | undefined {
   return byForm.get(/sequence number|producer \d|its epoch/i.test(text) ? 'producer epoch' : form);
 }
 
-/** None for a name that needs no definition beside its own line of meaning. */
+/** None if the field's own description suffices. */
 export function definitionOf(name: string): Entry | undefined {
   return byForm.get(name.toLowerCase());
 }

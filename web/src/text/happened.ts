@@ -145,7 +145,7 @@ export interface LogLine {
   partition: string | null;
   /** The name of the rule that it follows. */
   rule: string;
-  /** It tells of a refusal, whose reason can be asked for. */
+  /** Whether it reports a refusal, which Why? can explain. */
   refused: boolean;
 }
 
@@ -166,7 +166,7 @@ export function logLines(events: readonly Happened[]): LogLine[] {
   }));
 }
 
-/** The same answer to several followers in one step; several records given to one producer at one time. */
+/** Whether two events share a sentence: one response to several followers, or several records sent at once. */
 function isToldWith(before: Happened, next: Happened): boolean {
   const [a, b] = [before.event, next.event];
   if (before.time !== next.time || a.kind !== b.kind) return false;

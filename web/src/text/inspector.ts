@@ -1,5 +1,4 @@
-// The inspector: every fact of a selected thing by Kafka's name, with its unit, and a line of what it means here. Brokers
-// and controllers also say what they are not.
+// The inspector's content: each field of the selection with Kafka's name, unit and meaning.
 
 import type {
   Board,
@@ -104,7 +103,7 @@ export function leadershipOf(board: Board, id: number): string[] {
     .map(({ name, leader }) =>
       leader === null ? `${name}, which nobody leads` : `${name}, which broker ${leader} leads`,
     );
-  // A large board has only those of its partitions that are in sight.
+  // A large board contains only the visible partitions.
   const all = board.brokers.find((broker) => broker.id === id)?.leads ?? leads.length;
   const first = all === 0 ? `Broker ${id} leads nothing.` : `Broker ${id} leads ${listed(leads, all)}.`;
   const rest = others.length > few ? ` and ${others.length - few} more` : '';
@@ -307,7 +306,7 @@ export function inspectRecord(partition: PartitionView, replica: ReplicaView, re
   };
 }
 
-/** By the names of the protocol. A name means the same in every API, as far as these go. */
+/** Keyed by protocol field name. These fields mean the same in every API. */
 export const fieldMeanings: Record<string, string> = {
   acks: 'Who has to have the records before the answer: 0 nobody, 1 the leader, -1 (all) every in-sync replica.',
   timeoutMs: 'How long the leader may wait for the followers.',

@@ -48,7 +48,7 @@ export const ledgerWords = {
   size: 'bytes',
 } as const;
 
-/** Signs of a state: a shape for each, so that colour is not needed. */
+/** Each state has its own shape, so that colour is not needed. */
 export type FateSign = Fate | 'twice';
 
 export function fateSign(row: LedgerRow): FateSign {
@@ -139,7 +139,7 @@ function processNote(process: ProcessState): string {
   return process === 'paused' ? ', process paused' : '';
 }
 
-/** From send() to where it is now: each a fact of the run. */
+/** The record's history, from send() until now. */
 export function chainOf(row: LedgerRow): string[] {
   return [
     sent(row),
@@ -227,7 +227,7 @@ function removed({ broker, by, epoch, at: when }: Removed, copies: readonly Ledg
   }
 }
 
-/** Why it is gone, and what its producer believes. Nothing of a record that is not lost. */
+/** Why a record was lost, and what its producer was told. Nothing if it is not lost. */
 export function lossSentence({ loss, told }: LedgerRow): string | null {
   if (loss === null) return null;
   const believes = !loss.promised

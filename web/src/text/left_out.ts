@@ -1,5 +1,4 @@
-// What the model leaves out, as the list in the repository says it: the one source, of which a test of the engine sees that it is
-// complete. The files it names for that test mean nothing to who looks at the page.
+// Reads docs/not-modelled.md for the Help dialog, without the source file names that its completeness test needs.
 
 import list from '../../../docs/not-modelled.md?raw';
 

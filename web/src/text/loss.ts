@@ -58,7 +58,7 @@ const ends: Record<ProcessEnd, string> = {
   'disk-lost': 'lost its disk',
 };
 
-/** What stands over the settings that would have changed it, or that there is none. */
+/** The heading above the settings that would have kept the record, or a note that none would. */
 export function settingsTitle(ways: readonly SettingValue[][], what: 'loss' | 'twice', promised: boolean): string {
   if (ways.length > 1) return 'Any one of these would have changed it:';
   if (ways.length === 1) return 'This would have changed it:';
@@ -70,7 +70,7 @@ export function settingText({ name, value }: SettingValue): string {
   return value === null ? `rule ${name}` : `${name}=${value}`;
 }
 
-/** What it would have done here, for all settings of one way. */
+/** What one combination of settings would have changed. */
 export function settingReason(way: readonly SettingValue[]): string {
   const last = way.at(-1);
   if (last === undefined) return '';

@@ -1,4 +1,4 @@
-// Words of the action menus. What an entry does is said by the engine's own list of commands.
+// Texts of the action menus. The entries' labels come from the engine's command list.
 
 import { listed, nodeName, sentenceCase, titleName } from './quantity';
 
@@ -47,7 +47,7 @@ function titleOrName(node: string, i: number): string {
   return i === 0 ? titleName(node) : nodeName(node);
 }
 
-/** Over the entries of one of several subjects: `Topic orders.placed`. */
+/** The heading of a menu section: `Topic orders.placed`. */
 export function sectionTitle(of: string, name: string): string {
   return of === 'broker' || of === 'connection' ? titleName(name) : `${sentenceCase(of)} ${name}`;
 }
@@ -56,7 +56,7 @@ export function offerLabel(label: string, choice: string): string {
   return choice === '' ? label : `${label}: ${choice}`;
 }
 
-/** A story's mistake beside a form: the line is the one that was just written, so its number says nothing. */
+/** A story error for display beside a form, without its line number. */
 export function mistake(message: string): string {
   const said = message.replace(/^line \d+, column \d+: /, '');
   return `${said.charAt(0).toUpperCase()}${said.slice(1)}${/[.!?]$/.test(said) ? '' : '.'}`;

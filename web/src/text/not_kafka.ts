@@ -1,4 +1,4 @@
-// Words over a run in which rules of Kafka are switched off.
+// The banner shown while rules of Kafka are switched off.
 
 export const notKafka = {
   title: 'This is not Kafka any more.',

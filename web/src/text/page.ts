@@ -1,4 +1,4 @@
-// Words of the page itself: names of controls, headings, help, what is said when there is nothing to say.
+// General texts of the page: controls, headings, help and empty states.
 
 export const page = {
   name: 'Highwater',
@@ -58,7 +58,7 @@ export const timeWords = {
   stepNumber: (steps: number) => `step ${steps}`,
 } as const;
 
-/** The engine makes a title of the file's name, which has small letters and no signs. */
+/** Restores case and punctuation in a title that the engine derived from a file name. */
 export function storyTitle(title: string): string {
   return title
     .replace(/\b(?:isr|elr)\b/gi, (name) => name.toUpperCase())

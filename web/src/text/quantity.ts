@@ -43,7 +43,7 @@ export function nodeName(node: string): string {
   return `${letter === 'b' ? 'broker' : 'controller'} ${number}`;
 }
 
-/** Over a panel: `Broker 1`; what has a name of its own keeps it. */
+/** A panel's title: `Broker 1`. User-given names keep their case. */
 export function titleName(node: string): string {
   const name = nodeName(node);
   return name === node ? node : sentenceCase(name);

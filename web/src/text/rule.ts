@@ -1,4 +1,4 @@
-// Around the rules of Kafka: the rules themselves are stated by the engine.
+// Labels around a rule of Kafka. The rule's text comes from the engine.
 
 export const ruleWords = {
   /** The sign after a sentence. */

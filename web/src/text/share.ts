@@ -1,9 +1,9 @@
-// What is said about links, and the words of the dialog that shares.
+// Texts about links and of the Share dialog.
 
 import { clock, plural, sentenceCase } from './quantity';
 import type { TroubleText } from './trouble';
 
-/** What is wrong with a link, and the way on. */
+/** What is wrong with a link, and what to do about it. */
 export const linkTrouble = {
   damaged: {
     title: 'This link is damaged.',
@@ -47,7 +47,7 @@ export const linkTrouble = {
   }),
 } as const satisfies Record<string, TroubleText | ((...of: never[]) => TroubleText)>;
 
-/** How the run of a link came out, when that is worth a word. */
+/** A notice about a link's replay, if one is needed. */
 export function linkNews(of: {
   made: string;
   here: string;
@@ -72,7 +72,7 @@ function otherwise(isSameEngine: boolean): string {
     : 'This link is from another version, and comes out otherwise.';
 }
 
-/** On a picture of a moment, and what is said of it. */
+/** Texts of an exported picture. */
 export const pictureWords = {
   foot: (story: string, time: number) => `${story} · at ${clock(time)} s · Highwater`,
   title: (story: string, time: number, headline: string | null) =>

@@ -1,4 +1,4 @@
-// Story lines as a person's act writes them.
+// Builds story lines from the user's actions.
 
 export interface Produced {
   topic: string;
@@ -38,7 +38,7 @@ function keyWords(key: string, many: boolean): string[] {
   return [`key=${quoted(`${stem}{n}`)}`, `first=${BigInt(digits)}`, ...padding];
 }
 
-/** As it is when it is one plain word, else in quotes. */
+/** Quotes a value unless it is one plain word. */
 export function quoted(text: string): string {
   if (/^[\w.:/+,>-]+$/.test(text)) return text;
   return `"${text.replace(/["\\]/g, '\\$&').replaceAll('\t', '\\t')}"`;

@@ -1,4 +1,4 @@
-// What is said of time: what is passed over while playing, why playing stopped, and what is scheduled next.
+// Texts about playback: what is skipped, why it stopped, and what is scheduled next.
 
 import { momentLabels, type Scheduled } from '../engine/view';
 import { duration, nodeName } from './quantity';

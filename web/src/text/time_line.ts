@@ -23,7 +23,7 @@ export const lineWords = {
 
 export interface Interval {
   from: number;
-  /** None where it lasts to the end. */
+  /** Null if it lasts to the end. */
   to: number | null;
 }
 
@@ -76,7 +76,7 @@ export function forkSaid(name: string, time: number): string {
   return `Here “${name}” parts, ${clock(time)} s.`;
 }
 
-/** The lane of a partition in one sentence, for those who do not see it. */
+/** A partition's lane in one sentence, for screen readers. */
 export function laneSaid(partition: string, bands: readonly { leader: number | null; time: number }[]): string {
   const changes = bands.filter((band, i) => i > 0 && band.leader !== bands[i - 1]?.leader);
   const who = (leader: number | null) => (leader === null ? 'nobody' : `broker ${leader}`);

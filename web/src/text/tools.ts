@@ -1,4 +1,4 @@
-// Which of Kafka's tools the console runs. Their words come with its panel; this is what the page itself has to know.
+// The list of tools in the console. Their other texts load with its panel.
 
 /**
  * The console's views, named by the story lines that print them. `typed` is the terminal's transcript; `ran` lists all

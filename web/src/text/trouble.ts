@@ -8,7 +8,7 @@ export type Trouble =
   | { kind: 'opening-stopped' }
   | { kind: 'engine-stopped'; position: number; rebuilt: number }
   | { kind: 'engine-stopped-for-good' }
-  /** Its words come with what opens links. */
+  /** Its text loads with the link reader. */
   | { kind: 'link'; words: TroubleText };
 
 export interface TroubleText {
@@ -20,14 +20,14 @@ export interface TroubleText {
   calm?: boolean;
 }
 
-/** What is loaded on demand did not come. */
+/** A lazily loaded part failed to load. */
 export const partMissing: TroubleText = {
   title: 'A part of this page could not be loaded.',
   text: 'Nothing that was done is lost. The connection may be back by now: the same again is worth a try.',
   way: 'first-story',
 };
 
-/** In the place of a panel that did not come. */
+/** Shown in place of a panel that failed to load. */
 export const panelMissing =
   'This part of the page could not be loaded. Nothing that was done is lost; it is tried again every few seconds.';
 
@@ -88,7 +88,7 @@ export const wayWords = {
   'play-anyway': 'Play it anyway',
 } as const;
 
-/** Of a link that has the engine stop again. */
+/** Texts for a link that reproduces an engine panic. */
 export const faultWords = {
   reproduces: 'This link reproduces it:',
   copy: 'Copy link',

@@ -4,7 +4,7 @@ import type { Question } from '../engine/engine';
 import type { Because } from '../engine/view';
 import { clock, nodeName } from './quantity';
 
-/** The question itself, as far as its answer shows how it has to be put. */
+/** The question, phrased to fit its answer. */
 export function whyTitle(question: Question, first: Because | null): string {
   switch (question.kind) {
     case 'record':
@@ -98,7 +98,7 @@ export function questionTitle(question: Question, withPartition: boolean): strin
 }
 
 export const whyWords = {
-  /** Over an answer that is about another moment. */
+  /** Heading of an answer about another moment. */
   asOf: (time: number) => `as it was at ${clock(time)}`,
   root: 'What it comes down to',
   stepsBetween: (count: number) => `${count} steps between`,
