@@ -1,4 +1,4 @@
-// The element as one file, engine included: for tools that take scripts apart, and for pages that can have one file only.
+// Builds the element as one file with the engine inlined, for bundlers and single-file pages.
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

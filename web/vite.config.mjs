@@ -20,7 +20,7 @@ export default defineConfig({
     emptyOutDir: true,
     target: 'es2022',
     lib: { entry: 'web/src/element/index.ts', formats: ['es'], fileName: () => 'highwater-playground.js' },
-    // Vite leaves the blanks of a library's modules alone; ours is loaded by pages as it is.
+    // Vite does not strip whitespace from libraries, but pages load ours directly.
     rolldownOptions: {
       output: {
         chunkFileNames: 'highwater-playground.[name].js',
@@ -82,8 +82,8 @@ function runtimeWithin() {
 }
 
 /**
- * Nearly every function of the first picture's script is called for it. A browser that knows the remark compiles them all beside the
- * page's thread while the bytes come in, instead of one by one on that thread.
+ * The first picture calls nearly every function of its script. This compile hint lets a browser compile them in the
+ * background during the download.
  */
 function compiledOnArrival() {
   return {
@@ -95,7 +95,7 @@ function compiledOnArrival() {
   };
 }
 
-/** The glue has a default address for the module that Vite would take into the script; `load.ts` always passes ours. */
+/** Removes the glue's default module URL, which Vite would inline. `load.ts` always passes its own. */
 export function noAddressInGlue() {
   return {
     name: 'no-address-in-glue',
@@ -108,7 +108,7 @@ export function noAddressInGlue() {
   };
 }
 
-/** What the first picture needs is one file; otherwise what panels on demand share with it would be a second one. */
+/** Keeps the first picture's code in one chunk; code shared with lazy panels would otherwise be split off. */
 function firstPicture(id, bundle) {
   const seen = new Set();
   const isNeeded = (id) => {

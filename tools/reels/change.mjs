@@ -1,14 +1,14 @@
-// What changed from one value to the next, as short as gzip likes it. web/src/engine/change.ts applies it; both say the same
-// thing:
+// Encodes the difference between two values so that it gzips well. web/src/engine/change.ts decodes it.
 //
-// - of an object, the fields that changed, each with its own change; one of another shape is `[now]`
-// - of an array as long as before, the places that changed: `{ "3": change }`; else `[[places that went], ...what came]`
-// - what comes into an array is itself, or `[slot, change]` from the last thing in that slot; each that comes as itself
-//   takes the next slot
-// - a number under one of `clock.names` is how long it lies after `clock.now`
-// - all else is the value itself
+// An object becomes its changed fields, each encoded in turn, or `[value]` if its shape changed. An array of unchanged
+// length becomes its changed indexes, `{ "3": change }`; any other `[[removed indexes], ...added items]`.
+//
+// An added item is `[slot, change]`, relative to the last item in that slot, or else literal, and then takes the next
+// slot.
+//
+// A number under one of `clock.names` is relative to `clock.now`. Everything else is literal.
 
-/** What came into arrays, by likeness: how it is written when something like it comes. */
+/** Items added to arrays, grouped by similarity, so that the next similar item can be stored as a difference. */
 export class Slots {
   #slots = new Map();
 
@@ -17,7 +17,7 @@ export class Slots {
     return this.#slots.get(likeness(value));
   }
 
-  /** Puts a thing in the place of the last one like it, or into a new slot. Things inside it came before. */
+  /** Stores an item in the slot of the last similar one, or in a new slot. Nested items are stored first. */
   put(value) {
     this.#slots.set(likeness(value), { slot: this.last(value)?.slot ?? this.#slots.size, value });
   }

@@ -1,7 +1,7 @@
-// Records shipped stories on reels: what the page needs to show and play a story before the engine is there, taken from the
-// engine itself. web/src/engine/reel.ts has the format and plays it.
+// Records reels: the engine's views of a shipped story, which play before the engine has loaded. web/src/engine/reel.ts
+// defines the format.
 //
-// A reel holds every position around whatever happens. Of the waits between, which event pace folds, it holds a few.
+// A reel holds every position near an event, and only a few of each wait in between.
 
 import { readFileSync } from 'node:fs';
 import { gzip } from 'pako';
@@ -12,7 +12,7 @@ import { ALL, wholeBoard } from './whole_board.mjs';
 /** µs of model time before and after whatever happens. Event pace folds only waits longer than their sum. */
 const BEFORE = 5_000;
 const AFTER = 40_000;
-/** Positions of a wait, and how far apart they are at least (µs): so many pictures are seen of a fold. */
+/** How many positions of a wait are kept, and their minimum distance in µs. */
 const OF_A_WAIT = 12;
 const APART = 250_000;
 /** Fields that hold a moment of model time. */
@@ -29,7 +29,7 @@ const times = [
   'lagEnds',
 ];
 
-/** What is known of an engine's stories without it, by the name of the file: gzipped JSON. */
+/** Yields each file's name and content (gzipped JSON). */
 export function* record(engine) {
   const cards = storyCards(engine);
   yield ['all.stories', packed(cards)];

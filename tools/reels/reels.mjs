@@ -1,4 +1,4 @@
-// What is known of a built engine's stories without it, kept in its folder: recorded once for each engine.
+// Caches the reels of a built engine in its folder.
 
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -12,14 +12,14 @@ use simulation::history::Position;
 use simulation::workload::{Figures, Shape, Workload, fast_forward};
 
 const SECOND: u64 = 1_000_000;
-/// Each rate is the best of so many stretches: other work on the machine only ever makes one slower.
+/// Each rate is the best of this many samples, since other load can only slow a sample down.
 const STRETCHES: u32 = 5;
-/// A stretch takes about this many steps, so that the shapes are measured alike.
+/// Approximate steps per sample, the same for every cluster size.
 const STEPS_PER_STRETCH: u64 = 300_000;
 
-/// Measures everything; a line as soon as it is known.
+/// Runs all benchmarks, printing each result as it is ready.
 pub fn budget(mut line: impl FnMut(String)) {
-    // First of all, while the process holds nothing else.
+    // First, so that other benchmarks do not count towards its memory.
     seeks(&mut line);
     let small = rate(3, 3);
     line(format!(
@@ -81,7 +81,7 @@ fn seeks(line: &mut impl FnMut(String)) {
     line(format!("playing 10 model minutes for the first time\t{played:.1} s\t"));
     let mut times: Vec<f64> = (0..400u64)
         .map(|n| {
-            // Far from each other, in no order that a cache of one place could serve.
+            // Scattered positions, so that caching the last one does not help.
             let position: Position = history.end() * (n * 7_919 % 400) / 400;
             let begin = Instant::now();
             history.seek(position);
@@ -96,7 +96,7 @@ fn seeks(line: &mut impl FnMut(String)) {
     }
 }
 
-/// What the process holds in memory, where the system says so.
+/// Resident memory, if the system reports it.
 fn resident_bytes() -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:"))?;

@@ -1,7 +1,6 @@
-//! Many seeds at once: `fuzz` of Kafka's rules as they are, `mutations` with one of them taken away at a time.
+//! `fuzz` runs many seeds; `mutations` does so with one of Kafka's rules switched off at a time.
 //!
-//! A seed is a run of its own, so that they are shared out to as many threads as the machine has cores; nothing of it
-//! reaches a run. Wall time is measured for the rate that is printed.
+//! Seeds are independent and run on one thread per core. Wall time is used only for the printed rate.
 
 #![allow(clippy::disallowed_types, reason = "a rate needs a clock; no run depends on it")]
 #![allow(clippy::float_arithmetic, reason = "figures for people")]
@@ -15,7 +14,7 @@ use std::time::Instant;
 use explorer::{Found, MUTATIONS, Plan, fuzz as walk};
 use replication::base::rule::Rule;
 
-/// Where stories of what was found are kept.
+/// The folder for stories that reproduce a finding.
 const KEPT: &str = "target/fuzz";
 
 struct Options {
@@ -96,7 +95,7 @@ struct Ran {
     found: Vec<(u64, Found)>,
 }
 
-/// Walks seeds until all are walked or so many have found something.
+/// Runs seeds until all are done or `enough` of them have failed.
 fn run(from: u64, seeds: u64, plan: &Plan, enough: usize) -> Ran {
     let next = AtomicU64::new(from);
     let ran = Mutex::new(Ran { seeds: 0, steps: 0, found: Vec::new() });
@@ -124,7 +123,7 @@ fn run(from: u64, seeds: u64, plan: &Plan, enough: usize) -> Ran {
     ran
 }
 
-/// Writes the story down; gives its place.
+/// Saves the reproducing story and returns its path.
 fn keep(seed: u64, found: &Found) -> Result<String, String> {
     let place = PathBuf::from(KEPT).join(format!("seed_{seed}_{}.story", found.what.to_lowercase()));
     let written = fs::create_dir_all(KEPT).and_then(|()| fs::write(&place, &found.story));

@@ -56,7 +56,7 @@ async fn carry_out(words: &[&str]) -> Outcome<()> {
     }
 }
 
-/// Runs a story on a real cluster, says whether what it expects is so there, and in what the engine agrees with it.
+/// Runs a story on a real cluster, checks its expectations there, and compares the result with the engine.
 async fn run(story: &str) -> Outcome<()> {
     let (text, name) = (story_text(story)?, name_of(story));
     let told = real_kafka::record::runnable_story(&name, &text)?;
@@ -86,7 +86,7 @@ async fn run(story: &str) -> Outcome<()> {
     said
 }
 
-/// Prints what became of the story's own expectations; how many are not so.
+/// Prints the results of the story's expectations and returns how many failed.
 fn expectations(recording: &Recording) -> usize {
     let expects: Vec<&Expect> = recording
         .lines

@@ -36,7 +36,7 @@ pub fn recorded() -> Outcome<Vec<String>> {
     names_in(RECORDINGS, "jsonl").map_err(|error| LabError(format!("{RECORDINGS}: {error}")))
 }
 
-/// The names of the files in a folder that end so, in order.
+/// The sorted names of a folder's files with this extension.
 fn names_in(folder: &str, extension: &str) -> std::io::Result<Vec<String>> {
     let paths = fs::read_dir(folder)?.filter_map(|entry| Some(entry.ok()?.path()));
     let wanted = paths.filter(|path| path.extension().is_some_and(|found| found == extension));

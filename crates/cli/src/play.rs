@@ -63,7 +63,8 @@ pub fn check(files: &[&str]) -> Outcome {
     if wrong.is_empty() { Ok(()) } else { Err(wrong.join("\n")) }
 }
 
-/// What the story expects, and every invariant on the way. What is found because a rule is switched off is printed.
+/// Checks the story's expectations, and all invariants at each step. Violations caused by a switched-off rule are
+/// printed.
 fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = played(file, &read_story(file, &[])?)?;
     let found = unexpected(&story, &mut runner.history, &mut Seen::default());

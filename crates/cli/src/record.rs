@@ -1,7 +1,6 @@
-//! `highwater lab record`: stories on real Kafka clusters, kept as the project's recordings.
+//! `highwater lab record`: runs stories on real Kafka clusters and saves the recordings.
 //!
-//! Each is recorded on a machine that has nothing else to do, as far as that lies with us, and then, if asked for, again with
-//! every core kept busy; what then differs is noted in the recording.
+//! On request each story runs a second time with every core kept busy, and the differences are noted in its recording.
 
 #![allow(
     clippy::disallowed_types,
@@ -61,7 +60,7 @@ fn owned(words: &[&str]) -> Vec<String> {
     words.iter().map(ToString::to_string).collect()
 }
 
-/// Does it with each story, on as many clusters at once as there are cores, and gives those with which it failed.
+/// Runs `what` for each story, one cluster per core, and returns the stories that failed.
 async fn each<F>(kafka: &Kafka, stories: &[String], what: impl Fn(Kafka, String) -> F) -> Outcome<Vec<String>>
 where
     F: Future<Output = Outcome<String>> + Send + 'static,
@@ -118,7 +117,7 @@ async fn record_one(kafka: Kafka, story: String) -> Outcome<String> {
     })
 }
 
-/// Records a story there is a recording of, and notes in that one what differs.
+/// Runs a recorded story again and notes the differences in its recording.
 async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
     let path = path_of(&story);
     let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;

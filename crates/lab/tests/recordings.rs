@@ -7,7 +7,7 @@ use lab::compare::with_engine;
 use lab::recording::Recording;
 use replication::base::rule::Rule;
 
-/// Rules that a recording notices the absence of.
+/// Rules whose absence makes a recording differ.
 const NOTICED: &[(&str, Rule)] = &[
     ("a_divergent_tail_is_cut_fetch_by_fetch", Rule::TruncationByEpoch),
     ("two_divergent_tails_meet", Rule::DivergenceNamesEpoch),

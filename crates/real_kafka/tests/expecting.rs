@@ -1,4 +1,4 @@
-//! What the stories expect is so in the recordings of a real Kafka, as far as a look shows it; and what is not would be told. Without Java.
+//! Stories' expectations hold in the recordings of a real Kafka, and wrong ones are reported. Needs no Java.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -32,8 +32,8 @@ fn recorded() -> Vec<(String, String, Recording)> {
     paths.iter().filter_map(|path| read(path)).collect()
 }
 
-/// Everything a story expects, judged by what had been recorded up to its line. The lab's clients are not there any more, nor are
-/// questions asked at the line itself.
+/// Checks each expectation against the recording up to its line. Those that need live clients or requests cannot be
+/// checked.
 fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
     let story = Story::parse(text).expect("a story without mistakes");
     let mut engine = Engine::new(&story);
@@ -88,7 +88,7 @@ fn what_stories_expect_is_so_in_the_recordings() {
     assert!(tally.so > 100, "{tally:?}");
 }
 
-/// Each kind of fact, wanted otherwise than it is, is noticed.
+/// A wrong value is reported for each kind of fact.
 #[test]
 fn what_is_not_so_is_told() {
     let stories = recorded();

@@ -1,4 +1,4 @@
-//! What the grammar says a real cluster can do is what the lab does.
+//! The lab supports exactly the commands that the story reference says it does.
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,9 +1,8 @@
-//! Stories: scenario files that are test, lesson and documentation in one, and the sessions in which a person goes on from one.
+//! Stories (scenario files that serve as test, lesson and documentation) and interactive sessions that continue them.
 //!
-//! A story is text. `language` reads it, `runner` carries it out on a `simulation::History` as a user could, `reading` answers
-//! what it expects, `recording` writes down what happened, `printed` is what Kafka's tools say. `session` is a story that a person acts in, `rebuild` changes what
-//! processes are started with. `catalog` holds the
-//! stories that come with the page. Nothing here has powers of its own: every change is an act.
+//! `language` parses a story, `runner` runs it on a `simulation::History`, `reading` evaluates its expectations,
+//! `recording` writes its output, and `printed` imitates Kafka's tools. `session` adds a user's actions, `rebuild`
+//! changes static settings, and `catalog` lists the shipped stories. This crate changes the cluster only through acts.
 
 pub mod catalog;
 pub mod checking;

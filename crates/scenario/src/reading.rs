@@ -1,6 +1,4 @@
-//! What a story can ask of the world: names to ids, and the facts of each subject.
-//!
-//! Everything is read from the world as it stands at its moment, and through what the simulation lets anybody see.
+//! Evaluates conditions: resolves a story's names to ids and reads each subject's facts from the current state.
 
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, ProducerIdAndEpoch, TopicPartition};
@@ -59,7 +57,7 @@ pub struct NamedRequest {
     pub name: String,
     /// The position at which it was asked.
     pub at: Position,
-    /// Comes back with the answer; `None` if the tool refused to ask.
+    /// Identifies the response; `None` if the tool sent no request.
     pub tag: Option<u32>,
     /// What the tool said when it refused.
     pub refused: Option<Printout>,
@@ -72,7 +70,7 @@ impl Memory {
     }
 }
 
-/// Every fact of a condition that is not as wanted: what was found.
+/// The facts of a condition that do not match, with their actual values.
 pub fn unmet(condition: &Condition, history: &History, memory: &Memory) -> Vec<String> {
     let mut unmet = Vec::new();
     for (spec, wanted) in &condition.facts {
@@ -238,7 +236,7 @@ pub fn state(cluster: &Cluster, id: NodeId) -> &'static str {
     let Some(broker) = id.broker() else { return "running" };
     match cluster.metadata().and_then(|image| image.brokers.get(&broker)) {
         None => "starting",
-        // Its session is that of the process before.
+        // The session belongs to its previous incarnation.
         Some(registration) if registration.incarnation.0 != slot.incarnation => "starting",
         Some(registration) if registration.in_controlled_shutdown => "stopping",
         Some(registration) if registration.fenced => "fenced",

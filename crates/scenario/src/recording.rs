@@ -1,7 +1,7 @@
-//! Writes down what happened in a run: what stands after `---` in a story.
+//! A run's text output, which follows `---` in a story file.
 //!
-//! One line per act and per fact of each moment, with the time since `begin`; every step with `trace all`. It is for reading:
-//! who reviews a change of the engine reads the difference. Sentences for the page are made elsewhere.
+//! One line per act and per event, with the time since `begin`; with `trace all`, every step. Reviewers read its diff
+//! when the engine changes. The page has its own sentences.
 
 use std::fmt::Write;
 

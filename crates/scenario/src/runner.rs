@@ -72,7 +72,7 @@ pub struct Runner {
     pub paces: Vec<(Mark, Pace)>,
     /// Where the story begins to be shown.
     pub begin: Option<Mark>,
-    /// What may still be spent on playing.
+    /// The remaining work budget.
     pub effort: Effort,
     /// The line that was started and is not finished, and what is left to do for it.
     current: Option<Done>,

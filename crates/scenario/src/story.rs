@@ -7,7 +7,7 @@ use crate::language::spelling::is_dash;
 use crate::language::token::is_blank;
 use crate::language::{limits, line};
 
-/// A story whose names and words are right. Whether it does what it expects, only running it tells.
+/// A parsed story. Its expectations are checked only when it runs.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Story {
     pub lines: Vec<Line>,
@@ -57,7 +57,7 @@ impl Story {
                 mistakes.push(mistake);
             }
         }
-        // What is wrong with the text as a whole stands on no line of it.
+        // Errors about the whole text have no line of their own.
         if !mistakes.contains(&first) {
             mistakes.insert(0, first);
         }
@@ -93,7 +93,7 @@ pub fn split_recorded(text: &str) -> (&str, Option<&str>) {
     (text, None)
 }
 
-/// What the first comment begins with: its first line, and the lines that go on in the middle of a sentence.
+/// The first line of the opening comment, continued to the end of its sentence.
 pub fn summary(script: &str) -> String {
     let lines = text_lines(script).map(str::trim_start).skip_while(|line| !line.starts_with('#'));
     let mut comments = lines.map_while(|line| line.strip_prefix('#')).map(str::trim);

@@ -52,7 +52,7 @@ fn seed_of(seed: u64) -> Shape {
     Shape { seed, ..Shape::default() }
 }
 
-/// Every kind of harm, one after the other, with records in between.
+/// Every kind of fault in turn, with records in between.
 fn rough_run(shape: Shape) -> Workload {
     let mut run = Workload::start(Shape { consumer: true, ..shape });
     run.produce_for(SECOND);

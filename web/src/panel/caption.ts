@@ -1,4 +1,4 @@
-// What is true now, why it is so, and the one button that goes on.
+// The caption: headline, explanation and the button that continues.
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';

@@ -100,7 +100,7 @@ function select(
     </select></span>`;
 }
 
-/** Nothing may stand between the pieces: together they are the output. */
+/** No whitespace between the spans: together they are the exact output. */
 export function explainedOutput(output: string): (string | TemplateResult)[] {
   return printed(output).map(({ text, meaning }) =>
     meaning === null

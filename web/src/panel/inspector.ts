@@ -50,7 +50,7 @@ export function inspector({ shown, selected }: State, off: string, send: Send): 
   </section>`;
 }
 
-/** Names that are terms open their definition; so does the first place of a term in a line of meaning. */
+/** Field names and the first occurrence of each glossary term open a definition. */
 function content({ notes, facts: own, parts }: Inspection): TemplateResult {
   const all = [...own, ...parts.flatMap(({ facts }) => facts)];
   const seen = new Set(all.flatMap(({ name }) => definitionOf(name) ?? []));

@@ -30,7 +30,7 @@ import { type LineMark, marks, walk } from './marks';
 /** Heights of rows in px of text at its usual size; they grow with it. */
 export const heights = { leader: 18, isr: 18, offsets: 22, clients: 20, other: 16, acts: 22, axis: 16 } as const;
 const BAND = 14;
-/** Of the line of another partition: leader above, ISR below. */
+/** Heights within a compact lane: leader above, ISR below. */
 const THIN = { leader: 6, isr: 2 } as const;
 const TICKS = 6;
 
@@ -172,7 +172,7 @@ interface Said {
   says: string;
 }
 
-/** Bands are reached like marks, and lead to where they begin. */
+/** Bands are focusable like marks, and seek to their start. */
 function bandRow(
   all: readonly Stretch<Band>[],
   name: string,
@@ -215,7 +215,7 @@ function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResu
   </g>`;
 }
 
-/** One line for each other partition. Only those in sight are there; a scroll asks for the next ones. */
+/** A compact lane for each other partition. Only visible ones are rendered. */
 function others(count: number, { others, at }: Drawing, send: Send): TemplateResult {
   const scrolled = (event: Event) => {
     const box = event.currentTarget as HTMLElement;

@@ -154,7 +154,7 @@ function legend(diskLayer: boolean, send: Send): TemplateResult {
   </div>`;
 }
 
-/** A disc: full when forced to disk, a ring in the page cache; a dash where it is not. */
+/** A filled disc if flushed, a ring if only in the page cache, a dash if absent. */
 function disk({ offset, flushed }: Pick<LedgerCopy, 'offset' | 'flushed'>): TemplateResult {
   const shape =
     offset === null

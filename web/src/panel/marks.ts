@@ -29,7 +29,7 @@ export function shape(sign: string): SVGTemplateResult | '' {
   return shapes[sign] ?? '';
 }
 
-/** A row of them. `name` says what the row holds. */
+/** A row of marks, with `name` as its accessible label. */
 export function marks(
   all: readonly LineMark[],
   name: string,
@@ -49,7 +49,7 @@ function one({ x, sign, says }: LineMark, isFirst: boolean, height: number): SVG
   </svg>`;
 }
 
-/** Arrows go to the mark beside, Enter and the space bar to its place in the run. */
+/** Arrow keys move between marks; Enter and Space seek to one. */
 export function walk(event: KeyboardEvent, all: readonly Mark[], send: Send): void {
   const toolbar = event.currentTarget as Element;
   const items = [...toolbar.querySelectorAll<SVGElement>('[role=button]')];

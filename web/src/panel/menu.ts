@@ -45,7 +45,7 @@ export function menu(state: State, send: Send): TemplateResult {
   </dialog>`;
 }
 
-/** Opens and closes the dialog, puts it beside the thing, and the focus on what comes first when its content changes. */
+/** Opens or closes the dialog, positions it beside its target, and focuses the first entry when the content changes. */
 function shows(open: OpenMenu | null) {
   const view = open === null ? '' : JSON.stringify([open.target, open.offer]);
   return (element: Element | undefined) => {

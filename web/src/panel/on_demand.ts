@@ -45,7 +45,7 @@ export function onArrival(redraw: () => void): () => void {
   return () => redraws.delete(redraw);
 }
 
-/** Their style sheet; none before they are there. */
+/** The panels' style sheet, once they have loaded. */
 export function panelsStyle(): string | null {
   return panels?.style ?? null;
 }

@@ -1,4 +1,4 @@
-// The whole page as a function of the state. The board itself is not drawn here: its place is kept for the stage.
+// The page as a function of the state. It leaves a slot for the stage, which draws itself.
 
 import { ref } from 'lit/directives/ref.js';
 import { repeat } from 'lit/directives/repeat.js';

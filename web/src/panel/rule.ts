@@ -9,7 +9,7 @@ import { page } from '../text/page';
 import { ruleWords } from '../text/rule';
 import { icon } from './icon';
 
-/** The one place where a rule opens; it stands at the end of the page's root. */
+/** The shared popover for rules. */
 export function rulePopover(state: State, send: Send): TemplateResult {
   const { rule: open, rules } = state;
   const rule = open === null ? undefined : rules.statement.find(({ name }) => name === open.name);

@@ -17,7 +17,7 @@ export function term(text: string, entry: Entry): TemplateResult {
   return html`<span class="term" role="button" tabindex="0" title=${entry.definition} @click=${opens} @keydown=${opens}>${text}</span>`;
 }
 
-/** The one place where a definition opens; it stands at the end of the page's root. */
+/** The shared popover for definitions. */
 export function definitionPopover(): TemplateResult {
   return html`<div id="definition" class="definition" popover role="note"><strong></strong><p></p></div>`;
 }

@@ -80,7 +80,7 @@ function pace({ pace }: State, send: Send): TemplateResult {
 function timeKey(event: KeyboardEvent, { playing, compared, lanesOpen }: State, send: Send): void {
   const target = event.target as HTMLElement;
   if (event.ctrlKey || event.metaKey || event.altKey) return;
-  // A list keeps its arrows; a button keeps its space, which is the same as a click.
+  // Leave arrow keys to a select, and Space to a button.
   const isList = target.localName === 'select';
   // Single steps are a detail; without the details the arrows on a button are a clicker's.
   if (!lanesOpen && event.key.startsWith('Arrow') && target.localName === 'button') return;

@@ -32,7 +32,7 @@ export function why({ shown, selected, asked }: State, off: string, send: Send):
 /** What can be asked about the selected thing, as buttons. */
 export function asks(questions: readonly Question[], send: Send): TemplateResult | typeof nothing {
   if (questions.length === 0) return nothing;
-  // Of one partition the thing itself says which.
+  // Name the partition only if there are several.
   const named = new Set(questions.flatMap((one) => ('partition' in one ? one.partition : []))).size > 1;
   const one = (question: Question) =>
     html`<li><button type="button" class="plain ask" @click=${() => send({ want: 'ask', question })}>${questionTitle(question, named)}</button></li>`;
@@ -61,7 +61,7 @@ const LONG = 8;
 /** How many branches stay expanded. */
 const BRANCHES = 3;
 
-/** From the question to the root; where several things hold at once, each goes on by itself. */
+/** The chain from question to root cause. It branches where several causes apply. */
 function answer(chain: readonly Cause[]): TemplateResult {
   return links(chain, causes(chain) > LONG, new Set());
 }

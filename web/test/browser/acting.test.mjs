@@ -1,4 +1,4 @@
-// Acting on what stands on the board: by keyboard alone, by pointer, by touch; and what is said of it.
+// Actions on the board by keyboard, pointer and touch, and their captions.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';

@@ -15,7 +15,7 @@ after(() => site.close());
 
 const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 844] };
 
-/** What axe finds in what has this role and name, or in the whole page. */
+/** The axe violations within the element with this role and name, or in the whole page. */
 async function faults(page, place) {
   const node = place === undefined ? null : await place.elementHandle();
   return page.evaluate(async (node) => {
@@ -40,7 +40,7 @@ const record = (page) =>
     .getByRole('button', { name: /^Offset 41, / })
     .first();
 
-/** Everything that opens: how, what it is then, how it closes where it covers something. */
+/** Each panel and dialog: how to open it, find it and close it. */
 const openings = [
   {
     name: 'why of a record',

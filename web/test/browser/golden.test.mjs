@@ -1,5 +1,5 @@
-// The page looks as in the pictures that were looked at and kept (`web/test/golden/pictures`), within a tolerance that other
-// fonts need; and that tolerance is not too wide to notice what is missing.
+// Screenshots match `web/test/golden/pictures`, within a tolerance that allows other fonts but still detects missing
+// parts.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ test('every picture is as it was kept, and every kept one is taken', async () =>
   assert.deepEqual(taken.toSorted(), readdirSync(folder).toSorted());
 });
 
-/** A kept picture in which a part, in shares of its width and height, has the colour of its ground. */
+/** A golden picture with one region, given as fractions of its size, painted over with the background. */
 function without(name, [left, top, right, bottom]) {
   const picture = PNG.sync.read(golden(name));
   const { width, height, data } = picture;

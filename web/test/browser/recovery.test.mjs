@@ -1,5 +1,4 @@
-// What goes wrong is told, with a way on, and nothing that was done is lost. Links are in `link.test.mjs`, stories and the
-// engine that does not load in `element.test.mjs`.
+// Failures are reported with a way to continue, and no action is lost. See also `link.test.mjs` and `element.test.mjs`.
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
@@ -14,7 +13,7 @@ before(async () => {
 });
 after(() => site.close());
 
-/** Once it is armed, the first instance of the engine traps as a panic does when it is asked for this; the next one is sound. */
+/** Once armed, the first engine instance traps on this call like a panic. The next instance works. */
 async function trapWhenArmed(page, what = 'session_runOn') {
   await page.addInitScript((what) => {
     const instantiate = WebAssembly.instantiateStreaming;

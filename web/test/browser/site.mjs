@@ -1,4 +1,4 @@
-// The built page, served on loopback from a path that is not the top, and a Chromium to look at it.
+// Serves the built page on loopback under a sub-path, and starts Chromium.
 
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
@@ -48,7 +48,7 @@ export async function openPage({ browser }, { driven = false, ...options } = {})
   return { page, problems };
 }
 
-/** A page of somebody else with the given body beside the built script, and the names of the files it asks for. */
+/** Opens an embedding page with this body and records the files that it requests. */
 export async function openEmbed(site, body, { policy, ...options } = {}) {
   const { page, problems } = await openPage(site, options);
   const asked = [];

@@ -26,7 +26,7 @@ after(() => site.close());
 
 const seconds = async (page) => Number.parseFloat(await page.locator('.clock').textContent());
 
-/** A page of somebody else with one story of its own, ready to be played. */
+/** An embedding page with an inline story, ready to play. */
 async function withStory(lines, work, options = desktop) {
   const story = `# A story of this test.\n# Source: none.\ncluster brokers=3\ntopic t assignment=1,2,3/2,3,1 min.insync.replicas=2\nproducer p acks=all enable.idempotence=false retries=0\nbegin\n${lines}`;
   const body = `<highwater-playground style="display:block;height:780px"><script type="text/x-highwater">${story}</script></highwater-playground>`;

@@ -25,7 +25,7 @@ export async function serve(folder, { port = 0, headers = {}, wasm = types['.was
     const candidates = [path, `${path}/index.html`, `${path}.html`].map((one) => join(folder, one));
     const file = candidates.find((one) => statSync(one, { throwIfNoEntry: false })?.isFile());
     if (file === undefined) {
-      // Browsers ask for a picture of the site that most sites do not have.
+      // Browsers request a favicon.
       answer.writeHead(path.startsWith('/favicon.') ? 204 : 404).end();
       return;
     }

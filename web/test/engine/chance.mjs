@@ -1,6 +1,6 @@
-// Chance that is the same in every run: Mulberry32.
+// A seeded random generator: Mulberry32.
 
-/** A whole number from 0, below what is asked for. */
+/** The generator returns an integer from 0 up to, but excluding, its argument. */
 export function seeded(seed) {
   let state = seed;
   return (below) => {

@@ -1,8 +1,8 @@
-// Links over the shipped engine. Those ever published open at the same moment with the same outcome; those that somebody made
-// to do harm do none: none stops the engine, and none runs longer than a link may.
+// Links on the shipped engine. Published links open at the same moment with the same outcome. Malformed links never
+// crash the engine or exceed the work limit.
 //
-// golden_links.json grows and never changes: to add one, take it from the page (Copy link) and write down what is shown. When
-// the engine learns better and a run comes out otherwise, its entry gets `otherwise` with the reason, and the link still opens.
+// golden_links.json is append-only: copy a link from the page and note what it shows. If an engine fix changes a link's
+// outcome, give its entry `otherwise` with the reason; the link must still open.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -85,7 +85,7 @@ test(`${MUTATED_LINKS} links made to do harm do none`, async (t) => {
   const packed = async (json) => `#v1.${await share.pack(json)}`;
   const told = { refused: 0, unreadable: 0, broken: 0, opened: 0, steps: 0, longest: 0 };
 
-  /** A link whose container is whole and whose story is not. */
+  /** A well-formed link with an invalid story. */
   const withStory = () => {
     const of = { engine: '0.1.0', outcome: '0'.repeat(16), at: [chance.random(4) ? 0 : chance.random(3_600_000_000)] };
     // One line more than the engine's own, whose work is not counted.

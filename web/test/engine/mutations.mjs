@@ -1,4 +1,4 @@
-// Links as somebody might send who wants the page to fail: what a page makes, changed at every level, by seeded chance.
+// Malformed links: seeded mutations of valid ones, at every layer of the format.
 
 import { seeded } from './chance.mjs';
 

@@ -1,4 +1,4 @@
-// The share room in Node, from its sources: the store that opens links, and what reads and writes them.
+// Loads the store and the link modules from source into Node.
 
 import { fileURLToPath } from 'node:url';
 import { createServer } from 'vite';
@@ -23,7 +23,7 @@ export async function loadShare() {
   return { ...link, ...open, ...packed, ...make, ...links, ...store, close: () => server.close() };
 }
 
-/** A room around an engine that is never started afresh: a test sees for itself that it stopped. */
+/** Wraps an engine without restarts, so that a test sees any panic. */
 export function roomOf(engine) {
   return { engine, restart() {}, onRestart: () => () => {}, isDead: () => false };
 }

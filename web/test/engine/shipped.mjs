@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import * as engine from '../../engine/engine.js';
 import '../../../tools/node20.mjs';
 
-/** A board of which as little as possible is read, for who only wants to be at a position. */
+/** Reads as little of the board as possible, for callers that only need a position. */
 export const nothingSeen = {
   records: 0,
   whole: 0,

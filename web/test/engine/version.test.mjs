@@ -1,4 +1,4 @@
-// The optimised module loads and answers: an optimiser that writes what no browser takes is found here.
+// The optimised module loads and runs, which catches optimiser output that runtimes reject.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,4 +1,4 @@
-// As much of WebDriver as the test needs, spoken to geckodriver: a browser, scripts in its page, keys, errors of its console.
+// A minimal WebDriver client for geckodriver: scripts, keys and console errors.
 
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-// The check that no text of the page decides a fact of the protocol sees what it is to see, and nothing else.
+// Tests the check that the page's texts never decide a fact of the protocol.
 
 import { describe, expect, it } from 'vitest';
 // @ts-expect-error: a script without types.

@@ -1,4 +1,4 @@
-// Runs that were left: what becomes a branch and what it is called, the way to each and back, and that none is lost.
+// Abandoned branches: when they arise, their names, switching between them, and that none is lost.
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Branch } from '../../src/model/branch';

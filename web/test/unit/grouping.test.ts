@@ -1,4 +1,4 @@
-// Which moments get an eye's time, and which are shown as one: a rule of event pace each.
+// Which moments are shown separately and which together; one test per rule of event pace.
 
 import { describe, expect, it } from 'vitest';
 import type { Timeline } from '../../src/engine/timeline';

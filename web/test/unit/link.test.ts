@@ -1,4 +1,4 @@
-// Links: what is written is read again, whatever it holds; what was not written is refused, with the part that is wrong.
+// Links round-trip any content, and invalid links are refused with the faulty part named.
 
 import { describe, expect, it } from 'vitest';
 import type { Linked } from '../../src/model/linked';
@@ -79,7 +79,7 @@ function made(random: (below: number) => number): Linked {
   };
 }
 
-/** A link of the first form around anything, as somebody might make by hand. */
+/** Wraps arbitrary content in a v1 link. */
 const around = async (value: unknown) => `#v1.${await pack(typeof value === 'string' ? value : JSON.stringify(value))}`;
 
 const fields = {
@@ -171,7 +171,7 @@ describe('what is no link of ours', () => {
         link.slice(0, at) + other + link.slice(at + 1),
       ][i % 4] as string;
       const read = await readLink(changed);
-      // The last letter has bits that say nothing.
+      // The last character has unused bits.
       if ('linked' in read) expect(read.linked).toEqual(plain);
       else expect(['damaged', 'too-long']).toContain(read.wrong.kind);
     }

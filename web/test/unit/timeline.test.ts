@@ -1,4 +1,4 @@
-// The time line as the page keeps it: what is known stays, and each part goes on from where it is asked for.
+// Joining time line parts: earlier content stays, and each part replaces everything from its start.
 
 import { describe, expect, it } from 'vitest';
 import { joined } from '../../src/engine/timeline';

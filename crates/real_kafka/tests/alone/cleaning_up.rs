@@ -1,4 +1,4 @@
-//! Whatever happens to a lab, nothing of it is left: no process, no folder. Without Java: its nodes only pretend.
+//! However a lab ends, it leaves no process or folder behind. Uses a fake Java.
 
 use nix::sys::signal::Signal;
 use real_kafka::kafka::Kafka;

@@ -1,5 +1,4 @@
-//! The lab on machines that only pretend to have Java and Maven, each lab in a process of its own: what it leaves behind, and
-//! what it says when something is missing.
+//! The lab with a fake Java and Maven, each test in its own process: clean-up, and messages about missing tools.
 
 #![allow(
     clippy::disallowed_types,

@@ -1,5 +1,5 @@
-//! A machine of a test's own: a folder with a pretended Java and Maven, a cache, a place for temporary files, and a lab run in
-//! a process of its own with nothing else in its environment.
+//! A test's sandbox: fake Java and Maven, a cache and a temporary folder. The lab runs there with an otherwise empty
+//! environment.
 
 use std::fs;
 use std::io::Read;
@@ -13,7 +13,7 @@ use nix::sys::signal::{Signal, kill};
 use nix::unistd::Pid;
 use real_kafka::kafka::VERSION;
 
-/// Says its version, formats as StorageTool does, and as a node writes down its process and sleeps, or dies.
+/// A fake Java: prints a version, formats like StorageTool, and as a node records its pid and sleeps or exits.
 const JAVA: &str = r#"#!/bin/sh
 case "$*" in
 -version) echo "openjdk version \"${PRETENDED_VERSION:-17.0.1}\" 2026-01-01" >&2 ;;
@@ -28,7 +28,7 @@ case "$*" in
 esac
 "#;
 
-/// Writes jars where it is told to, all of them or, when it breaks, one.
+/// A fake Maven: writes all jars, or only one if told to fail.
 const MAVEN: &str = r#"#!/bin/sh
 echo run >> "$PRETENDED_NODES/../maven"
 for word in "$@"; do case "$word" in -DoutputDirectory=*) libs=${word#-DoutputDirectory=} ;; esac; done
@@ -119,7 +119,7 @@ impl Machine {
         Run { child }
     }
 
-    /// The same, to its end: all it said.
+    /// Runs it to the end and returns its output.
     pub fn run(&self, doing: &str, environment: &[(&str, &str)]) -> String {
         self.begin(doing, environment).end()
     }

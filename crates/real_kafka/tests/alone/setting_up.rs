@@ -1,4 +1,4 @@
-//! What the lab needs and cannot find it names, with how to get it; a download that broke is not believed afterwards. Without Java.
+//! The lab names a missing tool and how to get it, and does not trust an interrupted download. Needs no Java.
 
 use nix::sys::signal::Signal;
 
@@ -64,7 +64,7 @@ fn a_download_that_broke_is_not_believed() {
     let said = machine.run("find", &[("PRETENDED_DOWNLOAD", "empty")]);
     assert!(said.contains("Maven could not get Kafka"), "{said}");
     assert!(!machine.cache().join("libs").exists());
-    // The archives would want Kafka itself; that it comes so far says that jars are there.
+    // Building the class archives needs real Kafka; getting that far shows that the jars were found.
     let said = machine.run("find", &[("PRETENDED_DEATH", "no Kafka here")]);
     assert!(said.contains("no Kafka here"), "{said}");
     assert!(machine.cache().join("libs.complete").exists());

@@ -1,7 +1,7 @@
-//! A broker alone on the bench: tests talk to it as controller, leaders, followers, clients and the clock would.
+//! A test harness for one broker. Tests play the controller, other brokers, clients and the clock.
 //!
-//! The broker under test is number 1. Brokers 2, 3 and 4 are registered beside it; a broker's epoch is 100 plus its number.
-//! There is one topic, `t`, with id 0. Partitions are given and looked at by their number.
+//! The broker under test is 1. Brokers 2, 3 and 4 are registered too, each with epoch 100 plus its id. There is one
+//! topic, `t`, with id 0; partitions are addressed by number.
 
 use std::sync::Arc;
 
@@ -76,7 +76,7 @@ pub fn transactional(producer_id: i64, epoch: i16, base_sequence: i32, records: 
     RecordBatch { is_transactional: true, ..numbered(producer_id, epoch, base_sequence, records) }
 }
 
-/// A log of one-record batches, one for each epoch given, after as many records of each as said.
+/// A log of one-record batches, from pairs of epoch and record count.
 pub fn log(epochs: &[(i32, i64)], log_end_offset: i64) -> Log {
     let mut log = Log::starting_at(Offset(epochs.first().map_or(0, |first| first.1)));
     for (n, &(epoch, start)) in epochs.iter().enumerate() {
@@ -184,8 +184,7 @@ impl Bench {
         bench
     }
 
-    /// What lies on the disk is put aside until the broker runs, since logs of partitions that the first image does not have
-    /// are thrown away.
+    /// The logs are added once the broker runs, because it deletes logs that its first metadata image lacks.
     pub fn on_disk(disk: Disk, settings: &[(&str, &str)]) -> Self {
         let mut bench = Bench::starting(Disk::default(), settings);
         bench.register(101);
@@ -431,7 +430,7 @@ impl Bench {
         (answer.error, answer.base_offset.0)
     }
 
-    /// Writes a marker, as a transaction coordinator does; how it fared `ended` says.
+    /// Writes a marker as a transaction coordinator does. `ended` gives the result.
     pub fn end_transaction(&mut self, producer_id: i64, epoch: i16, result: TransactionResult) -> u64 {
         let marker = WritableTxnMarker {
             producer: ProducerIdAndEpoch { id: producer_id, epoch },

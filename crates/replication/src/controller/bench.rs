@@ -205,7 +205,7 @@ impl Bench {
         assert!(!self.heartbeat(broker, false, false).is_fenced);
     }
 
-    /// The broker is not heard of any more, all others that are unfenced are, until its session is over and acted upon.
+    /// The broker stops heartbeating, while the others continue, until it is fenced.
     pub fn fence(&mut self, broker: i32) {
         self.fence_all(&[broker]);
     }

@@ -300,7 +300,7 @@ fn a_coordinator_of_the_past_is_refused() {
     assert_eq!(zombie, Err(ErrorCode::TransactionCoordinatorFenced));
 }
 
-/// 7.4: under version 2 of transactions a marker has an epoch of its own.
+/// With transaction version 2, a marker has its own epoch.
 #[test]
 fn a_marker_needs_an_epoch_that_is_not_older_or_under_version_2_a_newer_one() {
     for (origin, same_epoch) in [(MARKER, Ok(1)), (MARKER_OF_VERSION_2, OLD_EPOCH)] {
@@ -333,7 +333,7 @@ fn after_a_restart_only_the_last_batch_is_recognised() {
     }
 }
 
-/// 7.6, as observed: what has expired by its records' timestamps is not loaded, and a truncation does not bring it back.
+/// Observed on Kafka: a producer that has expired by its records' timestamps is not loaded, even after a truncation.
 #[test]
 fn an_expired_producer_is_not_loaded_nor_replayed_right_after_the_start() {
     let mut log = Log::default();

@@ -31,7 +31,7 @@ pub enum Group {
 }
 
 impl Group {
-    /// Lines of this chapter do something to the cluster, beyond letting time pass.
+    /// Whether commands of this group change the cluster, other than by advancing time.
     pub fn acts(self) -> bool {
         !matches!(self, Group::Time | Group::Narration | Group::Checking)
     }
@@ -99,7 +99,7 @@ pub enum Command {
         config: Box<ConsumerConfig>,
     },
     Produce(Produce),
-    /// From one record to the next so many µs; none at all when `None`.
+    /// Sets the interval between records in µs; `None` stops sending.
     Rate {
         producer: String,
         every: Option<u64>,
@@ -127,7 +127,7 @@ pub enum Command {
     Roll {
         brokers: Vec<NodeName>,
         wait: RollWait,
-        /// For each broker, and each time it is waited for.
+        /// The time-out of each wait, per broker.
         max: u64,
     },
     Pause(Vec<NodeName>),
@@ -170,7 +170,7 @@ pub enum Command {
         on: bool,
     },
     Run(u64),
-    /// To a moment since begin, and there `steps` of what is due at it; all of it when `None`.
+    /// Runs to a time since `begin`, then takes `steps` of the steps due at that time, or all if `None`.
     RunTo {
         time: u64,
         steps: Option<u64>,
@@ -226,7 +226,7 @@ pub struct ClusterLine {
     pub controller: ControllerConfig,
 }
 
-/// A client that a line may introduce.
+/// A client that is created when a line first names it.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Implicit {
     pub name: String,
@@ -238,12 +238,12 @@ pub struct Implicit {
 pub struct Produce {
     pub topic: String,
     pub from: Implicit,
-    /// Of the producer, if it is new.
+    /// The producer's settings, used only if it is new.
     pub config: Box<ProducerConfig>,
     pub records: Records,
     /// By explicit choice of the application.
     pub partition: Option<i32>,
-    /// One by one, so many µs from each to the next; all at once when `None`.
+    /// The interval between records in µs; `None` sends all at once.
     pub every: Option<u64>,
 }
 
@@ -334,8 +334,8 @@ pub enum RollWait {
 /// How fast the page plays from here on.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Pace {
-    /// What matters gets the time an eye needs.
+    /// Slow enough to follow each important event.
     Event,
-    /// So many µs of model time per second on the wall.
+    /// Model µs per second of wall time.
     Steady(u64),
 }

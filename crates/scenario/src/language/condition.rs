@@ -1,8 +1,8 @@
-//! Conditions, for `expect` and `run until`: a subject and what is to be the case with it.
+//! Conditions for `expect` and `run until`: a subject and the expected values of its facts.
 //!
-//! `b1.orders.placed-0` is what that replica itself holds; `orders.placed-0` is the controller's record and the leader's
-//! own offsets. The two may disagree, and that is often the point of a story. Which facts a subject has is one table, from
-//! which reading, errors and the grammar follow.
+//! `b1.orders.placed-0` is that replica's own state; `orders.placed-0` is the controller's record with the leader's
+//! offsets. The two may disagree, which is often the point of a story. One table lists each subject's facts; the
+//! parser, its errors and the reference follow from it.
 
 use replication::base::error_code::ErrorCode;
 use replication::base::set::Set;
@@ -339,7 +339,7 @@ pub enum Found {
     Brokers(Set<i32>),
     Broker(Option<i32>),
     Epochs(Vec<(i32, i64)>),
-    /// The subject has no such thing at the moment, for example a process that is down.
+    /// The fact has no value now, for example because the process is down.
     Nothing,
 }
 
@@ -427,7 +427,7 @@ impl Wanted {
         }
     }
 
-    /// Whether what was found is what is wanted.
+    /// Whether the actual value matches.
     pub fn is_met_by(&self, found: &Found) -> bool {
         match (self, found) {
             (Wanted::Numbers(from, to), Found::Number(n)) => (from..=to).contains(&n),
@@ -476,7 +476,7 @@ impl fmt::Display for Found {
     }
 }
 
-/// A subject and what is to be the case with it.
+/// A subject and the expected values of its facts.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Condition {
     pub subject: Subject,

@@ -63,7 +63,7 @@ impl Declared {
         format!("this cluster has {}", choices(self.brokers().iter().map(|id| format!("b{id}"))))
     }
 
-    /// Takes it that a line which cannot be read declares what it seems to, so that later lines are not wrong because of it.
+    /// Declares what an invalid line appears to declare, to avoid follow-on errors.
     pub fn suppose(&mut self, line: &str) {
         let mut words = line.split_whitespace();
         let (Some(command), name) = (words.next(), words.next().unwrap_or_default()) else {
@@ -128,7 +128,7 @@ impl Declared {
         }
     }
 
-    /// Names of clients, requests and the words of the language share one space, so that a subject says one thing.
+    /// Clients, requests and keywords share one namespace, so that subjects are unambiguous.
     pub fn client_name_is_free(&self, name: &str, at: At) -> Result<(), StoryError> {
         let taken = self.clients.contains_key(name) || self.topics.contains_key(name);
         if taken || is_server_name(name) || matches!(name, "all" | "time" | "admin" | "answer") {

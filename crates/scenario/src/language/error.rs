@@ -1,8 +1,7 @@
-//! What is wrong with a story: the place, what was found there, what would be right.
+//! An error in a story: its position, what was found and what was expected.
 //!
-//! A code stays the same in every language and every version; the English sentence is made from code, found and expected
-//! only, so that others can be made the same way. A story comes from outside (a file, a link, a person at the page): what is
-//! wrong with it is a `Result`, never a panic.
+//! Error codes are stable across versions. The message is built from code, found and expected alone, so it can be
+//! translated. Stories are untrusted input: an error is a `Result`, never a panic.
 
 use std::fmt;
 

@@ -1,6 +1,6 @@
-//! Bounds of a story. A story may come from a stranger's link: whatever it says, the page stays usable.
+//! Limits of a story, which keep the page usable whatever a link contains.
 //!
-//! Each bound is refused with its number, never silently applied.
+//! Exceeding a limit is an error that names it; nothing is cut silently.
 
 /// Bytes of the whole text.
 pub const TEXT_BYTES: usize = 1024 * 1024;

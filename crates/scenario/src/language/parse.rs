@@ -11,7 +11,7 @@ use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::{At, quoted};
 
-/// Reads one line. `None` if there is nothing on it. What it declares is declared afterwards.
+/// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
 pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<Line>, StoryError> {
     if text.chars().count() > limits::LINE_CHARACTERS {
         let found = format!("{} characters", text.chars().count());
@@ -89,7 +89,7 @@ fn unknown_command(words: &[Token], at: At) -> StoryError {
     StoryError::new(Code::UnknownCommand, at, quoted(&first.whole()), expected)
 }
 
-/// Gives each word of a line its argument.
+/// Matches a line's tokens to the command's arguments.
 fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryError> {
     let spec = args.command;
     let mut positional = spec.words.iter().peekable();

@@ -73,7 +73,7 @@ impl Extra {
             Extra::Settings(registries) => registries.concat(),
             Extra::Nothing | Extra::Facts | Extra::Plan => Vec::new(),
         };
-        // The cluster's racks= stands for it; and a setting of brokers and controller is one setting.
+        // The rack is set by `racks=`. A setting shared by brokers and controller is listed once.
         settings.retain(|setting| setting.name != "broker.rack");
         settings.sort_by_key(|setting| setting.name);
         settings.dedup_by_key(|setting| setting.name);

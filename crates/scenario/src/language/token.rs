@@ -24,7 +24,7 @@ pub struct Token {
 }
 
 impl Token {
-    /// The word as it may be quoted back.
+    /// The token as quoted in errors.
     pub fn whole(&self) -> String {
         match &self.key {
             Some(key) => format!("{key}={}", self.text),

@@ -1,7 +1,6 @@
-//! What an argument of a story line can be, and how it is read.
+//! The kinds of argument in a story line, and their parsers.
 //!
-//! Each kind knows how it is described, so that help, grammar and errors say the same. Names are checked against what the
-//! story has declared so far (`Declared`).
+//! Each kind has one description, shared by help, reference and errors. Names are checked against `Declared`.
 
 use std::fmt;
 
@@ -150,7 +149,7 @@ pub enum Value {
 }
 
 impl Kind {
-    /// What belongs here, as help and errors say it.
+    /// The description used in help and errors.
     pub fn describe(self) -> String {
         match self {
             Kind::Broker => "a broker such as b1".into(),
@@ -268,7 +267,7 @@ impl Kind {
     }
 }
 
-/// A word as an error shows it: within quotes where it would not be seen otherwise.
+/// Quotes a word for an error message if it would otherwise be invisible.
 pub fn quoted(text: &str) -> String {
     let shown: String = text.chars().take(40).collect();
     if shown.is_empty() || shown.contains(' ') { format!("\"{shown}\"") } else { shown }

@@ -1,9 +1,7 @@
-//! What tools print about requests that a controller has answered: topics created and grown, leaders elected, partitions moved,
-//! settings changed, brokers forgotten.
+//! The output of admin tools: creating and altering topics, elections, reassignments, configs, unregistering brokers.
 //!
-//! A request and what stood before it are read off the run: the request is what was chosen at its position. Not printed: what
-//! the tools' loggers add to an error, and the frames of stack traces, which are places in Kafka's own files. A command has no
-//! `--bootstrap-server` here, not even where a tool repeats its arguments.
+//! The request and the state before it are read from the run's history. Not printed: logger output and stack frames.
+//! Commands omit `--bootstrap-server`, even where a tool echoes its arguments.
 //!
 //! Source: TopicCommand, LeaderElectionCommand, ReassignPartitionsCommand, ConfigCommand, ClusterTool.
 
@@ -27,8 +25,7 @@ use super::Printout;
 use super::reassignment::{any_under_way, json, placed_json, plural};
 use super::topics::ids;
 
-/// What was asked of the controller and answered or not, up to a position: commands with what they have printed, oldest
-/// first. Of a plan for `kafka-reassign-partitions` its file comes before it.
+/// All admin commands up to a position with their output, oldest first. A reassignment is preceded by its JSON file.
 pub fn transcript(history: &mut History, to: Position) -> Vec<Printout> {
     let asked = history.choices().iter().filter(|(_, choice)| asks_controller(&choice.act));
     let tags: Vec<u32> = asked.map(|(at, _)| *at as u32).filter(|tag| Position::from(*tag) < to).collect();
@@ -60,14 +57,14 @@ fn request_at(history: &History, tag: u32) -> Option<Request> {
     }
 }
 
-/// The command whose request was made at the position `tag`, and what it has printed by another one.
+/// The command whose request was sent at position `tag`, and its output up to a later position.
 pub fn printout(history: &mut History, tag: u32, by: Position) -> Option<Printout> {
     let request = request_at(history, tag)?;
     let before = history.world_at(Position::from(tag)).cluster;
     answered(&request, &before, history.track().answer(tag, by))
 }
 
-/// The command by which a tool makes a request, when a topic has these partitions and something is being moved or not.
+/// The command line for a request. It depends on the topic's partitions and on whether a reassignment is in progress.
 pub fn command(request: &Request, assigned: &[Vec<BrokerId>], under_way: bool) -> Option<String> {
     Some(match request {
         Request::CreateTopics(request) => create_command(request.topics.first()?),
@@ -81,7 +78,7 @@ pub fn command(request: &Request, assigned: &[Vec<BrokerId>], under_way: bool) -
     })
 }
 
-/// What a tool says about a request that it made of a cluster as it was before, by the answer it has so far.
+/// A tool's output, given the cluster before its request and the response, if any yet.
 pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) -> Option<Printout> {
     let assigned = match request {
         Request::DeleteRecords(request) => return Some(super::delete_records::answered(request, before, answer)),
@@ -106,7 +103,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
         _ => String::new(),
     };
     let output = match request {
-        // Some tools say something before they ask, or do not ask at all.
+        // Some tools print before they send their request, or never send it.
         Request::CreateTopics(request) if topic_mistake(request.topics.first()?).is_some() => {
             topic_failure(&topic_mistake(request.topics.first()?)?)
         }
@@ -140,7 +137,7 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
                 (_, Some(Response::AlterPartitionReassignments(response))) => {
                     output.push_str(&reassigned(executes, &response.partitions));
                 }
-                // It is the first question that is not answered: what is being moved already.
+                // The call that times out is the tool's first: listing the reassignments in progress.
                 (Some(_), _) => output = listing_timed_out(),
                 _ => {}
             }
@@ -195,7 +192,8 @@ pub(super) fn describe_timed_out() -> String {
     topic_failure(&format!("java.util.concurrent.ExecutionException: {exception}: {text}"))
 }
 
-/// What the tool does not even ask for. Source: TopicCommandOptions.checkArgs; observed on 4.3.1.
+/// Argument errors that the tool reports without sending a request.
+/// Source: TopicCommandOptions.checkArgs; observed on 4.3.1.
 fn topic_mistake(topic: &CreatableTopic) -> Option<String> {
     match &topic.placement {
         Placement::Assignment(assignment) => assignment_mistake(&assignment.iter().collect::<Vec<_>>()),
@@ -226,7 +224,7 @@ fn topic_failure(text: &str) -> String {
     format!("Error while executing topic command : {text}\n")
 }
 
-/// An exception of the controller's, as it comes out of a future: without the frames of its trace.
+/// The ExecutionException around a controller's error, without stack frames.
 fn execution_failure(error: ErrorCode, text: &str) -> String {
     let exception = error.exception();
     format!("java.util.concurrent.ExecutionException: {exception}: {text}\nCaused by: {exception}: {text}\n")
@@ -270,7 +268,8 @@ fn executes(request: &AlterPartitionReassignmentsRequest) -> bool {
     request.partitions.iter().any(|of| of.replicas.is_some())
 }
 
-/// Said before anything is asked, whatever comes of it. Source: Topic.hasCollisionChars, TopicCommand.createTopic; observed on 4.3.1.
+/// Printed before the request, whatever its result.
+/// Source: Topic.hasCollisionChars, TopicCommand.createTopic; observed on 4.3.1.
 fn collision_warning(topic: &str) -> &'static str {
     match topic.contains(['.', '_']) {
         true => {
@@ -307,7 +306,7 @@ fn assignment_text(assignment: &[Vec<BrokerId>]) -> String {
     assignment.iter().map(one).collect::<Vec<_>>().join(",")
 }
 
-/// An assignment is given for all partitions, those that are there among them.
+/// The assignment must list the existing partitions too.
 fn partitions_command(request: &CreatePartitionsRequest, assigned: &[Vec<BrokerId>]) -> String {
     let CreatePartitionsRequest { topic, count, assignments } = request;
     let mut command = format!("kafka-topics.sh --alter --topic {topic} --partitions {count}");
@@ -455,7 +454,7 @@ fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<S
         names.sort();
         names.into_iter().map(partition_text).collect::<Vec<_>>().join(",")
     };
-    // To cancel what is not under way is not asked for by the tool, which looks first.
+    // The tool lists reassignments first and does not cancel partitions that have none.
     let idle = |error: ErrorCode| {
         !executes && matches!(error, ErrorCode::NoReassignmentInProgress | ErrorCode::UnknownTopicOrPartition)
     };

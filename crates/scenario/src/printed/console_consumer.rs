@@ -1,6 +1,6 @@
-//! `kafka-console-consumer`: a line for each record it was given.
+//! `kafka-console-consumer`: one line per consumed record.
 //!
-//! Any consumer of a run is looked at as if it were the tool's. Not printed: the exception with which reading ended.
+//! Works for any consumer of a run. Not printed: the exception that ended reading.
 //!
 //! Source: ConsoleConsumer, DefaultMessageFormatter.
 
@@ -50,7 +50,7 @@ impl Default for Formatter {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub struct Count {
     pub messages: u64,
-    /// It has ended, having printed as many as it was to.
+    /// Whether it has exited after `--max-messages`.
     pub is_over: bool,
 }
 

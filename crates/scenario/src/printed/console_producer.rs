@@ -1,7 +1,6 @@
-//! `kafka-console-producer`: nothing at all for records that were sent, and what its loggers write about the others.
+//! `kafka-console-producer`: silent on success; logs retried batches and failed records.
 //!
-//! Any producer of a run is looked at as if it were the tool's. Printed are a batch that is sent again and a record that
-//! failed for good. Not printed: warnings of the network client, and that metadata was found wrong.
+//! Works for any producer of a run. Not printed: the network client's warnings and those about invalid metadata.
 //!
 //! Source: ConsoleProducer, ErrorLoggingCallback, Sender.completeBatch.
 

@@ -1,10 +1,9 @@
-//! `kafka-reassign-partitions --generate`: a plan that spreads topics over the brokers that somebody names.
+//! `kafka-reassign-partitions --generate`: a plan that spreads topics over the given brokers.
 //!
-//! The tool looks at no load and moves as much as its way of counting makes it: each topic is placed as the controller places a
-//! new one.
+//! The tool ignores load and current placement: it places each topic as the controller places a new one.
 //!
-//! Differs: what is drawn follows from the run's seed and the topic, so that the plan can be made again; in Kafka it is drawn
-//! anew each time.
+//! Differs: random choices follow from the run's seed and the topic, so the plan is reproducible. Kafka's differs each
+//! time.
 //!
 //! Source: ReassignPartitionsCommand.generateAssignment, calculateAssignment; StripedReplicaPlacer. Observed on 4.3.1.
 

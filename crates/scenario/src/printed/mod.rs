@@ -1,11 +1,10 @@
-//! What Kafka's command line prints, character by character: standard output and standard error, as a terminal shows them.
+//! The exact output of Kafka's command-line tools, standard output and standard error together.
 //!
-//! Some tools only look (`kafka-topics --describe`, `kafka-get-offsets`, `kafka-reassign-partitions --list`): what they would
-//! print at a position follows from the state there. What others print is their answer to a request that was made before. The
-//! console clients print as they go, so what they have printed follows from the steps so far.
+//! A read-only tool's output (`kafka-topics --describe`, `kafka-get-offsets`) follows from the state at a position. An
+//! admin tool's follows from the response to its earlier request, and a console client's from all steps so far.
 //!
-//! Differs: a tool that looks takes no time here. In Kafka it asks brokers, which may answer from different metadata and may
-//! keep it waiting; a command is shown without its `--bootstrap-server`.
+//! Differs: a read-only tool takes no time here. In Kafka it asks brokers, which may have different metadata or keep it
+//! waiting. Commands are shown without `--bootstrap-server`.
 //!
 //! Source: org.apache.kafka.tools.
 
@@ -56,7 +55,7 @@ pub enum Tool {
     },
 }
 
-/// A command, and what came of it.
+/// A command line and its output.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Printout {
     /// As one would type it, without where the cluster is.
@@ -74,7 +73,7 @@ impl Printout {
 }
 
 impl Tool {
-    /// The command of a tool that only looks.
+    /// The command line of a read-only tool.
     pub fn looking_command(&self) -> Option<String> {
         Some(match self {
             Tool::Describe(wanted) => topics::command(wanted),
@@ -98,7 +97,7 @@ impl Tool {
     }
 }
 
-/// What a tool that only looks prints.
+/// The output of a read-only tool.
 pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
     let output = match tool {
         Tool::Describe(wanted @ topics::Described { from: Some(broker), .. })
@@ -124,7 +123,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
     Some(Printout::of(tool.looking_command()?, output))
 }
 
-/// What a tool prints at the position a history is at. `tag` finds the request that a name stands for.
+/// A tool's output at the history's current position. `tag` resolves a request's name.
 pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u32>) -> Printout {
     if let Some(printout) = look(&history.world().cluster, tool) {
         return printout;
@@ -139,7 +138,7 @@ pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u3
     }
 }
 
-/// A console client that is looked at: what it has printed, step by step, so that looking again costs only what is new.
+/// Caches a console client's output by step, so that printing it again costs only the new steps.
 #[derive(Clone, Debug)]
 pub struct Console {
     pub tool: Tool,
@@ -155,7 +154,7 @@ impl Console {
         Console { tool, seen: 0, printed: Vec::new(), count: console_consumer::Count::default() }
     }
 
-    /// What it has printed at the position a history is at. The history is the one it was asked about before.
+    /// The output at the history's current position. Always pass the same history.
     pub fn print(&mut self, history: &mut History) -> Printout {
         let position = history.position();
         if position > self.seen {

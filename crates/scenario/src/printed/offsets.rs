@@ -18,7 +18,8 @@ use simulation::cluster::Cluster;
 use super::admin::timed_out_call;
 use super::topics::is_internal;
 
-/// Without any broker to ask, after a minute. Source: GetOffsetShell.mainNoExit; observed on 4.3.1.
+/// Printed after a minute if no broker is reachable.
+/// Source: GetOffsetShell.mainNoExit; observed on 4.3.1.
 const NOBODY: &str = "Error occurred: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                       listTopics\n\
                       java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for \
@@ -160,7 +161,7 @@ pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> String {
     skipped + &out
 }
 
-/// As the leader answers an application that reads uncommitted.
+/// The leader's answer to a read_uncommitted ListOffsets.
 fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Result<Option<i64>, ErrorCode> {
     let registration = cluster.registration(id).ok_or(ErrorCode::UnknownTopicOrPartition)?;
     let leader = registration.leader.ok_or(ErrorCode::LeaderNotAvailable)?;

@@ -15,12 +15,12 @@ use super::topics::ids;
 use super::{forwarding, hash_order};
 use crate::language::value::PartitionName;
 
-/// Said instead of starting another one, without `--additional`.
+/// Printed if a reassignment is in progress and `--additional` is missing.
 const EXISTING: &str = "Cannot execute because there is an existing partition assignment.  Use --additional to override this \
                             and create a new partition assignment in addition to the existing one. The --additional flag can \
                             also be used to change the throttle by resubmitting the current reassignment.";
 
-/// What a broker that is asked to clear its throttles and is not there makes of `--verify`, after a minute.
+/// Printed by `--verify` after a minute if it cannot reach a broker to clear its throttles.
 /// Source: observed on 4.3.1.
 const UNREACHABLE: &str = "Error: org.apache.kafka.common.errors.TimeoutException: Timed out waiting for a node assignment. Call: \
                            incrementalAlterConfigs\n\
@@ -34,8 +34,9 @@ pub fn json<'a>(partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerI
     json_with(partitions, |_| "any")
 }
 
-/// Where partitions are: each replica with the directory it lies in, as far as brokers say. Every broker has the one that is
-/// Kafka's default for `log.dirs`. Source: ReassignPartitionsCommand.getReplicaToLogDir; observed on 4.3.1.
+/// The current assignment as JSON, with each replica's log directory where known. All brokers use Kafka's default
+/// `log.dirs`.
+/// Source: ReassignPartitionsCommand.getReplicaToLogDir; observed on 4.3.1.
 pub(super) fn placed_json<'a>(
     cluster: &Cluster,
     partitions: impl IntoIterator<Item = (&'a str, i32, &'a [BrokerId])>,
@@ -43,13 +44,13 @@ pub(super) fn placed_json<'a>(
     json_with(partitions, |id| if is_alive(cluster, id) { "/tmp/kafka-logs" } else { "any" })
 }
 
-/// A broker that clients are told of.
+/// Whether Metadata responses list the broker.
 pub(super) fn is_alive(cluster: &Cluster, id: BrokerId) -> bool {
     let registered = cluster.metadata().and_then(|image| image.brokers.get(&id));
     registered.is_some_and(|registered| !registered.fenced)
 }
 
-/// What a plan that is to be executed fails on before anything is asked, as it is printed.
+/// The error that `--execute` prints for an invalid plan, before sending it.
 /// Source: ReassignPartitionsCommand.executeAssignment, verifyBrokerIds; observed on 4.3.1.
 pub fn refused(cluster: &Cluster, targets: impl IntoIterator<Item = BrokerId>, additional: bool) -> Option<String> {
     if !forwarding::reaches_controller(cluster, None) {

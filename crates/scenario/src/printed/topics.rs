@@ -69,7 +69,7 @@ pub(super) fn is_internal(topic: &str) -> bool {
     matches!(topic, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
 }
 
-/// The command as one would type it, without where the cluster is.
+/// The command line, without `--bootstrap-server`.
 pub fn command(described: &Described) -> String {
     let mut command = String::from("kafka-topics.sh --describe");
     if let Some(topic) = &described.topic {
@@ -168,7 +168,8 @@ fn replication_factor(partition: &PartitionRegistration) -> usize {
     partition.replicas.len() - partition.adding_replicas.len()
 }
 
-/// A broker takes nobody for a leader that it believes fenced. Source: KRaftMetadataCache.getAliveEndpoint.
+/// A broker reports no leader if it believes the leader is fenced.
+/// Source: KRaftMetadataCache.getAliveEndpoint.
 fn leader(image: &MetadataImage, partition: &PartitionRegistration) -> Option<BrokerId> {
     let alive = |id: &BrokerId| image.brokers.get(id).is_some_and(|registered| !registered.fenced);
     partition.leader.filter(alive)

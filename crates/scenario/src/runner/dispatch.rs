@@ -132,7 +132,7 @@ impl Runner {
     }
 }
 
-/// Of a process that a line may name only as a broker.
+/// For arguments that the parser accepts only as brokers.
 fn broker(id: NodeId) -> BrokerId {
     id.broker().expect("it was read as a broker")
 }

@@ -1,4 +1,4 @@
-//! What a person did, written apart from the story: opened with the story it is the same run, done by the same hand.
+//! A user's actions, stored apart from the story, reproduce the same run.
 
 use scenario::catalog::find;
 use scenario::language::error::{Code, StoryError};

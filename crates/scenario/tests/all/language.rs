@@ -10,7 +10,7 @@ use scenario::language::registry::COMMANDS;
 use scenario::language::{grammar, limits};
 use scenario::story::Story;
 
-/// Lines before each mistake: a small world to be wrong about.
+/// The setup that precedes each invalid line.
 const WORLD: &str = "\
 cluster brokers=3
 topic orders.placed assignment=1,2,3/2,3,1

@@ -1,4 +1,4 @@
-//! What the checkers remember of min ISR is the least that it ever was, whatever moved it.
+//! The invariants use the lowest min ISR that a partition ever had, however it was changed.
 
 use std::collections::BTreeMap;
 

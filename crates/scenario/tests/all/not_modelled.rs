@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// How a file says that Kafka does more, or otherwise.
+/// The markers of a deviation from Kafka.
 const REMARKS: [&str; 4] = ["Not modelled", "Simplified:", "Differs:", "Not printed"];
 
 /// Where a file may say it, and by which part of its path the list names it.

@@ -166,7 +166,7 @@ fn found_codes(runner: &Runner) -> BTreeSet<&'static str> {
     found.map(|(_, finding)| finding.invariant).collect()
 }
 
-/// What a story is told off for that does not say which findings it expects.
+/// The errors of a story that declares no expected findings.
 fn left_when_nothing_is_expected(mutation: &Mutation) -> BTreeSet<&'static str> {
     let lines = text_of(mutation).lines();
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("expect finding")).collect();
@@ -212,7 +212,7 @@ fn without_its_rule_each_story_turns_red() {
     println!("{table}");
 }
 
-/// The same acts, the rule in force. What the story expects of the harm goes.
+/// The same acts with the rule on, and without the expectations of damage.
 fn with_the_rule(mutation: &Mutation) -> String {
     let kept = |line: &&str| {
         let switches = |rule| line.starts_with(&format!("rule {rule} off"));

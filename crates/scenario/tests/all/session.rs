@@ -1,4 +1,4 @@
-//! What a person does in a story: acting, going on, leaving a future, and the run as a text.
+//! Interactive sessions: acting, running on, branching, and exporting the run as text.
 
 use scenario::catalog::STORIES;
 use scenario::language::error::Code;

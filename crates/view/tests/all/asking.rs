@@ -1,4 +1,4 @@
-//! What a session answers to those who look at it: why, describe, and the futures that were left.
+//! A session's queries: Why?, tool output, and abandoned branches.
 
 use simulation::observe::field::{Fields, Value};
 use view::board::{Board, ReplicaRole};

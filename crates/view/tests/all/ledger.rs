@@ -1,5 +1,5 @@
-//! The durability ledger: of the shipped stories by hand, of every story against its logs, and of each setting that it names
-//! whether it really changes the outcome.
+//! The ledger: fixed values for shipped stories, agreement with the logs for all stories, and whether each setting that
+//! it suggests changes the outcome.
 
 use view::board::Board;
 use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, RemovedBy, SettingValue, Told};
@@ -228,8 +228,8 @@ fn is_lost_though_promised(row: &LedgerRow) -> bool {
 
 const WITHOUT_IDEMPOTENCE: &str = "acks=all enable.idempotence=false";
 
-/// A story is played as it is: `key` is lost for this cause, and these ways are named. With each of the variants, which apply
-/// one way, it is not lost, or its producer is not told that it is stored.
+/// Checks that `key` is lost for this cause with these suggestions, and that each variant, which applies one
+/// suggestion, either keeps the record or does not acknowledge it.
 fn check(
     story: impl Fn(&str, &str) -> String,
     topic: &str,
@@ -390,7 +390,7 @@ fn the_newest_records_have_rows_and_the_harmed_of_the_others() {
     assert_eq!((last.key.as_deref(), last.fate), (Some("k1"), Fate::Lost));
 }
 
-/// Of every story at every moment: what the ledger says of a record is so in the logs that the board shows.
+/// At every moment of every story, the ledger agrees with the logs on the board.
 #[test]
 fn what_the_ledger_says_of_every_story_is_in_its_logs() {
     let (mut lost, mut undecided, mut twice) = (0, 0, 0);

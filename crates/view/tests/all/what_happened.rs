@@ -48,7 +48,7 @@ fn a_window_of_the_log_never_parts_what_happened_at_one_time() {
     assert_eq!(showing.happened(end, 0).len(), 0);
 }
 
-/// 4.3: the leader learns by a fetch; what that brings about is told after it.
+/// A Fetch is listed before its effects on the leader.
 #[test]
 fn what_a_fetch_brings_about_is_told_after_the_fetch() {
     let (mut showing, end) = open();

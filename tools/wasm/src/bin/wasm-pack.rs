@@ -1,4 +1,4 @@
-//! wasm-pack's command line without its look for a newer release, so that it never reaches for the network.
+//! wasm-pack's command line without its update check, so that it needs no network.
 
 use clap::Parser;
 

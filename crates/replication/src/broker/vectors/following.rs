@@ -458,7 +458,7 @@ fn an_unanswered_fetch_is_given_up_after_the_socket_timeout() {
     assert_ne!(number_of_last_fetch(&bench), second);
 }
 
-/// 2.1: one fetch for all partitions of a source, those that made progress last.
+/// One Fetch covers all partitions of a leader; those that made progress come last.
 #[test]
 fn one_fetch_covers_all_partitions_of_a_source_in_turn() {
     let mut bench = Bench::new(&[]);

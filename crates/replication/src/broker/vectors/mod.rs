@@ -1,4 +1,4 @@
-//! The conformance vectors of the broker, by their numbers, and what was observed on a real cluster.
+//! Tests of one broker, with values from Kafka's tests and from a real cluster.
 
 mod delete_records;
 mod fetch_session;

@@ -1,5 +1,4 @@
-//! What each rule of a broker does when it is asked: the same few steps with the rule on and off. What goes wrong without it in
-//! a whole cluster is shown elsewhere.
+//! Runs the same steps on one broker with each rule on and off. Stories show the effect on a whole cluster.
 
 use std::fmt::Debug;
 

@@ -85,7 +85,7 @@ fn a_commit_is_seen_once_its_marker_is_replicated() {
     assert_eq!(read(&mut bench), (4, 4, vec![]));
 }
 
-/// 6.3: aborted records are sent, and named.
+/// Aborted records are returned, with the list of aborted transactions.
 #[test]
 fn what_was_aborted_is_sent_and_named_to_read_committed_readers_only() {
     let mut bench = leader();
@@ -134,7 +134,7 @@ fn the_latest_offset_depends_on_who_asks() {
     }
 }
 
-/// 7.4: a marker for a transaction that wrote nothing here changes no last stable offset.
+/// A marker for a transaction that wrote nothing here leaves the last stable offset unchanged.
 #[test]
 fn a_marker_without_a_transaction_holds_nothing_back() {
     let mut bench = leader();
@@ -144,7 +144,7 @@ fn a_marker_without_a_transaction_holds_nothing_back() {
     assert_eq!(last_stable_offset(&bench), 2);
 }
 
-/// 6.3: on a follower with its own high watermark.
+/// A follower bounds it by its own high watermark.
 #[test]
 fn a_follower_knows_the_last_stable_offset_by_what_it_copied() {
     let mut bench = Bench::new(&[]);
@@ -160,7 +160,7 @@ fn a_follower_knows_the_last_stable_offset_by_what_it_copied() {
     assert_eq!(bench.log().aborted.aborted().len(), 1);
 }
 
-/// 1.1-8 for markers: they are written with acks=all.
+/// Markers are written with acks=all.
 #[test]
 fn a_marker_is_refused_while_the_isr_is_too_small_and_by_who_does_not_lead() {
     let mut bench = leader();

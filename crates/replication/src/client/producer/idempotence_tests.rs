@@ -188,8 +188,8 @@ fn several_batches_may_be_in_flight() {
     assert_eq!(outcomes(&mut stand), [acknowledged(0), acknowledged(1)]);
 }
 
-/// The vector has 3 leave only after 2 has come to its end: its test makes no pass in between. The loop does, and 3, which has
-/// no number yet, follows 2, the last of those that have one (S8 d).
+/// In Kafka's test, batch 3 is sent only after 2 completes, because the test does not run the sender in between. The
+/// real loop does, so 3, which has no sequence yet, follows 2, the last batch that has one.
 #[test]
 fn what_fails_is_sent_again_one_at_a_time_in_order() {
     let mut stand = ready(0, &[], &[(1, 0)]);

@@ -23,7 +23,7 @@ pub const RECORD_COUNT: Arg = optional(
 );
 pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "number of the first record; 0 when left out");
 
-/// The argument is there: the registry says it must be, and the parser has seen to it.
+/// Unwraps a required argument, which the parser has already checked.
 pub fn given<T>(value: Option<T>) -> T {
     value.expect("the parser has refused a line without a needed argument")
 }
@@ -110,7 +110,7 @@ pub fn nodes(args: &mut Args<'_>, name: &str) -> Vec<NodeName> {
     std::iter::from_fn(|| args.node(name)).collect()
 }
 
-/// The `partition=replicas` of a line, of which it needs one at least.
+/// A line's `partition=replicas` pairs; at least one is required.
 pub fn plan(args: &mut Args<'_>) -> Result<Vec<(PartitionName, Vec<i32>)>, StoryError> {
     let mut plan = Vec::new();
     for (key, text, key_at, text_at) in &args.extra {
@@ -140,7 +140,7 @@ pub fn run_duration(args: &mut Args<'_>, name: &str) -> Result<u64, StoryError> 
     }
 }
 
-/// Kafka's bounds, as an error says them.
+/// A setting's type and range, worded for an error message.
 fn setting_kind(kind: SettingKind) -> String {
     let from = |what: &str, least: i64, most: i64| match most {
         i64::MAX => format!("expected {what} from {least}"),

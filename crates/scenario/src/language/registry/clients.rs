@@ -213,7 +213,7 @@ fn commit(args: &mut Args<'_>) -> Built {
     Ok(Command::Commit { partition: given(args.partition("partition")), by, offset: args.number("offset") })
 }
 
-/// µs from one record to the next, at so many a second.
+/// Converts records per second to an interval in µs.
 fn between_records(rate: i64) -> u64 {
     1_000_000 / rate as u64
 }

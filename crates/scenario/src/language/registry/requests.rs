@@ -237,7 +237,7 @@ fn request(args: &mut Args<'_>, request: RawRequest) -> Built {
     Ok(Command::Request { name, to: given(args.node("node")), partition: given(args.partition("partition")), request })
 }
 
-/// How a raw batch is numbered, and whether it is part of a transaction. Nothing of it goes without a producer id.
+/// A raw batch's producer id, epoch, sequence and transactional flag. All require the producer id.
 fn numbered(args: &mut Args<'_>) -> Result<(Option<Numbered>, bool), StoryError> {
     let id = args.number("producer-id");
     let (epoch, base_sequence) = (args.number("producer-epoch"), args.number("sequence"));

@@ -84,7 +84,7 @@ const CONFIG_PRODUCER: Spec = Spec {
     build: config_producer,
 };
 
-/// A producer that is idempotent stays so, and one that is not does not become so: it numbers its records from its start.
+/// Idempotence cannot change at run time, because sequence numbers count from the producer's start.
 fn config_producer(args: &mut Args<'_>) -> Built {
     let name = given(args.text("producer"));
     let before = args.declared.producer(&name, args.at)?.clone();
@@ -159,7 +159,7 @@ fn rule(args: &mut Args<'_>) -> Built {
     }
 }
 
-/// The settings that a line gives, of which it needs one at least.
+/// A line's settings; at least one is required.
 fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> {
     if args.extra.is_empty() {
         let known = args.command.extra.settings();
