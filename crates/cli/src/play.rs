@@ -4,10 +4,9 @@ use scenario::catalog::STORIES;
 use scenario::checking::{finding_text, unexpected};
 use scenario::effort::Effort;
 use scenario::language::command::Command;
-use scenario::language::condition::{Condition, Wanted};
 use scenario::language::error::StoryError;
 use scenario::language::value::print_duration;
-use scenario::reading::unmet;
+use scenario::reading::all_facts;
 use scenario::recording::recording;
 use scenario::runner::{Runner, run_to_first_error};
 use scenario::story::Story;
@@ -30,9 +29,7 @@ fn failure(name: &str, error: &StoryError, runner: &Runner) -> String {
     else {
         return format!("{name}: {error}");
     };
-    // No value lies in an empty range, so every fact is reported with its value.
-    let facts = condition.subject.facts().iter().map(|fact| (fact, Wanted::Numbers(1, 0))).collect();
-    let mut facts = unmet(&Condition { facts, ..condition.clone() }, &runner.history, &runner.memory);
+    let mut facts = all_facts(condition, &runner.history, &runner.memory);
     facts.retain(|fact| !fact.ends_with("=none") || fact.starts_with("leader="));
     let state = if facts.is_empty() { "does not exist".into() } else { format!("has {}", facts.join(" ")) };
     format!("{name}: {error}\n  at that moment {} {state}", condition.subject_text)

@@ -72,17 +72,18 @@ impl Memory {
 
 /// The facts of a condition that do not match, with their actual values.
 pub fn unmet(condition: &Condition, history: &History, memory: &Memory) -> Vec<String> {
-    let mut unmet = Vec::new();
-    for (spec, wanted) in &condition.facts {
-        if spec.kind == FactKind::Label {
-            continue;
-        }
+    let compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
+    let wrong = compared.filter_map(|(spec, wanted)| {
         let found = fact(&condition.subject, spec.name, condition, history, memory);
-        if !wanted.is_met_by(&found) {
-            unmet.push(format!("{}={found}", spec.name));
-        }
-    }
-    unmet
+        (!wanted.is_met_by(&found)).then(|| format!("{}={found}", spec.name))
+    });
+    wrong.collect()
+}
+
+/// Every fact of a condition's subject as `name=value`, whether the condition asks for it or not.
+pub fn all_facts(condition: &Condition, history: &History, memory: &Memory) -> Vec<String> {
+    let names = condition.subject.facts().iter().filter(|spec| spec.kind != FactKind::Label).map(|spec| spec.name);
+    names.map(|name| format!("{name}={}", fact(&condition.subject, name, condition, history, memory))).collect()
 }
 
 fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History, memory: &Memory) -> Found {

@@ -133,7 +133,7 @@ fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
     assert_eq!(bench.append_batch(first), (ErrorCode::None, 1));
 }
 
-/// 1.3-1: what no client may send.
+/// Batches that no client may send.
 #[test]
 fn a_marker_from_a_client_and_a_producer_without_sequences_are_refused() {
     let mut bench = leader(&[]);
