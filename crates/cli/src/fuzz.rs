@@ -27,7 +27,7 @@ fn options(words: &[&str]) -> Result<Options, String> {
     let mut options = Options { from: 1, seeds: 200, plan: Plan::default() };
     let mut words = words.iter();
     while let Some(word) = words.next() {
-        let value = words.next().ok_or(format!("{word} wants a value"))?;
+        let value = words.next().ok_or(format!("{word} needs a value"))?;
         let number = || value.parse::<u64>().map_err(|_| format!("{word}: {value} is not a whole number"));
         match *word {
             "--seeds" => options.seeds = number()?,
@@ -35,7 +35,7 @@ fn options(words: &[&str]) -> Result<Options, String> {
             "--minutes" => options.plan.length = number()?.min(50) * 60_000_000,
             "--without" => options.plan.without = value.split(',').map(rule).collect::<Result<_, _>>()?,
             _ => {
-                return Err(format!("{word}: --seeds, --from, --minutes and --without are what there is"));
+                return Err(format!("{word}: expected --seeds, --from, --minutes or --without"));
             }
         }
     }
@@ -57,15 +57,18 @@ pub fn fuzz(words: &[&str]) -> Result<(), String> {
         outln!("seed {seed}, step {}: {}", found.position, found.text);
         outln!("  {}", keep(*seed, found)?);
     }
+    for seed in &ran.panicked {
+        outln!("seed {seed} panicked");
+    }
+    let failed = ran.found.len() + ran.panicked.len();
     outln!(
-        "{} seeds from {from}, {} steps in {seconds:.0} s: {:.1} seeds/s, {:.2} M steps/s, {} found something",
+        "{} seeds from {from}, {} steps in {seconds:.0} s: {:.1} seeds/s, {:.2} M steps/s, {failed} found something",
         ran.seeds,
         ran.steps,
         ran.seeds as f64 / seconds,
         ran.steps as f64 / seconds / 1e6,
-        ran.found.len()
     );
-    if ran.found.is_empty() { Ok(()) } else { Err("not everything holds".into()) }
+    if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} seeds failed", ran.seeds)) }
 }
 
 pub fn mutations(words: &[&str]) -> Result<(), String> {
@@ -75,6 +78,9 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
         let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
         let ran = run(from, seeds, &plan, 1);
         let rules = mutation.rules.join(", ");
+        if let Some(seed) = ran.panicked.first() {
+            return Err(format!("without {rules}: seed {seed} panicked"));
+        }
         match ran.found.first() {
             Some((seed, found)) => {
                 let place = keep(*seed, found)?;
@@ -89,16 +95,18 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
     if unnoticed.is_empty() { Ok(()) } else { Err(format!("not noticed: {}", unnoticed.join(", "))) }
 }
 
+#[derive(Default)]
 struct Ran {
     seeds: u64,
     steps: u64,
     found: Vec<(u64, Found)>,
+    panicked: Vec<u64>,
 }
 
 /// Runs seeds until all are done or `enough` of them have failed.
 fn run(from: u64, seeds: u64, plan: &Plan, enough: usize) -> Ran {
     let next = AtomicU64::new(from);
-    let ran = Mutex::new(Ran { seeds: 0, steps: 0, found: Vec::new() });
+    let ran = Mutex::new(Ran::default());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..threads {
@@ -109,9 +117,14 @@ fn run(from: u64, seeds: u64, plan: &Plan, enough: usize) -> Ran {
                     if seed >= from.saturating_add(seeds) || done {
                         return;
                     }
-                    let outcome = walk(seed, plan);
+                    // The panic's message is printed; the other seeds of a long run still count.
+                    let outcome = std::panic::catch_unwind(|| walk(seed, plan));
                     let mut ran = ran.lock().expect("no thread panics while it holds this");
                     ran.seeds += 1;
+                    let Ok(outcome) = outcome else {
+                        ran.panicked.push(seed);
+                        continue;
+                    };
                     ran.steps += outcome.steps;
                     ran.found.extend(outcome.found.map(|found| (seed, found)));
                 }

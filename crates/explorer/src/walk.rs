@@ -15,8 +15,10 @@ use simulation::world::World;
 
 use crate::dice::Dice;
 
-/// A walk rarely takes more in its ten minutes.
-const MANY_STEPS: u64 = 250_000;
+/// A wait is split into pieces of at most this length in µs, to notice a consumer that spins.
+const LONGEST_WAIT: u64 = 4_000_000;
+/// A piece takes more steps than this only while a consumer spins.
+const SPINNING: u64 = 3_000;
 
 pub(crate) struct Walk {
     pub dice: Dice,
@@ -172,19 +174,28 @@ impl Walk {
         }
     }
 
-    /// Ends all cuts and delays. A consumer ahead of a new leader's high watermark asks again and again without a pause, as in
-    /// Kafka (DelayedFetch.tryComplete), for as long as that stands still: once this has taken many steps it is moved away.
     pub fn heal_all(&mut self) {
         self.run_line("heal all".into());
-        if self.world().cluster.steps > MANY_STEPS {
-            for broker in self.brokers() {
-                self.run_line(format!("slow reader-{broker} by=50ms"));
+    }
+
+    /// Lets time pass. A consumer that is ahead of its broker's high watermark fetches without a pause for as long as that
+    /// stands still, as in Kafka (DelayedFetch.tryComplete). It would use up the run's steps, so it gets a slow connection.
+    pub fn run(&mut self, micros: u64) {
+        let mut left = micros.max(1);
+        while left > 0 {
+            let (piece, steps) = (left.min(LONGEST_WAIT), self.world().cluster.steps);
+            self.run_line(format!("run {}", print_duration(piece)));
+            left -= piece;
+            if self.world().cluster.steps - steps > SPINNING {
+                self.slow_consumers();
             }
         }
     }
 
-    pub fn run(&mut self, micros: u64) {
-        self.run_line(format!("run {}", print_duration(micros.max(1))));
+    fn slow_consumers(&mut self) {
+        for broker in self.brokers() {
+            self.run_line(format!("slow reader-{broker} by=50ms"));
+        }
     }
 
     /// Runs until a condition holds or the time is up. It looks ahead first, so that the story line can name the exact
