@@ -1,7 +1,7 @@
 // A file that `check` reads, and that `--update` writes back with its byte order mark and line ends.
 
 import { readFileSync, writeFileSync } from 'node:fs';
-import { decode } from '../src/element/story_file';
+import { decode } from '../src/text/file_text';
 
 /** Replaces `count` lines from line `from`, counted from 0. */
 export interface Edit {

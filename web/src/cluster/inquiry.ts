@@ -1,11 +1,11 @@
 // The state of Your cluster, and all that changes it. What is shown is replaced only once the planner has accepted a change.
 
-import { fileText } from '../edit/file_text';
 import type { Answer, Choices, Overview, Question } from '../engine/plan';
 import { PlannerClient, PlannerRefusal } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import { isImported } from '../model/imported';
 import { clusterWords as words } from '../text/cluster';
+import { fileText } from '../text/file_text';
 import { noChoices } from './inputs';
 
 /** Twice the planner's limit, for files in UTF-16. */

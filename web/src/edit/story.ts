@@ -7,8 +7,8 @@ import type { StoryError } from '../engine/view';
 import type { StoryHead } from '../model/state';
 import type { Store } from '../model/store';
 import { storyWords as words } from '../text/edit';
+import { fileText } from '../text/file_text';
 import { type Help, helpFor, type Proposal } from './completion';
-import { fileText } from './file_text';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const FILE_BYTES = 4 * 1_048_576;

@@ -8,6 +8,7 @@ import { otherPicture } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page } from '../text/page';
+import { toolsButtonOf } from './tools_button';
 
 export function header(state: State, send: Send): TemplateResult {
   const isOwnCluster = state.clusterOpen || state.story?.title === frameWords.yourCluster;
@@ -65,7 +66,7 @@ function layers({ idleMessages, diskLayer }: State, send: Send): TemplateResult 
 }
 
 function toolsButton({ currentTarget }: Event): HTMLElement {
-  return (currentTarget as Element).closest('.header')?.querySelector('.tools-button') as HTMLElement;
+  return toolsButtonOf(currentTarget) as HTMLElement;
 }
 
 /** Puts the menu below its button. */

@@ -2,6 +2,7 @@
 
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
+import { toolsButtonOf } from './tools_button';
 
 const CLICKER: Record<string, 'next' | 'back'> = {
   PageDown: 'next',
@@ -36,7 +37,7 @@ export function anywhereKey(event: KeyboardEvent, state: State, send: Send): voi
   // The console opens with the focus in its prompt. Escape closes it from there too, and the focus goes back to its menu.
   const target = event.target as Element;
   if (event.key === 'Escape' && !event.isComposing && target.closest('.console') !== null) {
-    (target.getRootNode() as ShadowRoot).querySelector<HTMLElement>('.tools-button')?.focus();
+    toolsButtonOf(target)?.focus();
   } else if (isTyping(target)) return;
   // In an embed these keys belong to the host page, which scrolls or moves its slides with them.
   if (((event.target as Node).getRootNode() as ShadowRoot).host.hasAttribute('fragment'))

@@ -29,6 +29,7 @@ import { page } from '../text/page';
 import { icon } from './icon';
 import { costs } from './ledger_costs';
 import { withTerms } from './terms';
+import { toolsButtonOf } from './tools_button';
 
 export function ledgerPanel({ shown, ledger: open, diskLayer }: State, send: Send): TemplateResult {
   const ledger = shown?.ledger ?? null;
@@ -65,9 +66,9 @@ function takeFocus(title: Element | undefined): void {
 }
 
 function close(event: Event, send: Send): void {
-  const root = (event.currentTarget as Element).getRootNode() as ShadowRoot;
+  const tools = toolsButtonOf(event.currentTarget);
   send({ want: 'ledger', open: false });
-  root.querySelector<HTMLElement>('.tools-button')?.focus();
+  tools?.focus();
 }
 
 function records(ledger: Ledger, open: OpenLedger, diskLayer: boolean, send: Send): TemplateResult {
