@@ -1,6 +1,7 @@
 //! A process of any kind, and the one way to make it act.
 
 use crate::base::config::NodeConfig;
+use crate::base::id::IncarnationId;
 use crate::base::time::SimTime;
 use crate::broker::Broker;
 use crate::client::admin::Admin;
@@ -22,6 +23,15 @@ pub enum Node {
 }
 
 impl Node {
+    /// Keeps a restarted client from taking an answer to its predecessor for its own.
+    pub fn set_client_incarnation(&mut self, incarnation: IncarnationId) {
+        match self {
+            Node::Producer(producer) => producer.client.set_incarnation(incarnation),
+            Node::Consumer(consumer) => consumer.client.set_incarnation(incarnation),
+            _ => {}
+        }
+    }
+
     /// Applies one input. Total: stale or wrong input is answered as Kafka answers it.
     pub fn handle(&mut self, disk: &mut Disk, at: SimTime, config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         match self {

@@ -207,7 +207,7 @@ impl Cluster {
         let incarnation = IncarnationId(slot.incarnation + 1);
         let disk = Arc::make_mut(&mut slot.disk);
         let mut out = Outbox::default();
-        let process = match (id, &config.process) {
+        let mut process = match (id, &config.process) {
             (NodeId::Controller(id), _) => Node::Controller(Controller::start(id, disk, now, &config, &mut out)),
             (NodeId::Broker(id), _) => {
                 let controller = controller.ok_or(Ineffective::NobodyToTalkTo)?;
@@ -221,6 +221,7 @@ impl Cluster {
             }
             (NodeId::Client(id), _) => Node::Admin(Admin::start(id, bootstrap, now, &config, &mut out)),
         };
+        process.set_client_incarnation(incarnation);
         slot.incarnation = incarnation.0;
         let mut effects = out.into_effects();
         doing.watch.started(&moment, id, &process, disk, &effects);
@@ -231,6 +232,9 @@ impl Cluster {
 
     fn die<W: Watch>(&mut self, id: NodeId, end: End, doing: &mut Doing<'_, '_, W>) {
         self.end(id, end);
+        if let Some(client) = id.client() {
+            self.end_feeds(client);
+        }
         doing.watch.ended(&self.moment(), id, end);
     }
 

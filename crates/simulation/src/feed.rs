@@ -101,6 +101,12 @@ impl Cluster {
             return Happening::Ineffective(Ineffective::NothingDue);
         };
         let client = feeding.client;
+        if self.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused) {
+            // The application is paused with its client, and misses its turn.
+            self.feeds.insert(number, feeding);
+            self.schedule_feed(number);
+            return Happening::Waited;
+        }
         let feed = Arc::make_mut(&mut feeding.feed);
         let records = vec![feed.record(client, self.sent_by(client))];
         let topic = feed.topic.clone();
@@ -139,6 +145,13 @@ impl Cluster {
             self.schedule_feed(number);
         }
         Ok(())
+    }
+
+    /// An application ends with its client.
+    pub(crate) fn end_feeds(&mut self, client: ClientId) {
+        if self.change_rate(client, None).is_ok() {
+            self.feeds.retain(|_, feeding| feeding.client != client);
+        }
     }
 
     fn schedule_feed(&mut self, number: u64) {

@@ -51,7 +51,7 @@ pub struct Sender {
     /// By `RecordId::n`.
     pub records: Chunks<RecordGhost>,
     pub batches: Chunks<BatchGhost>,
-    /// Records whose result the application has received.
+    /// Records whose result the application has received, or never will because it ended.
     pub told: u32,
 }
 

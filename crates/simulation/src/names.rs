@@ -76,13 +76,14 @@ pub fn send_error(error: SendError) -> &'static str {
 }
 
 /// What a connection is for, as a story writes it.
-pub const PURPOSES: [(&str, Purpose); 6] = [
+pub const PURPOSES: [(&str, Purpose); 7] = [
     ("fetch", Purpose::Fetch),
     ("heartbeat", Purpose::Heartbeat),
     ("alter-partition", Purpose::AlterPartition),
     ("metadata", Purpose::Metadata),
     ("client", Purpose::Client),
     ("forwarding", Purpose::Forwarding),
+    ("coordinator", Purpose::Coordinator),
 ];
 
 /// `fetch`, `alter-partition`, …

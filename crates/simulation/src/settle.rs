@@ -159,6 +159,8 @@ fn is_consequential(timer: Timer) -> bool {
         timer,
         Timer::ControlledShutdown
             | Timer::DelayedProduce(_)
+            | Timer::CoordinatorLoad(_)
+            | Timer::CoordinatorWrite(_)
             | Timer::AlterPartitionRetry
             | Timer::Linger(_)
             | Timer::RetryBackoff(_)

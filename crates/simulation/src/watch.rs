@@ -151,6 +151,10 @@ impl Watch for Watching<'_> {
 
     fn ended(&mut self, moment: &Moment, id: NodeId, end: End) {
         self.ghosts.ends.push(Ended { node: id, end, at: moment.at, step: moment.step });
+        // Nobody is left to hear of the records that were under way.
+        if let Some(sender) = id.client().and_then(|client| self.ghosts.senders.get_mut(&client)) {
+            sender.told = sender.records.len() as u32;
+        }
         if let (NodeId::Broker(broker), End::Crashed | End::PowerLost | End::DiskLost) = (id, end) {
             self.ghosts.harmed(broker, |harm| harm.unclean_ends += 1);
         }

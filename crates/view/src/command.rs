@@ -130,7 +130,7 @@ fn argument(arg: &Arg) -> ArgListing {
 fn arg_kind(kind: Kind) -> ArgKind {
     match kind {
         Kind::Broker => ArgKind::Broker,
-        Kind::Server => ArgKind::Server,
+        Kind::Server | Kind::Process => ArgKind::Server,
         Kind::Topic => ArgKind::Topic,
         Kind::Partition => ArgKind::Partition,
         Kind::Producer => ArgKind::Producer,

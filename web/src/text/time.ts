@@ -80,6 +80,13 @@ const timers: Record<string, TimerWords> = {
   'metadata-max-age': { name: 'refresh of old metadata', does: 'metadata.max.age.ms is over.' },
   reconnect: { name: 'reconnect', does: 'The connection is tried again: reconnect.backoff.ms.' },
   'max-block': { name: 'end of max.block.ms', does: 'A send() that still waits for metadata has failed.' },
+  'coordinator-load': { name: 'loading of a coordinator', does: 'The new leader has read its log and serves clients.' },
+  'coordinator-write': {
+    name: 'time-out of a coordinator’s write',
+    does: 'The client gets an error. The record stays in the log.',
+  },
+  'group-deadline': { name: 'time-out in a group', does: 'The coordinator ends a session or a rebalance that is due.' },
+  'group-poll': { name: 'heartbeat or commit of a member', does: 'The consumer turns to its group’s coordinator.' },
   'producer-id-retry': { name: 'request for a producer id', does: 'The producer asks again after retry.backoff.ms.' },
   'producer-id-expiration': {
     name: 'check for producers to forget',

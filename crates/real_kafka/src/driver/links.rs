@@ -29,7 +29,9 @@ impl Driver<'_> {
             Some(ModelPurpose::AlterPartition) => Some(Purpose::AlterPartition),
             Some(ModelPurpose::Metadata) => Some(Purpose::Metadata),
             Some(ModelPurpose::Forwarding) => Some(Purpose::Forwarding),
-            Some(ModelPurpose::Client) => return Err(LabError("the gate knows no connections of clients".into())),
+            Some(ModelPurpose::Client | ModelPurpose::Coordinator) => {
+                return Err(LabError("the gate knows no connections of clients".into()));
+            }
         };
         let expand = |id: i32| match id >= FIRST_CONTROLLER {
             true => self.lab.processes.plan.controllers.clone(),

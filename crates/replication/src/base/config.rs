@@ -255,6 +255,8 @@ const MS_OR_ZERO: Kind = Kind::Millis { least: 0, most: i64::MAX };
 const INT_MS: Kind = Kind::Millis { least: 1, most: i32::MAX as i64 };
 const INT_MS_OR_ZERO: Kind = Kind::Millis { least: 0, most: i32::MAX as i64 };
 const COUNT: Kind = Kind::Int { least: 1, most: i32::MAX as i64 };
+/// Kafka has no upper bound; this one keeps a run playable.
+const INTERNAL_PARTITIONS: Kind = Kind::Int { least: 1, most: 1_000 };
 const COUNT_OR_ZERO: Kind = Kind::Int { least: 0, most: i32::MAX as i64 };
 
 settings! {
@@ -281,6 +283,38 @@ settings! {
         producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" INT_MS, "A producer whose newest record is this old is forgotten, unless a transaction of its is open.";
         producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" INT_MS, "Time between looks for producers to forget.";
         request_timeout: Millis = "30000" "request.timeout.ms" INT_MS, "A follower gives up on an unanswered Fetch after this long.";
+        offsets_topic_partitions: i32 = "50" "offsets.topic.num.partitions" INTERNAL_PARTITIONS,
+            "Partitions of __consumer_offsets; a group's name hashes to one of them.";
+        offsets_topic_replication_factor: i32 = "3" "offsets.topic.replication.factor" COUNT,
+            "Replicas of __consumer_offsets; with fewer brokers it is not created, and no group works.";
+        offsets_commit_timeout: Millis = "5000" "offsets.commit.timeout.ms" INT_MS,
+            "How long a group coordinator waits for the high watermark before it answers with an error.";
+        group_initial_rebalance_delay: Millis = "3000" "group.initial.rebalance.delay.ms" INT_MS_OR_ZERO,
+            "How long an empty classic group waits for more members before its first assignment.";
+        group_min_session_timeout: Millis = "6000" "group.min.session.timeout.ms" INT_MS_OR_ZERO,
+            "Least session.timeout.ms that a classic member may ask for.";
+        group_max_session_timeout: Millis = "1800000" "group.max.session.timeout.ms" INT_MS_OR_ZERO,
+            "Largest session.timeout.ms that a classic member may ask for.";
+        consumer_session_timeout: Millis = "45000" "group.consumer.session.timeout.ms" INT_MS,
+            "With group.protocol=consumer: a member without a heartbeat for this long is removed.";
+        consumer_min_session_timeout: Millis = "45000" "group.consumer.min.session.timeout.ms" INT_MS,
+            "Lower bound of group.consumer.session.timeout.ms.";
+        consumer_max_session_timeout: Millis = "60000" "group.consumer.max.session.timeout.ms" INT_MS,
+            "Upper bound of group.consumer.session.timeout.ms.";
+        consumer_heartbeat_interval: Millis = "5000" "group.consumer.heartbeat.interval.ms" INT_MS,
+            "With group.protocol=consumer: time between a member's heartbeats.";
+        consumer_min_heartbeat_interval: Millis = "5000" "group.consumer.min.heartbeat.interval.ms" INT_MS,
+            "Lower bound of group.consumer.heartbeat.interval.ms.";
+        consumer_max_heartbeat_interval: Millis = "15000" "group.consumer.max.heartbeat.interval.ms" INT_MS,
+            "Upper bound of group.consumer.heartbeat.interval.ms.";
+        consumer_assignment_interval: Millis = "1000" "group.consumer.assignment.interval.ms" Kind::Millis { least: 0, most: 15_000 },
+            "With group.protocol=consumer: least time between two target assignments.";
+        transaction_log_partitions: i32 = "50" "transaction.state.log.num.partitions" INTERNAL_PARTITIONS,
+            "Partitions of __transaction_state; a transactional id hashes to one of them.";
+        transaction_log_replication_factor: i32 = "3" "transaction.state.log.replication.factor" COUNT,
+            "Replicas of __transaction_state; with fewer brokers it is not created.";
+        transaction_log_min_isr: i32 = "2" "transaction.state.log.min.isr" COUNT,
+            "min.insync.replicas of __transaction_state.";
     }
 }
 

@@ -45,11 +45,18 @@ error_codes! {
     MessageTooLarge = 10 "MESSAGE_TOO_LARGE",
     NetworkException = 13 "NETWORK_EXCEPTION",
     CoordinatorLoadInProgress = 14 "COORDINATOR_LOAD_IN_PROGRESS",
+    CoordinatorNotAvailable = 15 "COORDINATOR_NOT_AVAILABLE",
+    NotCoordinator = 16 "NOT_COORDINATOR",
     InvalidTopicException = 17 "INVALID_TOPIC_EXCEPTION",
     RecordListTooLarge = 18 "RECORD_LIST_TOO_LARGE",
     NotEnoughReplicas = 19 "NOT_ENOUGH_REPLICAS",
     NotEnoughReplicasAfterAppend = 20 "NOT_ENOUGH_REPLICAS_AFTER_APPEND",
     InvalidRequiredAcks = 21 "INVALID_REQUIRED_ACKS",
+    IllegalGeneration = 22 "ILLEGAL_GENERATION",
+    InconsistentGroupProtocol = 23 "INCONSISTENT_GROUP_PROTOCOL",
+    UnknownMemberId = 25 "UNKNOWN_MEMBER_ID",
+    InvalidSessionTimeout = 26 "INVALID_SESSION_TIMEOUT",
+    RebalanceInProgress = 27 "REBALANCE_IN_PROGRESS",
     InvalidTimestamp = 32 "INVALID_TIMESTAMP",
     UnsupportedVersion = 35 "UNSUPPORTED_VERSION",
     TopicAlreadyExists = 36 "TOPIC_ALREADY_EXISTS",
@@ -65,11 +72,15 @@ error_codes! {
     InvalidProducerEpoch = 47 "INVALID_PRODUCER_EPOCH",
     InvalidTxnState = 48 "INVALID_TXN_STATE",
     InvalidProducerIdMapping = 49 "INVALID_PRODUCER_ID_MAPPING",
+    InvalidTransactionTimeout = 50 "INVALID_TRANSACTION_TIMEOUT",
+    ConcurrentTransactions = 51 "CONCURRENT_TRANSACTIONS",
     TransactionCoordinatorFenced = 52 "TRANSACTION_COORDINATOR_FENCED",
     OperationNotAttempted = 55 "OPERATION_NOT_ATTEMPTED",
     KafkaStorageError = 56 "KAFKA_STORAGE_ERROR",
     UnknownProducerId = 59 "UNKNOWN_PRODUCER_ID",
     ReassignmentInProgress = 60 "REASSIGNMENT_IN_PROGRESS",
+    NonEmptyGroup = 68 "NON_EMPTY_GROUP",
+    GroupIdNotFound = 69 "GROUP_ID_NOT_FOUND",
     FetchSessionIdNotFound = 70 "FETCH_SESSION_ID_NOT_FOUND",
     InvalidFetchSessionEpoch = 71 "INVALID_FETCH_SESSION_EPOCH",
     TopicDeletionDisabled = 73 "TOPIC_DELETION_DISABLED",
@@ -77,11 +88,13 @@ error_codes! {
     UnknownLeaderEpoch = 75 "UNKNOWN_LEADER_EPOCH",
     StaleBrokerEpoch = 77 "STALE_BROKER_EPOCH",
     OffsetNotAvailable = 78 "OFFSET_NOT_AVAILABLE",
+    MemberIdRequired = 79 "MEMBER_ID_REQUIRED",
     PreferredLeaderNotAvailable = 80 "PREFERRED_LEADER_NOT_AVAILABLE",
     EligibleLeadersNotAvailable = 83 "ELIGIBLE_LEADERS_NOT_AVAILABLE",
     ElectionNotNeeded = 84 "ELECTION_NOT_NEEDED",
     NoReassignmentInProgress = 85 "NO_REASSIGNMENT_IN_PROGRESS",
     InvalidRecord = 87 "INVALID_RECORD",
+    UnstableOffsetCommit = 88 "UNSTABLE_OFFSET_COMMIT",
     ProducerFenced = 90 "PRODUCER_FENCED",
     InvalidUpdateVersion = 95 "INVALID_UPDATE_VERSION",
     UnknownTopicId = 100 "UNKNOWN_TOPIC_ID",
@@ -90,7 +103,10 @@ error_codes! {
     InconsistentTopicId = 103 "INCONSISTENT_TOPIC_ID",
     IneligibleReplica = 107 "INELIGIBLE_REPLICA",
     NewLeaderElected = 108 "NEW_LEADER_ELECTED",
+    FencedMemberEpoch = 110 "FENCED_MEMBER_EPOCH",
+    StaleMemberEpoch = 113 "STALE_MEMBER_EPOCH",
     InvalidRegistration = 119 "INVALID_REGISTRATION",
+    TransactionAbortable = 120 "TRANSACTION_ABORTABLE",
 }
 
 impl ErrorCode {
@@ -110,6 +126,8 @@ impl ErrorCode {
             ErrorCode::DuplicateSequenceNumber => "DuplicateSequence",
             ErrorCode::InvalidProducerIdMapping => "InvalidPidMapping",
             ErrorCode::KafkaStorageError => "KafkaStorage",
+            ErrorCode::InvalidTransactionTimeout => "InvalidTxnTimeout",
+            ErrorCode::NonEmptyGroup => "GroupNotEmpty",
             _ => self.short(),
         };
         format!("org.apache.kafka.common.errors.{short}Exception")
@@ -167,6 +185,10 @@ impl ErrorCode {
                 ErrorCode::CorruptMessage
                     | ErrorCode::RequestTimedOut
                     | ErrorCode::CoordinatorLoadInProgress
+                    | ErrorCode::CoordinatorNotAvailable
+                    | ErrorCode::NotCoordinator
+                    | ErrorCode::ConcurrentTransactions
+                    | ErrorCode::UnstableOffsetCommit
                     | ErrorCode::NotEnoughReplicas
                     | ErrorCode::NotEnoughReplicasAfterAppend
                     | ErrorCode::NotController

@@ -5,6 +5,7 @@
 //! name gets a new id, as in Kafka.
 
 use std::fmt;
+use std::sync::Arc;
 
 /// `node.id` of a broker, 0 or more.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -93,7 +94,7 @@ pub struct RecordId {
 }
 
 impl RecordId {
-    /// Of the record in a control batch: a broker wrote it.
+    /// Of a record that a broker wrote: a marker, or a coordinator's state.
     pub const CONTROL: RecordId = RecordId { producer: ClientId(u16::MAX), n: 0 };
 }
 
@@ -120,3 +121,21 @@ impl fmt::Display for ControllerId {
 /// `directory.id` of a broker's log directory. Kafka draws one when it formats a disk; here a broker's disks are numbered from 0.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct DirectoryId(pub u32);
+
+/// A partition of a topic that goes by its name, where topic ids are not known.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct NamedPartition {
+    pub topic: Arc<str>,
+    pub partition: i32,
+}
+
+impl fmt::Display for NamedPartition {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{}", self.topic, self.partition)
+    }
+}
+
+/// Java's `String.hashCode` of a name.
+pub fn java_hash(name: &str) -> i32 {
+    name.encode_utf16().fold(0, |hash: i32, unit| hash.wrapping_mul(31).wrapping_add(unit.into()))
+}

@@ -3,8 +3,10 @@
 //! Nothing here acts. A type lives here when more than one room must agree on it.
 
 pub mod config;
+pub mod coordinator;
 pub mod epoch;
 pub mod error_code;
+pub mod group;
 pub mod id;
 mod iso_duration;
 pub mod map;

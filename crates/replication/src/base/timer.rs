@@ -80,6 +80,14 @@ pub enum Timer {
     AdminRetry(u32),
     /// Removes logs that were renamed for deletion. Source: LogManager.deleteLogs.
     LogDeletion,
+    /// The new leader of an internal partition has read its log.
+    CoordinatorLoad(TopicPartition),
+    /// A coordinator's write was not replicated in time.
+    CoordinatorWrite(CorrelationKey),
+    /// The earliest session or rebalance time-out among the groups of this partition.
+    GroupDeadline(TopicPartition),
+    /// A consumer with a group has something due: a heartbeat, a commit, a retry.
+    GroupPoll,
 }
 
 /// A parked request, by its place in the broker's purgatory.

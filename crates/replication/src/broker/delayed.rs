@@ -255,7 +255,7 @@ impl Broker {
         };
         let mut done = true;
         for waiting in produce.partitions.iter_mut().filter(|waiting| waiting.pending) {
-            match self.settle(waiting) {
+            match self.replication_result(waiting.answer.partition, waiting.required_offset) {
                 Some(error) => {
                     waiting.pending = false;
                     waiting.answer.error = error;
@@ -270,15 +270,15 @@ impl Broker {
 
     /// The result for an appended batch; `None` while it must wait.
     /// Source: DelayedProduce.tryComplete.
-    fn settle(&self, waiting: &ParkedProducePartition) -> Option<ErrorCode> {
-        let partition = match self.hosted(waiting.answer.partition) {
+    pub(super) fn replication_result(&self, id: TopicPartition, required_offset: Offset) -> Option<ErrorCode> {
+        let partition = match self.hosted(id) {
             Ok(partition) => partition,
             Err(error) => return Some(error),
         };
         let Some(leader) = partition.as_leader() else {
             return Some(ErrorCode::NotLeaderOrFollower);
         };
-        if partition.high_watermark < waiting.required_offset {
+        if partition.high_watermark < required_offset {
             return None;
         }
         Some(if partition.enough_replicas_after_append(leader) {
@@ -292,7 +292,7 @@ impl Broker {
         let Some(produce) = self.produces.take(key) else { return };
         context.out.cancel_timer(Timer::DelayedProduce(CorrelationKey(key)));
         let partitions = produce.partitions.into_iter().map(|waiting| waiting.answer).collect();
-        answer(context, produce.requester, produce.reply.response(partitions));
+        produce.requester.answer(context, produce.reply.response(partitions));
     }
 
     /// On time-out, pending partitions are answered with REQUEST_TIMED_OUT.
@@ -378,12 +378,14 @@ impl Broker {
     fn complete_fetch(&mut self, context: &mut Context<'_>, key: u64) {
         let Some(fetch) = self.fetches.take(key) else { return };
         let response = self.read_again(context, fetch.request, &fetch.unknown);
-        answer(context, fetch.requester, Response::Fetch(response));
+        fetch.requester.answer(context, Response::Fetch(response));
     }
 }
 
-fn answer(context: &mut Context<'_>, requester: Requester, response: Response) {
-    if !requester.lost {
-        context.out.reply(requester.connection, requester.correlation, response);
+impl Requester {
+    pub(super) fn answer(self, context: &mut Context<'_>, response: Response) {
+        if !self.lost {
+            context.out.reply(self.connection, self.correlation, response);
+        }
     }
 }

@@ -171,6 +171,18 @@ impl Broker {
             self.run_fetchers(context);
         }
         self.apply_configs(delta);
+        let is_concerned = match self.coordinators {
+            Some(_) => !delta.partitions.is_empty(),
+            None => leaders.iter().any(|(id, _)| self.has_coordinator_records(context, *id)),
+        };
+        if is_concerned {
+            self.update_coordinators(context);
+        }
+    }
+
+    pub(super) fn has_coordinator_records(&self, context: &Context<'_>, id: TopicPartition) -> bool {
+        self.metadata.image.topic_name(id.topic).is_some_and(|name| name.starts_with("__"))
+            && context.disk.log(id).is_some_and(|log| log.batches().any(|batch| batch.coordinator.is_some()))
     }
 
     /// Source: ReplicaManager.stopPartitions.

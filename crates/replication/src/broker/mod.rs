@@ -15,11 +15,13 @@
 //! | `alter_partition.rs` | AlterPartitionManager |
 //! | `storage.rs` | LogManager, ReplicaManager.checkpointHighWatermarks |
 //! | `directory.rs` | AssignmentsManager |
+//! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
 //! | `why.rs`, `reach.rs` | none: they serve observers |
 
 pub mod alter_partition;
 #[cfg(test)]
 mod bench;
+pub mod coordinator;
 pub mod delayed;
 pub mod delete_records;
 mod directory;
@@ -97,6 +99,8 @@ pub struct Broker {
     checkpoints_coincide: bool,
     pub alter_partition: AlterPartitionQueue,
     producer_ids: ProducerIdManager,
+    /// `None` until a group or a transaction needs this broker.
+    pub coordinators: Option<Box<coordinator::Coordinators>>,
     pub(crate) meters: metrics::Meters,
     next_correlation: u64,
 }
@@ -150,6 +154,7 @@ impl Broker {
             checkpoints_coincide: true,
             alter_partition: AlterPartitionQueue::default(),
             producer_ids: ProducerIdManager::default(),
+            coordinators: None,
             meters: metrics::Meters::default(),
             // Distinct from the ids of earlier incarnations, so that a late response matches no current request.
             next_correlation: u64::from(incarnation.0) << 32,
@@ -187,6 +192,9 @@ impl Broker {
             Input::HeldBack(changed) => self.apply_held_back(context, changed),
             Input::Command(_) | Input::Connected(_) | Input::WriteMetadata(_) => {}
         }
+        if self.coordinators.is_some() && self.lifecycle.state != BrokerState::ShuttingDown {
+            self.run_coordinators(context, input);
+        }
     }
 
     fn handle_request(&mut self, context: &mut Context<'_>, envelope: &Envelope, request: &Request) {
@@ -210,6 +218,7 @@ impl Broker {
                 Response::OffsetForLeaderEpoch(self.handle_offset_for_leader_epoch(context, request))
             }
             Request::Metadata(request) => Response::Metadata(self.handle_metadata(request)),
+            Request::FindCoordinator(request) => Response::FindCoordinator(self.find_coordinator(context, request)),
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {}),
             // For a controller: a broker does not know the API.
             _ => return context.out.disconnect(connection),
@@ -277,7 +286,7 @@ impl Broker {
                 Purpose::AlterPartition => self.alter_partition_disconnected(context),
                 Purpose::Metadata => self.metadata_disconnected(context),
                 Purpose::Forwarding => self.producer_ids_failed(context),
-                Purpose::Client => {}
+                Purpose::Client | Purpose::Coordinator => {}
             }
         } else {
             // Requests parked by the lost peer stay parked; their responses are dropped.

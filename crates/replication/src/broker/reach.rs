@@ -32,6 +32,12 @@ impl Broker {
                 reached.extend(assigned.map(|(id, _)| *id));
             }
         }
+        // A coordinator writes when a time-out ends or a peer is lost, too.
+        if let Some(coordinators) = &self.coordinators
+            && !matches!(input, Input::Message(_) | Input::Timer(Timer::DelayedFetch | Timer::BrokerHeartbeat))
+        {
+            reached.extend(coordinators.led.keys());
+        }
         reached.sort_unstable();
         reached.dedup();
     }
@@ -58,6 +64,7 @@ impl Broker {
             }
             // In other states the answer may open or close the logs.
             Body::Response(Response::BrokerHeartbeat(_)) => return self.lifecycle.state == BrokerState::Running,
+            Body::Request(Request::FindCoordinator(_) | Request::Heartbeat(_) | Request::OffsetFetch(_)) => {}
             Body::Request(Request::Metadata(_) | Request::ApiVersions(_) | Request::ListOffsets(_)) => {}
             _ => return false,
         }

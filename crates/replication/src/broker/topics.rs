@@ -56,7 +56,7 @@ impl Broker {
         }
     }
 
-    fn is_alive(&self, broker: BrokerId) -> bool {
+    pub(super) fn is_alive(&self, broker: BrokerId) -> bool {
         self.metadata.image.brokers.get(&broker).is_some_and(|registration| !registration.fenced)
     }
 }

@@ -16,7 +16,7 @@ use std::collections::VecDeque;
 use super::backoff::exponential_backoff;
 use super::metadata::Metadata;
 use super::settings::ClientSettings;
-use crate::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
+use crate::base::id::{BrokerId, ClientId, CorrelationId, IncarnationId, NodeId};
 use crate::base::map::Map;
 use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
@@ -102,6 +102,10 @@ enum LeastLoaded {
 impl<A> NetworkClient<A> {
     pub fn new(id: ClientId, metadata: Metadata) -> Self {
         NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false }
+    }
+
+    pub(crate) fn set_incarnation(&mut self, incarnation: IncarnationId) {
+        self.next_correlation += u64::from(incarnation.0 - 1) << 32;
     }
 
     pub fn connections(&self) -> &Map<BrokerId, BrokerConnection<A>> {

@@ -209,14 +209,7 @@ impl Controller {
             }
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {}),
             // A controller's listener does not know these: it closes the connection.
-            Request::Produce(_)
-            | Request::Fetch(_)
-            | Request::ListOffsets(_)
-            | Request::DeleteRecords(_)
-            | Request::Metadata(_)
-            | Request::InitProducerId(_)
-            | Request::WriteTxnMarkers(_)
-            | Request::OffsetForLeaderEpoch(_) => {
+            _ => {
                 turn.out.disconnect(envelope.connection);
                 return;
             }

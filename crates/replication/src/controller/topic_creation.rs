@@ -11,6 +11,7 @@ use super::placement::{UsableBroker, place};
 use super::{Batch, Controller, Turn};
 use crate::base::config::ConfigResource;
 use crate::base::config::ControllerConfig;
+use crate::base::coordinator::{INERT_TOPIC_SETTINGS, OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC};
 use crate::base::epoch::{LeaderEpoch, PartitionEpoch};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
@@ -60,7 +61,9 @@ impl Controller {
         config: &ControllerConfig,
     ) -> Result<Vec<MetadataRecord>, ApiError> {
         validate_name(&self.image, &topic.name)?;
-        for (name, value) in &topic.configs {
+        let is_internal = [OFFSETS_TOPIC, TRANSACTION_STATE_TOPIC].contains(&&*topic.name);
+        let is_inert = |name: &str| is_internal && INERT_TOPIC_SETTINGS.contains(&name);
+        for (name, value) in topic.configs.iter().filter(|(name, _)| !is_inert(name)) {
             validate_topic_config(name, value).map_err(|text| (ErrorCode::InvalidConfig, text))?;
         }
         let partitions = match &topic.placement {

@@ -1,6 +1,8 @@
 //! A partition's log as one replica holds it: batches, offsets, the leader epoch cache, and the disk below it.
 
+pub mod coordinator_record;
 pub mod disk;
+pub mod group_record;
 pub mod leader_epoch_cache;
 #[expect(clippy::module_inception, reason = "Kafka's own word for it")]
 pub mod log;

@@ -83,6 +83,11 @@ impl ProducerStateManager {
             (AppendOrigin::Coordinator { transaction_version }, Some(marker)) => {
                 may_append_marker(entry, producer, marker, transaction_version)
             }
+            // Offsets committed in a transaction have no sequence numbers.
+            (AppendOrigin::Coordinator { .. }, None) => match entry.map(|entry| entry.producer_epoch) {
+                Some(known) if producer.epoch < known => Err(ProducerFault::OldEpoch { known }),
+                _ => Ok(()),
+            },
             _ => {
                 let duplicate = entry.and_then(|entry| find_duplicate(entry, producer, batch));
                 match duplicate {

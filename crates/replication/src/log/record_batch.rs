@@ -9,6 +9,7 @@
 
 use std::sync::Arc;
 
+use super::coordinator_record::CoordinatorRecords;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::offset::Offset;
@@ -51,6 +52,8 @@ pub struct RecordBatch {
     pub attempt: u32,
     /// Its checksum does not match. Appending checks this; serving a fetch does not.
     pub is_corrupt: bool,
+    /// What its records mean, if a coordinator wrote them into an internal topic.
+    pub coordinator: Option<Arc<CoordinatorRecords>>,
     /// Never empty.
     pub records: Arc<[Record]>,
 }
@@ -122,6 +125,7 @@ impl RecordBatch {
             control: None,
             attempt: 0,
             is_corrupt: false,
+            coordinator: None,
             records,
         }
     }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use crate::base::config::ConfigResource;
 use crate::base::error_code::ErrorCode;
+pub use crate::base::id::NamedPartition;
 use crate::base::id::{BrokerId, TopicId};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -87,13 +88,6 @@ pub struct UnregisterBrokerResponse {
 pub enum ElectionType {
     Preferred,
     Unclean,
-}
-
-/// A partition of a topic that goes by its name, where topic ids are not known.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct NamedPartition {
-    pub topic: Arc<str>,
-    pub partition: i32,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -15,6 +15,15 @@ impl Response {
                 let topics = response.topics.iter();
                 topics.map(|topic| one(&topic.error, &topic.message)).collect()
             }
+            Response::FindCoordinator(response) => vec![bare(response.error)],
+            Response::JoinGroup(response) => vec![bare(response.error)],
+            Response::SyncGroup(response) => vec![bare(response.error)],
+            Response::ConsumerGroupHeartbeat(response) => vec![bare(response.error)],
+            Response::OffsetFetch(response) => vec![bare(response.error)],
+            Response::OffsetCommit(response) | Response::TxnOffsetCommit(response) => vec![bare(response.error)],
+            Response::Heartbeat(error) | Response::LeaveGroup(error) | Response::DeleteGroups(error) => {
+                vec![bare(*error)]
+            }
             Response::DeleteTopics(response) => vec![(response.error, None)],
             Response::CreatePartitions(response) => vec![one(&response.error, &response.message)],
             Response::UnregisterBroker(response) => vec![one(&response.error, &response.message)],

@@ -8,10 +8,12 @@ pub mod alter_partition;
 pub mod api_versions;
 pub mod application;
 pub mod broker_lifecycle;
+pub mod coordinator;
 pub mod delete_records;
 mod errors;
 pub mod fetch;
 pub mod fetch_session;
+pub mod group;
 pub mod list_offsets;
 pub mod metadata;
 pub mod metadata_fetch;
@@ -21,6 +23,9 @@ pub mod producer_id;
 pub mod reassignment;
 pub mod transaction;
 
+use std::sync::Arc;
+
+use crate::base::error_code::ErrorCode;
 use crate::base::id::{CorrelationId, NodeId};
 
 macro_rules! apis {
@@ -76,6 +81,17 @@ apis! {
     UnregisterBroker: admin::UnregisterBrokerRequest => admin::UnregisterBrokerResponse, "UnregisterBroker";
     AssignReplicasToDirs: broker_lifecycle::AssignReplicasToDirsRequest => broker_lifecycle::AssignReplicasToDirsResponse, "AssignReplicasToDirs";
     DeleteTopics: admin::DeleteTopicsRequest => admin::DeleteTopicsResponse, "DeleteTopics";
+    FindCoordinator: coordinator::FindCoordinatorRequest => coordinator::FindCoordinatorResponse, "FindCoordinator";
+    JoinGroup: Box<group::JoinGroupRequest> => Box<group::JoinGroupResponse>, "JoinGroup";
+    SyncGroup: Box<group::SyncGroupRequest> => group::SyncGroupResponse, "SyncGroup";
+    Heartbeat: group::MemberRequest => ErrorCode, "Heartbeat";
+    LeaveGroup: group::MemberRequest => ErrorCode, "LeaveGroup";
+    ConsumerGroupHeartbeat: Box<group::ConsumerGroupHeartbeatRequest>
+        => group::ConsumerGroupHeartbeatResponse, "ConsumerGroupHeartbeat";
+    OffsetCommit: Box<group::OffsetCommitRequest> => group::OffsetCommitResponse, "OffsetCommit";
+    TxnOffsetCommit: Box<group::TxnOffsetCommitRequest> => group::OffsetCommitResponse, "TxnOffsetCommit";
+    OffsetFetch: group::OffsetFetchRequest => group::OffsetFetchResponse, "OffsetFetch";
+    DeleteGroups: Arc<str> => ErrorCode, "DeleteGroups";
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -108,6 +124,8 @@ pub enum Purpose {
     Client,
     /// What a broker asks of the controller on behalf of clients: blocks of producer ids.
     Forwarding,
+    /// A consumer to its group's coordinator, so that heartbeats do not wait behind a parked Fetch.
+    Coordinator,
 }
 
 /// A connection is named by who opened it, to whom and for what; responses come back over the same one.

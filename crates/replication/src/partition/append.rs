@@ -85,7 +85,7 @@ impl Partition {
         }
         let is_malformed = match batch.control {
             Some(_) => origin == AppendOrigin::Client,
-            None => batch.producer.is_some() && batch.base_sequence == NO_SEQUENCE,
+            None => origin == AppendOrigin::Client && batch.producer.is_some() && batch.base_sequence == NO_SEQUENCE,
         };
         let error = if batch.base_offset != Offset::ZERO || batch.records.is_empty() || is_malformed {
             ErrorCode::InvalidRecord

@@ -1,6 +1,7 @@
 //! What a story has declared so far: names are checked against it, line by line, before anything runs.
 
 use replication::base::config::{BrokerConfig, ProducerConfig};
+use replication::base::coordinator::CoordinatorType;
 use replication::base::map::Map;
 use replication::base::set::Set;
 use simulation::restore::GivenTopic;
@@ -94,6 +95,14 @@ impl Declared {
                 self.labels.insert(name);
             }
             _ => {}
+        }
+    }
+
+    /// Lets later lines name an internal topic that a client will cause to be created. A `topic` line may still come first.
+    pub fn expect_internal_topic(&mut self, kind: CoordinatorType) {
+        if let Some(cluster) = self.cluster.as_ref().filter(|_| !self.topics.contains_key(kind.topic())) {
+            self.topics.insert(kind.topic().into(), kind.partition_count(&cluster.broker));
+            self.deleted_topics.insert(kind.topic().into());
         }
     }
 

@@ -11,7 +11,7 @@ use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
 pub use simulation::names::{PURPOSES, print_duration, purpose_name};
 
-use super::declared::Declared;
+use super::declared::{Client, Declared};
 use super::error::{Code, StoryError, choices};
 use super::limits;
 use super::suggest::did_you_mean;
@@ -86,6 +86,8 @@ pub enum Kind {
     Broker,
     /// A broker or controller.
     Server,
+    /// A broker, controller or client.
+    Process,
     Topic,
     /// A topic not yet declared.
     NewTopic,
@@ -154,6 +156,7 @@ impl Kind {
         match self {
             Kind::Broker => "a broker such as b1".into(),
             Kind::Server => "a broker or controller such as b1 or c1".into(),
+            Kind::Process => "a broker, controller or client, such as b1 or c1".into(),
             Kind::Topic => "a topic of this story".into(),
             Kind::NewTopic => "a name for the topic, such as orders.placed".into(),
             Kind::Partition => "a partition such as orders.placed-0".into(),
@@ -197,6 +200,10 @@ impl Kind {
         match self {
             Kind::Broker => Ok(Value::Node(broker(text, at, declared)?)),
             Kind::Server => Ok(Value::Node(server(text, at, declared)?)),
+            Kind::Process if declared.clients.get(text).is_some_and(|client| *client != Client::Admin) => {
+                Ok(Value::Node(NodeName::Client(text.into())))
+            }
+            Kind::Process => Kind::Server.read(text, at, declared),
             Kind::Topic => declared.topic(text, at).map(|_| Value::Text(text.into())),
             Kind::NewTopic => new_topic(text, at, declared),
             Kind::Partition => partition(text, at, declared).map(Value::Partition),

@@ -2,7 +2,7 @@
 //!
 //! Kafka's tools print topics and brokers in this order. Source: java.util.HashMap of Java 17.
 
-use replication::base::id::BrokerId;
+use replication::base::id::{BrokerId, java_hash};
 
 /// Buckets of a set that was made without a size.
 const DEFAULT_BUCKETS: usize = 16;
@@ -44,5 +44,5 @@ fn bucket(hash: u32, buckets: usize) -> usize {
 }
 
 fn string_hash(text: &str) -> u32 {
-    text.encode_utf16().fold(0, |hash: u32, unit| hash.wrapping_mul(31).wrapping_add(unit.into()))
+    java_hash(text) as u32
 }

@@ -210,8 +210,15 @@ fn describe_partition(
 }
 
 /// In the order of Kafka's hash map of a topic's settings. Source: Config.entries, String.hashCode; observed on 4.3.1.
-static ORDER: [&str; 4] =
-    ["min.insync.replicas", "flush.messages", "max.message.bytes", "unclean.leader.election.enable"];
+static ORDER: [&str; 7] = [
+    "compression.type",
+    "min.insync.replicas",
+    "cleanup.policy",
+    "segment.bytes",
+    "flush.messages",
+    "max.message.bytes",
+    "unclean.leader.election.enable",
+];
 
 /// What is not Kafka's built-in default: the topic's own settings, and what the whole cluster has.
 fn configs(image: &MetadataImage, name: &str) -> String {

@@ -278,7 +278,7 @@ impl Asking<'_> {
                     Purpose::Metadata => "controller.quorum.request.timeout.ms",
                     Purpose::AlterPartition | Purpose::Forwarding => "controller.socket.timeout.ms",
                     Purpose::Client if self.is_connecting(connection) => "socket.connection.setup.timeout.ms",
-                    Purpose::Fetch | Purpose::Client => "request.timeout.ms",
+                    Purpose::Fetch | Purpose::Client | Purpose::Coordinator => "request.timeout.ms",
                 };
                 (setting, self.timer(from, Timer::RequestTimeout(correlation))?)
             }

@@ -63,7 +63,7 @@ pub struct SavedOffset {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Consumer {
-    client: NetworkClient<Asked>,
+    pub(crate) client: NetworkClient<Asked>,
     assigned: Map<NamedPartition, AssignedPartition>,
     saved: Map<NamedPartition, SavedOffset>,
     fetch_sessions: Map<BrokerId, FetchSessionHandler>,

@@ -79,7 +79,7 @@ impl Asked {
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Producer {
-    client: NetworkClient<Asked>,
+    pub(crate) client: NetworkClient<Asked>,
     accumulator: RecordAccumulator,
     /// Every topic id it has seen in metadata.
     topic_names: Map<TopicId, Arc<str>>,

@@ -7,17 +7,21 @@ use crate::language::value::Kind;
 
 pub static COMMANDS: &[Spec] = &[CRASH, STOP, START, ROLL, PAUSE, RESUME, POWER_LOSS, LOSE_DISK, SLOW_DISK, RETENTION];
 
-const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
+const PROCESSES: &[Arg] = &[repeated("process", Kind::Process, "")];
 
 const CRASH: Spec = Spec {
     name: "crash",
     group: Group::Processes,
-    words: SERVERS,
+    words: PROCESSES,
     keys: &[],
     extra: Extra::Nothing,
     help: "kill -9: a process is gone at once; its files and what the page cache holds stay.",
     example: "crash b1",
-    menu: &[(MenuOf::Broker, "Crash (kill -9)")],
+    menu: &[
+        (MenuOf::Broker, "Crash (kill -9)"),
+        (MenuOf::Producer, "Crash (kill -9)"),
+        (MenuOf::Consumer, "Crash (kill -9)"),
+    ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Crash(nodes(args, "process"))),
 };
@@ -25,7 +29,7 @@ const CRASH: Spec = Spec {
 const STOP: Spec = Spec {
     name: "stop",
     group: Group::Processes,
-    words: SERVERS,
+    words: PROCESSES,
     keys: &[],
     extra: Extra::Nothing,
     help: "SIGTERM: begins a controlled shutdown, and returns at once.",
@@ -38,12 +42,12 @@ const STOP: Spec = Spec {
 const START: Spec = Spec {
     name: "start",
     group: Group::Processes,
-    words: SERVERS,
+    words: PROCESSES,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Starts processes that are down, each with its old disk, and returns at once.",
+    help: "Starts processes that are down, each with its old disk, and returns at once. A consumer subscribes again.",
     example: "start b1",
-    menu: &[(MenuOf::Broker, "Start")],
+    menu: &[(MenuOf::Broker, "Start"), (MenuOf::Producer, "Start"), (MenuOf::Consumer, "Start")],
     lab: Lab::Runs,
     build: |args| Ok(Command::Start(nodes(args, "process"))),
 };
@@ -81,12 +85,16 @@ fn roll(args: &mut Args<'_>) -> Built {
 const PAUSE: Spec = Spec {
     name: "pause",
     group: Group::Processes,
-    words: SERVERS,
+    words: PROCESSES,
     keys: &[],
     extra: Extra::Nothing,
     help: "A process stops running but keeps memory and connections: a long GC, SIGSTOP.",
     example: "pause b1",
-    menu: &[(MenuOf::Broker, "Pause (long GC)")],
+    menu: &[
+        (MenuOf::Broker, "Pause (long GC)"),
+        (MenuOf::Producer, "Pause (long GC)"),
+        (MenuOf::Consumer, "Pause (long GC)"),
+    ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Pause(nodes(args, "process"))),
 };
@@ -94,12 +102,12 @@ const PAUSE: Spec = Spec {
 const RESUME: Spec = Spec {
     name: "resume",
     group: Group::Processes,
-    words: SERVERS,
+    words: PROCESSES,
     keys: &[],
     extra: Extra::Nothing,
     help: "Resumes a paused process. It reads its sockets first, then fires overdue timers.",
     example: "resume b1",
-    menu: &[(MenuOf::Broker, "Resume")],
+    menu: &[(MenuOf::Broker, "Resume"), (MenuOf::Producer, "Resume"), (MenuOf::Consumer, "Resume")],
     lab: Lab::Runs,
     build: |args| Ok(Command::Resume(nodes(args, "process"))),
 };

@@ -1,0 +1,37 @@
+//! What coordinators write into their internal topics.
+//!
+//! Kafka serialises these into the keys and values of ordinary records. Here a batch carries them as values, and its
+//! records hold a short text of each for people to read.
+
+use std::sync::Arc;
+
+use super::group_record::GroupRecord;
+use super::record_batch::{Record, RecordBatch};
+use crate::base::id::RecordId;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum CoordinatorRecords {
+    Group(Vec<GroupRecord>),
+}
+
+impl CoordinatorRecords {
+    /// Key and value of each record; a tombstone has no value.
+    fn texts(&self) -> Vec<(String, Option<String>)> {
+        match self {
+            CoordinatorRecords::Group(records) => records.iter().map(GroupRecord::text).collect(),
+        }
+    }
+}
+
+impl RecordBatch {
+    pub fn of_coordinator(content: CoordinatorRecords, timestamp: i64) -> Self {
+        let records = content.texts().into_iter().map(|(key, value)| Record {
+            id: RecordId::CONTROL,
+            key: Some(key.into()),
+            value: value.map(Arc::from),
+            headers: Vec::new(),
+            timestamp,
+        });
+        RecordBatch { coordinator: Some(Arc::new(content)), ..RecordBatch::of(records.collect()) }
+    }
+}
