@@ -24,8 +24,8 @@ fn highwater(arguments: &[&str], input: &[u8]) -> (Option<i32>, String) {
     finish(start(arguments), input)
 }
 
-fn fences(language: &str) -> Vec<&'static str> {
-    MANUAL.split("```").filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n')).collect()
+fn fences<'a>(page: &'a str, language: &str) -> Vec<&'a str> {
+    page.split("```").filter_map(|block| block.strip_prefix(language)?.strip_prefix('\n')).collect()
 }
 
 #[test]
@@ -74,10 +74,10 @@ fn a_failed_line_shows_the_run_up_to_it_and_its_subject() {
 
 #[test]
 fn the_examples_of_the_manual_run() {
-    let story = fences("highwater")[0];
+    let story = fences(MANUAL, "highwater")[0];
     std::fs::write(concat!(env!("CARGO_TARGET_TMPDIR"), "/failover.story"), story).unwrap();
     let commands = Vec::from_iter(
-        fences("sh").into_iter().flat_map(str::lines).filter_map(|line| line.strip_prefix("highwater ")),
+        fences(MANUAL, "sh").into_iter().flat_map(str::lines).filter_map(|line| line.strip_prefix("highwater ")),
     );
     assert!(!commands.is_empty());
     for command in commands {
@@ -85,7 +85,7 @@ fn the_examples_of_the_manual_run() {
         assert_eq!(status, Some(0), "{command}: {output}");
     }
     let (_, output) = highwater(&["run", "-"], story.replace("isr=2,3", "isr=1,2,3").as_bytes());
-    for line in fences("text")[0].lines() {
+    for line in fences(MANUAL, "text")[0].lines() {
         assert!(output.contains(line.trim_start_matches("failover.story").trim_end_matches('…')), "{output}");
     }
 }
@@ -113,4 +113,29 @@ fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
     }
     let (status, message) = highwater(&["import"], b"hello");
     assert!(status == Some(1) && message.contains("Not understood: line 1: hello"), "{message}");
+}
+
+#[test]
+fn the_commands_on_the_other_pages_of_the_manual_run() {
+    let program = format!("'{}' ", env!("CARGO_BIN_EXE_highwater"));
+    let mut script = String::from(
+        "echo 'Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3' > topics.txt
+        echo min.insync.replicas=2 > server.properties\n",
+    );
+    for page in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs")).unwrap().flatten() {
+        let text = std::fs::read_to_string(page.path()).unwrap();
+        if text == MANUAL {
+            continue;
+        }
+        let inline = text.split('`').filter_map(|code| code.strip_prefix("cargo run -p cli -- "));
+        let fenced = text.lines().filter_map(|line| line.strip_prefix("highwater "));
+        script.extend(inline.chain(fenced).map(|arguments| format!("{program}{arguments}\n")));
+        for story in fences(&text, "highwater") {
+            let (status, output) = highwater(&["check", "-"], story.as_bytes());
+            assert_eq!(status, Some(0), "{}: {output}", page.path().display());
+        }
+    }
+    assert!(script.contains(" plan ") && script.contains(" trace "), "{script}");
+    let output = Command::new("sh").args(["-exc", &script]).current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
