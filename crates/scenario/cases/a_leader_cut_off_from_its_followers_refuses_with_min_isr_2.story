@@ -7,7 +7,7 @@ settle
 begin
 cut b1-b2
 cut b1-b3
-request produce b1 t-0 key=m1 as=m1
+request produce b1 t-0 key=m1 timeout=45s as=m1
 run until t-0 isr=1 max=60s
 run 20ms
 request produce b1 t-0 key=m2 as=m2
