@@ -12,8 +12,6 @@ start b3
 # Wait: {"until":"proposed","broker":1}
 run 1s
 crash b1
-# The gate must see the connection close before it lets go of the request.
-run 1s
 release all
 run until t-0 leader=2
 run until t-0 isr=2,3

@@ -243,7 +243,11 @@ impl Lab {
                 self.proposals_before = self.gate.proposals().len();
                 self.gate.hold(links);
             }
-            Act::Release { links } => self.gate.release(links),
+            Act::Release { links } => {
+                // Let the gate notice the closed sockets of a node that was just killed, so that it drops that node's messages.
+                sleep(Duration::from_millis(50)).await;
+                self.gate.release(links);
+            }
             Act::Cut { links } => {
                 self.isolated.extend(links);
                 self.gate.cut(links);
