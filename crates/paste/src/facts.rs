@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::group::{Group, PartitionName};
+
 pub const MIN_ISR: &str = "min.insync.replicas";
 
 /// Configuration by Kafka's names.
@@ -18,6 +20,9 @@ pub struct Facts {
     pub settings: Settings,
     /// Every status of the metadata quorum, in the order of the text.
     pub quorums: Vec<Quorum>,
+    pub groups: BTreeMap<String, Group>,
+    /// The first offset of each hanging transaction.
+    pub hanging: BTreeMap<PartitionName, i64>,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
     /// The address in a pasted command line.
@@ -36,6 +41,7 @@ pub enum Form {
     Log,
     LogDirs,
     ConsumerGroups,
+    HangingTransactions,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

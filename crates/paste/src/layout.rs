@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Serialize;
 
 use crate::facts::{Quorum, Settings};
+use crate::group::{Group, PartitionName};
 use crate::words::count;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
@@ -25,6 +26,10 @@ pub struct Layout {
     /// The replication throttle in bytes per second.
     pub throttle: Option<i64>,
     pub quorum: Quorum,
+    /// Their partitions need not be among those of `topics`.
+    pub groups: BTreeMap<String, Group>,
+    /// The first offset of each hanging transaction.
+    pub hanging: BTreeMap<PartitionName, i64>,
     pub bootstrap_server: Option<String>,
     pub notes: Vec<Note>,
 }
@@ -123,8 +128,11 @@ impl Layout {
 
     /// "3 brokers, 1 topic, 6 partitions".
     pub fn summary(&self) -> String {
-        let partitions = count(self.partitions().count(), "partition");
-        format!("{}, {}, {partitions}", count(self.brokers.len(), "broker"), count(self.topics.len(), "topic"))
+        let always =
+            [(self.brokers.len(), "broker"), (self.topics.len(), "topic"), (self.partitions().count(), "partition")];
+        let if_any = [(self.quorum.voters.len(), "controller"), (self.groups.len(), "group")];
+        let counts = always.into_iter().chain(if_any.into_iter().filter(|(n, _)| *n > 0));
+        Vec::from_iter(counts.map(|(n, noun)| count(n, noun))).join(", ")
     }
 
     pub fn note(&mut self, kind: NoteKind, text: impl Into<String>) {

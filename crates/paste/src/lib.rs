@@ -6,6 +6,7 @@
 
 pub mod choices;
 pub mod facts;
+pub mod group;
 pub mod layout;
 pub mod limits;
 mod read;

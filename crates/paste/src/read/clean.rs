@@ -109,7 +109,7 @@ fn without_prefixes(line: &str) -> (&str, bool) {
 
 /// Docker Compose writes `name | `, kubectl `[pod/name] `, and both may write a timestamp.
 fn after_collector_prefix(text: &str) -> Option<&str> {
-    let (first, rest) = text.split_once(' ')?;
+    let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
     let is_timestamp = first.starts_with("20") && first.get(10..11) == Some("T");
     if is_timestamp || first.starts_with("[pod/") {
         return Some(rest);

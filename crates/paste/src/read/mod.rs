@@ -1,8 +1,8 @@
 //! From text to facts.
 //!
 //! A paste is rarely one clean output, so no reader owns the whole text. `clean` undoes what terminals, log collectors and
-//! web pages did to it, `json` takes out the JSON documents, `unwrap` joins broken lines, and each remaining line is then
-//! offered to the readers in turn. A line that none of them takes is reported.
+//! web pages did to it, `json` takes out the JSON documents and `group` the tables of consumer groups, `unwrap` joins broken
+//! lines, and each remaining line is then offered to the readers in turn. A line that none of them takes is reported.
 
 /// A regular expression that is compiled on first use.
 macro_rules! regex {
@@ -16,6 +16,7 @@ macro_rules! regex {
 mod brokers;
 mod clean;
 mod fields;
+mod group;
 mod json;
 mod listing;
 mod log;
@@ -66,6 +67,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     let mut lines = clean::lines(text);
     let mut documents = json::extract(&mut lines).into_iter().peekable();
     let mut reader = Reader::default();
+    group::extract(&mut lines, &mut reader.facts);
     for line in unwrap::join(lines) {
         reader.line = line.number;
         if !reader.read_line(&line) {

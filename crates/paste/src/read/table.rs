@@ -1,5 +1,5 @@
 //! Tables with a row of titles, separated by bars or blanks: rpk, kafkactl, kaf, topicctl, Confluent's CLI, Markdown,
-//! `kafka-cluster list-endpoints`, `kafka-metadata-quorum describe --replication` and `kafka-consumer-groups`.
+//! `kafka-cluster list-endpoints` and `kafka-metadata-quorum describe --replication`.
 
 use super::Reader;
 use super::fields::{Key, key_named};
@@ -68,7 +68,7 @@ impl Reader {
                 }
                 self.end_row();
             }
-            _ => {}
+            _ => return None,
         }
         Some(())
     }
@@ -88,6 +88,7 @@ impl Table {
         let table = Table { form: Form::Partitions, titles: cells(&text).into_iter().map(String::from).collect() };
         table.column(ID_TITLES)?;
         let forms: [(&[&str], Form); 4] = [
+            // `group` has taken the tables that it understands. The HOST of any other must not make it a list of brokers.
             (&["current-offset"], Form::ConsumerGroups),
             (&["lastfetchtimestamp"], Form::Quorum),
             (&["replicas"], Form::Partitions),

@@ -1,5 +1,6 @@
 //! From facts to a complete cluster. Whatever is filled in here leaves a note.
 
+mod group;
 mod liveness;
 mod partition;
 mod placement;
@@ -51,11 +52,14 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
         has_isr: facts.forms.is_empty() || rows.any(|row| row.isr.is_some()),
         bootstrap_server: facts.bootstrap_server.clone(),
         quorum,
+        groups: facts.groups.clone(),
+        hanging: facts.hanging.clone(),
         ..Layout::default()
     };
     let mut resolver =
         Resolver { facts, choices, layout, ids: BTreeSet::new(), stand_ins: Vec::new(), remarks: BTreeMap::new() };
     resolver.describe_forms();
+    resolver.describe_groups();
     resolver.collect_brokers();
     resolver.topics_and_brokers()?;
     resolver.decide_elr();
@@ -148,9 +152,10 @@ impl Resolver<'_> {
             partitions: topic.partition_count.or(positive(&facts.settings, "num.partitions")).unwrap_or(1).max(1),
             copies: topic.replication_factor.or(default_copies).unwrap_or(3).max(1),
         };
-        let mut examples: Vec<_> = bare.into_iter().map(|(name, topic)| example(name, topic)).collect();
+        let read = self.topics_of_groups();
+        let mut examples: Vec<_> = bare.into_iter().chain(&read).map(|(name, topic)| example(name, topic)).collect();
         let has_defaults = [MIN_ISR, "num.partitions"].iter().any(|name| facts.settings.contains_key(*name));
-        if examples.is_empty() && (has_defaults || default_copies.is_some()) {
+        if examples.is_empty() && (has_defaults || default_copies.is_some() || !facts.groups.is_empty()) {
             // Kafka's default.replication.factor is 1.
             let of_one_broker = default_copies.is_none() && !facts.settings.contains_key(MIN_ISR);
             let topic = TopicFacts { replication_factor: of_one_broker.then_some(1), ..TopicFacts::default() };
@@ -160,7 +165,7 @@ impl Resolver<'_> {
         for NewTopic { name, partitions, copies } in &examples {
             let subject = format!("{name} ({}, {})", count(partitions, "partition"), count(copies, "copy"));
             self.layout.caveats.insert(IN_SYNC);
-            self.remark(Guessed, subject, "made up, with all copies in sync, because the text lists no partition.");
+            self.remark(Guessed, subject, "made up, with all copies in sync, because the text lists no replicas.");
         }
         examples
     }
@@ -269,7 +274,8 @@ impl Resolver<'_> {
             Form::Quorum => "the status of the controller quorum",
             Form::Log => "log lines",
             Form::LogDirs => "log sizes",
-            Form::ConsumerGroups => "kafka-consumer-groups output (not used: groups are not modelled)",
+            Form::ConsumerGroups => "kafka-consumer-groups output",
+            Form::HangingTransactions => "hanging transactions",
         });
         if !self.facts.forms.is_empty() {
             self.layout.note(Read, format!("The text has {}.", list(forms)));

@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
-use crate::{layout, notes, partitions};
+use crate::{JOURNEYS, layout, notes, partitions};
 
 fn form(file: &str) -> String {
     std::fs::read_to_string(format!("{}/tests/forms/{file}", env!("CARGO_MANIFEST_DIR"))).unwrap()
@@ -22,10 +22,6 @@ fn check(text: &str, reading: &Value) {
     }
 }
 
-fn prefixed(prefix: &str, text: &str) -> String {
-    text.lines().map(|line| format!("{prefix}{line}\n")).collect()
-}
-
 #[test]
 fn every_form_is_read_correctly_and_completely() {
     for (file, reading) in readings() {
@@ -36,25 +32,8 @@ fn every_form_is_read_correctly_and_completely() {
 
 #[test]
 fn line_ends_blanks_prefixes_and_escapes_change_nothing() {
-    let journeys: [fn(&str) -> String; 15] = [
-        |text| format!("\u{feff}{}", text.replace('\n', "\r\n")),
-        |text| text.replace('\n', "\r"),
-        |text| text.replace('\n', "  \n\n"),
-        |text| text.replace('\t', " "),
-        |text| text.replace('\t', ""),
-        |text| text.replace('\t', "    ").replace(' ', "\u{a0}"),
-        |text| text.replace('"', "”"),
-        |text| format!("```console\n{text}```"),
-        |text| format!("<pre><code>{}</code></pre>", text.replace('"', "&quot;").replace('\n', "<br>")),
-        |text| json!(text).to_string(),
-        |text| prefixed("# ", text),
-        |text| prefixed("> ", text),
-        |text| prefixed("  // ", text),
-        |text| prefixed("\u{1b}[36mkafka-1  |\u{1b}[0m ", text),
-        |text| prefixed("[pod/kafka-0/kafka] 2026-01-10T09:00:00.123Z ", text),
-    ];
     for (file, reading) in readings() {
-        journeys.iter().for_each(|journey| check(&journey(&form(&file)), &reading));
+        JOURNEYS.iter().for_each(|journey| check(&journey(&form(&file)), &reading));
     }
 }
 

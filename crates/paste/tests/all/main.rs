@@ -1,5 +1,6 @@
 mod choices;
 mod forms;
+mod groups;
 mod other_tools;
 
 use paste::layout::Layout;
@@ -23,3 +24,26 @@ fn partitions(layout: &Layout) -> Vec<String> {
 fn notes(layout: &Layout) -> String {
     layout.notes.iter().map(|note| format!("{note}\n")).collect()
 }
+
+fn prefixed(prefix: &str, text: &str) -> String {
+    text.lines().map(|line| format!("{prefix}{line}\n")).collect()
+}
+
+/// What happens to a text on its way into the paste field.
+const JOURNEYS: [fn(&str) -> String; 15] = [
+    |text| format!("\u{feff}{}", text.replace('\n', "\r\n")),
+    |text| text.replace('\n', "\r"),
+    |text| text.replace('\n', "  \n\n"),
+    |text| text.replace('\t', " "),
+    |text| text.replace('\t', ""),
+    |text| text.replace('\t', "    ").replace(' ', "\u{a0}"),
+    |text| text.replace('"', "”"),
+    |text| format!("```console\n{text}```"),
+    |text| format!("<pre><code>{}</code></pre>", text.replace('"', "&quot;").replace('\n', "<br>")),
+    |text| serde_json::json!(text).to_string(),
+    |text| prefixed("# ", text),
+    |text| prefixed("> ", text),
+    |text| prefixed("  // ", text),
+    |text| prefixed("\u{1b}[36mkafka-1  |\u{1b}[0m ", text),
+    |text| prefixed("[pod/kafka-0/kafka] 2026-01-10T09:00:00.123Z ", text),
+];

@@ -1,0 +1,65 @@
+//! Consumer groups, as `kafka-consumer-groups --describe` shows them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A topic and the number of one of its partitions.
+pub type PartitionName = (String, i32);
+
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Group {
+    pub is_rebalancing: bool,
+    /// The tool said that it has no active members.
+    pub is_empty: bool,
+    pub partitions: BTreeMap<PartitionName, Progress>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Progress {
+    pub now: Offsets,
+    /// From the first output, if the text has several.
+    pub earlier: Option<Offsets>,
+    pub owner: Owner,
+}
+
+/// `None` where the tool prints a dash.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Offsets {
+    pub committed: Option<i64>,
+    /// The tool's LOG-END-OFFSET, which is the high watermark. Source: OffsetsUtils.getLogEndOffsets.
+    pub end: Option<i64>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Owner {
+    /// The column is not in the text.
+    Unknown,
+    Nobody,
+    Member(String),
+}
+
+impl Offsets {
+    pub fn lag(self) -> Option<i64> {
+        Some(self.end? - self.committed?)
+    }
+}
+
+impl Owner {
+    pub fn member(&self) -> Option<&str> {
+        match self {
+            Owner::Member(id) => Some(id),
+            Owner::Unknown | Owner::Nobody => None,
+        }
+    }
+}
+
+impl Group {
+    /// Those that own a partition.
+    pub fn members(&self) -> BTreeSet<&str> {
+        self.partitions.values().filter_map(|progress| progress.owner.member()).collect()
+    }
+
+    /// A negative lag counts as none.
+    pub fn lag(&self) -> i64 {
+        self.partitions.values().filter_map(|of| of.now.lag()).fold(0, |sum, lag| sum.saturating_add(lag.max(0)))
+    }
+}

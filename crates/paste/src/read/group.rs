@@ -1,0 +1,293 @@
+//! The tables and notices of `kafka-consumer-groups --describe`, and the table of `kafka-transactions find-hanging`.
+//!
+//! Their rows are wider than most terminals and have no keys, so `unwrap` cannot tell where they were broken. They are taken
+//! out before it runs: of all ways to join the next few lines, the right one fills every column and has a lag that adds up.
+//!
+//! Source: ConsumerGroupCommand.printOffsets, shouldPrintMemberState, printStates; TransactionsCommand.
+
+use super::{Line, UNNAMED_TOPIC, is_name_character};
+use crate::facts::{Facts, Form};
+use crate::group::{Group, Offsets, Owner, PartitionName, Progress};
+
+/// A row is broken into at most this many lines.
+const MOST_PIECES: usize = 5;
+/// No row is longer, so longer lines are not examined.
+const LONGEST_ROW: usize = 1_500;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Column {
+    Group,
+    Topic,
+    Partition,
+    Committed,
+    End,
+    Lag,
+    Member,
+    Host,
+    State,
+    TransactionStart,
+    Unused,
+}
+
+/// For rows that come without their titles, as from grep.
+const USUAL_TITLES: &str = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
+
+fn column(title: &str) -> Option<Column> {
+    Some(match title {
+        "group" => Column::Group,
+        "topic" => Column::Topic,
+        "partition" => Column::Partition,
+        "current-offset" => Column::Committed,
+        "log-end-offset" => Column::End,
+        "lag" => Column::Lag,
+        "consumer-id" | "member-id" | "owner" => Column::Member,
+        "host" => Column::Host,
+        "state" => Column::State,
+        "startoffset" => Column::TransactionStart,
+        "client-id"
+        | "leader-epoch"
+        | "log-start-offset"
+        | "group-instance-id"
+        | "#partitions"
+        | "assignment"
+        | "current-epoch"
+        | "current-assignment"
+        | "target-epoch"
+        | "target-assignment"
+        | "upgraded"
+        | "coordinator"
+        | "(id)"
+        | "assignment-strategy"
+        | "group-epoch"
+        | "target-assignment-epoch"
+        | "#members"
+        | "producerid"
+        | "producerepoch"
+        | "coordinatorepoch"
+        | "lasttimestamp"
+        | "duration(min)"
+        | "..."
+        | "…" => Column::Unused,
+        _ => return None,
+    })
+}
+
+struct Table {
+    columns: Vec<Column>,
+    /// Commas separate cells, as in Kafka 0.9 and in CSV. Otherwise they group digits.
+    has_commas: bool,
+}
+
+struct Row {
+    group: Option<String>,
+    /// `None` for a member without partitions.
+    partition: Option<PartitionName>,
+    progress: Progress,
+    /// It fills every column, and its lag adds up.
+    is_exact: bool,
+}
+
+impl Table {
+    fn titled(text: &str) -> Option<Table> {
+        let text = text.to_lowercase().replace('_', "-").replace("log end", "log-end").replace(" offset", "-offset");
+        let mut table = Table { columns: Vec::new(), has_commas: text.contains(',') };
+        table.columns = table.cells(&text).into_iter().map(column).collect::<Option<_>>()?;
+        let kinds = [Column::Committed, Column::Member, Column::State, Column::TransactionStart];
+        (table.columns.len() > 2 && kinds.into_iter().any(|kind| table.has(kind))).then_some(table)
+    }
+
+    fn has(&self, column: Column) -> bool {
+        self.columns.contains(&column)
+    }
+
+    fn cells<'a>(&self, text: &'a str) -> Vec<&'a str> {
+        let separates = |c| matches!(c, ' ' | '\t' | '|' | '"' | ';') || c == ',' && self.has_commas;
+        text.split(separates).filter(|cell| !cell.is_empty()).collect()
+    }
+
+    fn cell<'a>(&self, cells: &[&'a str], wanted: Column) -> Option<&'a str> {
+        cells.get(self.columns.iter().position(|column| *column == wanted)?).copied()
+    }
+
+    fn partition(&self, cells: &[&str]) -> Option<PartitionName> {
+        let topic = self.cell(cells, Column::Topic).unwrap_or(UNNAMED_TOPIC);
+        let number = self.cell(cells, Column::Partition)?.parse().ok().filter(|number| *number >= 0)?;
+        topic.chars().all(is_name_character).then(|| (topic.into(), number))
+    }
+
+    /// A group's name may contain blanks, which makes surplus cells at the start.
+    fn row(&self, text: &str) -> Option<Row> {
+        let cells = self.cells(text);
+        self.row_of(&cells).or_else(|| {
+            let surplus = cells.len().checked_sub(self.columns.len()).filter(|_| self.columns[0] == Column::Group)?;
+            let row = self.row_of(&cells[surplus..]).filter(|row| row.is_exact)?;
+            Some(Row { group: Some(cells[..=surplus].join(" ")), ..row })
+        })
+    }
+
+    fn row_of(&self, cells: &[&str]) -> Option<Row> {
+        let cell = |column| self.cell(cells, column);
+        // The outer `None` means that the cell holds no number.
+        let number = |column| match cell(column) {
+            _ if !self.has(column) => Some(None),
+            Some("-" | "unknown") => Some(None),
+            written => written?.replace(',', "").parse::<i64>().ok().map(Some),
+        };
+        let offset = |column| Some(number(column)?.filter(|offset| *offset >= 0));
+        let (committed, lag) = (offset(Column::Committed)?, number(Column::Lag)?);
+        let end = offset(Column::End)?.or_else(|| committed?.checked_add(lag?).filter(|end| *end >= 0));
+        let now = Offsets { committed, end };
+        let owner = match cell(Column::Member) {
+            None => Owner::Unknown,
+            Some("-" | "none") => Owner::Nobody,
+            Some(id) => Owner::Member(id.into()),
+        };
+        Some(Row {
+            group: cell(Column::Group).map(String::from),
+            partition: if cell(Column::Partition)? == "-" { None } else { Some(self.partition(cells)?) },
+            progress: Progress { now, earlier: None, owner },
+            is_exact: cells.len() == self.columns.len()
+                && lag == now.lag()
+                && cell(Column::Host).is_none_or(|host| host == "-" || host.starts_with('/')),
+        })
+    }
+}
+
+/// Every way to join the first lines with or without blanks, and how many lines each takes. Shorter ones come first.
+fn joinings<'a>(lines: impl Iterator<Item = &'a Line>) -> Vec<(String, usize)> {
+    let mut all: Vec<(String, usize)> = Vec::new();
+    for (taken, line) in lines.take(MOST_PIECES).take_while(|line| line.text.len() <= LONGEST_ROW).enumerate() {
+        let before = all.iter().filter(|(_, count)| *count == taken);
+        let longer = before.flat_map(|(text, _)| ["", " "].map(|glue| format!("{text}{glue}{}", line.text)));
+        let texts = if taken == 0 { vec![line.text.clone()] } else { longer.collect() };
+        all.extend(texts.into_iter().map(|text| (text, taken + 1)));
+    }
+    all
+}
+
+struct GroupReader<'a> {
+    facts: &'a mut Facts,
+    table: Option<Table>,
+    usual: Table,
+    /// The group that a command or a notice named last, for tables without that column.
+    named: String,
+}
+
+/// Reads what is about groups, and empties those lines.
+pub(super) fn extract(lines: &mut [Line], facts: &mut Facts) {
+    let usual = Table::titled(USUAL_TITLES).expect("these are the tool's titles");
+    let mut reader = GroupReader { facts, table: None, usual, named: UNNAMED_TOPIC.into() };
+    for at in 0..lines.len() {
+        let text = &lines[at].text;
+        if text.len() <= LONGEST_ROW && text.contains(char::is_alphanumeric) {
+            let taken = reader.read(&lines[at..]).unwrap_or(0);
+            lines[at..at + taken].iter_mut().for_each(|line| line.text.clear());
+        }
+    }
+    if !facts.groups.is_empty() {
+        facts.forms.insert(Form::ConsumerGroups);
+    }
+}
+
+impl GroupReader<'_> {
+    /// How many lines it has understood.
+    fn read(&mut self, lines: &[Line]) -> Option<usize> {
+        let text = lines[0].text.as_str();
+        if text.contains("roup") && self.notice(text) || text.starts_with("Note: This will") {
+            return Some(1);
+        }
+        if text.contains(": ") || text.contains(" --") {
+            self.table = None;
+            return None;
+        }
+        self.titles(lines).or_else(|| self.offsets(lines)).or_else(|| self.other_row(text).map(|()| 1))
+    }
+
+    fn group(&mut self, name: &str) -> &mut Group {
+        self.facts.groups.entry(name.into()).or_default()
+    }
+
+    fn notice(&mut self, text: &str) -> bool {
+        if let Some(found) = regex!(r#"--group[ =]+["']?([^\s"']+)"#).captures(text) {
+            self.named = found[1].into();
+        }
+        let notice = regex!(r#"[Cc]onsumer group ['"]?(.+?)['"]? (has no active members|is rebalancing)"#);
+        let Some(found) = notice.captures(text) else { return false };
+        self.named = found[1].into();
+        let group = self.group(&found[1]);
+        group.is_rebalancing = &found[2] == "is rebalancing";
+        group.is_empty = !group.is_rebalancing;
+        true
+    }
+
+    fn titles(&mut self, lines: &[Line]) -> Option<usize> {
+        let first_word = |line: &Line| {
+            line.text.split(|c: char| !c.is_alphabetic()).find(|word| !word.is_empty()).map(str::to_lowercase)
+        };
+        first_word(&lines[0]).filter(|word| matches!(word.as_str(), "group" | "topic" | "partition" | "consumer"))?;
+        let pieces = lines.iter().take_while(|line| !line.text.contains(|c: char| c.is_ascii_digit()));
+        let tables = joinings(pieces).into_iter().filter_map(|(text, taken)| Some((Table::titled(&text)?, taken)));
+        // The titles of a table without rows must not swallow those of the next one.
+        let (table, taken) = tables.rev().find(|(table, _)| !table.columns[1..].contains(&table.columns[0]))?;
+        self.table = Some(table);
+        Some(taken)
+    }
+
+    fn offsets(&mut self, lines: &[Line]) -> Option<usize> {
+        let (row, taken) = match self.table.as_ref().filter(|table| table.has(Column::Committed)) {
+            Some(table) => broken_row(table, lines)?,
+            None => (self.usual.row(&lines[0].text).filter(|row| row.is_exact)?, 1),
+        };
+        let Row { group, partition, mut progress, .. } = row;
+        let name = group.unwrap_or_else(|| self.named.clone());
+        let group = self.group(&name);
+        let Some(partition) = partition else { return Some(taken) };
+        if let Some(before) = group.partitions.get(&partition) {
+            progress.earlier = before.earlier.or(Some(before.now));
+            // The notice belonged to the earlier output.
+            if progress.owner.member().is_some() && before.owner == Owner::Nobody {
+                (group.is_empty, group.is_rebalancing) = (false, false);
+            }
+        }
+        group.partitions.insert(partition, progress);
+        Some(taken)
+    }
+
+    /// A row of `--state`, `--members` or `find-hanging`.
+    fn other_row(&mut self, text: &str) -> Option<()> {
+        let table = self.table.as_ref().filter(|table| !table.has(Column::Committed))?;
+        let cells = table.cells(text);
+        if let Some(start) = table.cell(&cells, Column::TransactionStart) {
+            self.facts.hanging.insert(table.partition(&cells)?, start.parse().ok()?);
+            self.facts.forms.insert(Form::HangingTransactions);
+            return Some(());
+        }
+        let name = table.cell(&cells, Column::Group).unwrap_or(&self.named).to_string();
+        let has = |states: &[&str]| cells.iter().any(|cell| states.contains(cell));
+        let is_rebalancing = has(&["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"]);
+        if table.has(Column::State) && (is_rebalancing || has(&["Stable", "Empty"])) {
+            let group = self.group(&name);
+            (group.is_rebalancing, group.is_empty) = (is_rebalancing, has(&["Empty"]));
+        } else {
+            table.cell(&cells, Column::Host).filter(|host| host.contains('/'))?;
+            self.group(&name);
+        }
+        Some(())
+    }
+}
+
+/// The row that begins with the first line. One that somebody has shortened or edited is taken as it stands.
+fn broken_row(table: &Table, lines: &[Line]) -> Option<(Row, usize)> {
+    let rest = lines[1..].iter().take_while(|line| table.row(&line.text).is_none());
+    let exact =
+        |(text, taken): (String, usize)| Some((table.row_of(&table.cells(&text)).filter(|row| row.is_exact)?, taken));
+    let joined = || joinings(lines[..1].iter().chain(rest)).into_iter().find_map(exact);
+    let (row, taken) = match table.row(&lines[0].text) {
+        Some(row) if row.is_exact => (row, 1),
+        alone => joined().or(alone.map(|row| (row, 1)))?,
+    };
+    // The break may also fall within the last cell, the client id, with which the member's id begins.
+    let is_tail = |line: &Line| row.progress.owner.member().is_some_and(|id| id.contains(&line.text));
+    let tail = usize::from(lines.get(taken).is_some_and(is_tail));
+    Some((row, taken + tail))
+}

@@ -1,0 +1,42 @@
+//! What the groups of a text add to its cluster.
+
+use std::collections::BTreeMap;
+
+use super::{QUOTED_LINES, Resolver};
+use crate::facts::TopicFacts;
+use crate::layout::NoteKind::Read;
+use crate::limits;
+use crate::words::count;
+
+/// Leaves room for the topics that a person adds, and for `__consumer_offsets`.
+const MOST_MADE_UP: usize = limits::TOPICS / 2;
+
+impl Resolver<'_> {
+    pub(super) fn describe_groups(&mut self) {
+        for (name, group) in self.facts.groups.iter().take(QUOTED_LINES) {
+            let (partitions, members) = (count(group.partitions.len(), "partition"), group.members().len());
+            let owners = if members == 0 { String::new() } else { format!(", read by {}", count(members, "member")) };
+            let is_repeated = group.partitions.values().any(|progress| progress.earlier.is_some());
+            let order = if is_repeated { " Of its outputs, the last is taken as the newest." } else { "" };
+            self.layout
+                .note(Read, format!("Group {name:.249}: {partitions}{owners}, total lag {}.{order}", group.lag()));
+        }
+    }
+
+    /// The topics that groups read, as far as they fit a small cluster. The answer about lag does not need the others.
+    pub(super) fn topics_of_groups(&self) -> BTreeMap<String, TopicFacts> {
+        let mut sizes = BTreeMap::new();
+        for (topic, number) in self.facts.groups.values().flat_map(|group| group.partitions.keys()) {
+            let size: &mut usize = sizes.entry(topic).or_default();
+            *size = (*size).max(*number as usize + 1);
+        }
+        let mut room = MOST_MADE_UP;
+        sizes.retain(|name, size| {
+            let fits = *size <= room && name.len() <= limits::NAME_CHARACTERS && !self.facts.topics.contains_key(*name);
+            room -= if fits { *size } else { 0 };
+            fits && name.contains(|c| c != '.')
+        });
+        let header = |size| TopicFacts { partition_count: Some(size), ..TopicFacts::default() };
+        sizes.into_iter().map(|(name, size)| (name.clone(), header(size))).collect()
+    }
+}
