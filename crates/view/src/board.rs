@@ -1,6 +1,14 @@
 //! The board at one position of a run: processes, partitions, replicas, messages on their way.
 
+mod group;
+mod raft;
+mod txn;
+
 use serde::Serialize;
+
+pub use group::*;
+pub use raft::*;
+pub use txn::*;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
@@ -23,6 +31,13 @@ pub struct Board {
     pub links: Vec<LinkView>,
     /// Rules of Kafka that are switched off, as a story writes them.
     pub rules_off: Vec<String>,
+    /// Absent with the lone controller.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub quorum: Option<QuorumView>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub groups: Option<Vec<GroupView>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -206,6 +221,10 @@ pub struct ReplicaView {
     pub behind_since: Option<i64>,
     /// For a lagging ISR member: the time after which the leader's next check removes it.
     pub lag_ends: Option<i64>,
+    /// Of a leader: who holds back its last stable offset.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub holder: Option<HolderView>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -236,6 +255,22 @@ pub struct RecordView {
     pub flushed: bool,
     /// The log of the leader on record does not have it: it goes when this replica follows that leader.
     pub diverges: bool,
+    /// Absent for a plain record.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub nature: Option<RecordNature>,
+}
+
+/// What a record has to do with a transaction, as far as this replica's log tells.
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum RecordNature {
+    Open,
+    Committed,
+    Aborted,
+    CommitMarker,
+    AbortMarker,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -261,6 +296,13 @@ pub struct ProducerView {
     pub waiting: u32,
     /// In requests without an answer yet.
     pub in_flight: u32,
+    /// Absent while it runs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub state: Option<ProcessState>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub transaction: Option<TransactionView>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -270,6 +312,10 @@ pub struct ConsumerView {
     pub node: String,
     pub isolation: String,
     pub partitions: Vec<ConsumerPositionView>,
+    /// Absent while it runs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub state: Option<ProcessState>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -279,7 +325,7 @@ pub struct ConsumerPositionView {
     pub partition: String,
     /// The next offset it will read; none until it is known.
     pub position: Option<i64>,
-    /// Saved in the consumer's own store.
+    /// Its group's committed offset, or without a group what is in its own store.
     pub saved: Option<i64>,
     /// High watermark of the last answer minus position.
     pub lag: Option<i64>,

@@ -53,6 +53,8 @@ pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> B
         parked: reading.parked(),
         links: reading.links(),
         rules_off: cluster.rules.off().map(|rule| rule.name().to_string()).collect(),
+        quorum: None,
+        groups: None,
     }
 }
 
@@ -225,6 +227,7 @@ impl Reading<'_> {
                 .filter(|_| known.is_some_and(|replica| replica.log_end_offset < end))
                 .map(|at| self.clock.time(at)),
             lag_ends: known.and_then(|replica| self.lag_ends(id, record, replica)),
+            holder: None,
         }
     }
 
@@ -301,6 +304,7 @@ impl Reading<'_> {
             committed: None,
             flushed: false,
             diverges: false,
+            nature: None,
             epoch: batch.leader_epoch.0,
             key: record.key.as_ref().map(ToString::to_string),
             value: record.value.as_ref().map(ToString::to_string),
@@ -330,6 +334,8 @@ impl Reading<'_> {
                 acknowledged: 0,
                 failed: 0,
                 waiting: 0,
+                state: None,
+                transaction: None,
                 in_flight: producer
                     .in_flight()
                     .flat_map(|(_, _, batches)| batches)
@@ -373,6 +379,7 @@ impl Reading<'_> {
                     Isolation::ReadCommitted => "read_committed".into(),
                 },
                 partitions: partitions.collect(),
+                state: None,
             });
         }
         views

@@ -16,13 +16,159 @@ topics: Array<TopicView>, producers: Array<ProducerView>, consumers: Array<Consu
 /**
  * Rules of Kafka that are switched off, as a story writes them.
  */
-rulesOff: Array<string>, };
+rulesOff: Array<string>, 
+/**
+ * Absent with the lone controller.
+ */
+quorum?: QuorumView, groups?: Array<GroupView>, };
 
 export type ControllerView = { node: string, state: ProcessState, active: boolean, 
 /**
  * Where its metadata log ends.
  */
 metadataOffset: number, };
+
+export type QuorumView = { state: 'active' | 'electing' | 'no-majority', voters: number, 
+/**
+ * How many voters an election or a commit needs.
+ */
+majority: number, 
+/**
+ * Voters can be added and removed (KIP-853).
+ */
+dynamic: boolean, 
+/**
+ * In the order of the board's controllers.
+ */
+members: Array<QuorumMemberView>, };
+
+export type QuorumMemberView = { node: string, 
+/**
+ * The broker that runs in the same process.
+ */
+broker: number | null, isVoter: boolean, 
+/**
+ * None while it is down.
+ */
+role: 'leader' | 'follower' | 'observer' | 'unattached' | 'prospective' | 'candidate' | 'resigned' | null, epoch: number, follows: string | null, votedFor: string | null, 
+/**
+ * The votes or pre-votes that it has collected, its own included.
+ */
+votes: number, highWatermark: number | null, 
+/**
+ * Records in its log that the quorum has not committed.
+ */
+uncommitted: number, 
+/**
+ * The newest batches that change something.
+ */
+batches: Array<MetadataBatchView>, };
+
+export type MetadataBatchView = { 
+/**
+ * Its number among the batches of this log that change something.
+ */
+index: number, offset: number, records: number, epoch: number, change: MetadataChange, 
+/**
+ * The topic, process or ISR that the change names.
+ */
+subject: string, 
+/**
+ * It is below the high watermark that this controller knows; none while it knows none.
+ */
+committed: boolean | null, 
+/**
+ * The quorum has committed something else in its place, so it will be truncated.
+ */
+diverges: boolean, };
+
+export type MetadataChange = "elected" | "voters" | "registered" | "unregistered" | "fenced" | "unfenced" | "stopping" | "topic" | "deleted" | "leader" | "isr" | "replicas" | "config" | "producer-ids";
+
+export type GroupView = { name: string, 
+/**
+ * `classic` or `consumer`.
+ */
+protocol: string, 
+/**
+ * Kafka's name of it; none while no coordinator knows the group.
+ */
+state: string | null, 
+/**
+ * The generation, or the group epoch.
+ */
+epoch: number, 
+/**
+ * The partition of `__consumer_offsets` that stores the group.
+ */
+storedIn: string | null, 
+/**
+ * The running leader of that partition.
+ */
+coordinator: number | null, loading: boolean, members: Array<MemberView>, offsets: Array<GroupOffsetView>, 
+/**
+ * The sum of the lags that are known.
+ */
+lag: number | null, };
+
+export type MemberView = { node: string, 
+/**
+ * The coordinator counts it as a member, which outlasts a crash by the session time-out.
+ */
+listed: boolean, 
+/**
+ * Its partitions according to the coordinator.
+ */
+owns: Array<string>, 
+/**
+ * Its application calls poll().
+ */
+polling: boolean, };
+
+export type GroupOffsetView = { partition: string, 
+/**
+ * The committed offset.
+ */
+saved: number | null, 
+/**
+ * Sent within a transaction that has not ended.
+ */
+pending: number | null, 
+/**
+ * The leader's high watermark minus the committed offset, as kafka-consumer-groups prints it.
+ */
+lag: number | null, };
+
+export type TransactionView = { id: string, 
+/**
+ * As the producer has it; none while it is down.
+ */
+state: 'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error' | null, 
+/**
+ * What its last transactional call threw.
+ */
+exception: string | null, 
+/**
+ * None while no coordinator knows the id.
+ */
+coordinated: CoordinatedView | null, };
+
+export type CoordinatedView = { broker: number, 
+/**
+ * A partition of `__transaction_state`.
+ */
+storedIn: string, state: string, producerId: number, producerEpoch: number, partitions: Array<string>, };
+
+export type HolderView = { producerId: number, node: string | null, 
+/**
+ * No coordinator will ever end it.
+ */
+hanging: boolean, 
+/**
+ * When its coordinator may abort it.
+ */
+until: number | null, };
+
+export type RecordNature = "open" | "committed" | "aborted" | "commit-marker" | "abort-marker";
 
 export type ProcessState = "starting" | "running" | "fenced" | "stopping" | "paused" | "down";
 
@@ -174,7 +320,11 @@ behindSince: number | null,
 /**
  * For a lagging ISR member: the time after which the leader's next check removes it.
  */
-lagEnds: number | null, };
+lagEnds: number | null, 
+/**
+ * Of a leader: who holds back its last stable offset.
+ */
+holder?: HolderView, };
 
 export type EpochView = { epoch: number, startOffset: number, };
 
@@ -198,7 +348,11 @@ flushed: boolean,
 /**
  * The log of the leader on record does not have it: it goes when this replica follows that leader.
  */
-diverges: boolean, };
+diverges: boolean, 
+/**
+ * Absent for a plain record.
+ */
+nature?: RecordNature, };
 
 export type HeaderView = { key: string, value: string, };
 
@@ -218,9 +372,17 @@ waiting: number,
 /**
  * In requests without an answer yet.
  */
-inFlight: number, };
+inFlight: number, 
+/**
+ * Absent while it runs.
+ */
+state?: ProcessState, transaction?: TransactionView, };
 
-export type ConsumerView = { node: string, isolation: string, partitions: Array<ConsumerPositionView>, };
+export type ConsumerView = { node: string, isolation: string, partitions: Array<ConsumerPositionView>, 
+/**
+ * Absent while it runs.
+ */
+state?: ProcessState, };
 
 export type ConsumerPositionView = { partition: string, 
 /**
@@ -228,7 +390,7 @@ export type ConsumerPositionView = { partition: string,
  */
 position: number | null, 
 /**
- * Saved in the consumer's own store.
+ * Its group's committed offset, or without a group what is in its own store.
  */
 saved: number | null, 
 /**

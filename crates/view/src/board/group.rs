@@ -1,0 +1,52 @@
+//! Consumer groups on the board.
+
+use serde::Serialize;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct GroupView {
+    pub name: String,
+    /// `classic` or `consumer`.
+    pub protocol: &'static str,
+    /// Kafka's name of it; none while no coordinator knows the group.
+    pub state: Option<&'static str>,
+    /// The generation, or the group epoch.
+    pub epoch: i32,
+    /// The partition of `__consumer_offsets` that stores the group.
+    pub stored_in: Option<String>,
+    /// The running leader of that partition.
+    pub coordinator: Option<i32>,
+    pub loading: bool,
+    pub members: Vec<MemberView>,
+    pub offsets: Vec<GroupOffsetView>,
+    /// The sum of the lags that are known.
+    pub lag: Option<i64>,
+}
+
+/// A consumer with the group's id. What it really reads is in its `ConsumerView`.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct MemberView {
+    pub node: String,
+    /// The coordinator counts it as a member, which outlasts a crash by the session time-out.
+    pub listed: bool,
+    /// Its partitions according to the coordinator.
+    pub owns: Vec<String>,
+    /// Its application calls poll().
+    pub polling: bool,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct GroupOffsetView {
+    pub partition: String,
+    /// The committed offset.
+    pub saved: Option<i64>,
+    /// Sent within a transaction that has not ended.
+    pub pending: Option<i64>,
+    /// The leader's high watermark minus the committed offset, as kafka-consumer-groups prints it.
+    pub lag: Option<i64>,
+}

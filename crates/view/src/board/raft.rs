@@ -1,0 +1,86 @@
+//! The controller quorum on the board.
+
+use serde::Serialize;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct QuorumView {
+    #[cfg_attr(test, ts(type = "'active' | 'electing' | 'no-majority'"))]
+    pub state: &'static str,
+    pub voters: u32,
+    /// How many voters an election or a commit needs.
+    pub majority: u32,
+    /// Voters can be added and removed (KIP-853).
+    pub dynamic: bool,
+    /// In the order of the board's controllers.
+    pub members: Vec<QuorumMemberView>,
+}
+
+/// What one controller believes, and what is on its disk.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct QuorumMemberView {
+    pub node: String,
+    /// The broker that runs in the same process.
+    pub broker: Option<i32>,
+    pub is_voter: bool,
+    /// None while it is down.
+    #[cfg_attr(
+        test,
+        ts(
+            type = "'leader' | 'follower' | 'observer' | 'unattached' | 'prospective' | 'candidate' | 'resigned' | null"
+        )
+    )]
+    pub role: Option<&'static str>,
+    pub epoch: i32,
+    pub follows: Option<String>,
+    pub voted_for: Option<String>,
+    /// The votes or pre-votes that it has collected, its own included.
+    pub votes: u32,
+    pub high_watermark: Option<i64>,
+    /// Records in its log that the quorum has not committed.
+    pub uncommitted: u32,
+    /// The newest batches that change something.
+    pub batches: Vec<MetadataBatchView>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct MetadataBatchView {
+    /// Its number among the batches of this log that change something.
+    pub index: u32,
+    pub offset: i64,
+    pub records: u32,
+    pub epoch: i32,
+    pub change: MetadataChange,
+    /// The topic, process or ISR that the change names.
+    pub subject: String,
+    /// It is below the high watermark that this controller knows; none while it knows none.
+    pub committed: Option<bool>,
+    /// The quorum has committed something else in its place, so it will be truncated.
+    pub diverges: bool,
+}
+
+/// What a batch is mainly about.
+#[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum MetadataChange {
+    Elected,
+    Voters,
+    Registered,
+    Unregistered,
+    Fenced,
+    Unfenced,
+    Stopping,
+    Topic,
+    Deleted,
+    Leader,
+    Isr,
+    Replicas,
+    Config,
+    ProducerIds,
+}

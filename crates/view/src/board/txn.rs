@@ -1,0 +1,50 @@
+//! Transactions on the board.
+
+use serde::Serialize;
+
+/// Of a producer with a `transactional.id`.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct TransactionView {
+    pub id: String,
+    /// As the producer has it; none while it is down.
+    #[cfg_attr(
+        test,
+        ts(
+            type = "'initializing' | 'ready' | 'in-transaction' | 'committing' | 'aborting' | 'abortable-error' | 'fatal-error' | null"
+        )
+    )]
+    pub state: Option<&'static str>,
+    /// What its last transactional call threw.
+    pub exception: Option<String>,
+    /// None while no coordinator knows the id.
+    pub coordinated: Option<CoordinatedView>,
+}
+
+/// A transaction as its coordinator has it.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct CoordinatedView {
+    pub broker: i32,
+    /// A partition of `__transaction_state`.
+    pub stored_in: String,
+    pub state: &'static str,
+    pub producer_id: i64,
+    pub producer_epoch: i32,
+    pub partitions: Vec<String>,
+}
+
+/// The oldest transaction of a log that is not settled. The last stable offset waits at its first record.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct HolderView {
+    pub producer_id: i64,
+    pub node: Option<String>,
+    /// No coordinator will ever end it.
+    pub hanging: bool,
+    /// When its coordinator may abort it.
+    pub until: Option<i64>,
+}
