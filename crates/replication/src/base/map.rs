@@ -191,7 +191,11 @@ impl<K: Borrow<Q> + Ord, V, Q: Ord + ?Sized> Index<&Q> for Map<K, V> {
 impl<K: Ord, V> Extend<(K, V)> for Map<K, V> {
     fn extend<I: IntoIterator<Item = (K, V)>>(&mut self, entries: I) {
         for (key, value) in entries {
-            self.insert(key, value);
+            // Most maps are collected from sorted input.
+            match self.entries.last() {
+                Some((last, _)) if *last >= key => drop(self.insert(key, value)),
+                _ => self.entries.push((key, value)),
+            }
         }
     }
 }

@@ -52,9 +52,7 @@ impl AlterPartitionQueue {
 impl Broker {
     /// Looks for ISR members that have fallen behind, in all partitions led here. Source: ReplicaManager.maybeShrinkIsr.
     pub(super) fn shrink_isrs(&mut self, context: &mut Context<'_>) {
-        let led: Vec<TopicPartition> =
-            self.partitions.iter().filter(|(_, p)| p.as_leader().is_some()).map(|(id, _)| *id).collect();
-        for id in led {
+        for id in Vec::from_iter(self.may_have_lagging_followers()) {
             let around = surroundings(&self.metadata, &self.lifecycle, context.at, context.config);
             let (Some(partition), Some(log)) = (self.partitions.get_mut(&id), context.disk.log(id)) else {
                 continue;

@@ -94,13 +94,14 @@ impl Parked for ParkedFetch {
 pub struct Purgatory<T> {
     /// By the order in which they came.
     parked: Map<u64, T>,
-    watchers: Map<TopicPartition, Vec<u64>>,
+    /// Each watched partition with the key of its request, sorted.
+    watchers: Vec<(TopicPartition, u64)>,
     next_key: u64,
 }
 
 impl<T> Default for Purgatory<T> {
     fn default() -> Self {
-        Purgatory { parked: Map::new(), watchers: Map::new(), next_key: 0 }
+        Purgatory { parked: Map::new(), watchers: Vec::new(), next_key: 0 }
     }
 }
 
@@ -120,12 +121,13 @@ impl<T: Parked> Purgatory<T> {
 
     /// The n-th oldest request that watches this partition.
     pub(super) fn watcher(&self, partition: TopicPartition, n: usize) -> Option<u64> {
-        self.watchers.get(&partition)?.get(n).copied()
+        let first = self.watchers.partition_point(|(watched, _)| *watched < partition);
+        self.watchers.get(first + n).filter(|(watched, _)| *watched == partition).map(|(_, key)| *key)
     }
 
     /// Each request counts once per partition. Source: DelayedOperationPurgatory.watched.
     pub(super) fn size(&self) -> i64 {
-        self.watchers.values().map(|keys| keys.len() as i64).sum()
+        self.watchers.len() as i64
     }
 
     pub fn is_watched(&self, partition: TopicPartition) -> bool {
@@ -136,7 +138,7 @@ impl<T: Parked> Purgatory<T> {
         let key = self.next_key;
         self.next_key += 1;
         for partition in request.watched() {
-            self.watchers.entry(partition).or_default().push(key);
+            self.watch(key, partition);
         }
         self.parked.insert(key, request);
         key
@@ -144,18 +146,18 @@ impl<T: Parked> Purgatory<T> {
 
     /// Makes a parked request watch one more partition, which the caller adds to the request.
     pub(super) fn also_watch(&mut self, key: u64, partition: TopicPartition) -> Option<&mut T> {
-        let keys = self.watchers.entry(partition).or_default();
-        keys.insert(keys.partition_point(|&other| other < key), key);
+        self.watch(key, partition);
         self.parked.get_mut(&key)
+    }
+
+    fn watch(&mut self, key: u64, partition: TopicPartition) {
+        let place = self.watchers.partition_point(|other| *other < (partition, key));
+        self.watchers.insert(place, (partition, key));
     }
 
     pub(super) fn take(&mut self, key: u64) -> Option<T> {
         let request = self.parked.remove(&key)?;
-        for partition in request.watched() {
-            if let Some(keys) = self.watchers.get_mut(&partition) {
-                keys.retain(|&watching| watching != key);
-            }
-        }
+        self.watchers.retain(|(_, watching)| *watching != key);
         Some(request)
     }
 

@@ -30,6 +30,15 @@ impl Broker {
         self.fetch_sessions.get(session).is_some_and(|session| session.active.len() < session.partitions.len())
     }
 
+    /// The partitions led here whose ISR has a follower that is not idle. An idle one has everything, so it cannot lag.
+    pub(super) fn may_have_lagging_followers(&self) -> impl Iterator<Item = TopicPartition> {
+        self.partitions.iter().filter_map(|(id, partition)| {
+            let leader = partition.as_leader()?;
+            let is_idle = |member| leader.replica(member).is_some_and(|replica| replica.idle_in.is_some());
+            leader.isr_state.isr().iter().any(|&member| member != self.id && !is_idle(member)).then_some(*id)
+        })
+    }
+
     /// Called when an incremental request has been answered.
     pub(super) fn mark_idle_partitions(&mut self, context: &Context<'_>, request: &FetchRequest) {
         let Reader::Replica { broker: follower, .. } = request.reader else { return };

@@ -19,9 +19,11 @@ impl Broker {
         reached.clear();
         let is_bounded = match input {
             Input::Message(envelope) => self.reach_of_message(&envelope.body, reached),
-            Input::Timer(timer) => {
-                !matches!(timer, Timer::IsrExpiration | Timer::InitialRegistration | Timer::ControlledShutdown)
+            Input::Timer(Timer::IsrExpiration) => {
+                reached.extend(self.may_have_lagging_followers());
+                true
             }
+            Input::Timer(timer) => !matches!(timer, Timer::InitialRegistration | Timer::ControlledShutdown),
             Input::Disconnected(_) | Input::Connected(_) => true,
             _ => false,
         };

@@ -237,12 +237,15 @@ impl RecordAccumulator {
         };
         let begin = self.drain_index.get(&node).map_or(0, |last| led.partition_point(|p| p < last));
         let begin = if begin < led.len() { begin } else { 0 };
-        let (after, before) = (&led[begin..], &led[..begin]);
+        // Kafka visits every partition that the node leads. Only those with a queue can matter.
+        let mut queued = Vec::from_iter(self.queues.keys().filter_map(|partition| led.binary_search(partition).ok()));
+        let skipped = queued.partition_point(|index| *index < begin);
+        queued.rotate_left(skipped);
         let mut drained = Vec::new();
         let mut size = 0;
         // A whole round ends on the partition before the first.
-        let mut stopped_at = before.last().or(led.last());
-        for partition in after.iter().chain(before) {
+        let mut stopped_at = led[..begin].last().or(led.last());
+        for partition in queued.into_iter().map(|index| &led[index]) {
             let Some(batch) = self.drainable(*partition) else {
                 continue;
             };
