@@ -1,4 +1,4 @@
-//! Opening a story, at once or in slices.
+//! Opening a story and acting in it, at once or in slices.
 
 use view::showing::{self, Showing, Wanted, told};
 use wasm_bindgen::JsValue;
@@ -32,6 +32,21 @@ pub fn start_opening(
         most_work: most_work.map(whole),
     };
     showing::Opening::new(text, wanted).map(Opening).map_err(|mistake| out(&told(&mistake)))
+}
+
+#[wasm_bindgen]
+impl Session {
+    /// Like `act`, but on a copy that the caller plays slice by slice.
+    #[wasm_bindgen(js_name = startAct)]
+    pub fn start_act(&self, position: f64, line: &str) -> Result<Opening, JsValue> {
+        self.showing.start_act(whole(position), line).map(Opening).map_err(|mistake| out(&mistake))
+    }
+
+    /// Adopts and frees what `startAct` returned for this position.
+    #[wasm_bindgen(js_name = finishAct)]
+    pub fn finish_act(&mut self, position: f64, act: Opening) -> Result<JsValue, JsValue> {
+        self.showing.finish_act(whole(position), act.0).map(|end| out(&end)).map_err(|mistake| out(&mistake))
+    }
 }
 
 #[wasm_bindgen]

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use simulation::history::{History, Position};
 
+use self::opening::Opening;
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
@@ -97,19 +98,24 @@ impl Session {
 
     /// Does story lines at a position, all or none. If that is in the past, what lay ahead is gone. Returns the new end.
     pub fn act(&mut self, position: Position, text: &str) -> Result<Mark, StoryError> {
+        *self = self.start_act(position, text)?.finish()?;
+        Ok(self.runner.mark())
+    }
+
+    /// Like `act`, but on a copy, which the caller plays slice by slice.
+    pub fn start_act(&self, position: Position, text: &str) -> Result<Opening, StoryError> {
         let position = self.between_lines(position.clamp(self.begin().position, self.runner.history.end()));
         let mut next = self.clone();
         next.go_back(position);
+        let mut lines = Vec::new();
         for text in text.trim_end_matches('\n').split('\n') {
             let Some(line) = line(1, text, &mut next.declared)? else {
                 return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "expected a story line"));
             };
             Session::may_be_done_by_hand(&line)?;
-            next.runner.line(&line, true)?;
+            lines.push(line);
         }
-        let end = next.runner.mark();
-        *self = next;
-        Ok(end)
+        Ok(Opening::of_lines(next, lines, true))
     }
 
     fn may_be_done_by_hand(line: &Line) -> Result<(), StoryError> {

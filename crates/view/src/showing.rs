@@ -265,11 +265,21 @@ impl Showing {
 
     /// Does one story line at a position by hand and says where the run ends now.
     pub fn act(&mut self, position: u64, line: &str) -> Result<Mark, StoryError> {
-        let end = self.session.act(position, line).map_err(|mistake| told(&mistake))?;
+        self.finish_act(position, self.start_act(position, line)?)
+    }
+
+    /// Starts `act` on a copy of the run, to be played in slices.
+    pub fn start_act(&self, position: u64, line: &str) -> Result<Opening, StoryError> {
+        self.session.start_act(position, line).map_err(|mistake| told(&mistake))
+    }
+
+    /// Plays what is left of an act that was started at `position`. Its copy then replaces the run.
+    pub fn finish_act(&mut self, position: u64, act: Opening) -> Result<Mark, StoryError> {
+        self.session = act.finish().map_err(|mistake| told(&mistake))?;
         self.read.retain(|known, _| *known <= position);
         self.past = Past::default();
         self.watched.forget();
-        Ok(mark(end, self.clock))
+        Ok(self.here())
     }
 
     /// Goes back to a position, as if nothing had been done after it, and says where the run ends now.

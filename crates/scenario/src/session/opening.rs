@@ -1,6 +1,7 @@
 //! Opens a session in slices, so that a page can draw and answer between them.
 //!
 //! Three things are played in turn: the story, what a person did in it, and the time up to the moment that is to be shown.
+//! New lines in an open session are played the same way.
 
 use std::iter::Enumerate;
 use std::vec::IntoIter;
@@ -23,6 +24,10 @@ const LINE_COST: u64 = 50;
 pub struct Opening {
     session: Session,
     story: IntoIter<Line>,
+    /// The lines of `story` are a new act of the user.
+    is_act: bool,
+    /// The model time at the start, in µs.
+    start_time: u64,
     by_hand: Enumerate<IntoIter<String>>,
     /// In µs since the story's begin; taken when its turn comes.
     until: Option<u64>,
@@ -46,20 +51,35 @@ impl Opening {
         let is_shipped = STORIES.iter().any(|story| story.text == text);
         session.runner.effort = Effort::new(wanted.most_work.filter(|_| !is_shipped));
         let by_hand = Vec::from_iter(wanted.by_hand.lines().map(String::from));
-        let planned_time = story.lines.iter().fold(0u64, |planned, line| match line.command {
-            Command::Run(time) => planned.saturating_add(time),
-            Command::RunTo { time, .. } => planned.max(time),
-            _ => planned,
-        });
+        let opening = Opening::of_lines(session, story.lines, false);
         Ok(Opening {
-            session,
-            lines: (story.lines.len() + by_hand.len()) as u64,
-            story: story.lines.into_iter(),
+            lines: opening.lines + by_hand.len() as u64,
             by_hand: by_hand.into_iter().enumerate(),
             until: Some(wanted.until),
             effort_after_story: is_shipped.then(|| Effort::new(wanted.most_work)),
-            planned_time: planned_time.max(wanted.until).min(limits::MODEL_TIME),
+            planned_time: opening.planned_time.max(wanted.until).min(limits::MODEL_TIME),
+            ..opening
         })
+    }
+
+    pub(super) fn of_lines(session: Session, lines: Vec<Line>, is_act: bool) -> Opening {
+        let start_time = session.runner.mark().time;
+        let planned_time = lines.iter().fold(0u64, |planned, line| match line.command {
+            Command::Run(time) => planned.saturating_add(time),
+            Command::RunTo { time, .. } => planned.max(time.saturating_sub(start_time)),
+            _ => planned,
+        });
+        Opening {
+            session,
+            lines: lines.len() as u64,
+            story: lines.into_iter(),
+            is_act,
+            start_time,
+            by_hand: Vec::new().into_iter().enumerate(),
+            until: None,
+            effort_after_story: None,
+            planned_time: planned_time.min(limits::MODEL_TIME),
+        }
     }
 
     /// Plays about `work` units (see `History::cost`). Returns whether everything is played.
@@ -82,7 +102,7 @@ impl Opening {
     fn start_next(&mut self) -> Result<bool, StoryError> {
         let session = &mut self.session;
         if let Some(line) = self.story.next() {
-            return session.runner.start_line(line, false).map(|()| true);
+            return session.runner.start_line(line, self.is_act).map(|()| true);
         }
         if let Some(effort) = self.effort_after_story.take() {
             session.runner.effort = effort;
@@ -104,7 +124,7 @@ impl Opening {
     pub fn progress(&self) -> u32 {
         let mark = self.session.runner.mark();
         let lines_started = self.lines - (self.story.len() + self.by_hand.len()) as u64;
-        let done = lines_started * LINE_WEIGHT + mark.time.min(self.planned_time);
+        let done = lines_started * LINE_WEIGHT + (mark.time - self.start_time).min(self.planned_time);
         let all = (self.lines + 1) * LINE_WEIGHT + self.planned_time;
         (100 * done / all).max(100 * mark.position / limits::STEPS) as u32
     }
