@@ -252,14 +252,14 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> Found {
     let Some(sender) = world.ghosts.senders.get(&id) else {
         return if name == "error" { Found::Nothing } else { Found::Number(0) };
     };
-    let told = || sender.batches.iter().filter_map(|batch| Some((batch, batch.told?.outcome)));
-    let records = |wanted: fn(&Outcome) -> bool| {
-        Found::Number(told().filter(|(_, outcome)| wanted(outcome)).map(|(batch, _)| i64::from(batch.records)).sum())
-    };
+    let told = || sender.batches.iter().filter_map(|batch| batch.told.map(|told| (batch, told.outcome)));
     match name {
         "sent" => Found::Number(sender.records.len() as i64),
-        "acknowledged" => records(|outcome| matches!(outcome, Outcome::Acknowledged { .. })),
-        "failed" => records(|outcome| matches!(outcome, Outcome::Failed(_))),
+        "acknowledged" => Found::Number(sender.acknowledged.into()),
+        "failed" => {
+            let failed = told().filter(|(_, outcome)| matches!(outcome, Outcome::Failed(_)));
+            Found::Number(failed.map(|(batch, _)| i64::from(batch.records)).sum())
+        }
         _ => {
             let last = told().filter_map(|(batch, outcome)| match outcome {
                 Outcome::Failed(error) => Some((batch.told.map(|told| told.step), error)),

@@ -35,12 +35,13 @@ impl Checkpoints {
     }
 
     /// Accounts for a new step at the end of the run, and keeps the world after it if a checkpoint is due.
-    pub fn step_played(&mut self, cost: u64, world: &World) {
+    pub fn step_played(&mut self, cost: u64, world: &mut World) {
         self.cost += cost;
         let spacing = (self.cost / MAX_CHECKPOINTS as u64).clamp(MIN_SPACING, MAX_SPACING);
         if self.cost - self.newest().0 < spacing {
             return;
         }
+        shrink_to_fit(world);
         self.kept.push((self.cost, Arc::new(world.clone())));
         if self.kept.len() > MAX_CHECKPOINTS {
             let gap_without = |n: &usize| self.kept[n + 1].0 - self.kept[n - 1].0;
@@ -59,4 +60,26 @@ impl Checkpoints {
     fn newest(&self) -> &(u64, Arc<World>) {
         self.kept.last().expect("position 0 is always kept")
     }
+}
+
+/// Frees the spare capacity of what has changed since the last checkpoint. The next one would hold it for ever.
+fn shrink_to_fit(world: &mut World) {
+    world.cluster.network.shrink_to_fit();
+    for slot in world.cluster.slots.values_mut().filter_map(shrink_unshared) {
+        slot.process.as_mut().and_then(shrink_unshared);
+        for log in Arc::get_mut(&mut slot.disk).into_iter().flat_map(|disk| disk.logs.values_mut()) {
+            shrink_unshared(log);
+        }
+    }
+    for sender in world.ghosts.senders.values_mut() {
+        sender.records.shrink_to_fit();
+        sender.batches.shrink_to_fit();
+    }
+}
+
+/// Replaces a value that has no other owner by its clone, whose collections have no spare capacity.
+pub(crate) fn shrink_unshared<T: Clone>(value: &mut Arc<T>) -> Option<&mut T> {
+    let value = Arc::get_mut(value)?;
+    *value = value.clone();
+    Some(value)
 }

@@ -50,6 +50,15 @@ impl<T: Clone> Chunks<T> {
         last.push(item);
     }
 
+    pub fn truncate(&mut self, length: usize) {
+        let full = length.saturating_sub(1) / CHUNK;
+        if let Some(last) = self.full.get(full) {
+            self.last = last.clone();
+            Arc::make_mut(&mut self.full).truncate(full);
+        }
+        Arc::make_mut(&mut self.last).truncate(length - self.full.len() * CHUNK);
+    }
+
     pub fn get(&self, n: usize) -> Option<&T> {
         self.full.get(n / CHUNK).unwrap_or(&self.last).get(n % CHUNK).filter(|_| n < self.len())
     }

@@ -2,7 +2,7 @@
 //!
 //! A long run has too many to keep or draw. Neighbouring marks of the same kind are then merged into one with a count.
 
-use replication::base::id::TopicPartition;
+use replication::base::id::{TopicId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::time::SimTime;
 use replication::message::Response;
@@ -11,6 +11,7 @@ use replication::message::application::{Answer, Completion, SendOutcome};
 use crate::event::Step;
 use crate::history::Position;
 use crate::observe::Change;
+use crate::packed::{PackedList, Row};
 
 macro_rules! signs {
     ($($(#[$doc:meta])* $sign:ident $name:literal;)*) => {
@@ -19,6 +20,8 @@ macro_rules! signs {
         pub enum ClientSign { $($(#[$doc])* $sign),* }
 
         impl ClientSign {
+            const ALL: &[ClientSign] = &[$(ClientSign::$sign),*];
+
             pub fn name(self) -> &'static str { match self { $(ClientSign::$sign => $name),* } }
         }
     };
@@ -50,18 +53,41 @@ pub struct ClientMark {
     pub count: u32,
 }
 
+impl Row for ClientMark {
+    type Columns = [u64; 7];
+
+    fn to_columns(&self) -> Option<Self::Columns> {
+        let TopicPartition { topic, partition } = self.partition?;
+        Some([
+            self.position,
+            self.at.0,
+            self.sign as u64,
+            topic.0.into(),
+            partition as u64,
+            self.records,
+            self.count.into(),
+        ])
+    }
+
+    fn from_columns(&[position, at, sign, topic, partition, records, count]: &Self::Columns) -> Self {
+        let partition = Some(TopicPartition::new(TopicId(topic as u32), partition as i32));
+        let sign = ClientSign::ALL[sign as usize];
+        ClientMark { position, at: SimTime(at), sign, partition, records, count: count as u32 }
+    }
+}
+
 /// Marks that are kept at most.
 const MARKS: usize = 12_000;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct ClientTrace {
     /// In the order of the run.
-    marks: Vec<ClientMark>,
+    marks: PackedList<ClientMark>,
 }
 
 impl ClientTrace {
-    pub fn marks(&self) -> &[ClientMark] {
-        &self.marks
+    pub fn marks(&self) -> impl ExactSizeIterator<Item = ClientMark> {
+        self.marks.iter().map(|mark| *mark)
     }
 
     pub(crate) fn record(&mut self, step: &Step, changes: &[Change]) {
@@ -115,30 +141,29 @@ impl ClientTrace {
 
     /// Of each kind and partition, every second mark goes into the one before it; the last of each stays as it is.
     fn thin(&mut self) {
-        let mut kept = 0;
+        let mut kept: Vec<ClientMark> = Vec::with_capacity(MARKS * 5 / 8);
         // Per kind and partition, the place of the mark that takes in the next one.
         let mut open: Map<_, Option<usize>> = Map::new();
-        for n in 0..self.marks.len() {
-            let mark = self.marks[n];
+        for mark in self.marks() {
             let open = open.entry((mark.sign, mark.partition)).or_default();
             match open.take() {
                 Some(place) => {
-                    let before = &mut self.marks[place];
+                    let before = &mut kept[place];
                     before.records += mark.records;
                     before.count += mark.count;
                 }
                 None => {
-                    *open = Some(kept);
-                    self.marks[kept] = mark;
-                    kept += 1;
+                    *open = Some(kept.len());
+                    kept.push(mark);
                 }
             }
         }
-        self.marks.truncate(kept);
+        self.marks = PackedList::default();
+        kept.into_iter().for_each(|mark| self.marks.push(mark));
     }
 
     pub(crate) fn truncate(&mut self, position: Position) {
-        self.marks.retain(|mark| mark.position <= position);
+        self.marks.truncate(self.marks.partition_point(|mark| mark.position <= position));
     }
 }
 
@@ -146,7 +171,6 @@ impl ClientTrace {
 mod tests {
     use super::*;
     use crate::event::{Happening, Ineffective};
-    use replication::base::id::TopicId;
 
     fn step(number: u64) -> Step {
         Step {
@@ -169,12 +193,12 @@ mod tests {
         }
         assert!(trace.marks().len() <= MARKS);
         let sum = |sign| -> (u64, u64) {
-            let of = trace.marks().iter().filter(|mark| mark.sign == sign);
+            let of = trace.marks().filter(|mark| mark.sign == sign);
             of.fold((0, 0), |(count, records), mark| (count + u64::from(mark.count), records + mark.records))
         };
         assert_eq!(sum(ClientSign::Refused), (all / 4, all / 4 * 10));
         assert_eq!(sum(ClientSign::Acknowledged), (all / 4 * 3, all / 4 * 30));
         assert!(trace.marks().is_sorted_by_key(|mark| mark.position));
-        assert_eq!(trace.marks()[0].position, 0);
+        assert_eq!(trace.marks().next().unwrap().position, 0);
     }
 }

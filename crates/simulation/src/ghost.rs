@@ -4,6 +4,7 @@
 //! It is updated after every input, for the partitions that the input can touch, and never influences the run. It grows
 //! by a few bytes per record and some more per batch, and is shared between clones.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use replication::base::config::Acks;
@@ -20,6 +21,7 @@ use replication::message::application::SendError;
 
 use crate::chunks::Chunks;
 use crate::cluster::End;
+use crate::packed::PackedList;
 
 /// All that is remembered of a run besides its state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -49,10 +51,12 @@ pub struct Ghosts {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Sender {
     /// By `RecordId::n`.
-    pub records: Chunks<RecordGhost>,
-    pub batches: Chunks<BatchGhost>,
+    pub records: PackedList<RecordGhost>,
+    pub batches: PackedList<BatchGhost>,
     /// Records whose result the application has received, or never will because it ended.
     pub told: u32,
+    /// Those of them that succeeded.
+    pub acknowledged: u32,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -255,9 +259,9 @@ pub struct Ended {
 
 impl Ghosts {
     /// What became of a record.
-    pub fn record(&self, id: RecordId) -> Option<(&RecordGhost, Option<&BatchGhost>)> {
+    pub fn record(&self, id: RecordId) -> Option<(RecordGhost, Option<Cow<'_, BatchGhost>>)> {
         let sender = self.senders.get(&id.producer)?;
-        let record = sender.records.get(id.n as usize)?;
+        let record = *sender.records.get(id.n as usize)?;
         let batch = record.batch.and_then(|place| sender.batches.get(place as usize));
         Some((record, batch))
     }

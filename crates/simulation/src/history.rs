@@ -59,6 +59,8 @@ impl Observed {
 const STEPS_BETWEEN_CHECKS: Position = 1_000;
 /// After a long replay the state this many steps before is kept, so that going on backwards is cheap.
 const NEAR: Position = 128;
+/// The events of about this many moments are asked for after a seek.
+const RECENT_MOMENTS: usize = 16;
 
 #[derive(Clone, Debug)]
 pub struct History {
@@ -74,6 +76,8 @@ pub struct History {
     near: Option<World>,
     /// Where the last move started. The steps since then are the ones whose changes are asked for next.
     previous: Option<World>,
+    /// Just before the last few moments that a seek passed.
+    recent: Option<World>,
     track: Track,
     begin: Position,
     end: Position,
@@ -93,6 +97,7 @@ impl History {
             choices: Map::new(),
             near: None,
             previous: None,
+            recent: None,
             track: Track::default(),
             begin: 0,
             end: 0,
@@ -232,8 +237,18 @@ impl History {
         if position == self.position() {
             return;
         }
+        self.keep_recent(position);
         let world = self.world_at(position);
         self.move_to(world);
+    }
+
+    /// Keeps the world before the last moments up to a position, if it lies on the way there. Reading their events then replays
+    /// only those steps.
+    fn keep_recent(&mut self, position: Position) {
+        let Some(first) = self.track.moments_up_to(position).nth_back(RECENT_MOMENTS) else { return };
+        if first.position > self.latest_known(|world| world.cluster.steps <= position).cluster.steps {
+            self.recent = Some(self.world_at(first.position));
+        }
     }
 
     fn move_to(&mut self, world: World) {
@@ -247,8 +262,14 @@ impl History {
 
     /// The latest world at hand that meets a condition, which position 0 must meet.
     fn latest_known(&self, fits: impl Fn(&World) -> bool) -> &World {
-        let known =
-            self.checkpoints.worlds().chain(&self.near).chain(&self.previous).chain(&self.last).chain([&self.world]);
+        let known = self
+            .checkpoints
+            .worlds()
+            .chain(&self.near)
+            .chain(&self.previous)
+            .chain(&self.recent)
+            .chain(&self.last)
+            .chain([&self.world]);
         known.filter(|world| fits(world)).max_by_key(|world| world.cluster.steps).expect("position 0 is always kept")
     }
 
@@ -275,6 +296,8 @@ impl History {
 
     /// Goes to the last position whose time is not after `at`.
     pub fn seek_time(&mut self, at: SimTime) {
+        let known = self.latest_known(|world| world.cluster.now <= at).cluster.steps;
+        self.keep_recent(known.max(self.track.last_moment_by(at)));
         let mut world = self.latest_known(|world| world.cluster.now <= at).clone();
         let mut notes = Notes::default();
         // The world at the last two of every so many steps: the older of them is a little before wherever this ends.
@@ -311,7 +334,7 @@ impl History {
     fn cut(&mut self, position: Position) {
         self.choices.split_off(&position);
         self.checkpoints.truncate(position);
-        for kept in [&mut self.near, &mut self.previous, &mut self.last] {
+        for kept in [&mut self.near, &mut self.previous, &mut self.recent, &mut self.last] {
             kept.take_if(|world| world.cluster.steps > position);
         }
         self.track.truncate(position);
@@ -335,7 +358,7 @@ impl History {
         let observed = replay_observed(&mut self.world, &self.choices, &mut self.notes);
         self.track.record(&observed);
         self.note_leaders(&observed.step, &observed.changes);
-        self.checkpoints.step_played(1 + self.notes.work, &self.world);
+        self.checkpoints.step_played(1 + self.notes.work, &mut self.world);
         if let Some(before) = before {
             self.track.findings_of(&observed.step, check_closely(&before, &self.world));
         }

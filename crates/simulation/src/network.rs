@@ -42,7 +42,7 @@ pub struct Network {
     /// Shared with earlier copies until written.
     links: Vec<Arc<Link>>,
     /// By the connection, packed.
-    index: Map<(u64, u64), LinkId>,
+    index: Arc<Map<(u64, u64), LinkId>>,
     /// Injected faults by path. Each lane caches those that apply to it.
     conditions: Map<Path, Condition>,
 }
@@ -338,7 +338,7 @@ fn expects_an_answer(envelope: &Envelope) -> bool {
 
 impl Network {
     pub(crate) fn new(seed: u64) -> Self {
-        Network { seed, links: Vec::new(), index: Map::new(), conditions: Map::new() }
+        Network { seed, links: Vec::new(), index: Arc::default(), conditions: Map::new() }
     }
 
     /// All links ever used, in order of first use.
@@ -362,6 +362,12 @@ impl Network {
 
     pub(crate) fn link_mut(&mut self, id: LinkId) -> &mut Link {
         Arc::make_mut(&mut self.links[id.0 as usize])
+    }
+
+    pub(crate) fn shrink_to_fit(&mut self) {
+        for link in &mut self.links {
+            crate::checkpoints::shrink_unshared(link);
+        }
     }
 
     /// The injected faults by path.
@@ -396,7 +402,7 @@ impl Network {
             link.lane_mut(direction).condition = self.condition_of_lane(&link, direction);
         }
         self.links.push(Arc::new(link));
-        self.index.insert(packed(connection), id);
+        Arc::make_mut(&mut self.index).insert(packed(connection), id);
         id
     }
 

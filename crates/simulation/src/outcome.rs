@@ -141,7 +141,7 @@ impl World {
                         Acks::All => -1,
                         Acks::Invalid(n) => n,
                     }),
-                    told: told(batch),
+                    told: told(&batch),
                 });
             }
         }

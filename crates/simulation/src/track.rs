@@ -20,6 +20,7 @@ use crate::history::{Observed, Position};
 use crate::invariant::Finding;
 use crate::observe::Change;
 pub use crate::observe::MomentKind;
+use crate::packed::{PackedList, Row};
 
 /// A notable step.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -70,7 +71,7 @@ const KEEP: u8 = 7;
 
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Track {
-    moments: Vec<PackedMoment>,
+    moments: PackedList<PackedMoment>,
     /// This many moments at the front have survived thinning and are not examined again.
     thinned: usize,
     lanes: Map<TopicPartition, Lane>,
@@ -91,7 +92,7 @@ pub struct Answered {
     pub answer: Answer,
 }
 
-/// A moment in 16 bytes.
+/// A moment as it is stored.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 struct PackedMoment {
     at: SimTime,
@@ -99,6 +100,19 @@ struct PackedMoment {
     /// Index among the track's partitions, `u16::MAX` for none.
     partition: u16,
     kind: MomentKind,
+}
+
+impl Row for PackedMoment {
+    type Columns = [u64; 4];
+
+    fn to_columns(&self) -> Option<Self::Columns> {
+        Some([self.at.0, self.position.into(), self.partition.into(), self.kind as u64])
+    }
+
+    fn from_columns(&[at, position, partition, kind]: &Self::Columns) -> Self {
+        let kind = MomentKind::ALL[kind as usize];
+        PackedMoment { at: SimTime(at), position: position as u32, partition: partition as u16, kind }
+    }
 }
 
 impl Track {
@@ -142,10 +156,19 @@ impl Track {
         let partition = partition.map_or(u16::MAX, |partition| self.place_of(partition));
         self.moments.push(PackedMoment { at: step.at, position: step.number as u32, partition, kind });
         if self.moments.len() > MOMENTS.max(self.thinned + MOMENTS / 2) {
-            let older = self.thinned..self.thinned.midpoint(self.moments.len());
-            let dropped = self.moments.extract_if(older.clone(), |moment| moment.kind.weight() < KEEP).count();
-            self.thinned = older.end - dropped;
+            self.thin();
         }
+    }
+
+    /// Drops the routine moments from the older half of those that have not been thinned yet.
+    fn thin(&mut self) {
+        let all = self.moments.clone();
+        let middle = self.thinned.midpoint(all.len());
+        self.moments.truncate(self.thinned);
+        let notable = all.range(self.thinned..middle).filter(|moment| moment.kind.weight() >= KEEP);
+        notable.for_each(|moment| self.moments.push(*moment));
+        self.thinned = self.moments.len();
+        all.range(middle..all.len()).for_each(|moment| self.moments.push(*moment));
     }
 
     /// Nobody leads the partitions of a deleted topic.
@@ -196,12 +219,18 @@ impl Track {
         self.unpacked(0..self.place_in_moments(position.saturating_add(1)))
     }
 
+    /// The position of the last moment whose time is not after `at`, or 0.
+    pub(crate) fn last_moment_by(&self, at: SimTime) -> Position {
+        let count = self.moments.partition_point(|moment| moment.at <= at);
+        self.unpacked(0..count).next_back().map_or(0, |moment| moment.position)
+    }
+
     fn place_in_moments(&self, position: Position) -> usize {
         self.moments.partition_point(|moment| Position::from(moment.position) < position)
     }
 
     fn unpacked(&self, range: Range<usize>) -> impl DoubleEndedIterator<Item = Moment> + ExactSizeIterator {
-        self.moments[range].iter().map(|moment| Moment {
+        self.moments.range(range).map(|moment| Moment {
             position: Position::from(moment.position),
             at: moment.at,
             kind: moment.kind,
@@ -293,6 +322,7 @@ impl Lane {
                 n += 1;
                 n % 2 == 1 || n == last
             });
+            self.offsets.shrink_to(POINTS + 1);
             self.stride = self.stride * 2 + 1;
         }
     }

@@ -738,6 +738,9 @@ impl Ghosts {
         {
             ghost.told = Some(Told { outcome, at: moment.at, step: moment.step });
             sender.told += ghost.records;
+            if let Outcome::Acknowledged { .. } = outcome {
+                sender.acknowledged += ghost.records;
+            }
         }
     }
 }

@@ -261,8 +261,6 @@ impl Workload {
 
     /// Records acknowledged so far, for a figure beside the steps.
     pub fn acknowledged(&self) -> u64 {
-        let senders = self.history.world().ghosts.senders.values();
-        let told = |batch: &&crate::ghost::BatchGhost| matches!(batch.told, Some(told) if matches!(told.outcome, crate::ghost::Outcome::Acknowledged { .. }));
-        senders.flat_map(|sender| sender.batches.iter().filter(told)).map(|batch| u64::from(batch.records)).sum()
+        self.history.world().ghosts.senders.values().map(|sender| u64::from(sender.acknowledged)).sum()
     }
 }

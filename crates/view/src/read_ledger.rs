@@ -3,6 +3,7 @@
 //! Bounded: rows for the newest records and for those that are lost or there twice; the others are counted. Keys and values of
 //! records that no log holds come from the calls that the story made.
 
+use std::borrow::Cow;
 use std::sync::Arc;
 
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
@@ -45,7 +46,8 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &Carried) 
         image: world.cluster.metadata(),
         clock,
     };
-    let entries = reading.entries();
+    let batches = Vec::from_iter(world.ghosts.senders.values().map(|sender| Vec::from_iter(sender.batches.iter())));
+    let entries = reading.entries(&batches);
     let counts = counts(&entries);
     let (mut shown, mut harmed) = (Vec::new(), 0);
     for (n, entry) in entries.iter().enumerate() {
@@ -98,11 +100,11 @@ impl Entry<'_> {
 }
 
 impl<'a> Reading<'a> {
-    /// Newest first.
-    fn entries(&self) -> Vec<Entry<'a>> {
-        let senders = self.facts.world.ghosts.senders.iter();
+    /// Newest first. `batches` are those of each sender.
+    fn entries(&self, batches: &'a [Vec<Cow<'_, BatchGhost>>]) -> Vec<Entry<'a>> {
+        let senders = self.facts.world.ghosts.senders.iter().zip(batches);
         let mut senders: Vec<Vec<Entry<'a>>> =
-            senders.map(|(client, sender)| self.entries_of(*client, sender).collect()).collect();
+            senders.map(|((client, sender), batches)| self.entries_of(*client, sender, batches).collect()).collect();
         let mut entries = Vec::new();
         // Each sender's own are in order already.
         let newest = |senders: &mut Vec<Vec<Entry<'a>>>| {
@@ -115,12 +117,17 @@ impl<'a> Reading<'a> {
         entries
     }
 
-    fn entries_of(&self, client: ClientId, sender: &'a Sender) -> impl Iterator<Item = Entry<'a>> {
+    fn entries_of(
+        &self,
+        client: ClientId,
+        sender: &'a Sender,
+        batches: &'a [Cow<'_, BatchGhost>],
+    ) -> impl Iterator<Item = Entry<'a>> {
         let of_batch = |batch: &'a BatchGhost| {
             let again = !batch.copies.is_empty() && self.facts.places_at_leader(batch).count() > 1;
             (batch, self.facts.fate(batch), again)
         };
-        let batches: Vec<_> = sender.batches.iter().map(of_batch).collect();
+        let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
         let outside = self.facts.fate_outside_a_batch(client);
         sender.records.iter().zip(0..).map(move |(record, n)| {
             let known = record.batch.and_then(|place| batches.get(place as usize));

@@ -2,6 +2,8 @@
 //!
 //! Looked at where there was one attempt only: after a time-out or a lost connection nobody can know.
 
+use std::borrow::Cow;
+
 use replication::base::error_code::ErrorCode;
 use replication::base::id::TopicPartition;
 
@@ -15,10 +17,10 @@ pub const INVARIANT: Invariant = Invariant {
     source: "ReplicaManager.appendRecords, Partition.appendRecordsToLeader",
     check: Check::Whole(check),
     sometimes: "a batch was refused before the append",
-    seen: |world, partition| batches(world, partition).any(refused_before_append),
+    seen: |world, partition| batches(world, partition).any(|batch| refused_before_append(&batch)),
 };
 
-fn batches(world: &World, partition: TopicPartition) -> impl Iterator<Item = &BatchGhost> {
+fn batches(world: &World, partition: TopicPartition) -> impl Iterator<Item = Cow<'_, BatchGhost>> {
     let senders = world.ghosts.senders.values();
     senders.flat_map(|sender| sender.batches.iter()).filter(move |batch| batch.partition == Some(partition))
 }

@@ -24,7 +24,7 @@ pub const INVARIANT: Invariant = Invariant {
         logs.iter()
             .flat_map(|(_, log)| log.batches())
             .filter(|batch| batch.producer.is_some())
-            .any(|batch| ghost_of(world, batch).is_some_and(was_recognised))
+            .any(|batch| ghost_of(world, batch).is_some_and(|ghost| was_recognised(&ghost)))
     },
 };
 
@@ -91,7 +91,7 @@ pub(super) fn shortest_expiration(world: &World) -> Millis {
     configured.min().unwrap_or(Millis(i64::MAX))
 }
 
-fn ghost_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<&'a BatchGhost> {
+fn ghost_of<'a>(world: &'a World, batch: &RecordBatch) -> Option<std::borrow::Cow<'a, BatchGhost>> {
     world.ghosts.record(batch.records.first()?.id)?.1
 }
 

@@ -84,7 +84,7 @@ impl<'a> Asking<'a> {
         }
     }
 
-    fn sent(self, producer: &str, n: u32) -> Option<(RecordId, &'a RecordGhost, Option<&'a BatchGhost>)> {
+    fn sent(self, producer: &str, n: u32) -> Option<(RecordId, RecordGhost, Option<std::borrow::Cow<'a, BatchGhost>>)> {
         let id = RecordId { producer: self.client(producer)?, n };
         let (record, batch) = self.ghosts.record(id)?;
         Some((id, record, batch))
@@ -93,6 +93,7 @@ impl<'a> Asking<'a> {
     /// What the producer was told of its record, or why it was told nothing yet.
     pub(super) fn acknowledgement(self, ledger: &Ledger<'_>, producer: &str, n: u32) -> Option<Chain> {
         let (id, record, batch) = self.sent(producer, n)?;
+        let batch = batch.as_deref();
         let producer = producer.to_string();
         let acks = batch.and_then(|batch| batch.acks);
         let Some(told) = batch.and_then(|batch| batch.told) else {
@@ -205,6 +206,7 @@ pub(super) fn loss(history: &History, producer: &str, n: u32) -> Option<Chain> {
     let image = world.cluster.metadata()?;
     let asking = Asking::of(world, image);
     let (id, _, batch) = asking.sent(producer, n)?;
+    let batch = batch.as_deref();
     let ledger = Ledger::new(world, history.track());
     let fate = match batch {
         Some(batch) => ledger.fate(batch),

@@ -1,0 +1,248 @@
+//! A growing list that compresses all but its newest items. Copies share the compressed part.
+//!
+//! A run remembers something of every record, batch and moment, and neighbours differ little: times and offsets rise slowly, ids
+//! repeat. So a block of items is stored by column, each value as its distance from the column's minimum in as few bits as the
+//! block needs (frame-of-reference encoding). Any one item can be read without decoding the others.
+
+use std::borrow::Cow;
+use std::sync::Arc;
+
+use crate::chunks::Chunks;
+
+/// Items in a block.
+const BLOCK: usize = 32;
+/// This many of the newest items stay uncompressed, because they are the ones that still change.
+const RECENT: usize = 16;
+/// A column's header is one word: its minimum, and in the lowest bits its width.
+const WIDTH_BITS: u32 = 6;
+
+/// An item as a fixed number of integers. The conversion need only cover the common case: a block with an item that does not
+/// survive the round trip stays uncompressed.
+pub trait Row: Clone + PartialEq {
+    /// An array.
+    type Columns: Default + AsRef<[u64]> + AsMut<[u64]>;
+
+    fn to_columns(&self) -> Option<Self::Columns>;
+    fn from_columns(columns: &Self::Columns) -> Self;
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct PackedList<T> {
+    blocks: Chunks<Block<T>>,
+    tail: Arc<Vec<T>>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+enum Block<T> {
+    Packed(Arc<[u64]>),
+    Plain(Arc<Vec<T>>),
+}
+
+impl<T> Default for PackedList<T> {
+    fn default() -> Self {
+        PackedList { blocks: Chunks::default(), tail: Arc::default() }
+    }
+}
+
+impl<T: Row> PackedList<T> {
+    pub fn len(&self) -> usize {
+        self.tail_start() + self.tail.len()
+    }
+
+    pub fn is_empty(&self) -> bool {
+        self.len() == 0
+    }
+
+    fn tail_start(&self) -> usize {
+        self.blocks.len() * BLOCK
+    }
+
+    pub fn push(&mut self, item: T) {
+        let tail = Arc::make_mut(&mut self.tail);
+        if tail.len() == BLOCK + RECENT {
+            self.blocks.push(Block::of(tail.drain(..BLOCK).as_slice()));
+        }
+        tail.push(item);
+    }
+
+    pub fn get(&self, n: usize) -> Option<Cow<'_, T>> {
+        match n.checked_sub(self.tail_start()) {
+            Some(n) => self.tail.get(n).map(Cow::Borrowed),
+            None => Some(self.blocks.get(n / BLOCK)?.get(n % BLOCK)),
+        }
+    }
+
+    /// Changing an old item leaves its block uncompressed.
+    pub fn get_mut(&mut self, n: usize) -> Option<&mut T> {
+        match n.checked_sub(self.tail_start()) {
+            Some(n) => Arc::make_mut(&mut self.tail).get_mut(n),
+            None => self.blocks.get_mut(n / BLOCK)?.items_mut().get_mut(n % BLOCK),
+        }
+    }
+
+    pub fn iter(&self) -> impl DoubleEndedIterator<Item = Cow<'_, T>> + ExactSizeIterator {
+        self.range(0..self.len())
+    }
+
+    pub fn range(
+        &self,
+        range: std::ops::Range<usize>,
+    ) -> impl DoubleEndedIterator<Item = Cow<'_, T>> + ExactSizeIterator {
+        range.map(|n| self.get(n).expect("the range is within the list"))
+    }
+
+    /// As `slice::partition_point`.
+    pub fn partition_point(&self, is_before: impl Fn(&T) -> bool) -> usize {
+        let (mut low, mut high) = (0, self.len());
+        while low < high {
+            let middle = low.midpoint(high);
+            match self.get(middle).is_some_and(|item| is_before(&item)) {
+                true => low = middle + 1,
+                false => high = middle,
+            }
+        }
+        low
+    }
+
+    pub fn truncate(&mut self, length: usize) {
+        if let Some(block) = self.blocks.get(length / BLOCK) {
+            self.tail = Arc::new(block.to_vec());
+            self.blocks.truncate(length / BLOCK);
+        }
+        let in_tail = length - self.tail_start();
+        Arc::make_mut(&mut self.tail).truncate(in_tail);
+    }
+
+    pub(crate) fn shrink_to_fit(&mut self) {
+        crate::checkpoints::shrink_unshared(&mut self.tail);
+    }
+}
+
+impl<T: Row> Block<T> {
+    fn of(items: &[T]) -> Self {
+        let mut values = Vec::new();
+        let all_convert = items.iter().all(|item| {
+            let columns = item.to_columns().filter(|columns| T::from_columns(columns) == *item);
+            columns.map(|columns| values.extend_from_slice(columns.as_ref())).is_some()
+        });
+        match all_convert && values.iter().all(|value| value.leading_zeros() >= WIDTH_BITS) {
+            true => Block::Packed(pack(&values)),
+            false => Block::Plain(Arc::new(items.to_vec())),
+        }
+    }
+
+    fn get(&self, n: usize) -> Cow<'_, T> {
+        match self {
+            Block::Plain(items) => Cow::Borrowed(&items[n]),
+            Block::Packed(words) => {
+                let mut columns = T::Columns::default();
+                unpack(words, n, columns.as_mut());
+                Cow::Owned(T::from_columns(&columns))
+            }
+        }
+    }
+
+    fn to_vec(&self) -> Vec<T> {
+        (0..BLOCK).map(|n| self.get(n).into_owned()).collect()
+    }
+
+    fn items_mut(&mut self) -> &mut Vec<T> {
+        match self {
+            Block::Plain(items) => Arc::make_mut(items),
+            Block::Packed(_) => {
+                *self = Block::Plain(Arc::new(self.to_vec()));
+                self.items_mut()
+            }
+        }
+    }
+}
+
+/// Takes the values of a block row by row. Returns the header of each column, followed by the bits of each column.
+fn pack(values: &[u64]) -> Arc<[u64]> {
+    let columns = values.len() / BLOCK;
+    let mut words = vec![0; columns];
+    let mut bit = 64 * columns;
+    for column in 0..columns {
+        let values = values[column..].iter().step_by(columns);
+        let (min, max) = values.clone().fold((u64::MAX, 0), |(min, max), &value| (min.min(value), max.max(value)));
+        let width = (64 - (max - min).leading_zeros()) as usize;
+        words[column] = min << WIDTH_BITS | width as u64;
+        words.resize((bit + BLOCK * width).div_ceil(64), 0);
+        for value in values.take_while(|_| width > 0) {
+            let (word, shift) = (bit / 64, bit % 64);
+            words[word] |= (value - min) << shift;
+            if shift + width > 64 {
+                words[word + 1] |= (value - min) >> (64 - shift);
+            }
+            bit += width;
+        }
+    }
+    words.into()
+}
+
+fn unpack(words: &[u64], row: usize, values: &mut [u64]) {
+    let mut column_start = 64 * values.len();
+    for (value, header) in values.iter_mut().zip(words) {
+        let width = (header % (1 << WIDTH_BITS)) as usize;
+        *value = header >> WIDTH_BITS;
+        if width > 0 {
+            let bit = column_start + row * width;
+            let (word, shift) = (bit / 64, bit % 64);
+            let overhang = if shift + width > 64 { words[word + 1] << (64 - shift) } else { 0 };
+            *value += (words[word] >> shift | overhang) & ((1 << width) - 1);
+            column_start += BLOCK * width;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::chooser::draw;
+
+    /// The conversion loses the flag.
+    type Item = (u64, u64, bool);
+
+    impl Row for Item {
+        type Columns = [u64; 2];
+
+        fn to_columns(&self) -> Option<[u64; 2]> {
+            Some([self.0, self.1])
+        }
+
+        fn from_columns(&[a, b]: &[u64; 2]) -> Self {
+            (a, b, false)
+        }
+    }
+
+    #[test]
+    fn it_behaves_like_a_vec_at_every_width_and_leaves_its_copies_alone() {
+        let (mut list, mut plain) = (PackedList::<Item>::default(), Vec::new());
+        let items = |list: &PackedList<Item>| Vec::from_iter(list.iter().map(Cow::into_owned));
+        for width in 0..64 {
+            let (copy, plain_copy) = (list.clone(), plain.clone());
+            for n in 0..200 {
+                let item = (plain.len() as u64, draw(width, &n, 7, 6 + (1 << width)), n == 3);
+                list.push(item);
+                plain.push(item);
+            }
+            let [changed, cut] = ["change", "cut"].map(|what| plain.len() - draw(width, &what, 1, 199) as usize);
+            (list.get_mut(changed).unwrap().1, plain[changed].1) = (1, 1);
+            assert_eq!(items(&list), plain);
+            assert_eq!(list.partition_point(|item| item.0 < cut as u64), cut);
+            list.truncate(cut);
+            plain.truncate(cut);
+            assert_eq!((items(&copy), list.get(cut)), (plain_copy, None));
+        }
+        for length in [4_096, 2_047, 32, 0] {
+            list.truncate(length);
+            assert_eq!(items(&list), plain[..length]);
+        }
+    }
+
+    #[test]
+    fn a_counter_takes_five_bits_an_item_and_a_constant_none() {
+        let items = Vec::from_iter((0..32).map(|n| (1_000_000 + n, 42, false)));
+        assert!(matches!(Block::of(&items), Block::Packed(words) if words.len() == 2 + (32 * 5usize).div_ceil(64)));
+    }
+}
