@@ -169,6 +169,19 @@ pub enum Act {
     Unregister {
         broker: i32,
     },
+    /// Starts a controller that is no voter yet.
+    AddController {
+        node: i32,
+    },
+    /// `kafka-metadata-quorum add-controller` or `remove-controller`.
+    ChangeVoter {
+        node: i32,
+        add: bool,
+    },
+    /// A story line for a Java client, or for a tool of the quorum, groups or transactions. The engine runs it as written.
+    Line {
+        text: String,
+    },
     /// A tool of Kafka's is run, with the command that the console shows.
     Tool(Tool),
     Describe {
@@ -241,6 +254,8 @@ pub struct Numbered {
     pub producer_id: i64,
     pub producer_epoch: i16,
     pub sequence: i32,
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub transactional: bool,
 }
 
 /// What a connection is for.

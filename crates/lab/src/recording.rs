@@ -11,7 +11,9 @@ use serde_json::{Map, Value};
 
 use crate::act::Act;
 use crate::expecting::Expect;
+use crate::facts::Facts;
 use crate::folding::{folded, unfolded};
+use crate::quorum::Quorum;
 
 /// The version of the format; a recording says of which it is.
 pub const FORMAT: u32 = 3;
@@ -39,7 +41,7 @@ pub struct Header {
     pub brokers: Vec<i32>,
     pub controllers: Vec<i32>,
     /// By broker.
-    #[serde(deserialize_with = "by_broker")]
+    #[serde(deserialize_with = "by_node")]
     pub racks: BTreeMap<i32, String>,
     /// Lines the lab left out: rules switched off.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -94,6 +96,15 @@ pub enum Want {
     Unfenced {
         broker: i32,
     },
+    /// The quorum is stable, with this active controller or with none.
+    Quorum {
+        active: Option<i32>,
+    },
+    /// A group, a transaction or a Java client has these facts.
+    Facts {
+        subject: String,
+        facts: BTreeMap<String, String>,
+    },
     /// A message is queued on a held link.
     Held {
         link: crate::act::Link,
@@ -113,6 +124,11 @@ pub struct Look {
     /// By broker: log directories renamed for deletion or as stray. Recorded once a topic has been deleted.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub renamed_logs: BTreeMap<String, Vec<String>>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub quorum: Option<Quorum>,
+    /// Of groups, transactions and Java clients.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub facts: Facts,
     /// Records of the metadata log since the last look.
     pub changes: Vec<Value>,
     /// AlterPartition requests since the last look.
@@ -135,12 +151,12 @@ pub struct Partition {
     pub elr: Vec<i32>,
     pub last_known_elr: Vec<i32>,
     pub recovery: i32,
-    #[serde(deserialize_with = "by_broker")]
+    #[serde(deserialize_with = "by_node")]
     pub on: BTreeMap<i32, Replica>,
 }
 
 /// JSON keys are strings, and serde does not parse them as numbers inside a tagged enum.
-fn by_broker<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<BTreeMap<i32, T>, D::Error> {
+pub(crate) fn by_node<'de, D: Deserializer<'de>, T: Deserialize<'de>>(from: D) -> Result<BTreeMap<i32, T>, D::Error> {
     let by_text = BTreeMap::<String, T>::deserialize(from)?;
     let number = |(id, value): (String, T)| Ok((id.parse().map_err(serde::de::Error::custom)?, value));
     by_text.into_iter().map(number).collect()

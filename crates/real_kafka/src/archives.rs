@@ -8,7 +8,7 @@ use lab::act::{Act, FIRST_CONTROLLER};
 use crate::error::{Doing, Outcome};
 use crate::kafka::{Kafka, locked};
 use crate::lab::Lab;
-use crate::processes::Plan;
+use crate::plan::Plan;
 
 /// Builds the archives once, by briefly running a small cluster.
 pub async fn build(kafka: &Kafka) -> Outcome<()> {

@@ -40,22 +40,25 @@ pub async fn produce(
 ) -> Outcome<Value> {
     let (topic, number) = partition_of(partition)?;
     let data = PartitionProduceData::default().with_index(number).with_records(Some(batch(records, numbered)?));
+    // From version 12 on, a transactional Produce adds its partition to the transaction, and a raw request has none.
+    let transactional = numbered.is_some_and(|numbered| numbered.transactional);
+    let version = if transactional { 11 } else { 12 };
     let request = ProduceRequest::default()
-        .with_transactional_id(None)
+        .with_transactional_id(transactional.then(|| text("raw").into()))
         .with_acks(acks)
         .with_timeout_ms(timeout_ms)
         .with_topic_data(vec![
             TopicProduceData::default().with_name(topic_name(topic)).with_partition_data(vec![data]),
         ]);
     if acks == 0 {
-        let closed = tell(port, 12, &request).await;
+        let closed = tell(port, version, &request).await;
         return Ok(match closed {
             Ok(closed) => json!({"connection_closed": closed}),
             Err(_) => json!({"error": "DISCONNECTED"}),
         });
     }
     let asking = async {
-        let answer = ask(port, 12, &request).await?;
+        let answer = ask(port, version, &request).await?;
         let part = answer.responses.first().and_then(|topic| topic.partition_responses.first());
         let part = part.ok_or_else(|| LabError("an empty answer to Produce".into()))?;
         let mut json = json!({"error": error_name(part.error_code), "base_offset": part.base_offset});

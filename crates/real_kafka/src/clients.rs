@@ -231,7 +231,7 @@ impl Producer {
         batch.tried = true;
         if let (Some((producer_id, producer_epoch)), None, true) = (self.id, batch.numbered, self.idempotent) {
             let next = self.next.entry(batch.partition.clone()).or_default();
-            batch.numbered = Some(Numbered { producer_id, producer_epoch, sequence: *next });
+            batch.numbered = Some(Numbered { producer_id, producer_epoch, sequence: *next, transactional: false });
             *next += batch.records.len() as i32;
         }
     }

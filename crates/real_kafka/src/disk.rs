@@ -48,7 +48,9 @@ fn text(bytes: &Option<Bytes>) -> Option<String> {
 
 pub fn entry(record: &Record) -> Entry {
     let (key, value) = match record.control {
-        true => (None, Some("control".to_string())),
+        // A marker's key is a version and a type, of two bytes each. Source: ControlRecordType.
+        true if record.key.as_ref().and_then(|key| key.get(3)) == Some(&1) => (None, Some("commit".into())),
+        true => (None, Some("abort".into())),
         false => (text(&record.key), text(&record.value)),
     };
     (record.offset, record.partition_leader_epoch, key, value)

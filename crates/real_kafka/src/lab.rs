@@ -15,14 +15,17 @@ use tokio::time::{sleep, timeout};
 use crate::asking;
 use crate::error::{LabError, Outcome};
 use crate::gate::Gate;
+use crate::java_clients::JavaClient;
+use crate::java_host::JavaHost;
 use crate::kafka::Kafka;
 use crate::metadata_log::MetadataLog;
-use crate::processes::{Plan, Processes};
+use crate::plan::{Plan, TRANSACTION_VERSION};
+use crate::processes::Processes;
+use crate::quorum::KnownQuorum;
 use crate::request::partition_of;
 
 /// How long anything is waited for.
 const PATIENCE: Duration = Duration::from_secs(40);
-const POLL: Duration = Duration::from_millis(30);
 /// Longer than `replica.high.watermark.checkpoint.interval.ms` below.
 const CHECKPOINT: Duration = Duration::from_millis(450);
 
@@ -78,6 +81,10 @@ pub struct Lab {
     isolated: Vec<Link>,
     /// The session granted last to an `Act::SessionFetch`.
     fetch_session: i32,
+    pub(crate) quorum: KnownQuorum,
+    /// Only stories with a quorum, groups or transactions have one, so that the others need no JDK.
+    pub(crate) java_host: Option<JavaHost>,
+    pub(crate) java_clients: BTreeMap<String, JavaClient>,
 }
 
 impl Lab {
@@ -86,6 +93,9 @@ impl Lab {
         let processes = Processes::prepare(kafka, plan)?;
         let gate = Gate::open(&processes).await?;
         Ok(Lab {
+            quorum: KnownQuorum { voters: processes.plan.controllers.clone(), ..KnownQuorum::default() },
+            java_host: None,
+            java_clients: BTreeMap::new(),
             processes,
             gate,
             partitions: Vec::new(),
@@ -98,12 +108,24 @@ impl Lab {
     }
 
     /// A cluster whose brokers all know each other.
-    pub async fn start(kafka: &Kafka, plan: Plan) -> Outcome<Lab> {
-        let mut lab = Lab::prepare(kafka, plan).await?;
-        for node in lab.processes.nodes() {
+    pub async fn start(kafka: &Kafka, plan: Plan, has_java_clients: bool) -> Outcome<Lab> {
+        let mut lab = Lab::prepare(kafka, plan.clone()).await?;
+        if has_java_clients || plan.has_quorum() {
+            lab.java_host = Some(JavaHost::start(kafka).await?);
+        }
+        if plan.has_dynamic_voters() || plan.properties.contains_key(TRANSACTION_VERSION) {
+            lab.format_controllers().await?;
+        }
+        // A story begins with c1 active. All later elections are free.
+        lab.gate.allow_only_candidate(Some(FIRST_CONTROLLER));
+        for node in lab.processes.nodes().into_iter().filter(|node| plan.process(*node) == *node) {
             lab.processes.start(node)?;
         }
         lab.ready().await?;
+        if plan.has_quorum() {
+            lab.await_quorum().await?;
+        }
+        lab.gate.allow_only_candidate(None);
         Ok(lab)
     }
 
@@ -120,7 +142,7 @@ impl Lab {
                 if begin.elapsed() > 2 * PATIENCE {
                     return Err(LabError(format!("broker {node} is not ready{}", self.processes.last_words(node))));
                 }
-                sleep(POLL).await;
+                sleep(self.poll_interval()).await;
             }
         }
         Ok(())
@@ -138,13 +160,12 @@ impl Lab {
         }
     }
 
-    /// The longest metadata log among the live controllers.
+    /// The committed metadata log.
     pub fn metadata(&mut self) -> MetadataLog {
-        let controllers = self.processes.plan.controllers.clone();
-        let live = self.processes.live(&controllers);
-        let asked = if live.is_empty() { controllers } else { live };
-        let logs = asked.iter().map(|node| MetadataLog::read(&self.processes.data(*node)));
-        let log = logs.max_by_key(|log| log.length).unwrap_or_default();
+        let log = match self.processes.plan.controllers[..] {
+            [only] => MetadataLog::of(&self.metadata_records(only)),
+            _ => self.committed_metadata(),
+        };
         self.gate.name_topics(&log.topics);
         log
     }
@@ -170,16 +191,6 @@ impl Lab {
         };
         let found = live.iter().find(|id| !isolated(id)).or(live.first());
         found.copied().ok_or_else(|| LabError("no broker lives".into()))
-    }
-
-    /// The controller that leads the quorum, as the others say.
-    pub async fn active_controller(&mut self) -> Outcome<i32> {
-        let port = self.any_port()?;
-        let arguments = ["--bootstrap-server", &format!("127.0.0.1:{port}"), "describe", "--status"].map(String::from);
-        let said = self.processes.tool("org.apache.kafka.tools.MetadataQuorumCommand", &arguments).await?;
-        let line = said.lines().find_map(|line| line.strip_prefix("LeaderId:"));
-        let id = line.and_then(|id| id.trim().parse().ok());
-        id.ok_or_else(|| LabError(format!("the quorum says:\n{said}")))
     }
 
     /// Does an act and gives what a recording keeps of it.
@@ -229,9 +240,14 @@ impl Lab {
                 return answer.ok_or_else(|| LabError(format!("the lab does not ask for {act:?}")));
             }
             Act::Tool(tool) => return self.run_tool(tool).await,
+            Act::AddController { node } => self.add_controller(*node).await?,
+            Act::ChangeVoter { node, add } => return self.change_voter(*node, *add).await,
+            Act::Line { text } => return Err(LabError(format!("write `{text}` as a line of the story"))),
             Act::Describe { topic } => return self.describe(topic).await,
             Act::Crash { node } => {
-                sleep(CHECKPOINT).await;
+                if self.processes.plan.process(*node) < FIRST_CONTROLLER {
+                    sleep(CHECKPOINT).await;
+                }
                 self.processes.crash(*node)?;
             }
             Act::LoseDisk { node } => self.processes.lose_disk(*node)?,
@@ -264,6 +280,11 @@ impl Lab {
         Ok(Value::Null)
     }
 
+    /// Reading a quorum or Java clients takes much more processor time than reading partitions.
+    pub(crate) fn poll_interval(&self) -> Duration {
+        Duration::from_millis(if self.java_host.is_some() { 300 } else { 30 })
+    }
+
     pub(crate) fn any_port(&mut self) -> Outcome<u16> {
         let broker = self.any()?;
         Ok(self.processes.client_port(broker))
@@ -283,7 +304,7 @@ impl Lab {
                     if begin.elapsed() > PATIENCE {
                         return Err(LabError(format!("broker {broker} does not make {topic}-{n}")));
                     }
-                    sleep(POLL).await;
+                    sleep(self.poll_interval()).await;
                 }
             }
         }
@@ -293,13 +314,14 @@ impl Lab {
 
     /// Starts a node; a broker is waited for until its new incarnation is unfenced and all it can talk to list it.
     async fn start_node(&mut self, node: i32) -> Outcome<()> {
+        let node = self.processes.plan.process(node);
         let registered = |log: &MetadataLog| {
             let of = |change: &&Value| change["broker"] == node && change["rec"] == "RegisterBrokerRecord";
             log.changes.iter().filter(of).count()
         };
         let before = registered(&self.metadata());
         self.processes.start(node)?;
-        if node >= FIRST_CONTROLLER {
+        if node >= FIRST_CONTROLLER || self.processes.plan.has_quorum() && !self.has_majority() {
             return Ok(());
         }
         let begin = Instant::now();
@@ -309,10 +331,10 @@ impl Lab {
             if unfenced && self.lists(node, &[node]).await {
                 return Ok(());
             }
-            if begin.elapsed() > PATIENCE || self.processes.state(node) == "down" {
+            if begin.elapsed() > 2 * PATIENCE || self.processes.state(node) == "down" {
                 return Err(LabError(format!("broker {node} does not come back{}", self.processes.last_words(node))));
             }
-            sleep(POLL).await;
+            sleep(self.poll_interval()).await;
         }
     }
 
@@ -322,11 +344,10 @@ impl Lab {
         if self.processes.live(&brokers).is_empty() {
             return Ok(Value::Null);
         }
-        let port = self.any_port()?;
-        let server = format!("127.0.0.1:{port}");
-        let arguments = ["--bootstrap-server", &server, "--describe", "--topic", topic].map(String::from);
-        let said = self.processes.tool("org.apache.kafka.tools.TopicCommand", &arguments).await?;
-        Ok(said.into())
+        match self.output_of(&format!("kafka-topics.sh --describe --topic {topic}")).await? {
+            (output, 0) => Ok(output.into()),
+            (output, _) => Err(LabError(format!("kafka-topics.sh: {output}"))),
+        }
     }
 
     /// Waits for a condition; false on time-out.
@@ -336,6 +357,8 @@ impl Lab {
             Want::Proposed { broker } => {
                 return Ok(self.gate.proposed(*broker, self.proposals_before, PATIENCE).await);
             }
+            Want::Quorum { active } => return Ok(self.await_quorum().await? == *active),
+            Want::Facts { subject, facts } => return self.await_facts(subject, facts).await,
             Want::Rest => {
                 self.settle(QUIET).await?;
                 return Ok(true);
@@ -357,12 +380,12 @@ impl Lab {
                 }
                 Want::Fenced { broker } => log.brokers.get(broker) == Some(&true),
                 Want::Unfenced { broker } => log.brokers.get(broker) == Some(&false),
-                Want::Rest | Want::Time { .. } | Want::Held { .. } | Want::Proposed { .. } => true,
+                _ => true,
             };
             if is_so || begin.elapsed() > PATIENCE {
                 return Ok(is_so);
             }
-            sleep(POLL).await;
+            sleep(self.poll_interval()).await;
         }
     }
 }

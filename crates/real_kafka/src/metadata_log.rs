@@ -3,14 +3,14 @@
 //! A record is a frame version, a type and a version as varints, then its fields. Source: MetadataRecordSerde,
 //! PartitionRegistration.merge, ReplicationControlManager.replay(ClearElrRecord).
 
-use std::collections::BTreeMap;
-use std::path::Path;
+use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::{Buf, Bytes};
+use kafka_protocol::records::Record;
 use lab::recording::Partition;
 use serde_json::{Value, json};
 
-use crate::disk;
+pub const FOLDER: &str = "__cluster_metadata-0";
 
 type Uuid = u128;
 
@@ -25,8 +25,6 @@ pub struct MetadataLog {
     pub brokers: BTreeMap<i32, bool>,
     /// Changes of partitions and brokers, in order.
     pub changes: Vec<Value>,
-    /// Records read.
-    pub length: usize,
 }
 
 const REGISTER_BROKER: u32 = 0;
@@ -39,18 +37,20 @@ const BROKER_REGISTRATION_CHANGE: u32 = 17;
 const CLEAR_ELR: u32 = 28;
 
 impl MetadataLog {
-    /// Reads the log of a controller whose data lies here.
-    pub fn read(data: &Path) -> MetadataLog {
+    pub fn of(records: &[Record]) -> MetadataLog {
         let mut log = MetadataLog::default();
-        for record in disk::records(&data.join("__cluster_metadata-0")) {
+        for record in records {
             if !record.control
-                && let Some(value) = record.value
+                && let Some(value) = record.value.clone()
             {
-                log.length += 1;
                 log.replay(value);
             }
         }
         log
+    }
+
+    pub fn existing_topics(&self) -> BTreeSet<String> {
+        self.partitions.keys().map(|(topic, _)| topic.clone()).collect()
     }
 
     fn topic_of(&self, id: Uuid) -> Option<String> {
@@ -208,7 +208,7 @@ fn number(bytes: &mut Bytes) -> Option<u32> {
     None
 }
 
-fn int(bytes: &mut Bytes) -> Option<i32> {
+pub(crate) fn int(bytes: &mut Bytes) -> Option<i32> {
     bytes.try_get_i32().ok()
 }
 
@@ -216,12 +216,12 @@ fn uuid(bytes: &mut Bytes) -> Option<Uuid> {
     bytes.try_get_u128().ok()
 }
 
-fn compact_text(bytes: &mut Bytes) -> Option<String> {
+pub(crate) fn compact_text(bytes: &mut Bytes) -> Option<String> {
     let length = (number(bytes)? as usize).checked_sub(1)?;
     (bytes.len() >= length).then(|| String::from_utf8_lossy(&bytes.split_to(length)).into_owned())
 }
 
-fn array<T>(bytes: &mut Bytes, item: fn(&mut Bytes) -> Option<T>) -> Option<Vec<T>> {
+pub(crate) fn array<T>(bytes: &mut Bytes, item: fn(&mut Bytes) -> Option<T>) -> Option<Vec<T>> {
     let length = number(bytes)?.saturating_sub(1);
     (0..length).map(|_| item(bytes)).collect()
 }
@@ -231,7 +231,7 @@ fn ints(bytes: &mut Bytes) -> Option<Vec<i32>> {
 }
 
 /// Tagged fields.
-fn tags(bytes: &mut Bytes) -> Option<BTreeMap<u32, Bytes>> {
+pub(crate) fn tags(bytes: &mut Bytes) -> Option<BTreeMap<u32, Bytes>> {
     let count = number(bytes)?;
     (0..count)
         .map(|_| {

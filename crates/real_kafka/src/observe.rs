@@ -6,16 +6,18 @@
 use std::collections::BTreeMap;
 use std::time::{Duration, Instant};
 
+use lab::facts::{self, Facts};
+use lab::internal_log::without_idle_changes;
 use lab::recording::{Look, Partition, Replica};
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use crate::asking::{Reading, fetch, list_offsets};
-use crate::disk;
 use crate::error::{LabError, Outcome};
 use crate::gate::dialogue::Exchange;
 use crate::lab::Lab;
 use crate::request::partition_of;
+use crate::{disk, internal_records};
 
 /// After links were healed: longer than the longest wait of a node for another attempt to connect, 500 ms and a fifth.
 pub const QUIET_AFTER_HEAL: Duration = Duration::from_millis(1_000);
@@ -23,6 +25,8 @@ pub const QUIET_AFTER_HEAL: Duration = Duration::from_millis(1_000);
 pub const QUIET_AFTER_STEP: Duration = Duration::from_millis(150);
 const POLL: Duration = Duration::from_millis(50);
 const PATIENCE: Duration = Duration::from_secs(30);
+/// Longer than a member's default session and a transaction's default time-out.
+const CLIENT_PATIENCE: Duration = Duration::from_secs(80);
 /// Of the Fetches kept with one look.
 const FETCHES: usize = 40;
 
@@ -31,14 +35,18 @@ const EARLIEST: i64 = -2;
 
 impl Lab {
     /// Waits until nothing has moved for a while, and says how things stand.
-    pub async fn settle(&mut self, quiet: Duration) -> Outcome<BTreeMap<String, Partition>> {
+    pub async fn settle(&mut self, mut quiet: Duration) -> Outcome<(BTreeMap<String, Partition>, Facts)> {
+        if !self.java_clients.is_empty() {
+            quiet = quiet.max(Duration::from_millis(facts::QUIET_MS.into()));
+        }
         let begin = Instant::now();
         let mut last = self.snapshot().await?;
         let mut since = Instant::now();
-        while since.elapsed() < quiet {
-            sleep(POLL).await;
+        while since.elapsed() < quiet || facts::is_busy(&last.1) && begin.elapsed().as_millis() < facts::BUSY_MS.into()
+        {
+            sleep(POLL.max(self.poll_interval())).await;
             let now = self.snapshot().await?;
-            let (before, after) = (without_checkpoints(&last), without_checkpoints(&now));
+            let [before, after] = [&last, &now].map(|(partitions, facts)| (without_idle_changes(partitions), facts));
             if before != after {
                 since = Instant::now();
                 if begin.elapsed() > PATIENCE {
@@ -50,14 +58,28 @@ impl Lab {
         Ok(last)
     }
 
-    async fn snapshot(&mut self) -> Outcome<BTreeMap<String, Partition>> {
+    /// Waits until a subject has these facts; false on time-out.
+    pub(crate) async fn await_facts(&mut self, subject: &str, wanted: &BTreeMap<String, String>) -> Outcome<bool> {
+        let begin = Instant::now();
+        while begin.elapsed() < CLIENT_PATIENCE {
+            let found = self.snapshot().await?.1.remove(subject).unwrap_or_default();
+            if wanted.iter().all(|(name, value)| facts::is_met(value, found.get(name).map_or("none", String::as_str))) {
+                return Ok(true);
+            }
+            sleep(self.poll_interval()).await;
+        }
+        Ok(false)
+    }
+
+    pub(crate) async fn snapshot(&mut self) -> Outcome<(BTreeMap<String, Partition>, Facts)> {
         let log = self.metadata();
         let mut partitions = BTreeMap::new();
-        for name in self.partitions.clone() {
-            let (topic, number) = partition_of(&name)?;
-            let Some(record) = log.partitions.get(&(topic.to_string(), number)) else {
-                continue;
-            };
+        for (&(ref topic, number), record) in &log.partitions {
+            let name = format!("{topic}-{number}");
+            // A topic can come into being long after the request for it has timed out.
+            if !self.partitions.contains(&name) {
+                self.partitions.push(name.clone());
+            }
             let mut record = record.clone();
             for broker in record.replicas.clone() {
                 let mut replica = self.replica(broker, &name).await?;
@@ -69,7 +91,8 @@ impl Lab {
             }
             partitions.insert(name, record);
         }
-        Ok(partitions)
+        let facts = self.facts(&partitions).await?;
+        Ok((partitions, facts))
     }
 
     async fn replica(&mut self, broker: i32, partition: &str) -> Outcome<Replica> {
@@ -100,13 +123,18 @@ impl Lab {
         }
         // A segment is deleted as a whole, some time after its records are gone for everybody.
         let start = start_offset.or_else(|| disk::log_start(&self.processes.data(broker), topic, number)).unwrap_or(0);
-        replica.log = records.iter().map(disk::entry).filter(|entry| entry.0 >= start).collect();
+        replica.log = records
+            .iter()
+            .map(|record| internal_records::entry(topic, record))
+            .filter(|entry| entry.0 >= start)
+            .collect();
         Ok(replica)
     }
 
     /// What a recording keeps of a moment of rest: how things stand, and what has happened since the last one.
     pub async fn look(&mut self, n: u32, line: u32, quiet: Duration, ms: impl Fn() -> u64) -> Outcome<Look> {
-        let partitions = self.settle(quiet).await?;
+        let (partitions, facts) = self.settle(quiet).await?;
+        let quorum = self.read_quorum().await;
         let log = self.metadata();
         let (exchanges, proposals) = (self.gate.exchanges(), self.gate.proposals());
         let [changes, fetches, proposed] = self.seen;
@@ -121,20 +149,14 @@ impl Lab {
             line,
             partitions,
             renamed_logs,
+            quorum,
+            facts,
             changes: log.changes[changes..].to_vec(),
             proposals: proposals[proposed..].iter().map(|proposal| proposal.json.clone()).collect(),
             fetches: news.into_iter().filter(|(at, _)| *at >= fetches).map(|(_, json)| json).take(FETCHES).collect(),
             ms: ms(),
         })
     }
-}
-
-fn without_checkpoints(partitions: &BTreeMap<String, Partition>) -> BTreeMap<String, Partition> {
-    let mut partitions = partitions.clone();
-    for replica in partitions.values_mut().flat_map(|partition| partition.on.values_mut()) {
-        replica.hw_checkpoint = None;
-    }
-    partitions
 }
 
 /// The high watermark from a consumer Fetch at the log start, or its error.

@@ -20,25 +20,13 @@ use tokio::time::sleep;
 
 use crate::error::{Doing, LabError, Outcome};
 use crate::kafka::{CLUSTER_ID, Kafka};
+use crate::plan::{ELR_VERSION, FEATURES, Plan};
 
 const FIRST_PORT: u16 = 20_000;
 const BLOCK: u16 = 100;
 const BLOCKS: u16 = 120;
 /// Of a controlled shutdown.
 const STOPPING: Duration = Duration::from_secs(60);
-
-/// Among the properties of a plan, but a cluster is formatted with it; a node has no such setting.
-const ELR_VERSION: &str = "eligible.leader.replicas.version";
-
-/// What a cluster is made of.
-#[derive(Clone, PartialEq, Debug)]
-pub struct Plan {
-    pub brokers: Vec<i32>,
-    pub controllers: Vec<i32>,
-    pub racks: BTreeMap<i32, String>,
-    /// For every node.
-    pub properties: BTreeMap<String, String>,
-}
 
 /// A block of ports, as long as its first is held.
 #[derive(Debug)]
@@ -71,7 +59,7 @@ struct Process {
 
 #[derive(Debug)]
 pub struct Processes {
-    kafka: Kafka,
+    pub(crate) kafka: Kafka,
     pub plan: Plan,
     pub folder: PathBuf,
     ports: Ports,
@@ -116,7 +104,7 @@ impl Processes {
     }
 
     pub fn node_folder(&self, node: i32) -> PathBuf {
-        self.folder.join(format!("n{node}"))
+        self.folder.join(format!("n{}", self.plan.process(node)))
     }
 
     pub fn data(&self, node: i32) -> PathBuf {
@@ -128,7 +116,8 @@ impl Processes {
     }
 
     /// What StorageTool would write, without starting a JVM for it.
-    fn format(&mut self, node: i32) -> Outcome<()> {
+    pub(crate) fn format(&mut self, node: i32) -> Outcome<()> {
+        let node = self.plan.process(node);
         let data = self.data(node);
         fs::create_dir_all(&data).doing(data.display())?;
         let meta = format!("version=1\ncluster.id={CLUSTER_ID}\nnode.id={node}\n");
@@ -142,34 +131,50 @@ impl Processes {
 
     fn properties(&self, node: i32) -> BTreeMap<String, String> {
         let mut properties = self.plan.properties.clone();
-        properties.remove(ELR_VERSION);
+        properties.retain(|name, _| !FEATURES.contains(&name.as_str()));
         let mut set = |name: &str, value: String| properties.insert(name.into(), value);
-        let voters = self.plan.controllers.iter().map(|id| format!("{id}@127.0.0.1:{}", self.gate_port(*id)));
+        let each_controller = |address: &dyn Fn(i32, u16) -> String| {
+            let addresses = self.plan.controllers.iter().map(|id| address(self.plan.process(*id), self.gate_port(*id)));
+            Vec::from_iter(addresses).join(",")
+        };
         set("node.id", node.to_string());
-        set("controller.quorum.voters", voters.collect::<Vec<_>>().join(","));
+        match self.plan.has_dynamic_voters() {
+            true => set("controller.quorum.bootstrap.servers", each_controller(&|_, port| format!("127.0.0.1:{port}"))),
+            false => set("controller.quorum.voters", each_controller(&|id, port| format!("{id}@127.0.0.1:{port}"))),
+        };
         set("controller.listener.names", "CONTROLLER".into());
         let protocols = "CLIENT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT";
         set("listener.security.protocol.map", protocols.into());
         set("log.dirs", self.data(node).display().to_string());
-        let (inner, gate) = (self.inner_port(node), self.gate_port(node));
-        if node >= FIRST_CONTROLLER {
-            set("process.roles", "controller".into());
-            set("listeners", format!("CONTROLLER://127.0.0.1:{inner}"));
-            set("advertised.listeners", format!("CONTROLLER://127.0.0.1:{gate}"));
-        } else {
-            let client = format!("CLIENT://127.0.0.1:{}", self.client_port(node));
-            set("process.roles", "broker".into());
-            set("listeners", format!("{client},REPLICATION://127.0.0.1:{inner}"));
-            set("advertised.listeners", format!("{client},REPLICATION://127.0.0.1:{gate}"));
+        let mut roles = Vec::new();
+        // Name, real port and advertised port.
+        let mut listeners = Vec::new();
+        if let controller @ FIRST_CONTROLLER.. = self.plan.raft_node(node) {
+            roles.push("controller");
+            listeners.push(("CONTROLLER", self.inner_port(controller), self.gate_port(controller)));
+        }
+        if node < FIRST_CONTROLLER {
+            roles.push("broker");
+            listeners.push(("CLIENT", self.client_port(node), self.client_port(node)));
+            listeners.push(("REPLICATION", self.inner_port(node), self.gate_port(node)));
             set("inter.broker.listener.name", "REPLICATION".into());
             if let Some(rack) = self.plan.racks.get(&node) {
                 set("broker.rack", rack.clone());
             }
         }
+        let address = |name: &str, port: u16| format!("{name}://127.0.0.1:{port}");
+        let (real, advertised): (Vec<_>, Vec<_>) = listeners
+            .into_iter()
+            .map(|(name, real, advertised)| (address(name, real), address(name, advertised)))
+            .unzip();
+        set("process.roles", roles.join(","));
+        set("listeners", real.join(","));
+        set("advertised.listeners", advertised.join(","));
         properties
     }
 
     pub fn start(&mut self, node: i32) -> Outcome<()> {
+        let node = self.plan.process(node);
         let role = if node >= FIRST_CONTROLLER { "controller" } else { "broker" };
         let archive = self.kafka.archive(role);
         let archive = archive.exists().then(|| format!("-XX:SharedArchiveFile={}", archive.display()));
@@ -205,7 +210,7 @@ impl Processes {
 
     /// `up`, `paused` or `down`.
     pub fn state(&mut self, node: i32) -> &'static str {
-        let Some(process) = self.running.get_mut(&node) else {
+        let Some(process) = self.running.get_mut(&self.plan.process(node)) else {
             return "down";
         };
         match (process.child.try_wait(), process.paused) {
@@ -224,16 +229,18 @@ impl Processes {
 
     fn gone(&mut self, node: i32) {
         let _ = fs::remove_file(self.node_folder(node).join("pid"));
-        self.running.remove(&node);
+        self.running.remove(&self.plan.process(node));
     }
 
     fn signal(&self, node: i32, signal: Signal) -> Outcome<()> {
-        let process = self.running.get(&node).ok_or_else(|| LabError(format!("node {node} is down")))?;
+        let process =
+            self.running.get(&self.plan.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
         kill(Pid::from_raw(process.child.id() as i32), signal).doing(format!("signal to node {node}"))
     }
 
     pub fn crash(&mut self, node: i32) -> Outcome<()> {
-        let process = self.running.get_mut(&node).ok_or_else(|| LabError(format!("node {node} is down")))?;
+        let process =
+            self.running.get_mut(&self.plan.process(node)).ok_or_else(|| LabError(format!("node {node} is down")))?;
         process.child.kill().and_then(|()| process.child.wait()).doing("kill")?;
         self.gone(node);
         Ok(())
@@ -263,7 +270,7 @@ impl Processes {
 
     pub fn pause(&mut self, node: i32, paused: bool) -> Outcome<()> {
         self.signal(node, if paused { Signal::SIGSTOP } else { Signal::SIGCONT })?;
-        if let Some(process) = self.running.get_mut(&node) {
+        if let Some(process) = self.running.get_mut(&self.plan.process(node)) {
             process.paused = paused;
         }
         Ok(())
@@ -275,27 +282,6 @@ impl Processes {
         let lines: Vec<&str> = text.lines().collect();
         let end = lines[lines.len().saturating_sub(15)..].join("\n  ");
         format!("; node {node} says:\n  {end}")
-    }
-
-    pub(crate) fn java(&self) -> Vec<String> {
-        self.kafka.command()
-    }
-
-    /// What a tool of Kafka prints.
-    pub async fn tool(&self, class: &str, arguments: &[String]) -> Outcome<String> {
-        let java = self.kafka.command();
-        let mut tool = tokio::process::Command::new(&java[0]);
-        tool.args(java[1..].iter().filter(|word| !word.starts_with("-Dlog4j2")))
-            .arg("-Dlog4j2.level=OFF")
-            .arg(class)
-            .args(arguments)
-            .stdin(Stdio::null())
-            .kill_on_drop(true);
-        let output = tool.output().await.doing(class)?;
-        match output.status.success() {
-            true => Ok(String::from_utf8_lossy(&output.stdout).into_owned()),
-            false => Err(LabError(format!("{class}: {}", String::from_utf8_lossy(&output.stdout)))),
-        }
     }
 }
 

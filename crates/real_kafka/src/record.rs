@@ -20,7 +20,7 @@ use crate::driver::Driver;
 use crate::error::{Doing, LabError, Outcome};
 use crate::kafka::{Kafka, VERSION};
 use crate::lab::{Lab, NO_LAG, properties};
-use crate::processes::Plan;
+use crate::plan::Plan;
 use crate::support::{left_out, mistakes_in_comments, refusals};
 use crate::tape::Tape;
 
@@ -132,7 +132,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     if watch.is_some() {
         eprintln!("starting {} …", in_words(&plan));
     }
-    let mut lab = Lab::start(kafka, plan.clone()).await?;
+    let mut lab = Lab::start(kafka, plan.clone(), false).await?;
     if watch.is_some() {
         let ms = tape.ms();
         eprintln!("ready after {}.{} s", ms / 1000, ms % 1000 / 100);

@@ -107,7 +107,7 @@ pub fn batch(records: &[(Option<String>, Option<String>)], numbered: Option<Numb
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map_or(0, |time| time.as_millis() as i64);
     let bytes = |text: &Option<String>| text.as_ref().map(|text| Bytes::from(text.clone()));
     let record = |(n, (key, value)): (usize, &(Option<String>, Option<String>))| Record {
-        transactional: false,
+        transactional: numbered.is_some_and(|numbered| numbered.transactional),
         control: false,
         delete_horizon: false,
         partition_leader_epoch: -1,

@@ -15,7 +15,6 @@ use serde_json::{Value, json};
 
 use crate::error::{Doing, LabError, Outcome};
 use crate::lab::Lab;
-use crate::processes::Processes;
 
 /// The class that a script of Kafka's runs.
 fn class(script: &str) -> Option<&'static str> {
@@ -26,6 +25,10 @@ fn class(script: &str) -> Option<&'static str> {
         "kafka-leader-election.sh" => "org.apache.kafka.tools.LeaderElectionCommand",
         "kafka-configs.sh" => "kafka.admin.ConfigCommand",
         "kafka-cluster.sh" => "org.apache.kafka.tools.ClusterTool",
+        "kafka-metadata-quorum.sh" => "org.apache.kafka.tools.MetadataQuorumCommand",
+        "kafka-consumer-groups.sh" => "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
+        "kafka-transactions.sh" => "org.apache.kafka.tools.TransactionsCommand",
+        "kafka-storage.sh" => "kafka.tools.StorageTool",
         _ => return None,
     })
 }
@@ -36,14 +39,19 @@ impl Lab {
         let unknown = || LabError(format!("no tool of Kafka does {tool:?}"));
         let invocation = tool.invocation(self.partitions.iter()).ok_or_else(unknown)?;
         let command = self.command(&invocation).ok_or_else(unknown)?;
-        let port = self.any_port()?;
         if let Some((name, text)) = invocation.file() {
             std::fs::write(self.processes.folder.join(name), text).doing(name)?;
         }
-        let (output, exit) = self.processes.run(&command, port).await?;
+        let result = self.run_command(&command).await?;
         if let Invocation::Change { request, .. } = &invocation {
             self.learn_partitions(request).await?;
         }
+        Ok(result)
+    }
+
+    /// Runs a command line as the console shows it, and returns what a recording keeps of it.
+    pub(crate) async fn run_command(&mut self, command: &str) -> Outcome<Value> {
+        let (output, exit) = self.output_of(command).await?;
         let folder = self.processes.folder.display().to_string();
         let kept = output.lines().filter(|line| !is_frame(line));
         let printed: Vec<String> = kept.map(|line| line.replace(&folder, "/lab")).collect();
@@ -89,9 +97,9 @@ fn is_frame(line: &str) -> bool {
     line.starts_with("at ") || line.starts_with("... ")
 }
 
-impl Processes {
+impl Lab {
     /// Both of a tool's outputs, and its exit status.
-    async fn run(&self, command: &str, port: u16) -> Outcome<(String, i32)> {
+    pub(crate) async fn output_of(&mut self, command: &str) -> Outcome<(String, i32)> {
         let mut words = command.split(' ');
         let script = words.next().unwrap_or_default();
         let class = class(script).ok_or_else(|| LabError(format!("{script} is no tool of the lab")))?;
@@ -100,16 +108,24 @@ impl Processes {
         for word in words {
             let asked = word.strip_prefix('b').and_then(|id| id.parse::<i32>().ok());
             arguments.push(match (word, asked) {
-                ("plan.json" | "topics.json" | "partitions.json", _) => self.folder.join(word).display().to_string(),
-                (_, Some(broker)) if has_server => format!("127.0.0.1:{}", self.client_port(broker)),
+                ("plan.json" | "topics.json" | "partitions.json" | "controller.properties", _) => {
+                    self.processes.folder.join(word).display().to_string()
+                }
+                (_, Some(broker)) if has_server => format!("127.0.0.1:{}", self.processes.client_port(broker)),
                 _ => word.to_string(),
             });
             has_server |= word == "--bootstrap-server";
         }
-        if !has_server {
-            arguments.extend(["--bootstrap-server".into(), format!("127.0.0.1:{port}")]);
+        if !has_server && script != "kafka-storage.sh" {
+            // These two take the address before their subcommand.
+            let comes_first = ["kafka-metadata-quorum.sh", "kafka-transactions.sh"].contains(&script);
+            let at = if comes_first { 0 } else { arguments.len() };
+            arguments.splice(at..at, ["--bootstrap-server".into(), format!("127.0.0.1:{}", self.any_port()?)]);
         }
-        let java = self.java();
+        if let Some(host) = &mut self.java_host {
+            return host.tool(class, &arguments).await;
+        }
+        let java = self.processes.kafka.command();
         // A shell joins the two outputs, so that their lines keep their order.
         let mut tool = tokio::process::Command::new("sh");
         tool.args(["-c", "exec \"$@\" 2>&1", "sh"])

@@ -61,6 +61,9 @@ fn done(act: &Act) -> String {
             let assigned = assignment.iter().map(|all| format!(" assignment={}", placed(all)));
             format!("{topic} gets {count} partitions{}", assigned.collect::<String>())
         }
+        Act::AddController { node: of } => format!("add-controller {}", node(*of)),
+        Act::ChangeVoter { node: of, add } => format!("{}-voter {}", if *add { "add" } else { "remove" }, node(*of)),
+        Act::Line { text } => text.clone(),
         Act::Unregister { broker } => format!("unregister {}", node(*broker)),
         // Its command and what it printed come with the result.
         Act::Tool(_) => "a tool".into(),
@@ -171,7 +174,18 @@ fn looked(look: &Look) -> String {
         return "at rest, no topic yet".into();
     }
     let partitions = look.partitions.iter().map(|(name, partition)| stands(name, partition));
-    partitions.collect::<Vec<_>>().join(&format!("\n{INDENT}"))
+    let quorum =
+        look.quorum.iter().map(|quorum| format!("{}, epoch {}", active_controller(quorum.active), quorum.epoch));
+    let facts = look.facts.iter().map(|(subject, facts)| with_facts(subject, facts));
+    quorum.chain(partitions).chain(facts).collect::<Vec<_>>().join(&format!("\n{INDENT}"))
+}
+
+fn active_controller(active: Option<i32>) -> String {
+    format!("{} is active", active.map_or("no controller".into(), node))
+}
+
+fn with_facts(subject: &str, facts: &std::collections::BTreeMap<String, String>) -> String {
+    facts.iter().fold(subject.into(), |line, (name, value)| format!("{line} {name}={value}"))
 }
 
 fn stands(name: &str, partition: &Partition) -> String {
@@ -204,6 +218,8 @@ fn wanted(want: &Want) -> String {
             let facts = facts.iter().map(|(name, value)| format!(" {}={value}", name.replace('_', "-")));
             format!("{partition}{}", facts.collect::<String>())
         }
+        Want::Quorum { active } => active_controller(*active),
+        Want::Facts { subject, facts } => with_facts(subject, facts),
         Want::Rest => "nothing moves".into(),
         Want::Time { for_ms } => format!("{for_ms} ms have passed"),
         Want::Fenced { broker } => format!("b{broker} is fenced"),

@@ -233,6 +233,7 @@ impl Replay {
             }
             Want::Fenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(true)),
             Want::Unfenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(false)),
+            Want::Quorum { .. } | Want::Facts { .. } => return Err(Unsupported(format!("{want:?}"))),
             Want::Held { link } => {
                 let links = self.links(&[*link]);
                 self.until(|replay| links.iter().any(|link| replay.held(*link).is_some()))
@@ -315,6 +316,8 @@ impl Replay {
             line: kafka.line,
             partitions: self.snapshot(),
             renamed_logs: self.renamed_logs(),
+            quorum: None,
+            facts: Default::default(),
             changes: self.new_changes(),
             proposals: self.new_proposals(),
             fetches: Vec::new(),

@@ -28,7 +28,7 @@ impl Driver<'_> {
             let mut node = self.node(name)?;
             if node >= FIRST_CONTROLLER && self.lab.processes.plan.controllers.len() > 1 {
                 node = match make(node) {
-                    Act::Crash { .. } | Act::Stop { .. } => self.lab.active_controller().await?,
+                    Act::Crash { .. } | Act::Stop { .. } => self.lab.await_quorum().await?.unwrap_or(node),
                     _ => {
                         let all = self.lab.processes.plan.controllers.clone();
                         let live = self.lab.processes.live(&all);

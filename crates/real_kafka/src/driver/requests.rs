@@ -24,14 +24,14 @@ impl Driver<'_> {
     ) -> Outcome<()> {
         let (to, partition) = (self.node(to)?, partition.to_string());
         let act = match request {
-            RawRequest::Produce { acks, timeout, records, numbered, .. } => Act::Produce {
+            RawRequest::Produce { acks, timeout, records, numbered, transactional, .. } => Act::Produce {
                 partition,
                 to,
                 acks: acks_number(*acks),
                 records: records.texts().collect(),
                 timeout_ms: timeout_ms(*timeout),
                 patience_ms: PATIENCE_MS,
-                numbered: numbered.map(sequence_numbers),
+                numbered: numbered.map(|numbered| sequence_numbers(numbered, *transactional)),
             },
             RawRequest::Fetch { offset, epoch, isolation, last_fetched_epoch, rack, max_wait, min_bytes, .. } => {
                 Act::Fetch {
@@ -78,10 +78,11 @@ fn spec_number(at: OffsetSpec) -> i64 {
     }
 }
 
-fn sequence_numbers(numbered: ModelNumbered) -> Numbered {
+fn sequence_numbers(numbered: ModelNumbered, transactional: bool) -> Numbered {
     Numbered {
         producer_id: numbered.producer.id,
         producer_epoch: numbered.producer.epoch,
         sequence: numbered.base_sequence,
+        transactional,
     }
 }

@@ -133,7 +133,7 @@ impl Driver<'_> {
         if self.held.is_empty() && self.cut.is_empty() || lag.is_some_and(|lag| lag == NO_LAG) {
             return Ok(());
         }
-        let partitions = self.lab.settle(QUIET).await?;
+        let (partitions, _) = self.lab.settle(QUIET).await?;
         for (name, partition) in partitions {
             let leader = partition.leader;
             let Some(end) =

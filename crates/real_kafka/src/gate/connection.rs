@@ -14,7 +14,7 @@ use tokio::net::TcpStream;
 use tokio::net::tcp::{OwnedReadHalf, OwnedWriteHalf};
 use tokio::sync::{mpsc, watch};
 
-use super::dialogue::{Session, proposals};
+use super::dialogue::{Session, metadata_high_watermark, proposals};
 use super::door::{Verdict, Way};
 use super::{Inner, State};
 use crate::request::Heading;
@@ -70,8 +70,14 @@ impl Carrier {
                 return;
             };
             if heading.api != Some(ApiKey::ApiVersions) {
-                let from = sender(&heading.client);
-                let way = Inner::way(from, to, purpose(heading.api, to), true);
+                let (process, purpose) = (sender(&heading.client), purpose(heading.api, to));
+                let from = if purpose == Purpose::Metadata { self.state.plan.raft_node(process) } else { process };
+                if heading.api == Some(ApiKey::Vote)
+                    && self.state.lock().only_candidate.is_some_and(|only| only != from)
+                {
+                    return;
+                }
+                let way = Inner::way(from, to, purpose, true);
                 self.last.send_replace(Some(way));
                 self.notice(&heading, way);
                 if !self.pass(way, &frames).await {
@@ -109,15 +115,18 @@ impl Carrier {
                 let asked = pending.by_correlation.remove(&correlation);
                 if let Some((heading, way)) = &asked
                     && heading.api == Some(ApiKey::Fetch)
-                    && way.to < FIRST_CONTROLLER
                 {
                     let mut inner = self.state.lock();
-                    let exchange = pending.session.answered(heading, way.from, way.to, &frame, &inner.names);
-                    inner.exchanges.extend(exchange);
+                    if way.to < FIRST_CONTROLLER {
+                        let exchange = pending.session.answered(heading, way.from, way.to, &frame, &inner.names);
+                        inner.exchanges.extend(exchange);
+                        self.state.touch();
+                    } else if let Some(offset) = metadata_high_watermark(heading, &frame) {
+                        inner.metadata_high_watermark = inner.metadata_high_watermark.max((offset, way.to));
+                    }
                 }
                 asked
             };
-            self.state.touch();
             if let Some((_, way)) = asked
                 && !self.pass(way.back(), &frames).await
             {

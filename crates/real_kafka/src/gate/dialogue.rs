@@ -72,9 +72,7 @@ impl Session {
     }
 
     pub fn answered(&self, heading: &Heading, from: i32, to: i32, frame: &Bytes, names: &Names) -> Option<Exchange> {
-        let mut body = frame.clone();
-        ResponseHeader::decode(&mut body, FetchResponse::header_version(heading.version)).ok()?;
-        let fetch = FetchResponse::decode(&mut body, heading.version).ok()?;
+        let fetch = fetch_response(heading, frame)?;
         let mut answers = BTreeMap::new();
         for topic in &fetch.responses {
             for partition in &topic.partitions {
@@ -104,6 +102,18 @@ impl Session {
         });
         Some(Exchange { from, to, partitions: partitions.collect() })
     }
+}
+
+fn fetch_response(heading: &Heading, frame: &Bytes) -> Option<FetchResponse> {
+    let mut body = frame.clone();
+    ResponseHeader::decode(&mut body, FetchResponse::header_version(heading.version)).ok()?;
+    FetchResponse::decode(&mut body, heading.version).ok()
+}
+
+/// The high watermark in a controller's Fetch response, if it has one.
+pub fn metadata_high_watermark(heading: &Heading, frame: &Bytes) -> Option<usize> {
+    let partition = fetch_response(heading, frame)?.responses.pop()?.partitions.pop()?;
+    usize::try_from(partition.high_watermark).ok().filter(|_| partition.error_code == 0)
 }
 
 /// The partitions of an AlterPartition request.

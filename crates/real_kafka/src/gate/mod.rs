@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
-use lab::act::Link;
+use lab::act::{Link, Purpose};
 use serde_json::Value;
 use tokio::net::TcpListener;
 use tokio::sync::watch;
@@ -20,6 +20,7 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use crate::error::{Doing, LabError, Outcome};
+use crate::plan::Plan;
 use crate::processes::Processes;
 use dialogue::{Exchange, Names, Proposal};
 use door::{Doors, Way};
@@ -37,6 +38,7 @@ pub struct Gate {
 
 #[derive(Debug, Default)]
 pub struct State {
+    plan: Plan,
     inner: Mutex<Inner>,
     /// A change counter that wakes held messages.
     changed: watch::Sender<u64>,
@@ -50,6 +52,10 @@ pub struct Inner {
     exchanges: Vec<Exchange>,
     proposals: Vec<Proposal>,
     connections: u64,
+    /// While it is set, the Vote requests of all other controllers are dropped.
+    only_candidate: Option<i32>,
+    /// The highest that any controller has reported, and that controller.
+    metadata_high_watermark: (usize, i32),
 }
 
 impl State {
@@ -78,19 +84,40 @@ impl State {
 impl Gate {
     /// Listens for every node. The nodes must be started after it.
     pub async fn open(processes: &Processes) -> Outcome<Gate> {
-        let state = Arc::new(State::default());
-        let mut listening = Vec::new();
+        let state = Arc::new(State { plan: processes.plan.clone(), ..State::default() });
+        let mut gate = Gate { state, listening: Vec::new() };
         for node in processes.nodes() {
-            let port = processes.gate_port(node);
-            let listener = TcpListener::bind(("127.0.0.1", port)).await.doing(format!("port {port}"))?;
-            let (state, inner) = (state.clone(), processes.inner_port(node));
-            listening.push(tokio::spawn(async move {
-                while let Ok((stream, _)) = listener.accept().await {
-                    tokio::spawn(connection::carry(state.clone(), stream, node, inner));
-                }
-            }));
+            gate.listen(processes, node).await?;
         }
-        Ok(Gate { state, listening })
+        Ok(gate)
+    }
+
+    pub async fn listen(&mut self, processes: &Processes, node: i32) -> Outcome<()> {
+        let port = processes.gate_port(node);
+        let listener = TcpListener::bind(("127.0.0.1", port)).await.doing(format!("port {port}"))?;
+        let (state, inner) = (self.state.clone(), processes.inner_port(node));
+        self.listening.push(tokio::spawn(async move {
+            while let Ok((stream, _)) = listener.accept().await {
+                tokio::spawn(connection::carry(state.clone(), stream, node, inner));
+            }
+        }));
+        Ok(())
+    }
+
+    pub fn allow_only_candidate(&self, controller: Option<i32>) {
+        self.state.lock().only_candidate = controller;
+    }
+
+    /// With the controller that reported it.
+    pub fn metadata_high_watermark(&self) -> (usize, i32) {
+        self.state.lock().metadata_high_watermark
+    }
+
+    /// Whether KRaft requests and their responses pass between two nodes.
+    pub fn passes_metadata(&self, from: i32, to: i32) -> bool {
+        let way = Inner::way(self.state.plan.raft_node(from), to, Purpose::Metadata, true);
+        let doors = &self.state.lock().doors;
+        !(doors.is_broken(way, u64::MAX) || doors.is_held(way) || doors.is_held(way.back()))
     }
 
     /// Tells the gate what topic ids are called.
@@ -197,7 +224,7 @@ impl Drop for Gate {
 }
 
 impl Inner {
-    fn way(from: i32, to: i32, purpose: lab::act::Purpose, is_request: bool) -> Way {
+    fn way(from: i32, to: i32, purpose: Purpose, is_request: bool) -> Way {
         Way { from, to, purpose, is_request }
     }
 }

@@ -14,7 +14,7 @@ use pretend::wait;
 use real_kafka::error::LabError;
 use real_kafka::interrupted::unless_interrupted;
 use real_kafka::lab::{Lab, properties};
-use real_kafka::processes::Plan;
+use real_kafka::plan::Plan;
 
 const STORY: &str = "# A topic.\ncluster brokers=3\ntopic t assignment=1,2,3\n";
 

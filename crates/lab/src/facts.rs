@@ -1,0 +1,46 @@
+//! The state of groups, transactions and their clients, under the names that the story language has for it.
+//!
+//! Kafka and the engine are read and waited for by the same rules, which stand here.
+
+use std::collections::BTreeMap;
+
+use scenario::language::condition::{FactKind, Found};
+
+/// By subject (`g.orders-0`), then by fact (`saved`); values are written as in a story.
+pub type Facts = BTreeMap<String, BTreeMap<String, String>>;
+
+/// Java clients back off for up to a second, so they count as idle only after this many ms without a change.
+pub const QUIET_MS: u32 = 1_500;
+/// A call or a rebalance that takes longer than this many ms is stuck, and is recorded as it is.
+pub const BUSY_MS: u32 = 15_000;
+
+/// Whether a rebalance or a client's call is in progress.
+pub fn is_busy(facts: &Facts) -> bool {
+    facts.values().any(|facts| {
+        let is = |name: &str, values: &[&str]| facts.get(name).is_some_and(|value| values.contains(&value.as_str()));
+        let count = |name: &str| facts.get(name).and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
+        is("state", &["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"])
+            || is("commit", &["waiting"])
+            || is("transaction", &["initializing", "committing", "aborting"])
+            || is("transaction-state", &["PrepareCommit", "PrepareAbort"])
+            || count("sent") > count("acknowledged") + count("failed")
+    })
+}
+
+/// Whether a value is the wanted one, or lies in a wanted range such as `3..5`.
+pub fn is_met(wanted: &str, found: &str) -> bool {
+    let in_range = || {
+        let (from, to) = wanted.split_once("..")?;
+        Some((from.parse::<i64>().ok()?..=to.parse().ok()?).contains(&found.parse().ok()?))
+    };
+    wanted == found || in_range() == Some(true)
+}
+
+/// A recorded value in the form in which `expect` takes it.
+pub fn found(kind: FactKind, value: &str) -> Found {
+    match kind {
+        FactKind::Number => value.parse().map_or(Found::Nothing, Found::Number),
+        FactKind::Broker => Found::Broker(value.parse().ok()),
+        _ => Found::Text(value.into()),
+    }
+}

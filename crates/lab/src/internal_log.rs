@@ -1,0 +1,69 @@
+//! How a recording writes the records of `__consumer_offsets` and `__transaction_state`, and what is compared of them.
+
+use std::collections::BTreeMap;
+
+use serde_json::Value;
+
+use crate::recording::{Entry, Partition};
+
+pub const OFFSETS_TOPIC: &str = "__consumer_offsets";
+pub const TRANSACTIONS_TOPIC: &str = "__transaction_state";
+
+/// The key of an offset commit; its value is the offset. Other records of a group are written without a key.
+pub fn offset_key(group: &str, topic: &str, partition: i32) -> String {
+    format!("{group}.{topic}-{partition}")
+}
+
+/// The value of a record of the transaction log; its key is the transactional id.
+pub fn transaction_value(state: &str, producer_epoch: i16, mut partitions: Vec<String>) -> String {
+    partitions.sort();
+    format!("{state} epoch={producer_epoch} partitions={}", partitions.join(","))
+}
+
+/// The offsets committed for each key in order, and under `markers` the ends of transactions. An automatic commit repeats
+/// the last offset as often as there is time for, so repeats are dropped.
+pub fn commits(log: &[Entry]) -> BTreeMap<&str, Vec<&str>> {
+    let mut commits: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
+    for (_, _, key, value) in log {
+        match (key, value.as_deref().unwrap_or("deleted")) {
+            (Some(key), offset) => {
+                let offsets = commits.entry(key).or_default();
+                if offsets.last() != Some(&offset) {
+                    offsets.push(offset);
+                }
+            }
+            (None, marker @ ("commit" | "abort")) => commits.entry("markers").or_default().push(marker),
+            (None, _) => {}
+        }
+    }
+    commits
+}
+
+/// The partitions without what changes even at rest: checkpoint files, and the repeated commits of an idle group.
+pub fn without_idle_changes(partitions: &BTreeMap<String, Partition>) -> BTreeMap<String, Partition> {
+    let mut partitions = partitions.clone();
+    for (name, partition) in &mut partitions {
+        for replica in partition.on.values_mut() {
+            replica.hw_checkpoint = None;
+            if name.starts_with(OFFSETS_TOPIC) {
+                let distinct = commits(&replica.log).values().flatten().count();
+                (replica.leo, replica.hw, replica.log) = (distinct as i64, Value::Null, Vec::new());
+            }
+        }
+    }
+    partitions
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn repeated_commits_are_dropped_but_a_rewind_and_every_marker_count() {
+        let key = Some("g.t-0");
+        let records =
+            [(key, "3"), (None, "type 2"), (key, "3"), (key, "0"), (None, "abort"), (None, "abort"), (key, "3")];
+        let log = records.map(|(key, value)| (0, 0, key.map(String::from), Some(value.to_string())));
+        assert_eq!(commits(&log), [("g.t-0", vec!["3", "0", "3"]), ("markers", vec!["abort", "abort"])].into());
+    }
+}

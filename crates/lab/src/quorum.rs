@@ -1,0 +1,38 @@
+//! What a recording keeps of a quorum of controllers.
+//!
+//! An idle leader appends two no-op records a second, so offsets mean nothing here. A log is described by the records in it
+//! that change a broker or a partition.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::recording::by_node;
+
+/// The property that marks a story with a quorum: 0 for static voters, 1 for dynamic ones.
+pub const KRAFT_VERSION: &str = "kraft.version";
+/// The property that marks combined nodes: controller 100 runs in the process of broker 1, and so on.
+pub const PROCESS_ROLES: &str = "process.roles";
+
+#[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
+pub struct Quorum {
+    pub active: Option<i32>,
+    /// Of the latest leader.
+    pub epoch: i32,
+    pub voters: Vec<i32>,
+    /// Those whose creation is committed.
+    pub topics: Vec<String>,
+    #[serde(deserialize_with = "by_node")]
+    pub on: BTreeMap<i32, Controller>,
+}
+
+#[derive(Serialize, Deserialize, Clone, PartialEq, Debug)]
+pub struct Controller {
+    /// `up`, `down` or `paused`.
+    pub state: String,
+    /// Its log lacks a committed change.
+    pub behind: bool,
+    /// The types of the changes in its log that are not committed.
+    pub uncommitted: Vec<String>,
+    pub uncommitted_topics: Vec<String>,
+}

@@ -1,0 +1,128 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.serialization.StringDeserializer;
+
+/** Polls a KafkaConsumer between the story's calls, and keeps the records that it returns. */
+final class ConsumerApplication extends Application {
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final KafkaConsumer<String, String> consumer;
+    private final boolean hasGroup;
+    /** Partition, offset, key and value. */
+    private final List<List<Object>> records = new CopyOnWriteArrayList<>();
+    private final Map<String, Long> positions = new ConcurrentHashMap<>();
+    private volatile String memberId = "";
+    private boolean polling = true;
+
+    ConsumerApplication(Properties config) {
+        consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
+        hasGroup = config.containsKey("group.id");
+        facts.putAll(Map.of("assigned", "none", "error", "none", "commit", "none"));
+    }
+
+    @Override
+    Map<String, Object> status() throws ReflectiveOperationException {
+        Map<String, Object> status = super.status();
+        status.putAll(Map.of("records", records, "positions", positions, "member", memberId));
+        return status;
+    }
+
+    @Override
+    protected void call(String method, JsonNode arguments) {
+        try {
+            switch (method) {
+                case "subscribe" -> consumer.subscribe(arguments.get("topics").valueStream().map(JsonNode::asText).toList());
+                case "unsubscribe" -> {
+                    consumer.unsubscribe();
+                    readState();
+                }
+                case "assign" -> assign(partition(arguments.get("partition").asText()), arguments.get("from"));
+                case "commit" -> commit(arguments.get("offsets"), arguments.get("sync").asBoolean());
+                case "polling" -> polling = arguments.get("on").asBoolean();
+                case "close" -> consumer.close();
+                default -> throw new IllegalArgumentException(method);
+            }
+        } catch (RuntimeException error) {
+            facts.put(method.equals("commit") ? "commit" : "error", error.getClass().getSimpleName());
+        }
+    }
+
+    private void assign(TopicPartition partition, JsonNode from) {
+        Set<TopicPartition> assignment = new HashSet<>(consumer.assignment());
+        assignment.add(partition);
+        consumer.assign(assignment);
+        switch (from.asText()) {
+            case "earliest" -> consumer.seekToBeginning(List.of(partition));
+            case "latest" -> consumer.seekToEnd(List.of(partition));
+            case "saved" -> { }
+            default -> consumer.seek(partition, from.asLong());
+        }
+    }
+
+    /** Commits the given offsets, or else all positions. */
+    private void commit(JsonNode given, boolean sync) {
+        facts.put("commit", "waiting");
+        if (sync) {
+            if (given.isNull()) {
+                consumer.commitSync();
+            } else {
+                consumer.commitSync(offsets(given));
+            }
+            committed(null);
+        } else if (given.isNull()) {
+            consumer.commitAsync((offsets, error) -> committed(error));
+        } else {
+            consumer.commitAsync(offsets(given), (offsets, error) -> committed(error));
+        }
+    }
+
+    private void committed(Exception error) {
+        facts.put("commit", error == null ? "ok" : error.getClass().getSimpleName());
+    }
+
+    @Override
+    protected void idle() {
+        super.idle();
+        if (!polling || consumer.subscription().isEmpty() && consumer.assignment().isEmpty()) {
+            return;
+        }
+        try {
+            for (var record : consumer.poll(POLL)) {
+                records.add(Arrays.asList(record.topic() + "-" + record.partition(), record.offset(), record.key(), record.value()));
+            }
+            readState();
+        } catch (RuntimeException error) {
+            facts.put("error", error.getClass().getSimpleName());
+        }
+    }
+
+    /** Only this thread may use the consumer, so it copies what the lab asks for. */
+    private void readState() {
+        List<String> assigned = consumer.assignment().stream().map(TopicPartition::toString).sorted().toList();
+        facts.put("assigned", assigned.isEmpty() ? "none" : String.join(",", assigned));
+        if (hasGroup) {
+            facts.put("epoch", consumer.groupMetadata().generationId());
+            memberId = consumer.groupMetadata().memberId();
+        }
+        positions.keySet().retainAll(assigned);
+        for (String name : assigned) {
+            try {
+                positions.put(name, consumer.position(partition(name), POLL));
+            } catch (TimeoutException | IllegalStateException noPosition) {
+                // It is still being looked up, or the partition has just been revoked.
+                positions.remove(name);
+            }
+        }
+    }
+}

@@ -1,0 +1,85 @@
+import com.fasterxml.jackson.databind.JsonNode;
+import java.lang.reflect.Field;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+
+/** Makes the story's calls on a KafkaProducer, and counts what becomes of its records. */
+final class ProducerApplication extends Application {
+    private final KafkaProducer<String, String> producer;
+    private final boolean isTransactional;
+
+    ProducerApplication(Properties config) {
+        producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
+        isTransactional = config.containsKey("transactional.id");
+        facts.putAll(Map.of("sent", 0, "acknowledged", 0, "failed", 0, "exception", "none"));
+    }
+
+    @Override
+    Map<String, Object> status() throws ReflectiveOperationException {
+        if (isTransactional) {
+            // No public method gives the state or the epoch.
+            Object manager = field(producer, "transactionManager");
+            String state = field(manager, "currentState").toString().toLowerCase(Locale.ROOT);
+            facts.put("transaction", state.replace("ing_transaction", "ing").replace('_', '-'));
+            short epoch = (short) field(field(manager, "producerIdAndEpoch"), "epoch");
+            facts.put("producer-epoch", epoch < 0 ? "none" : epoch);
+        }
+        return super.status();
+    }
+
+    private static Object field(Object owner, String name) throws ReflectiveOperationException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field.get(owner);
+    }
+
+    @Override
+    protected void call(String method, JsonNode arguments) {
+        if (method.equals("send")) {
+            arguments.get("records").forEach(this::send);
+            return;
+        }
+        try {
+            switch (method) {
+                case "init" -> producer.initTransactions();
+                case "begin" -> producer.beginTransaction();
+                case "offsets" -> producer.sendOffsetsToTransaction(offsets(arguments.get("offsets")), member(arguments));
+                case "commit" -> producer.commitTransaction();
+                case "abort" -> producer.abortTransaction();
+                case "close" -> producer.close();
+                default -> throw new IllegalArgumentException(method);
+            }
+            facts.put("exception", "none");
+        } catch (RuntimeException error) {
+            facts.put("exception", error.getClass().getSimpleName());
+        }
+    }
+
+    /** The consumer may live in another JVM, so its groupMetadata() is rebuilt here. */
+    @SuppressWarnings("removal")
+    private static ConsumerGroupMetadata member(JsonNode of) {
+        return new ConsumerGroupMetadata(of.get("group").asText(), of.get("epoch").asInt(), of.get("member").asText(), Optional.empty());
+    }
+
+    /** Takes topic, partition, key and value. */
+    private void send(JsonNode fields) {
+        Integer partition = fields.get(1).isNull() ? null : fields.get(1).asInt();
+        var record = new ProducerRecord<>(fields.get(0).asText(), partition, fields.get(2).textValue(), fields.get(3).textValue());
+        count("sent");
+        try {
+            producer.send(record, (metadata, error) -> count(error == null ? "acknowledged" : "failed"));
+        } catch (RuntimeException error) {
+            count("failed");
+        }
+    }
+
+    private void count(String fact) {
+        facts.compute(fact, (name, before) -> (int) before + 1);
+    }
+}

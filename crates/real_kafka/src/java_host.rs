@@ -1,0 +1,93 @@
+//! A JVM that runs Kafka's own clients and tools for the lab. Its sources are in `java/`, and are compiled on first use.
+
+use std::fs::{self, File};
+use std::hash::{DefaultHasher, Hash, Hasher};
+use std::path::PathBuf;
+use std::process::Stdio;
+
+use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader};
+use tokio::process::{Child, ChildStdin, ChildStdout, Command};
+
+use crate::error::{Doing, LabError, Outcome};
+use crate::kafka::{JVM, Kafka, locked};
+
+const SOURCES: [(&str, &str); 5] = [
+    ("Application.java", include_str!("../java/Application.java")),
+    ("ConsumerApplication.java", include_str!("../java/ConsumerApplication.java")),
+    ("Host.java", include_str!("../java/Host.java")),
+    ("ProducerApplication.java", include_str!("../java/ProducerApplication.java")),
+    ("Tools.java", include_str!("../java/Tools.java")),
+];
+
+/// Dropping it kills the JVM with SIGKILL.
+#[derive(Debug)]
+pub struct JavaHost {
+    _process: Child,
+    requests: ChildStdin,
+    replies: BufReader<ChildStdout>,
+}
+
+impl JavaHost {
+    pub async fn start(kafka: &Kafka) -> Outcome<JavaHost> {
+        let classes = compiled(kafka).await?;
+        let mut java = Command::new(&kafka.java);
+        // The brokers' class archive fits any class path that begins with theirs. JVM warnings would go among the replies.
+        java.args(JVM).arg(format!("-XX:SharedArchiveFile={}", kafka.archive("broker").display()));
+        java.args(["-Xlog:disable", "-Dlog4j2.level=OFF", "-cp"]);
+        java.arg(format!("{}:{}", kafka.class_path(), classes.display())).arg("Host");
+        let mut process = java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().doing("java")?;
+        let requests = process.stdin.take().expect("it is piped");
+        let replies = BufReader::new(process.stdout.take().expect("it is piped"));
+        Ok(JavaHost { _process: process, requests, replies })
+    }
+
+    pub async fn ask(&mut self, request: &Value) -> Outcome<Value> {
+        const ENDED: &str = "the JVM of clients and tools has ended";
+        self.requests.write_all(format!("{request}\n").as_bytes()).await.doing(ENDED)?;
+        let mut line = String::new();
+        self.replies.read_line(&mut line).await.doing(ENDED)?;
+        let reply: Value = serde_json::from_str(&line).doing(ENDED)?;
+        match reply["failure"].as_str() {
+            Some(failure) => Err(LabError(failure.into())),
+            None => Ok(reply),
+        }
+    }
+
+    /// Both of a tool's outputs, and its exit status.
+    pub async fn tool(&mut self, class: &str, arguments: &[String]) -> Outcome<(String, i32)> {
+        let reply = self.ask(&json!({"do": "tool", "class": class, "arguments": arguments})).await?;
+        Ok((reply["output"].as_str().unwrap_or_default().into(), reply["exit"].as_i64().unwrap_or(-1) as i32))
+    }
+}
+
+/// The folder of the compiled classes. Its name changes with the sources.
+async fn compiled(kafka: &Kafka) -> Outcome<PathBuf> {
+    let mut hasher = DefaultHasher::new();
+    SOURCES.hash(&mut hasher);
+    let folder = kafka.cache.join(format!("host-{:016x}", hasher.finish()));
+    let lock = File::create(kafka.cache.join("lock")).doing("the lock of the cache")?;
+    locked(&lock).await?;
+    if folder.exists() {
+        return Ok(folder);
+    }
+    let new = folder.with_extension("new");
+    fs::create_dir_all(&new).doing(new.display())?;
+    let mut javac = Command::new(&kafka.java);
+    javac.args(JVM).args(["-cp", &kafka.class_path(), "com.sun.tools.javac.Main"]);
+    javac.args(["--release", "17", "-proc:none", "-Xlint:all,-path,-classfile"]);
+    for (name, text) in SOURCES {
+        fs::write(new.join(name), text).doing(name)?;
+        javac.arg(new.join(name));
+    }
+    let output = javac.stdin(Stdio::null()).kill_on_drop(true).output().await.doing("java")?;
+    if !output.status.success() {
+        return Err(LabError(format!(
+            "Stories with a quorum, groups or transactions need a JDK (Debian: apt install openjdk-17-jdk-headless). \
+             Compiling the lab's clients failed:\n{}",
+            String::from_utf8_lossy(&output.stderr)
+        )));
+    }
+    fs::rename(&new, &folder).doing(folder.display())?;
+    Ok(folder)
+}

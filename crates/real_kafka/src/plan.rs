@@ -1,0 +1,45 @@
+//! The nodes of a cluster and their properties.
+//!
+//! The lab numbers controllers from 100. A combined controller keeps such a number here, but shares process, disk and
+//! `node.id` with its broker.
+
+use std::collections::BTreeMap;
+
+use lab::act::FIRST_CONTROLLER;
+use lab::quorum::{KRAFT_VERSION, PROCESS_ROLES};
+
+pub const ELR_VERSION: &str = "eligible.leader.replicas.version";
+pub const TRANSACTION_VERSION: &str = "transaction.version";
+/// A plan has these among its properties, but they are chosen when a disk is formatted; no node has such a setting.
+pub const FEATURES: [&str; 3] = [ELR_VERSION, KRAFT_VERSION, TRANSACTION_VERSION];
+
+#[derive(Clone, PartialEq, Debug, Default)]
+pub struct Plan {
+    pub brokers: Vec<i32>,
+    pub controllers: Vec<i32>,
+    pub racks: BTreeMap<i32, String>,
+    /// For every node.
+    pub properties: BTreeMap<String, String>,
+}
+
+impl Plan {
+    /// Whether the story declares its controllers, so that the quorum is recorded.
+    pub fn has_quorum(&self) -> bool {
+        self.properties.contains_key(KRAFT_VERSION)
+    }
+
+    pub fn has_dynamic_voters(&self) -> bool {
+        self.properties.get(KRAFT_VERSION).is_some_and(|version| version != "0")
+    }
+
+    /// The `node.id` of the process in which a broker or controller runs.
+    pub fn process(&self, node: i32) -> i32 {
+        let broker = node - FIRST_CONTROLLER + 1;
+        if self.properties.contains_key(PROCESS_ROLES) && self.brokers.contains(&broker) { broker } else { node }
+    }
+
+    /// Who speaks KRaft in a process: its controller, or else its broker.
+    pub fn raft_node(&self, process: i32) -> i32 {
+        self.controllers.iter().copied().find(|controller| self.process(*controller) == process).unwrap_or(process)
+    }
+}

@@ -1,0 +1,64 @@
+//! Dynamic voters (KIP-853): formats the first ones, starts further controllers, and adds and removes voters with Kafka's tool.
+
+use std::fs;
+
+use scenario::printed::topics::uuid_text;
+use serde_json::Value;
+
+use crate::error::{Doing, LabError, Outcome};
+use crate::kafka::CLUSTER_ID;
+use crate::lab::Lab;
+use crate::plan::FEATURES;
+
+impl Lab {
+    /// Formats the controllers with kafka-storage, for feature levels that the cached bootstrap files do not have.
+    pub(crate) async fn format_controllers(&mut self) -> Outcome<()> {
+        let plan = self.processes.plan.clone();
+        let mut command = format!("kafka-storage.sh format -t {CLUSTER_ID}");
+        for (feature, level) in plan.properties.iter().filter(|(name, _)| FEATURES.contains(&name.as_str())) {
+            command += &format!(" --feature {feature}={level}");
+        }
+        if plan.has_dynamic_voters() {
+            let voters = plan.controllers.iter().map(|id| {
+                let directory = uuid_text((1 << 100) + *id as u128);
+                format!("{}@127.0.0.1:{}:{directory}", plan.process(*id), self.processes.gate_port(*id))
+            });
+            command += &format!(" --initial-controllers {}", Vec::from_iter(voters).join(","));
+        }
+        for controller in plan.controllers {
+            fs::remove_dir_all(self.processes.data(controller)).doing("a controller's folder")?;
+            self.offer_properties(controller)?;
+            let result = self.run_command(&format!("{command} -c controller.properties")).await?;
+            if result["exit"] != 0 {
+                return Err(LabError(format!("kafka-storage could not format: {}", result["printed"])));
+            }
+        }
+        Ok(())
+    }
+
+    /// Puts a controller's properties where a tool finds them as `controller.properties`.
+    fn offer_properties(&self, controller: i32) -> Outcome<()> {
+        let own = self.processes.node_folder(controller).join("server.properties");
+        fs::copy(own, self.processes.folder.join("controller.properties")).map(drop).doing("controller.properties")
+    }
+
+    /// Starts a controller with an empty disk, as an observer.
+    pub(crate) async fn add_controller(&mut self, node: i32) -> Outcome<()> {
+        self.processes.plan.controllers.push(node);
+        self.processes.format(node)?;
+        self.gate.listen(&self.processes, node).await?;
+        self.processes.start(node)
+    }
+
+    pub(crate) async fn change_voter(&mut self, node: i32, add: bool) -> Outcome<Value> {
+        if add {
+            self.offer_properties(node)?;
+            return self
+                .run_command("kafka-metadata-quorum.sh --command-config controller.properties add-controller")
+                .await;
+        }
+        let (id, directory) = (self.processes.plan.process(node), self.voter_directory(node).await);
+        let arguments = format!("--controller-id {id} --controller-directory-id {}", uuid_text(directory.unwrap_or(0)));
+        self.run_command(&format!("kafka-metadata-quorum.sh remove-controller {arguments}")).await
+    }
+}
