@@ -259,6 +259,10 @@ pub struct RecordView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub nature: Option<RecordNature>,
+    /// Of a coordinator's record: the offset or the state that it stores, in one word.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub gist: Option<String>,
 }
 
 /// What a record has to do with a transaction, as far as this replica's log tells.

@@ -305,6 +305,7 @@ impl Reading<'_> {
             flushed: false,
             diverges: false,
             nature: None,
+            gist: None,
             epoch: batch.leader_epoch.0,
             key: record.key.as_ref().map(ToString::to_string),
             value: record.value.as_ref().map(ToString::to_string),

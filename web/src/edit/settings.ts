@@ -5,10 +5,11 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { isStoryError } from '../engine/engine';
 import type { ConfigListing, ConfigScope, ConfigView, StoryError } from '../engine/view';
+import { changedHead } from '../model/branch';
 import type { Written } from '../model/run';
-import type { ConfigOf, StoryHead } from '../model/state';
+import type { ConfigOf } from '../model/state';
 import type { Store } from '../model/store';
-import { boundsOf, editWords, settingWords, whoseName } from '../text/edit';
+import { boundsOf, settingWords, whoseName } from '../text/edit';
 import { mistake } from '../text/menu';
 import { sentenceCase } from '../text/quantity';
 import { isFixed, isSet, lineNow, matches, owners, scopes, starterOf, valuesOf, type Whose } from './changes';
@@ -266,12 +267,6 @@ export class Settings {
     change();
     this.#redraw();
   }
-}
-
-/** The title of a shipped story after its text was changed. */
-export function changedHead(story: StoryHead | null): StoryHead {
-  if (story !== null && story.name === null) return { ...story };
-  return { name: null, title: editWords.changed(story?.title ?? ''), summary: story?.summary ?? '' };
 }
 
 function entered(event: Event): string {

@@ -52,7 +52,14 @@ export class Picturing {
       this.#picture = picture;
       this.#view?.destroy();
       this.#view =
-        picture === 'stage' ? new StageView(this.#place, this.#intents, (intent) => this.#store.send(intent)) : null;
+        picture === 'stage'
+          ? new StageView(
+              this.#place,
+              this.#intents,
+              (intent) => this.#store.send(intent),
+              () => this.#store.refuseLink(partMissing),
+            )
+          : null;
       if (picture === 'board') void this.#fetchBoard();
     }
     this.#view?.update(frameOf(state, state.shown, this.#canAct()));

@@ -352,7 +352,11 @@ diverges: boolean,
 /**
  * Absent for a plain record.
  */
-nature?: RecordNature, };
+nature?: RecordNature, 
+/**
+ * Of a coordinator's record: the offset or the state that it stores, in one word.
+ */
+gist?: string, };
 
 export type HeaderView = { key: string, value: string, };
 

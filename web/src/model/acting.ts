@@ -150,7 +150,10 @@ function timeIn(run: Run, time: number): Mark {
   return { position: run.positionAt(at, begin.position, end.position), time: at };
 }
 
-/** Reuses a producer of the story, preferably one with these acks, so that no new one appears. */
+/** Reuses a producer of the story, so that no new one appears: one with a transaction open, else one with these acks. */
 function sender({ producers }: Board, acks: string): string | null {
-  return (producers.find((producer) => producer.acks === acks) ?? producers[0])?.node ?? null;
+  const running = producers.filter(({ state }) => state === undefined);
+  const open = running.find(({ transaction }) => acks === 'all' && transaction?.state === 'in-transaction');
+  const plain = running.filter(({ transaction }) => transaction === undefined);
+  return (open ?? plain.find((producer) => producer.acks === acks) ?? plain[0])?.node ?? null;
 }

@@ -3,6 +3,7 @@
 
 import type { Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
+import { branchWords } from '../text/branch';
 import type { StoryHead } from './state';
 
 export interface Branch {
@@ -46,4 +47,10 @@ export function isWorthKeeping({ acts, captions, moments }: Timeline, position: 
   return (
     acts.some(isAhead) || captions.some(isAhead) || (seen > position && (moments.at(-1)?.position ?? 0) > position)
   );
+}
+
+/** The title of a shipped story after its text was changed. */
+export function changedHead(story: StoryHead | null): StoryHead {
+  if (story !== null && story.name === null) return { ...story };
+  return { name: null, title: branchWords.changed(story?.title ?? ''), summary: story?.summary ?? '' };
 }

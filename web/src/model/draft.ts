@@ -1,11 +1,11 @@
 // The record that the produce form is about to send.
 
 import type { Draft } from './intent';
-import { topicsOf } from './partition_name';
+import { isInternal, topicsOf } from './partition_name';
 
 /** The draft, aimed at the run's first topic if the run does not have the draft's. */
 export function aimedAt(draft: Draft, partitions: readonly string[]): Draft {
-  const topics = topicsOf(partitions);
+  const topics = topicsOf(partitions.filter((name) => !isInternal(name)));
   if (!topics.includes(draft.topic)) return { ...draft, topic: topics[0] ?? '', partition: 'auto' };
   const isGone = typeof draft.partition === 'number' && !partitions.includes(`${draft.topic}-${draft.partition}`);
   return isGone ? { ...draft, partition: 'auto' } : draft;

@@ -3,6 +3,7 @@
 
 import type { Moment, Timeline } from '../engine/timeline';
 import type { ActMark, Caption, Mark } from '../engine/view';
+import { isInternal } from './partition_name';
 
 /** Moments that are shown as one. */
 export interface Group {
@@ -59,7 +60,7 @@ function isSeen({ position, weight, partition }: Moment, begin: Mark, focus: Foc
   if (position <= begin.position || weight < LEAST_WEIGHT) return false;
   if (weight >= ALWAYS_SEEN || partition === null) return true;
   const rows = focus.rowsAt(position);
-  return rows === null || rows.has(partition);
+  return rows === null ? !isInternal(partition) : rows.has(partition);
 }
 
 class Grouping {
@@ -181,7 +182,7 @@ export function focusAt(timeline: Timeline, position: number): string[] {
 function reachedBy({ moments }: Timeline, act: ActMark): string | null {
   for (let i = firstFrom(moments, act.position); i < moments.length; i++) {
     const partition = moments[i]?.partition ?? null;
-    if (partition !== null) return partition;
+    if (partition !== null && !isInternal(partition)) return partition;
   }
   return null;
 }

@@ -127,6 +127,8 @@ function subjectsOf(board: Board, target: Target, entered: Entered): Subject[] {
       return broker(target.id);
     case 'controller':
       return [{ of: 'broker', name: target.node }];
+    case 'group':
+      return [{ of: 'group', name: target.name }];
     case 'producer':
     case 'consumer':
       return [{ of: target.kind, name: target.node }];
@@ -256,6 +258,8 @@ function filledBy(board: Board, command: CommandListing, { of, name }: Subject):
   const filled: Record<string, string> = {};
   for (const arg of [...command.words, ...command.keys]) {
     if (of === 'broker' && (arg.kind === 'broker' || arg.kind === 'server')) filled[arg.name] = name;
+    if ((of === 'producer' || of === 'consumer') && (arg.kind === 'server' || arg.kind === of)) filled[arg.name] = name;
+    if (of === 'group' && arg.name === 'group') filled[arg.name] = name;
     if (of === 'connection' && arg.kind === 'connection') filled[arg.name] = name;
     if (of === 'topic' && arg.kind === 'topic') filled[arg.name] = name;
     if (of === 'producer' && arg.name === 'from') filled[arg.name] = name;

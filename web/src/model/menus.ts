@@ -1,6 +1,7 @@
 // Handles the open menu: opening it, its form input, and running the chosen line.
 
 import type { Acting } from './acting';
+import { changedHead } from './branch';
 import type { Intent } from './intent';
 import type { Playing } from './playing';
 import { isServer, type Showing } from './showing';
@@ -62,6 +63,18 @@ export class Menus {
     }
     this.#showing.set({ menu: null, tab: 'happened', adding: false });
     this.#playing.play('forwards');
+  }
+
+  /** The story's expectations were written for its old text, so they go. */
+  rewrite(edit: (story: string) => string): void {
+    const { run, room, state } = this.#showing;
+    if (run === null) return;
+    const text = edit(room.engine.withoutExpectations(run.story));
+    this.#acting.rerun({ text, byHand: run.byHand() }, changedHead(state.story), 'here', (error) => {
+      const { menu, shown } = this.#showing.state;
+      if (menu !== null) this.#showing.set({ menu: { ...menu, error } });
+      else if (shown?.live) this.#playing.play('forwards');
+    });
   }
 
   /** Opens an entry's form; null returns to the list. */

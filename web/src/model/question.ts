@@ -1,7 +1,8 @@
 // Chooses the default question for the Why panel: about the selection, or else about the high watermark.
 
 import type { Question } from '../engine/engine';
-import type { Board, PartitionView } from '../engine/view';
+import type { Board, GroupView, PartitionView } from '../engine/view';
+import { isInternal } from './partition_name';
 import type { Thing } from './thing';
 
 export function questionFor(board: Board, selected: Thing | null, open: PartitionView | null): Question | null {
@@ -39,7 +40,10 @@ export function questionsAbout(board: Board, thing: Thing): Question[] {
         { kind: 'last-refusal', node: `b${thing.id}` },
       ];
     }
+    case 'group':
+      return (board.groups ?? []).filter(({ name }) => name === thing.name).flatMap(aboutGroup);
     case 'controller':
+      if (board.quorum !== undefined) return [{ kind: 'controller', node: thing.node }, { kind: 'quorum' }];
       return board.partitions
         .slice(0, MOST_PARTITIONS)
         .map(({ name }): Question => ({ kind: 'leadership', partition: name }));
@@ -53,6 +57,7 @@ export function questionsAbout(board: Board, thing: Thing): Question[] {
     case 'consumer':
       return [
         { kind: thing.kind, node: thing.node },
+        ...aboutCommits(board, thing.node),
         { kind: 'last-refusal', node: thing.node },
       ];
     case 'connection': {
@@ -69,13 +74,29 @@ export function questionsAbout(board: Board, thing: Thing): Question[] {
 /** Limits the questions about a thing that touches many partitions. */
 const MOST_PARTITIONS = 4;
 
+/** Partitions with a lag come first. */
+export function aboutGroup({ name: group, offsets }: GroupView): Question[] {
+  const first = [...offsets.filter(({ lag }) => lag !== 0), ...offsets.filter(({ lag }) => lag === 0)].slice(
+    0,
+    MOST_PARTITIONS,
+  );
+  return [...first.map(({ partition }): Question => ({ kind: 'lag', group, partition })), { kind: 'rebalance', group }];
+}
+
+function aboutCommits({ producers, groups = [] }: Board, client: string): Question[] {
+  if (producers.some(({ node, transaction }) => node === client && transaction))
+    return [{ kind: 'transaction', producer: client }];
+  const group = groups.find(({ members }) => members.some(({ node }) => node === client));
+  return group === undefined ? [] : [{ kind: 'commit', consumer: client }, ...aboutGroup(group)];
+}
+
 function aboutRecord(board: Board, { partition, broker, offset }: Extract<Thing, { kind: 'record' }>): Question[] {
   const replicas = board.partitions.find(({ name }) => name === partition)?.replicas ?? [];
   const records = replicas.find((replica) => replica.broker === broker)?.records ?? [];
   const record = records.find((one) => one.offset === offset);
   const readers = board.consumers.filter(({ partitions }) => partitions.some((read) => read.partition === partition));
   const fate: Question[] =
-    record === undefined
+    record === undefined || record.producer === ''
       ? []
       : [
           { kind: 'acknowledgement', producer: record.producer, n: record.n },
@@ -107,7 +128,10 @@ function aboutPartition(board: Board, name: string): Question[] {
   const first =
     partition.leader === null ? [leadership, aboutHighWatermark(name)] : [aboutHighWatermark(name), leadership];
   const members = partition.assigned.map((broker): Question => ({ kind: 'membership', partition: name, broker }));
-  return [...first, ...members];
+  const held: Question[] = partition.replicas.some(({ holder }) => holder)
+    ? [{ kind: 'last-stable-offset', partition: name }]
+    : [];
+  return [...held, ...first, ...members];
 }
 
 function aboutHighWatermark(partition: string): Question {
@@ -130,7 +154,7 @@ export function partitionInView(
     const found = board.partitions.find((partition) => partition.name === name);
     if (found !== undefined) return found;
   }
-  return board.partitions[0] ?? null;
+  return board.partitions.find(({ name }) => !isInternal(name)) ?? board.partitions[0] ?? null;
 }
 
 function partitionOfThing(board: Board, thing: Thing | null): string | null {

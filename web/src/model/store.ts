@@ -258,6 +258,9 @@ export class Store {
       case 'act':
         this.#menus.act(intent.line);
         return;
+      case 'rewrite':
+        this.#menus.rewrite(intent.edit);
+        return;
       case 'console':
         showing.set({ console: intent.of, menu: null });
         showing.refresh();

@@ -9,6 +9,7 @@ export type Thing =
   | { kind: 'parked'; key: string }
   | { kind: 'producer'; node: string }
   | { kind: 'consumer'; node: string }
+  | { kind: 'group'; name: string }
   | { kind: 'partition'; name: string }
   /** Between two processes, or with `to` null all connections of `from`. */
   | { kind: 'connection'; from: string; to: string | null };

@@ -7,9 +7,9 @@ import { questionsAbout } from '../model/question';
 import type { State } from '../model/state';
 import type { Thing } from '../model/thing';
 import { definitionOf, type Entry } from '../text/glossary';
+import { inspectGroup } from '../text/group_inspector';
+import type { Fact, Inspection } from '../text/inspection';
 import {
-  type Fact,
-  type Inspection,
   inspectBroker,
   inspectConnection,
   inspectConsumer,
@@ -23,6 +23,7 @@ import {
   inspectReplica,
 } from '../text/inspector';
 import { page } from '../text/page';
+import { inspectVoter } from '../text/quorum_inspector';
 import { icon } from './icon';
 import { metrics } from './metrics';
 import { term, withTerms } from './terms';
@@ -93,7 +94,16 @@ export function inspect(board: Board, thing: Thing): Inspection | null {
     case 'controller':
       return found(
         board.controllers.find(({ node }) => node === thing.node),
-        inspectController,
+        (controller) => {
+          const { quorum } = board;
+          const member = quorum?.members.find(({ node }) => node === thing.node);
+          return quorum && member ? inspectVoter(controller, member, quorum) : inspectController(controller);
+        },
+      );
+    case 'group':
+      return found(
+        board.groups?.find(({ name }) => name === thing.name),
+        inspectGroup,
       );
     case 'partition':
       return found(

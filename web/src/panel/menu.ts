@@ -29,6 +29,7 @@ import { page } from '../text/page';
 import { sentenceCase, titleName } from '../text/quantity';
 import { withCode } from './code';
 import { icon } from './icon';
+import { recipes } from './menu_recipes';
 
 export function menu(state: State, send: Send): TemplateResult {
   const { menu: open, shown } = state;
@@ -118,6 +119,8 @@ function titleOf(target: Target, { sections }: Menu): string {
       return connectionTitle(target);
     case 'several':
       return menuWords.several(target.nodes);
+    case 'group':
+      return sectionTitle(target.kind, target.name);
     case 'broker':
       return titleName(`b${target.id}`);
     case 'controller':
@@ -136,7 +139,7 @@ function connectionTitle({ from, to }: { from: string; to: string | null }): str
 // ── the list ──
 
 function list(state: State, { target, error }: OpenMenu, { sections, connections }: Menu, send: Send): TemplateResult {
-  const empty = sections.length === 0 && connections.length === 0;
+  const empty = sections.length === 0 && connections.length === 0 && target.kind !== 'group';
   let first = true;
   const mark = () => {
     const was = first;
@@ -145,6 +148,7 @@ function list(state: State, { target, error }: OpenMenu, { sections, connections
   };
   return html`${target.kind === 'connection' && target.to !== null ? ways(state, target, send) : nothing}
     ${target.kind === 'cluster' ? whole(send, mark) : nothing}
+    ${state.shown === null ? nothing : recipes(state.shown, target, send, mark)}
     ${error === null ? nothing : html`<p class="error" role="alert">${mistake(error.message)}</p>`}
     ${empty ? html`<p class="quiet">${menuWords.nothingToDo}</p>` : nothing}
     ${sections.map((section, i) => sectionOf(state, section, i > 0 || sections.length > 2, send, mark))}

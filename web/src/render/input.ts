@@ -39,7 +39,15 @@ interface Picture {
 }
 
 /** A click on these opens their menu. For everything else it takes the second button, the menu key or a long press. */
-const actors: readonly Thing['kind'][] = ['broker', 'controller', 'partition', 'producer', 'consumer', 'connection'];
+const actors: readonly Thing['kind'][] = [
+  'broker',
+  'controller',
+  'partition',
+  'producer',
+  'consumer',
+  'group',
+  'connection',
+];
 
 export class Input {
   readonly #root: HTMLElement;

@@ -3,9 +3,12 @@
 import type { Thing } from '../model/thing';
 import type { ClientCell, ControllerCell, TableScene } from '../scene/table';
 import { boardText as text } from '../text/board';
+import { groupText } from '../text/group_stage';
 import { type Drawn, flag, html, Keyed, write } from './nodes';
 import type { Stops } from './stops';
 import { mean } from './things';
+
+type ClientKind = 'producer' | 'consumer' | 'group';
 
 /** Above this many, clients are drawn without borders to save space. */
 const many = 12;
@@ -19,6 +22,7 @@ export class ProcessesView {
   readonly #controller: Keyed<ControllerCell>;
   readonly #producers: Keyed<ClientCell>;
   readonly #consumers: Keyed<ClientCell>;
+  readonly #groups: Keyed<ClientCell>;
 
   constructor(stops: Stops) {
     this.#stops = stops;
@@ -29,7 +33,7 @@ export class ProcessesView {
       (scene) => this.#drawController(scene),
     );
     this.controllers.append(label(text.controllers), chips, this.#note);
-    const list = (name: string, kind: 'producer' | 'consumer') => {
+    const list = (name: string, kind: ClientKind) => {
       const row = html('span', 'hw-chips');
       const group = html('span', 'hw-client-group', label(name), row);
       this.#clients.append(group);
@@ -41,12 +45,13 @@ export class ProcessesView {
     };
     this.#producers = list(text.producers, 'producer');
     this.#consumers = list(text.consumers, 'consumer');
+    this.#groups = list(groupText.groups, 'group');
     this.element.append(this.controllers, this.#clients);
   }
 
   /** Says whether the layout may have changed. */
-  update({ controllers, metadata, apart }: TableScene): boolean {
-    const lists = [apart.producers, apart.consumers];
+  update({ controllers, metadata, apart, groups }: TableScene): boolean {
+    const lists = [apart.producers, apart.consumers, groups];
     this.#clients.hidden = lists.every(({ length }) => length === 0);
     [...this.#clients.children].forEach((group, index) => {
       const count = lists[index]?.length ?? 0;
@@ -58,6 +63,7 @@ export class ProcessesView {
       write(this.#note, metadata),
       this.#producers.sync(apart.producers),
       this.#consumers.sync(apart.consumers),
+      this.#groups.sync(groups),
     ];
     return changed.includes(true);
   }
@@ -84,21 +90,22 @@ export class ProcessesView {
     };
   }
 
-  #drawClient(kind: 'producer' | 'consumer', { node }: ClientCell): Drawn<ClientCell> {
-    const thing: Thing = { kind, node };
-    const facts = html('span', 'hw-said');
+  #drawClient(kind: ClientKind, { node }: ClientCell): Drawn<ClientCell> {
+    const thing: Thing = kind === 'group' ? { kind, name: node } : { kind, node };
+    // A group's facts stand nowhere else on the board, and no message goes to it.
+    const isGroup = kind === 'group';
+    const facts = html('span', isGroup ? 'hw-quiet' : 'hw-said');
     const element = html('span', 'hw-chip hw-client-chip', html('span', '', node), facts);
     element.setAttribute('role', 'button');
     this.#stops.add(element, `${kind}|${node}`, { thing });
-    this.#stops.nodes.set(node, element);
+    if (!isGroup) this.#stops.nodes.set(node, element);
     return {
       element,
       update: (scene) => {
         this.#stops.mark(element, thing);
         const said = scene.lines.join(', ');
         mean(element, { thing, said: said === '' ? node : `${node}: ${said}` });
-        write(facts, `, ${said}`);
-        return false;
+        return write(facts, `, ${said}`) && isGroup;
       },
     };
   }

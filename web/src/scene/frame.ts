@@ -29,8 +29,8 @@ export interface Frame {
   idleMessages: boolean;
   /** How far each log is flushed to disk is shown. */
   diskLayer: boolean;
-  /** The names of all partitions of the run. */
-  partitions: readonly string[];
+  /** Of the whole run. */
+  timeline: Pick<Shown['timeline'], 'partitions' | 'captions' | 'acts'>;
   caption: Shown['caption'];
   /** The latest events, up to this position. */
   happened: readonly Happened[];
@@ -61,7 +61,7 @@ export function frameOf(state: State, shown: Shown, canAct = true): Frame {
     labels: playing === null || (pace.kind === 'event' && pace.speed <= 1),
     idleMessages,
     diskLayer,
-    partitions: shown.timeline.partitions,
+    timeline: shown.timeline,
     caption: shown.caption,
     happened: shown.happened,
     live: shown.live,

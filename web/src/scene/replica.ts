@@ -48,7 +48,7 @@ export function readersOf(board: Board, { name }: PartitionView, { broker }: Rep
   );
 }
 
-export function recordState({ committed }: RecordView): RecordState {
+export function recordState({ committed }: Pick<RecordView, 'committed'>): RecordState {
   if (committed === null) return 'unknown';
   return committed ? 'below' : 'above';
 }

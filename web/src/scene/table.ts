@@ -4,12 +4,16 @@ import type {
   Board,
   BrokerView,
   ConsumerView,
+  ControllerView,
+  GroupView,
   PartitionView,
   ProcessState,
   ProducerView,
   ReplicaView,
 } from '../engine/view';
 import { duration, boardText as text } from '../text/board';
+import { groupText, transactionText } from '../text/group_stage';
+import { quorumText, roleWords } from '../text/quorum_stage';
 import { bandsOf, columnsOf } from './columns';
 import { type Detail, hasOverview, rowDetails } from './detail';
 import type { Frame } from './frame';
@@ -23,6 +27,8 @@ export interface TableScene {
   controllers: ControllerCell[];
   /** The metadata offset, and which brokers have reached it. */
   metadata: string;
+  /** By their names. */
+  groups: ClientCell[];
   /** Racks, over the columns of their brokers. */
   bands: { words: string; columns: number }[];
   heads: HeadCell[];
@@ -126,10 +132,17 @@ export function tableScene(frame: Frame, layout: Layout): TableScene {
       node: controller.node,
       active: controller.active,
       down: controller.state === 'down',
-      words: [controller.active ? text.active : '', stateWord(controller.state)].filter(Boolean).join(', '),
-      said: text.controllerState(controller.node, controller.active, stateWord(controller.state) || null),
+      words:
+        roleIn(board, controller) ??
+        [controller.active ? text.active : '', stateWord(controller.state)].filter(Boolean).join(', '),
+      said: text.controllerState(
+        controller.node,
+        controller.active,
+        stateWord(controller.state) || (controller.active ? null : roleIn(board, controller)),
+      ),
     })),
-    metadata: metadataNote(board),
+    metadata: [board.quorum && quorumText.state(board.quorum), metadataNote(board)].filter(Boolean).join(' · '),
+    groups: (board.groups ?? []).map(groupCell),
     bands: overview ? [] : bandWords(board),
     heads: overview ? [] : headsOf(frame),
     columns: columns.length,
@@ -148,6 +161,21 @@ export function headsOf({ board, focus }: Frame): HeadCell[] {
 }
 
 const stateWord = (state: ProcessState): string => text.state[state];
+
+function roleIn({ quorum }: Board, controller: ControllerView): string | null {
+  const member = quorum?.members.find(({ node }) => node === controller.node);
+  return quorum && member ? roleWords(controller, member, quorum) : null;
+}
+
+function groupCell(group: GroupView): ClientCell {
+  const members = group.members.filter(({ listed }) => listed).length;
+  const lines = [
+    groupText.state(group) || groupText.members(members),
+    groupText.lag(group.lag),
+    groupText.coordinator(group),
+  ];
+  return { node: group.name, lines };
+}
 
 function metadataNote(board: Board): string {
   const live = board.brokers.filter((broker) => broker.state !== 'down');
@@ -253,6 +281,8 @@ function recordsSaid(replica: ReplicaView): { offset: number; said: string }[] {
 
 function producerCell(producer: ProducerView): ClientCell {
   const lines = [text.acks(producer.acks)];
+  if (producer.state) lines.push(stateWord(producer.state));
+  if (producer.transaction?.state) lines.push(transactionText.state[producer.transaction.state]);
   if (producer.sent > 0) lines.push(text.sent(producer.sent));
   if (producer.waiting > 0) lines.push(text.waiting(producer.waiting));
   if (producer.inFlight > 0) lines.push(text.inFlight(producer.inFlight));
@@ -269,5 +299,5 @@ function consumerCell(consumer: ConsumerView, several: boolean): ClientCell {
     if (at.lag !== null) facts.push(text.lag(at.lag));
     return several && consumer.partitions.length > 1 ? [`${at.partition}:`, ...facts] : facts;
   });
-  return { node: consumer.node, lines };
+  return { node: consumer.node, lines: consumer.state ? [stateWord(consumer.state), ...lines] : lines };
 }

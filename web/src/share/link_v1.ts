@@ -97,6 +97,7 @@ const things: { [Kind in Thing['kind']]: Record<string, 'number' | 'text' | 'tex
   parked: { key: 'text' },
   producer: { node: 'text' },
   consumer: { node: 'text' },
+  group: { name: 'text' },
   partition: { name: 'text' },
   connection: { from: 'text', to: 'text?' },
 };

@@ -133,6 +133,10 @@ const captions: Record<string, (who: string, rest: readonly string[]) => Caption
     headline: `${sentenceCase(nodeName(who))} fetches ${partition} again.`,
     text: 'It can join the ISR when it has reached the high watermark.',
   }),
+  commit: () => ({
+    headline: 'You asked the consumer to save its offset.',
+    text: "It goes on from there after a restart. A group's offset counts once __consumer_offsets has replicated it.",
+  }),
   close: (who) => ({ headline: `You closed ${who}.`, text: 'The logs stay as they are.' }),
   rule: (who, [, state = '']) =>
     state === 'off'
@@ -143,10 +147,21 @@ const captions: Record<string, (who: string, rest: readonly string[]) => Caption
       : { headline: `The rule ${who} holds again.`, text: 'What went wrong without it stays as it is.' },
 };
 
+const ofClients: Record<string, string> = {
+  crash: 'crashed',
+  stop: 'closed',
+  start: 'started',
+  pause: 'paused',
+  resume: 'resumed',
+};
+
 export function actedCaption(line: string): Caption {
   const [command = '', ...rest] = line.split(/\s+/);
   const names = rest.filter((word) => !word.includes('=')).map(nodeName);
   const by = (one: string, several: string) => (names.length > 1 ? several : one);
+  const done = ofClients[command];
+  if (done !== undefined && !/^[bc]\d+$/.test(rest[0] ?? ''))
+    return { headline: `You ${done} ${listed(names)}.`, text: 'What it has written or saved stays as it is.' };
   const caption = ofProcesses[command]?.(listed(names), by) ?? captions[command]?.(rest[0] ?? '', rest);
   return caption ?? { headline: 'You changed the run.', text: `From here on it goes its own way: ${line}` };
 }

@@ -2,7 +2,16 @@
 
 const list = (items: readonly (string | number)[]): string => items.join(', ');
 
+const nature = {
+  open: 'in an open transaction',
+  committed: 'in a committed transaction',
+  aborted: 'in an aborted transaction',
+  'commit-marker': 'a commit marker',
+  'abort-marker': 'an abort marker',
+};
+
 export const boardText = {
+  nature,
   board: 'The cluster: a row for each partition, a column for each broker',
   controllers: 'controllers',
   producers: 'producers',
@@ -173,9 +182,11 @@ export const boardText = {
     key: string | null;
     value: string | null;
     committed: boolean | null;
+    nature?: keyof typeof nature;
   }) =>
     [
       `Offset ${of.offset}, epoch ${of.epoch}`,
+      of.nature && nature[of.nature],
       of.key === null ? 'no key' : `key ${of.key}`,
       of.value === null ? 'no value' : `value ${of.value}`,
       of.committed === null ? '' : of.committed ? 'below the high watermark' : 'not below the high watermark',
@@ -190,8 +201,10 @@ export const boardText = {
     value: string | null;
     producer: string;
     committed: boolean | null;
+    nature?: keyof typeof nature;
   }) => [
     `offset ${of.offset}, epoch ${of.epoch}`,
+    ...(of.nature === undefined ? [] : [nature[of.nature]]),
     ...(of.key === null ? [] : [`key ${of.key}`]),
     ...(of.value === null ? [] : [`value ${of.value}`]),
     ...(of.producer === '' ? [] : [`from ${of.producer}`]),

@@ -4,6 +4,7 @@ import { clock, plural } from './quantity';
 
 export const branchWords = {
   runs: (count: number) => `${plural(count, 'run')} of this cluster; this one:`,
+  changed: (title: string) => `${title === '' ? 'A story' : title}, changed`,
   asTold: 'as told',
   /** The original run has no such action. */
   first: 'as the story tells it',

@@ -8,7 +8,6 @@ export const editWords = {
   title: 'Change the run',
   close: 'Close',
   tabs: { settings: 'Settings', rules: 'Rules of Kafka', story: 'Story text' },
-  changed: (title: string) => `${title === '' ? 'A story' : title}, changed`,
 } as const;
 
 export const settingWords = {

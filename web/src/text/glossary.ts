@@ -226,6 +226,42 @@ export const glossary: readonly Entry[] = [
       'Records in several partitions that are committed or aborted together; a marker in each log says which.',
   },
   {
+    term: 'marker',
+    forms: ['markers'],
+    definition:
+      'The record that commits or aborts a transaction in one partition. It takes an offset, but no application gets it.',
+  },
+  {
+    term: 'group',
+    forms: ['groups'],
+    definition: 'Consumers that share partitions, one member for each, and keep their saved offsets in Kafka.',
+  },
+  {
+    term: 'committed offset',
+    forms: ['committed offsets', 'saved offset', 'saved offsets'],
+    definition: "Where reading goes on after a restart. A group's is a record in the topic __consumer_offsets.",
+  },
+  {
+    term: 'coordinator',
+    definition:
+      'The broker in charge of a group or a transaction: the leader of the internal partition that stores it.',
+  },
+  {
+    term: 'rebalance',
+    definition: "Sharing out a group's partitions anew, as when a member comes or goes.",
+  },
+  {
+    term: 'quorum',
+    forms: ['voter', 'voters', 'majority'],
+    definition:
+      'The controllers that vote. More than half of them must agree to elect the active one or to commit metadata.',
+  },
+  {
+    term: 'pre-vote',
+    forms: ['pre-votes'],
+    definition: 'A trial election that raises no epoch, so that a controller that is cut off disturbs nobody.',
+  },
+  {
     term: 'last stable offset',
     forms: ['lastStableOffset'],
     definition:
@@ -265,8 +301,10 @@ export function markTerms(text: string, seen = new Set<Entry>()): Span[] {
 
 /** An epoch is a leader's, unless the text is about a producer's batches or a transaction's coordinator. */
 function entryOf(form: string, text: string): Entry | undefined {
+  // A transaction, a group's offset and metadata are committed in other senses than a record.
+  if (form === 'committed' && /transaction|group|member|majority|quorum|voter/i.test(text)) return undefined;
   if (form !== 'epoch') return byForm.get(form);
-  if (text.includes('coordinator')) return undefined;
+  if (/coordinator|group|quorum|vote|controller \d/i.test(text)) return undefined;
   return byForm.get(/sequence number|producer \d|its epoch/i.test(text) ? 'producer epoch' : form);
 }
 

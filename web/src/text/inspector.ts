@@ -14,34 +14,16 @@ import type {
   RecordView,
   ReplicaView,
 } from '../engine/view';
+import { boardText } from './board';
+import { transactionParts } from './group_inspector';
+import { type Fact, fact, type Inspection } from './inspection';
 import { brokers, clock, duration, nodeName, plural, titleName } from './quantity';
-
-export interface Fact {
-  name: string;
-  value: string;
-  meaning: string;
-}
-
-export interface Inspection {
-  title: string;
-  /** What it is, and what it is not. */
-  notes: readonly string[];
-  facts: readonly Fact[];
-  /** Facts that belong together under a heading of their own, such as those of one partition in a message. */
-  parts: readonly { title: string; facts: readonly Fact[] }[];
-}
 
 export const inspectorWords = {
   actions: 'Actions',
   close: 'Give up the selection',
   gone: 'This is not on the board at this moment. Step to a moment when it is.',
 } as const;
-
-const fact = (name: string, value: string | number | boolean, meaning: string): Fact => ({
-  name,
-  value: String(value),
-  meaning,
-});
 
 export const stateMeaning: Record<ProcessState, string> = {
   starting: 'It is up, and the controller has not unfenced it yet: it serves nothing.',
@@ -56,7 +38,7 @@ function whyNoSession(board: Board, broker: BrokerView): string {
   if (broker.brokerEpoch < 0) return 'It is not registered with the controller.';
   return board.controllers.some(({ active }) => active)
     ? 'It is registered, and fenced. Its next heartbeat begins a new session.'
-    : 'It is registered, but the controller is down: no session runs, and nobody is fenced.';
+    : 'It is registered, but no controller is active: no session runs, and nobody is fenced.';
 }
 
 export function inspectBroker(board: Board, broker: BrokerView): Inspection {
@@ -287,6 +269,7 @@ export function inspectRecord(partition: PartitionView, replica: ReplicaView, re
         : record.committed
           ? `${copy}. It is below the high watermark this replica knows, ${mark}: committed.`
           : `${copy}. It is not below the high watermark this replica knows, ${mark}.`,
+      ...(record.nature === undefined ? [] : [`It is ${boardText.nature[record.nature]}.`]),
     ],
     facts: [
       fact('offset', offset, 'Given by the leader, the same on every replica.'),
@@ -364,6 +347,10 @@ export const fieldMeanings: Record<string, string> = {
   topic: 'What the fields below are about.',
   partitionIndex: 'What the fields below are about.',
   isrNodes: 'The in-sync replicas, as this broker knows them.',
+  preVote: 'Only asks whether the vote would be given. Nobody changes its epoch for it.',
+  voteGranted: 'Whether the voter agrees.',
+  lastOffset: "Where the candidate's metadata log ends.",
+  lastOffsetEpoch: 'The epoch of its last record. A log that is behind gets no vote.',
   endOffset: 'Where that epoch ends in this log.',
 };
 
@@ -445,7 +432,7 @@ export function inspectProducer(producer: ProducerView): Inspection {
       ),
       fact('in flight', plural(producer.inFlight, 'record'), 'Sent, without an answer yet.'),
     ],
-    parts: [],
+    parts: producer.transaction === undefined ? [] : transactionParts(producer.transaction),
   };
 }
 
@@ -453,7 +440,7 @@ export function inspectConsumer(consumer: ConsumerView): Inspection {
   return {
     title: consumer.node,
     notes: [
-      'A Java consumer. It reads below the high watermark only. That it has read a record, or saved an offset, replicates nothing.',
+      'A Java consumer. It reads below the high watermark only. Reading a record or saving an offset makes no copy of the record.',
     ],
     facts: [fact('isolation.level', consumer.isolation, isolationMeaning[consumer.isolation] ?? '')],
     parts: consumer.partitions.map(({ partition, position, saved, lag }) => ({

@@ -4,7 +4,9 @@
 import type { Question } from '../engine/engine';
 import type { ActMark, Board, LedgerRow, PartitionView, ReplicaView } from '../engine/view';
 import { actedCaption } from './acted';
+import { clientCaption } from './group_narration';
 import { sentenceCase } from './quantity';
+import { quorumCaption } from './quorum_narration';
 import { brokerNames, type Caption, outcomeOf, recordCaption, recordName, say } from './record_fate';
 import { type Suggestion, suggest } from './suggestion';
 
@@ -43,9 +45,11 @@ export interface Facts extends Situation {
 }
 
 export function narrate(situation: Situation): Narration {
-  const { partition, act, acts, rows } = situation;
+  const { board, partition, act, acts, rows } = situation;
+  const special = (board.quorum && quorumCaption(board, board.quorum, act.line)) ?? clientCaption(board, act.line);
   const lost = rows.filter(({ fate }) => fate === 'lost');
-  if (partition === undefined) return { caption: actedCaption(act.line), outcome: null, lost, suggestion: null };
+  if (partition === undefined)
+    return { caption: special ?? actedCaption(act.line), outcome: null, lost, suggestion: null };
   const [command = '', ...words] = act.line.split(/\s+/);
   const sending = acts.findLast(({ line }) => line.startsWith('produce '));
   const record = rows.find(({ sentAt }) => sending !== undefined && sentAt >= sending.time);
@@ -58,7 +62,7 @@ export function narrate(situation: Situation): Narration {
     record,
     lost,
   };
-  const caption = captionOf(facts) ?? actedCaption(act.line);
+  const caption = special ?? captionOf(facts) ?? actedCaption(act.line);
   return { caption, outcome: record === undefined ? null : outcomeOf(record, facts), lost, suggestion: suggest(facts) };
 }
 

@@ -1,6 +1,6 @@
 // Words on the stage: plain ones first, Kafka's term beside them.
 
-import { plural } from './quantity';
+import { nodeName, plural } from './quantity';
 
 export const stageText = {
   stage: 'The cluster: a row for each broker, a column for each partition',
@@ -11,7 +11,7 @@ export const stageText = {
   needed: (count: number) => `${count} needed`,
 
   verbs: { crash: 'Crash', start: 'Start it again', resume: 'Resume' },
-  verbOn: (verb: string, broker: number) => `${verb}: broker ${broker}`,
+  verbOn: (verb: string, node: string) => `${verb}: ${nodeName(node)}`,
   links: { cut: 'cut off from', held: 'held to', slow: 'slow to' },
 
   leader: '★ leader',

@@ -2,6 +2,7 @@
 // refusal; each fits the state on screen, so one may stray from them at any time.
 
 import type { Facts } from './narration';
+import { nodeName } from './quantity';
 
 export interface Suggestion {
   words: string;
@@ -17,6 +18,12 @@ export function suggest({ board, partition, leader, record, acts, lost, command 
   const down = partition.replicas.filter(({ broker }) =>
     board.brokers.some(({ id, state }) => id === broker && state === 'down'),
   );
+  const voter = board.controllers.find(({ state }) => state === 'down');
+  if (voter !== undefined && board.quorum?.state === 'no-majority')
+    return { words: `start ${nodeName(voter.node)} again`, does: { line: `start ${voter.node}` } };
+  const writer = partition.replicas.find(({ holder }) => holder)?.holder?.node;
+  if (board.producers.some(({ node, transaction }) => node === writer && transaction?.state === 'in-transaction'))
+    return { words: 'commit the transaction', does: { line: `transaction commit ${writer}` } };
   const leads = leader?.standing === 'leads';
   if (leads && partition.underMinIsr && command === 'crash') return send('send with acks=all', 'all');
   const missed = down.find(({ inElr }) => inElr) ?? down[0];

@@ -4,6 +4,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Acks } from '../../model/intent';
+import { isInternal } from '../../model/partition_name';
 import type { Rect } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
 import type { StageScene } from '../../scene/stage/scene';
@@ -21,8 +22,8 @@ export function clients(scene: StageScene, drawing: Drawing): TemplateResult {
     )}`;
 }
 
-function client({ kind, node, name, lines, rect, lit }: ClientScene, { stops }: Drawing): TemplateResult {
-  return html`<div class="st-client" data-kind=${kind} .style=${box(rect)}>
+function client({ kind, node, name, lines, rect, lit, look }: ClientScene, { stops }: Drawing): TemplateResult {
+  return html`<div class="st-client" data-kind=${kind} data-look=${look ?? nothing} .style=${box(rect)}>
     <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${lit} ${means({ thing: { kind, node } }, stops, `${kind}|${node}`)}>
       <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}
     </div>
@@ -30,7 +31,7 @@ function client({ kind, node, name, lines, rect, lit }: ClientScene, { stops }: 
 }
 
 function sender({ send: place, headings }: StageScene, { frame, send }: Drawing): TemplateResult | typeof nothing {
-  const names = headings.map(({ partition }) => partition.name);
+  const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
   const partition = [frame.openPartition, ...frame.focus].find((name) => names.includes(name ?? '')) ?? names[0];
   if (place === null || partition === undefined) return nothing;
   const choice = (acks: Acks) => html`<label>

@@ -46,7 +46,7 @@ function row(
   { broker, card, name, panels, replicas, state, rack, verb, lit }: RowScene,
   drawing: Drawing,
 ): TemplateResult {
-  const { stops, send } = drawing;
+  const { stops } = drawing;
   const thing: Thing = { kind: 'broker', id: broker.id };
   const empty = (column: number, words: string) =>
     html`<div class="st-empty" role="gridcell" .style=${box(panels[column] as Rect, card)}>${words}</div>`;
@@ -56,7 +56,7 @@ function row(
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state" title=${state}><span class="quiet">${rack}</span> ${state}</span>
       </span>
-      ${verb === null ? nothing : html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], broker.id)} @click=${() => send({ want: 'act', line: `${verb} ${broker.node}` })}>${text.verbs[verb]}</button>`}
+      ${verbButton(verb, broker.node, drawing)}
     </div>
     ${repeat(
       replicas,
@@ -67,15 +67,20 @@ function row(
   </div>`;
 }
 
+export function verbButton(verb: RowScene['verb'], node: string, { send }: Drawing): TemplateResult | typeof nothing {
+  if (verb === null) return nothing;
+  return html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], node)} @click=${() => send({ want: 'act', line: `${verb} ${node}` })}>${text.verbs[verb]}</button>`;
+}
+
 function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResult {
   const { partition, replica, grid, panel } = scene;
   const of = { partition: partition.name, broker: replica.broker };
   const thing: Thing = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
   const sizes = `--indent:${scene.indent}px;--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
-  const record = ({ offset, tone, state, doomed, said }: PanelScene['records'][number]) => {
+  const record = ({ offset, tone, state, doomed, said, nature, word }: PanelScene['records'][number]) => {
     const thing: Thing = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${at(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${at(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
   };
   return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}

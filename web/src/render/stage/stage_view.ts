@@ -5,19 +5,30 @@ import { render, html as template } from 'lit/html.js';
 import type { Seen } from '../../engine/engine';
 import { nothingSeen } from '../../engine/sight';
 import type { Send } from '../../model/intent';
+import { needsExtension } from '../../model/picture';
 import { type Frame, isSamePicture, sightOf } from '../../scene/frame';
-import { heightsFor, type Room, smallText } from '../../scene/stage/layout';
+import { type Cast, heightsFor, type Room, smallText } from '../../scene/stage/layout';
 import { castOf, partitionsOnStage, type StageScene, stageScene } from '../../scene/stage/scene';
 import { Input, type PictureIntents } from '../input';
-import { attribute, custom, flag, html } from '../nodes';
+import { adopt, attribute, custom, flag, html } from '../nodes';
 import { Stops } from '../stops';
 import { tipFields } from '../tip';
 import { clients } from './clients';
+import type { Drawing } from './parts';
 import { rows } from './rows';
 import { arrows, motion } from './traffic';
 
 /** Records are asked for in steps of so many, so that a small change of size asks for nothing new. */
 const RECORDS_STEP = 8;
+
+/** How a frame becomes a scene, and what is drawn besides brokers and clients. */
+export interface Staging {
+  cast(frame: Frame): Cast;
+  scene(frame: Frame, room: Room): StageScene;
+  more?(scene: StageScene, drawing: Drawing): unknown;
+}
+
+const plain: Staging = { cast: castOf, scene: stageScene };
 
 export class StageView {
   readonly #still = html('div', '');
@@ -29,14 +40,18 @@ export class StageView {
   readonly #input: Input;
   readonly #intents: PictureIntents;
   readonly #send: Send;
+  readonly #missing: () => void;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
   #room: Room | null = null;
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   #sight = '';
+  #extended: Staging | null = null;
 
-  constructor(host: HTMLElement, intents: PictureIntents, send: Send) {
+  /** `missing` is called if a script cannot be fetched. */
+  constructor(host: HTMLElement, intents: PictureIntents, send: Send, missing: () => void) {
+    this.#missing = missing;
     this.#intents = intents;
     this.#send = send;
     host.append(this.#root);
@@ -48,7 +63,7 @@ export class StageView {
     const before = this.#frame;
     this.#frame = frame;
     if (this.#scene === null || before === null || !isSamePicture(before, frame)) {
-      const scene = stageScene(frame, this.#roomFor(frame));
+      const scene = this.#staging(frame).scene(frame, this.#roomFor(frame));
       this.#scene = null;
       this.#ask(frame, scene);
       // The answer came as another frame, which is drawn already.
@@ -65,6 +80,24 @@ export class StageView {
     this.#frame = null;
   }
 
+  /** A quorum, groups and transactions are drawn by a script of their own. Until it is there, the brokers stand alone. */
+  #staging({ board }: Frame): Staging {
+    if (!needsExtension(board)) return plain;
+    if (this.#extended === null) void this.#extend();
+    this.#extended ??= plain;
+    return this.#extended;
+  }
+
+  async #extend(): Promise<void> {
+    const loaded = await import('./extended/staging').catch(() => null);
+    if (this.#frame === null || !this.#root.isConnected) return;
+    if (loaded === null) return this.#missing();
+    adopt(this.#root, loaded.style);
+    this.#extended = loaded.staging;
+    this.#scene = null;
+    this.update(this.#frame);
+  }
+
   #drawing(frame: Frame) {
     return { frame, stops: this.#stops, send: this.#send };
   }
@@ -75,7 +108,7 @@ export class StageView {
   }
 
   #roomFor(frame: Frame): Room {
-    const { least, liked } = heightsFor(this.#room ?? this.#measure(), castOf(frame));
+    const { least, liked } = heightsFor(this.#room ?? this.#measure(), this.#staging(frame).cast(frame));
     const host = this.#root.parentElement as HTMLElement;
     custom(host, '--least', least);
     custom(host, '--liked', liked);
@@ -93,14 +126,14 @@ export class StageView {
     this.#measure();
   }
 
-  #ask(frame: Frame, { rows }: StageScene): void {
+  #ask(frame: Frame, { rows, headings }: StageScene): void {
     const cells = rows.flatMap(({ replicas }) =>
       replicas.map((one) => (one === null ? 0 : one.panel.width / one.grid.cellWidth)),
     );
     const records = Math.ceil(Math.max(1, ...cells) / RECORDS_STEP) * RECORDS_STEP;
     const sight: Seen = {
       ...nothingSeen,
-      ...sightOf(frame, partitionsOnStage(frame)),
+      ...sightOf(frame, [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)]),
       records,
       idle: true,
       fields: tipFields,
@@ -120,7 +153,10 @@ export class StageView {
     attribute(this.#root, 'data-lit', scene.lit.join(' '));
     flag(this.#root, 'data-flat', layout.flat);
     this.#input.redraw(frame, () => {
-      render(template`${clients(scene, drawing)}${rows(scene, drawing)}${arrows(scene, drawing)}`, this.#still);
+      render(
+        template`${clients(scene, drawing)}${rows(scene, drawing)}${this.#staging(frame).more?.(scene, drawing)}${arrows(scene, drawing)}`,
+        this.#still,
+      );
       render(motion(scene, drawing), this.#moving);
     });
   }

@@ -28,7 +28,10 @@ export function arrows({ arrows, movers, layout }: StageScene, { stops }: Drawin
     ${repeat(arrows, byKey, label)}`;
 }
 
-function arrow({ way, phase, link, thing }: ArrowScene, scale: number) {
+export function arrow(
+  { way, phase, link, thing }: Pick<ArrowScene, 'way' | 'phase' | 'link' | 'thing'>,
+  scale: number,
+) {
   const [tip, sign, line] = [along(way, 1), along(way, 0.2), path(way)];
   return svg`<g class="st-arrow" data-phase=${phase} data-link=${link ?? nothing} ${means({ thing })}>
     <path class="st-arrow-hit" d=${line} /><path class="st-arrow-line" d=${line} />

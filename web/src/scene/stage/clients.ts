@@ -21,6 +21,7 @@ interface Client {
 export interface ClientScene extends Client {
   rect: Rect;
   lit: boolean;
+  look?: 'member' | 'member down' | 'down';
 }
 
 export interface ClientsScene {
@@ -33,15 +34,17 @@ export interface ClientsScene {
 }
 
 /** Heights in em, beside the brokers. */
-const CLIENT = 5.8;
+export const CLIENT = 5.8;
 const BUTTON = 3.4;
 const SEND = 14.6;
 
+/** On a wide stage, consumers stand below `taken`. */
 export function clientsScene(
   frame: Frame,
   layout: StageLayout,
   subjects: Subjects,
   cards: ReadonlyMap<string, Rect>,
+  taken = 0,
 ): ClientsScene {
   const { board, live, canAct } = frame;
   const hasButton = live && canAct;
@@ -53,7 +56,7 @@ export function clientsScene(
     frame.idleMessages ||
     subjects.mentions('controller') ||
     board.messages.some(({ kind }) => kind.startsWith('alter-partition'));
-  const controllers = board.controllers
+  const controllers = (board.quorum === undefined ? board.controllers : [])
     .filter(
       ({ state, node }) => state !== 'running' || frame.focus.includes(node) || (isWanted && layout.shape !== 'narrow'),
     )
@@ -67,7 +70,7 @@ export function clientsScene(
     );
   const { placed, send, outcome, door } =
     layout.shape === 'wide'
-      ? beside(frame, layout, producers, consumers, cards)
+      ? beside(frame, layout, producers, consumers, cards, taken)
       : below(hasButton, layout, [...producers, ...(layout.shape === 'narrow' ? controllers : []), ...consumers]);
   const { body, em } = layout;
   if (layout.shape !== 'narrow')
@@ -88,13 +91,15 @@ export function clientsScene(
     outcome,
     door(node) {
       const client = clients.find((one) => one.node === node);
-      if (client === undefined) return door;
-      const { rect, kind } = client;
-      if (rect.y === 0) return { x: rect.x + em, y: bottom(rect) };
-      if (layout.shape !== 'wide') return { x: middle(rect).x, y: rect.y };
-      return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
+      return client === undefined ? door : doorOf(client, layout);
     },
   };
+}
+
+export function doorOf({ rect, kind }: ClientScene, { shape, em }: StageLayout): Point {
+  if (rect.y === 0) return { x: rect.x + em, y: bottom(rect) };
+  if (shape !== 'wide') return { x: middle(rect).x, y: rect.y };
+  return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
 }
 
 interface Arranged extends Pick<ClientsScene, 'send' | 'outcome'> {
@@ -106,10 +111,11 @@ interface Arranged extends Pick<ClientsScene, 'send' | 'outcome'> {
 /** Producers on the left, consumers on the right beside the broker that each reads from. */
 function beside(
   { live, canAct }: Frame,
-  { body, em, width }: StageLayout,
+  { body, em, width, aside }: StageLayout,
   producers: Client[],
   consumers: Client[],
   cards: ReadonlyMap<string, Rect>,
+  taken: number,
 ): Arranged {
   const column = (y: number, height: number) => ({ x: 0, y, width: body.x - 1.1 * em, height });
   const stack = (clients: Client[], within: Rect) => {
@@ -120,8 +126,9 @@ function beside(
     }));
   };
   const levelOf = ({ source = '' }: Client) => middle(cards.get(source) ?? body).y - 1.4 * em;
-  const side = { ...body, x: right(body) + 0.4 * em, width: width - right(body) - 0.4 * em };
-  let free = body.y;
+  let free = Math.max(body.y, taken);
+  const x = right(body) + aside + 0.4 * em;
+  const side = { x, y: free, width: width - x, height: bottom(body) - free };
   const readers = stack(
     consumers.toSorted((a, b) => levelOf(a) - levelOf(b)),
     side,

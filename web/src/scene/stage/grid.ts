@@ -27,10 +27,13 @@ export interface Grid {
   x(offset: number): number;
 }
 
-export function gridOf(partition: PartitionView, panel: Rect, { em, shape }: StageLayout): Grid {
+export function gridOf(partition: PartitionView, panel: Rect, { em, shape, hasMarks }: StageLayout): Grid {
   const { start, end } = extentOf(partition);
   const hasNotes = panel.height >= 5.7 * em;
-  const [above, below] = hasNotes ? [2.05 * em, 1.55 * em] : [1.65 * em, 0.3 * em];
+  // Marks take one or two lines below the cells, and one above them if there is room.
+  const under = hasMarks ? (panel.height >= 8.4 * em ? 3.8 : 2) * smallText(em) : 1.55 * em;
+  const over = hasMarks && panel.height >= 9.9 * em ? 3.7 * em : 2.05 * em;
+  const [above, below] = hasNotes ? [over, under] : [1.65 * em, 0.3 * em];
   const free = panel.height - above - below;
   // A narrow stage shrinks its cells until four of them fit.
   const widest =
@@ -39,7 +42,14 @@ export function gridOf(partition: PartitionView, panel: Rect, { em, shape }: Sta
       : Math.max(3.25 * em, panel.width / 10);
   const cellHeight = Math.floor(Math.min(free, 4.4 * em, widest));
   const text = Math.max(smallText(em), cellHeight * 0.34);
-  const cellWidth = Math.round(Math.max(cellHeight, lengthOf(String(end), text, { mono: true }) + 0.7 * em));
+  const hasWords = partition.replicas.some(({ records }) => records.some(({ nature, gist }) => nature ?? gist));
+  const cellWidth = Math.round(
+    Math.max(
+      cellHeight,
+      hasWords && shape !== 'narrow' ? 4.5 * smallText(em) : 0,
+      lengthOf(String(end), text, { mono: true }) + 0.7 * em,
+    ),
+  );
   const labelWidth =
     lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
 

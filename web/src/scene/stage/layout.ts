@@ -21,6 +21,21 @@ export interface Cast {
   canAct: boolean;
   /** Free play: the send button needs a place at every width. */
   live: boolean;
+  /** Leaders' logs carry marks of readers or transactions. */
+  hasMarks?: boolean;
+  /** Room for a quorum and for groups, on a stage so many em wide. */
+  reserve?(shape: Shape, width: number): Partial<Reserved>;
+}
+
+interface Reserved {
+  /** Above the headings, below the brokers, and right of them. */
+  head: number;
+  foot: number;
+  aside: number;
+  /** The width of the consumers' column, in em of the small text. */
+  readers: number;
+  /** The least height of all rows together. */
+  body: number;
 }
 
 /** Wide: clients stand beside the brokers. Medium: below them. Narrow: a broker's name and button get little room, too. */
@@ -45,6 +60,9 @@ export interface StageLayout {
   rows: RowPlace[];
   /** Around all rows. */
   body: Rect;
+  /** px reserved between the rows and the consumers. */
+  aside: number;
+  hasMarks: boolean;
 }
 
 /** px. */
@@ -54,10 +72,15 @@ export const LEAST_TEXT = 14;
 const USUAL_WIDTH = 76;
 const LEAST_WIDTH = 21;
 const LEAST_PANEL = 17.5;
-const HEADING = 2.1;
+export const HEADING = 2.1;
 export const CLIENTS_HEIGHT = 3.2;
 
 const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
+
+function reservedOf(cast: Cast, width: number): Reserved {
+  const readers = cast.hasConsumers ? 8.7 : 0;
+  return { head: 0, foot: 0, aside: 0, body: 0, readers, ...cast.reserve?.(shapeOf(width), width) };
+}
 
 function footOf(shape: Shape, { live, canAct }: Cast): number {
   if (shape === 'wide') return 0;
@@ -79,7 +102,8 @@ function heightFor(width: number, em: number, cast: Cast, row: number): number {
   const shape = shapeOf(width / em);
   // On a narrow stage a button stands below the broker's name.
   const each = Math.max(row + nameLineOf(shape, cast), shape === 'narrow' ? 5.6 : 0);
-  return (HEADING + cast.brokers * each + footOf(shape, cast)) * em;
+  const { head, body, foot } = reservedOf(cast, width / em);
+  return (head + HEADING + Math.max(body, cast.brokers * each) + foot + footOf(shape, cast)) * em;
 }
 
 const LEAST_ROW = 4.5;
@@ -89,7 +113,7 @@ export function heightsFor({ width, text }: Room, cast: Cast): { least: number; 
   const em = Math.max(LEAST_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / LEAST_WIDTH));
   return {
     least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW)),
-    liked: Math.ceil(heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : 8.4)),
+    liked: Math.ceil(heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.hasMarks ? 11 : 8.4)),
   };
 }
 
@@ -106,12 +130,13 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const em = emFor(room, cast);
   const shape = shapeOf(width / em);
   const left = shape === 'wide' ? 14 * smallText(em) : 0;
-  const right = shape === 'wide' && cast.hasConsumers ? 8.7 * smallText(em) : 0;
+  const { head, foot, aside, readers } = reservedOf(cast, width / em);
+  const right = shape === 'wide' ? aside * em + readers * smallText(em) : 0;
   const body = {
     x: left,
-    y: HEADING * em,
+    y: (head + HEADING) * em,
     width: width - left - right,
-    height: height - (HEADING + footOf(shape, cast)) * em,
+    height: height - (head + HEADING + foot + footOf(shape, cast)) * em,
   };
 
   const share = body.height / Math.max(1, cast.brokers);
@@ -127,9 +152,9 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const count = Math.max(1, Math.min(cast.partitions, MOST_PARTITIONS, Math.floor(logs / (LEAST_PANEL * em))));
   const headings = Array.from({ length: count }, (_, column) => ({
     x: left + nameWidth + (column * logs) / count,
-    y: 0,
+    y: head * em,
     width: logs / count - inset,
-    height: body.y,
+    height: HEADING * em,
   }));
   const rows = Array.from({ length: cast.brokers }, (_, index): RowPlace => {
     const card = { ...body, y: body.y + index * (rowHeight + gap), height: rowHeight };
@@ -149,7 +174,9 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
     width,
     height,
     flat,
-    headings: shape === 'narrow' ? [{ x: 0, y: 0, width, height: body.y }] : headings,
+    headings: shape === 'narrow' ? [{ x: 0, y: head * em, width, height: HEADING * em }] : headings,
+    aside: aside * em,
+    hasMarks: cast.hasMarks ?? false,
     rows,
     body,
   };

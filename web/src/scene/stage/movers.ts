@@ -37,7 +37,11 @@ export function moversOf(setting: Setting, arrows: readonly ArrowScene[]): Mover
     const isRoutine = message.idle || message.kind === 'consumer-fetch';
     return isRoutine && !frame.idleMessages ? [] : message.parts.flatMap((part) => clientMover(setting, message, part));
   });
-  // The same words are said once.
+  return saidOnce(movers);
+}
+
+/** Of several messages with the same label, the first keeps it. */
+export function saidOnce(movers: readonly MoverScene[]): MoverScene[] {
   const labels = movers.map(({ label }) => label);
   return movers.map((mover, index) => (labels.indexOf(mover.label) < index ? { ...mover, label: '' } : mover));
 }
@@ -134,8 +138,8 @@ function otherMover(setting: Setting, message: MessageView): MoverScene[] {
   ];
 }
 
-function moverOf(
-  { frame, layout }: Setting,
+export function moverOf(
+  { frame, layout }: Pick<Setting, 'frame' | 'layout'>,
   message: MessageView,
   part: MessagePartView | null,
   at: PanelScene | null,

@@ -27,6 +27,9 @@ export interface RecordScene {
   tone: number;
   state: RecordState;
   doomed: boolean;
+  nature?: RecordView['nature'];
+  /** Below its offset. */
+  word?: string | undefined;
   said: string;
 }
 

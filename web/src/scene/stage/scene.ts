@@ -1,6 +1,7 @@
 // The stage as data: brokers are rows, partitions are columns, offsets run to the right.
 
-import type { BrokerView, PartitionView } from '../../engine/view';
+import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
+import { isInternal } from '../../model/partition_name';
 import { MOST_BROKERS, MOST_PARTITIONS } from '../../model/picture';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
@@ -51,26 +52,39 @@ export interface StageScene extends ClientsScene {
 }
 
 /** A large cluster's board has only the partitions that were asked for; the time line names all. */
-function allPartitions({ board, partitions }: Frame): readonly string[] {
-  return board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
+function allPartitions({ board, timeline: { partitions } }: Frame): readonly string[] {
+  const all = board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
+  return [...all.filter((name) => !isInternal(name)), ...all.filter(isInternal)];
 }
 
-/** Up to `count` neighbouring partitions, among them the one that the person or the caption has turned to. */
+/**
+ * Up to `count` neighbouring partitions, among them the one that the person or the caption has turned to. A partition of an
+ * internal topic comes only when it is turned to, and takes the last column.
+ */
 export function partitionsOnStage(frame: Frame, count = MOST_PARTITIONS): string[] {
   const all = allPartitions(frame);
-  const wanted =
-    [frame.openPartition, ...frame.focus].map((name) => all.indexOf(name ?? '')).find((index) => index >= 0) ?? 0;
-  const first = Math.max(0, Math.min(wanted - (wanted % count), all.length - count));
-  return all.slice(first, first + count);
+  const wanted = (all.includes(frame.openPartition ?? '') ? [frame.openPartition ?? ''] : frame.focus).filter((name) =>
+    all.includes(name),
+  );
+  const own = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
+  const internal = wanted
+    .slice(0, count === 1 ? 1 : undefined)
+    .filter((name) => !own.includes(name))
+    .slice(0, 1);
+  const columns = count - internal.length;
+  if (columns === 0) return internal;
+  const index = wanted.map((name) => own.indexOf(name)).find((found) => found >= 0) ?? 0;
+  const first = Math.max(0, Math.min(index - (index % columns), own.length - columns));
+  return [...own.slice(first, first + columns), ...internal];
 }
 
 const viewsOf = ({ board }: Frame, names: readonly string[]) =>
-  board.partitions.filter(({ name }) => names.includes(name));
+  names.flatMap((wanted) => board.partitions.find(({ name }) => name === wanted) ?? []);
 
 /** All brokers; of a large cluster those that hold what is on the stage. */
 function brokersOnStage(frame: Frame): { brokers: BrokerView[]; partitions: number } {
   const all = columnsOf(frame.board);
-  if (all.length <= MOST_BROKERS) return { brokers: all, partitions: frame.board.partitionCount };
+  if (all.length <= MOST_BROKERS) return { brokers: all, partitions: partitionsOnStage(frame).length };
   const holders = viewsOf(frame, partitionsOnStage(frame, 1)).flatMap(({ replicas }) =>
     replicas.map(({ broker }) => broker),
   );
@@ -89,7 +103,16 @@ export function castOf(frame: Frame): Cast {
 }
 
 export function stageScene(frame: Frame, room: Room): StageScene {
-  const layout = stageLayout(room, castOf(frame));
+  return composeStage(frame, room, castOf(frame), clientsScene);
+}
+
+export function composeStage<Clients extends ClientsScene>(
+  frame: Frame,
+  room: Room,
+  cast: Cast,
+  placeClients: (...args: Parameters<typeof clientsScene>) => Clients,
+): StageScene & Clients {
+  const layout = stageLayout(room, cast);
   const subjects = subjectsOf(frame);
   const names = partitionsOnStage(frame, layout.headings.length);
   const partitions = viewsOf(frame, names);
@@ -110,7 +133,7 @@ export function stageScene(frame: Frame, room: Room): StageScene {
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
-  const clients = clientsScene(frame, layout, subjects, cards);
+  const clients = placeClients(frame, layout, subjects, cards);
   const setting = { frame, layout, panels, clients, cards };
   const arrows = arrowsOf(setting);
   const all = allPartitions(frame);
@@ -146,6 +169,9 @@ function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: bo
   return { partition, rect, facts: lengthOf(long, smallText(em)) < room ? long : short, warns: warning !== '' };
 }
 
+export const verbFor = (state: ProcessState): RowScene['verb'] =>
+  state === 'down' ? 'start' : state === 'paused' ? 'resume' : 'crash';
+
 function brokerWords(
   { board, live, canAct }: Frame,
   broker: BrokerView,
@@ -161,11 +187,10 @@ function brokerWords(
       ? []
       : `${text.links[state]} ${others.map(nodeName).join(', ')}`;
   });
-  const verb = broker.state === 'down' ? 'start' : broker.state === 'paused' ? 'resume' : 'crash';
   return {
     state: broker.state === 'down' ? text.down : [brokerState(broker), ...links].filter(Boolean).join(', '),
     rack: broker.rack !== null && subjects.mentions('rack') ? boardText.rack(broker.rack) : '',
-    verb: canAct ? verb : null,
+    verb: canAct ? verbFor(broker.state) : null,
     lit: subjects.names(broker.node, boardText.broker(broker.id)),
   };
 }

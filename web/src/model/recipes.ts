@@ -1,0 +1,55 @@
+// Story lines for things that take several commands, so that one click does them.
+
+import type { Timeline } from '../engine/timeline';
+import type { Board, GroupView } from '../engine/view';
+import { quoted } from '../text/story_line';
+import { isInternal, topicsOf } from './partition_name';
+
+interface Situation {
+  board: Board;
+  timeline: Pick<Timeline, 'acts' | 'partitions'>;
+}
+
+/** The name of a client that was closed stays taken, so the acts are searched too. */
+function freeName({ board, timeline }: Situation, stem: string): string {
+  const clients = [...board.producers, ...board.consumers].map(({ node }) => node);
+  const taken = new Set([...clients, ...timeline.acts.flatMap(({ line }) => line.split(/\s+/))]);
+  let number = 1;
+  while (taken.has(`${stem}-${number}`)) number += 1;
+  return `${stem}-${number}`;
+}
+
+/** One more member that reads what the group reads. Without a group, the first member of one that reads the first topic. */
+export function addMember(situation: Situation, group?: GroupView): string | null {
+  const { board, timeline } = situation;
+  const read = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);
+  const topics = read.length > 0 ? read : topicsOf(timeline.partitions.filter((name) => !isInternal(name))).slice(0, 1);
+  if (topics.length === 0) return null;
+  const name = freeName(situation, 'member');
+  const peer = board.consumers.find(({ node }) => node === group?.members[0]?.node);
+  const settings = [
+    `group.id=${quoted(group?.name ?? 'readers')}`,
+    `group.protocol=${group?.protocol ?? 'consumer'}`,
+    `isolation.level=${peer?.isolation ?? 'read_committed'}`,
+    'auto.offset.reset=earliest',
+  ];
+  return `consumer ${name} ${settings.join(' ')}\nsubscribe ${topics.join(' ')} by=${name}`;
+}
+
+export function addTransactionalProducer(situation: Situation): string {
+  const name = freeName(situation, 'writer');
+  return `producer ${name} transactional.id=${name}\ntransaction begin ${name}`;
+}
+
+/** The story with another number of controllers on its `cluster` line. */
+export function withControllers(story: string, count: number, combined: boolean): string {
+  const quorum =
+    count === 1 ? '' : ` controllers=${count} kraft.version=1${combined ? ' process.roles=broker,controller' : ''}`;
+  return story.replace(/^[ \t]*cluster\b(.*)/im, (_, rest: string) => {
+    const kept = rest.replace(
+      /\s+(controllers|controller-ids|active|quorum-epoch|process\.roles|kraft\.version)=\S*/gi,
+      '',
+    );
+    return `cluster${kept.replace(/\s+#.*|\s*$/, (comment) => quorum + comment)}`;
+  });
+}

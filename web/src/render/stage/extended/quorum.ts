@@ -1,0 +1,56 @@
+// The controllers of a quorum. A screen reader gets each card as one sentence.
+
+import { repeat } from 'lit/directives/repeat.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Thing } from '../../../model/thing';
+import { right } from '../../../scene/geometry';
+import type { BatchScene, VoterScene } from '../../../scene/stage/extended/quorum';
+import type { ExtendedScene } from '../../../scene/stage/extended/scene';
+import { quorumText as text } from '../../../text/quorum_stage';
+import { box, type Drawing, means } from '../parts';
+import { verbButton } from '../rows';
+import { arrow } from '../traffic';
+import { why } from './why';
+
+export function quorum({ quorum, wires, layout }: ExtendedScene, drawing: Drawing): TemplateResult | typeof nothing {
+  if (quorum === null) return nothing;
+  const { rect, title, facts, warns } = quorum.heading;
+  return html`<div class="st-quorum" role="group" aria-label=${text.controllers} data-place=${quorum.place}>
+    <div class="st-heading" .style=${box(rect)}>
+      <b>${title}</b> <span class="st-quorum-state" ?data-warns=${warns}>${facts}</span>
+      ${warns && drawing.frame.canAct ? why({ kind: 'quorum' }, text.whyState, drawing) : nothing}
+    </div>
+    ${repeat(
+      quorum.voters,
+      ({ member }) => member.node,
+      (one) => voter(one, drawing),
+    )}
+    <svg class="st-lines" aria-hidden="true">${wires.map((wire) => arrow(wire, layout.em / 18))}</svg>
+  </div>`;
+}
+
+function voter(scene: VoterScene, drawing: Drawing): TemplateResult {
+  const { controller, card, flagAfter, note } = scene;
+  const { node } = controller;
+  const { stops, frame, send } = drawing;
+  const thing: Thing = { kind: 'controller', node };
+  const batch = ({ rect, words, tone, state, doomed, said }: BatchScene) =>
+    html`<span class="st-record st-batch epoch-${tone}" data-state=${state} ?data-doomed=${doomed} .style=${box(rect, card)}
+      ${means({ said, acts: () => send({ want: 'select', thing }) })}><span>${words[0]}</span><b>${words[1]}</b></span>`;
+  return html`<div class="st-row st-voter epoch-${scene.tone}" data-controller=${node} data-state=${controller.state} data-role=${scene.member.role ?? nothing}
+    ?data-active=${controller.active} ?data-lit=${scene.lit} .style=${box(card)}>
+    <div class="st-voter-head" .style=${box(scene.head, card)}>
+      <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.said}
+        ?data-selected=${stops.isSelected(thing)} ${means({ thing }, stops, `controller|${node}`)}>
+        <span class="st-name">${scene.name}</span>
+        <span class="st-voter-role" ?data-warns=${scene.warns}>${scene.role}</span>
+      </span>
+      ${verbButton(scene.verb, node, drawing)}
+    </div>
+    <div aria-hidden="true">
+      ${repeat(scene.batches, ({ index }) => index, batch)}
+      ${flagAfter === null ? nothing : html`<span class="st-flag" .style=${`--h:${flagAfter.height}px;--top:${flagAfter.y - card.y}px;translate:${right(flagAfter) + 2 - card.x}px`}></span>`}
+      ${note === null ? nothing : html`<span class="st-voter-note" ?data-warns=${note.warns} .style=${box(note.rect, card)}>${note.words}</span>`}
+    </div>
+  </div>`;
+}

@@ -1,0 +1,98 @@
+// Places the clients of a stage with groups or transactions: members in their group's card, and buttons at each
+// transactional producer.
+
+import type { Board, TransactionView } from '../../../engine/view';
+import { boardText } from '../../../text/board';
+import { transactionText as text } from '../../../text/group_stage';
+import type { Frame } from '../../frame';
+import { bottom, type Rect } from '../../geometry';
+import { CLIENT, type ClientScene, type ClientsScene, clientsScene, doorOf } from '../clients';
+import type { StageLayout } from '../layout';
+import type { Subjects } from '../subjects';
+import { type GroupScene, groupScenes, groupsOnStage } from './groups';
+
+type Verb = keyof typeof text.verbs;
+
+export interface ExtendedClients extends ClientsScene {
+  groups: GroupScene[];
+  buttons: { node: string; verbs: readonly Verb[]; rect: Rect }[];
+}
+
+const verbsIn: Partial<Record<NonNullable<TransactionView['state']>, readonly Verb[]>> = {
+  ready: ['begin'],
+  'in-transaction': ['commit', 'abort'],
+  'abortable-error': ['abort'],
+};
+/** In em. */
+const BUTTONS = 3.4;
+
+export function extendedClients(
+  frame: Frame,
+  layout: StageLayout,
+  subjects: Subjects,
+  cards: ReadonlyMap<string, Rect>,
+): ExtendedClients {
+  const { board } = frame;
+  const { body, em, shape } = layout;
+  const members = groupsOnStage(board).flatMap((group) => group.members.map(({ node }) => node));
+  const consumers = board.consumers.filter(({ node }) => !members.includes(node));
+  const groups = groupScenes(frame, layout, body.height - Math.min(2, consumers.length) * (CLIENT - 1) * em);
+  const taken = Math.max(0, ...groups.map(({ card }) => bottom(card) + 0.2 * em));
+  const plain = clientsScene(
+    { ...frame, board: { ...board, consumers } },
+    shape === 'wide' ? layout : { ...layout, body: { ...body, height: Math.max(body.height, taken - body.y) } },
+    subjects,
+    cards,
+    taken,
+  );
+  const worded = plain.clients.map((client) => withState(board, client));
+  const { placed, buttons } =
+    shape === 'wide' && frame.canAct ? withButtons(frame, layout, worded, plain.send) : { placed: worded, buttons: [] };
+  const clients = [...placed, ...groups.flatMap((group) => group.members)];
+  const door = (node: string) => {
+    const client = clients.find((one) => one.node === node);
+    return client === undefined ? plain.door(node) : doorOf(client, layout);
+  };
+  return { ...plain, clients, door, groups, buttons };
+}
+
+function withState({ producers, consumers }: Board, client: ClientScene): ClientScene {
+  const producer = producers.find(({ node }) => node === client.node);
+  const consumer = consumers.find(({ node }) => node === client.node);
+  const state = (producer ?? consumer)?.state;
+  if (state !== undefined) return { ...client, lines: [boardText.state[state]], look: 'down' };
+  if (consumer?.isolation === 'read_committed')
+    return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
+  const transaction = producer?.transaction;
+  if (transaction?.state == null) return client;
+  // Its first line would say acks=all, as for every transactional producer.
+  const lines = [
+    text.state[transaction.state],
+    transaction.exception?.replace(/Exception$/, '') ?? '',
+    ...client.lines.slice(1),
+  ];
+  return { ...client, lines: lines.filter(Boolean).slice(0, 3) };
+}
+
+/** Moves producers down to make room for buttons, as far as the column has room. The menu has the same actions. */
+function withButtons(
+  { board, live }: Frame,
+  { body, em }: StageLayout,
+  clients: ClientScene[],
+  send: ClientsScene['send'],
+) {
+  const last = clients.findLast(({ kind }) => kind === 'producer');
+  const free = (live || send === null ? bottom(body) : send.rect.y) - bottom(last?.rect ?? body);
+  const buttons: ExtendedClients['buttons'] = [];
+  const placed = clients.map((client) => {
+    if (client.kind !== 'producer') return client;
+    const rect = { ...client.rect, y: client.rect.y + buttons.length * BUTTONS * em };
+    const transaction = board.producers.find(({ node }) => node === client.node)?.transaction;
+    if (transaction !== undefined && (buttons.length + 1) * BUTTONS * em <= free) {
+      const verbs = transaction.state === null ? [] : (verbsIn[transaction.state] ?? []);
+      buttons.push({ node: client.node, verbs, rect: { ...rect, y: bottom(rect), height: BUTTONS * em } });
+    }
+    return { ...client, rect };
+  });
+  return { placed, buttons };
+}

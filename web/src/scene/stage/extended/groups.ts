@@ -1,0 +1,122 @@
+// A group is one card with its members in it: right of the brokers on a wide stage, below them otherwise.
+
+import type { Question } from '../../../engine/engine';
+import type { Board, GroupView } from '../../../engine/view';
+import { aboutGroup } from '../../../model/question';
+import { addMember } from '../../../model/recipes';
+import { memberLines, groupText as text } from '../../../text/group_stage';
+import type { Frame } from '../../frame';
+import { bottom, type Rect, right } from '../../geometry';
+import type { ClientScene } from '../clients';
+import { type Shape, type StageLayout, smallText } from '../layout';
+import { subjectsOf } from '../subjects';
+
+export interface GroupScene {
+  group: GroupView;
+  card: Rect;
+  head: Rect;
+  title: string;
+  lag: string;
+  question: Question | undefined;
+  /** Its coordinator, and what is unusual. */
+  status: string[];
+  warns: boolean;
+  members: ClientScene[];
+  add: { rect: Rect; lines: string } | null;
+}
+
+/** The stage has room for the newest ones; the board shows all. */
+const MOST_GROUPS = 2;
+/** In em of the small text. */
+export const GROUP_WIDTH = 13.4;
+const [HEAD, MEMBER, BUTTON] = [6.2, 4.9, 3.7];
+const [HEAD_BELOW, CARD_BELOW] = [3.2, 6.6];
+
+export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MOST_GROUPS);
+
+export function roomForGroups(count: number, shape: Shape) {
+  if (count === 0) return {};
+  return shape === 'wide' ? { readers: GROUP_WIDTH } : { foot: count * (CARD_BELOW + 0.4) };
+}
+
+/** `height` is what the cards may take of a wide stage. */
+export function groupScenes(frame: Frame, layout: StageLayout, height: number): GroupScene[] {
+  const { body, em, aside, width, shape } = layout;
+  const groups = groupsOnStage(frame.board);
+  const x = right(body) + aside + 0.8 * em;
+  let y = shape === 'wide' ? body.y : bottom(body) + 0.4 * em;
+  return groups.map((group) => {
+    const scene =
+      shape === 'wide'
+        ? beside(frame, group, { x, y, width: width - x, height: height / groups.length - 0.4 * em }, smallText(em))
+        : below(frame, group, { x: 0, y, width, height: CARD_BELOW * em }, em);
+    y = bottom(scene.card) + 0.4 * em;
+    const hidden = group.members.length - scene.members.length;
+    return {
+      ...scene,
+      group,
+      title: text.name(group.name),
+      lag: text.lag(group.lag),
+      question: frame.canAct ? aboutGroup(group)[0] : undefined,
+      status: [text.coordinator(group), text.state(group) || (hidden > 0 ? text.more(hidden) : '')].filter(Boolean),
+      warns: group.coordinator === null || text.state(group) !== '',
+    };
+  });
+}
+
+type Places = Pick<GroupScene, 'card' | 'head' | 'members' | 'add'>;
+
+function beside(frame: Frame, group: GroupView, room: Rect, em: number): Places {
+  const head = { ...room, height: HEAD * em };
+  const inner = (y: number, height: number) => ({
+    x: room.x + 0.4 * em,
+    y,
+    width: room.width - 0.8 * em,
+    height: height - 0.4 * em,
+  });
+  const free = room.height - head.height;
+  const each = Math.max(3.6 * em, Math.min(MEMBER * em, free / group.members.length));
+  const members = membersOf(frame, group, Math.floor(free / each + 0.01), (index) =>
+    inner(bottom(head) + index * each, each),
+  );
+  const end = bottom(head) + members.length * each;
+  const lines = frame.canAct && end + BUTTON * em <= bottom(room) ? addMember(frame, group) : null;
+  return {
+    card: { ...room, height: end - room.y + (lines === null ? 0 : BUTTON * em) },
+    head,
+    members,
+    add: lines === null ? null : { rect: inner(end, BUTTON * em), lines },
+  };
+}
+
+function below(frame: Frame, group: GroupView, card: Rect, em: number): Places {
+  const head = { ...card, height: HEAD_BELOW * em };
+  const count = Math.min(group.members.length, Math.floor(card.width / (8 * em)));
+  const each = (card.width - 0.3 * em) / count;
+  const members = membersOf(frame, group, count, (index) => ({
+    x: 0.3 * em + index * each,
+    y: bottom(head),
+    width: each - 0.3 * em,
+    height: card.height - head.height - 0.3 * em,
+  }));
+  return { card, head, members, add: null };
+}
+
+function membersOf(frame: Frame, group: GroupView, count: number, placeOf: (index: number) => Rect): ClientScene[] {
+  return group.members.slice(0, Math.max(0, count)).map((member, index) => {
+    const { node } = member;
+    const consumer = frame.board.consumers.find((one) => one.node === node);
+    const lines = consumer === undefined ? [] : memberLines(consumer, member);
+    const isCareful = consumer?.isolation === 'read_committed' && lines.length === 1;
+    return {
+      kind: 'consumer',
+      node,
+      name: node,
+      lines: isCareful ? [...lines, consumer.isolation] : lines,
+      rect: placeOf(index),
+      // A member called "a" is not meant by every article.
+      lit: subjectsOf(frame).names(node, node === 'a' ? 'member a' : node),
+      look: consumer?.state === undefined ? 'member' : 'member down',
+    };
+  });
+}

@@ -1,0 +1,205 @@
+// The controllers as cards like the brokers', each with its copy of the metadata log. They stand beside the brokers where there
+// is room and above them otherwise. While nothing concerns them they are one line of names.
+
+import type { Board, ControllerView, MetadataBatchView, QuorumMemberView, QuorumView } from '../../../engine/view';
+import { boardText } from '../../../text/board';
+import { nodeName } from '../../../text/quantity';
+import { roleWords, quorumText as text } from '../../../text/quorum_stage';
+import { epochTones } from '../../../tokens/tokens';
+import type { Frame } from '../../frame';
+import { bottom, type Rect, right } from '../../geometry';
+import { linkState } from '../../message';
+import { type RecordState, recordState } from '../../replica';
+import { HEADING, type Shape, type StageLayout, smallText } from '../layout';
+import { type RowScene, verbFor } from '../scene';
+import { subjectsOf } from '../subjects';
+
+export interface BatchScene {
+  index: number;
+  rect: Rect;
+  words: [string, string];
+  tone: number;
+  state: RecordState;
+  doomed: boolean;
+  said: string;
+}
+
+export interface VoterScene {
+  controller: ControllerView;
+  member: QuorumMemberView;
+  card: Rect;
+  /** Around its name, role and button. */
+  head: Rect;
+  name: string;
+  role: string;
+  warns: boolean;
+  tone: number;
+  lit: boolean;
+  verb: RowScene['verb'];
+  batches: BatchScene[];
+  /** The last batch below its high watermark. */
+  flagAfter: Rect | null;
+  note: { words: string; warns: boolean; rect: Rect } | null;
+  said: string;
+}
+
+export interface QuorumScene {
+  place: 'quiet' | 'above' | 'beside' | 'within';
+  heading: { rect: Rect; title: string; facts: string; warns: boolean };
+  voters: VoterScene[];
+  /** The x at which messages between controllers travel. */
+  lane: number;
+}
+
+/** In em. */
+const [LEAST_WIDTH, MOST_WIDTH] = [22, 34];
+const LANE = 1.9;
+const ROW_ABOVE = 3.2;
+const LEAST_CARD = 6.2;
+const CELL_WIDTH = 4.9;
+
+/** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
+export function matters({ board, timeline, selected, live, idleMessages }: Frame): boolean {
+  return (
+    live ||
+    idleMessages ||
+    selected?.kind === 'controller' ||
+    board.quorum?.state !== 'active' ||
+    board.controllers.some(({ state }) => state !== 'running') ||
+    timeline.captions.some(({ headline, text }) => /controller|quorum|voter|majority/i.test(headline + text)) ||
+    timeline.acts.some(({ line }) => /\b(c\d+|active|standby\d)\b|-controller/.test(line))
+  );
+}
+
+/** `spare` is the width that the brokers can do without. */
+export function roomForQuorum(count: number, isOpen: boolean, shape: Shape, spare: number) {
+  if (!isOpen) return { head: HEADING + 0.3 };
+  if (shape !== 'wide' || spare < LEAST_WIDTH) return { head: HEADING + count * ROW_ABOVE };
+  return { aside: Math.min(MOST_WIDTH, Math.max(LEAST_WIDTH, spare - 3)), body: count * LEAST_CARD };
+}
+
+export function quorumScene(
+  frame: Frame,
+  quorum: QuorumView,
+  layout: StageLayout,
+  rows: readonly RowScene[],
+): QuorumScene {
+  const { body, em, aside, shape } = layout;
+  const hosts = quorum.members.map(({ broker }) => rows.find((row) => row.broker.id === broker)?.card);
+  const sharesRows = hosts.every((card) => card !== undefined && card.height >= LEAST_CARD * em);
+  const place = !matters(frame) ? 'quiet' : aside === 0 ? 'above' : sharesRows ? 'within' : 'beside';
+  const x = aside === 0 ? body.x : right(body) + (place === 'within' ? 0 : 1.4 * em);
+  const end = right(body) + aside;
+  const area = { x, y: 0, width: end - x - (shape === 'narrow' ? 0.7 : 1) * LANE * em, height: HEADING * em };
+  const count = quorum.members.length;
+  const cardOf = (row: number): Rect => {
+    const host = hosts[row];
+    if (place === 'within' && host !== undefined)
+      return { x, y: host.y + 0.4 * em, width: area.width - 0.4 * em, height: host.height - 0.8 * em };
+    if (place === 'above') return { ...area, y: (HEADING + row * ROW_ABOVE) * em, height: (ROW_ABOVE - 0.25) * em };
+    if (place === 'quiet') {
+      const each = Math.min(6.5 * em, (body.width - 7 * em) / count);
+      return { ...area, x: x + 7 * em + row * each, width: each - 0.3 * em };
+    }
+    const gap = (count > 3 ? 0.3 : 0.8) * em;
+    const each = Math.min(17 * em, (body.height + gap) / count);
+    return { ...area, y: body.y + row * each, height: each - gap };
+  };
+  return {
+    place,
+    heading:
+      place === 'quiet'
+        ? { rect: { ...area, width: 7 * em }, title: text.controllers, facts: '', warns: false }
+        : {
+            rect: { ...area, width: end - x },
+            title: text.log,
+            facts: text.state(quorum),
+            warns: quorum.state !== 'active',
+          },
+    voters: quorum.members.map((member, row) => voterScene(frame, quorum, member, cardOf(row), place, layout)),
+    lane: end - 0.3 * em,
+  };
+}
+
+function voterScene(
+  frame: Frame,
+  quorum: QuorumView,
+  member: QuorumMemberView,
+  card: Rect,
+  place: QuorumScene['place'],
+  { em, shape }: StageLayout,
+): VoterScene {
+  const { node } = member;
+  const controller = frame.board.controllers.find((one) => one.node === node) as ControllerView;
+  const hasVerb = frame.canAct && shape !== 'narrow' && (place === 'above' || place === 'beside');
+  const hasNote = card.height > 8.4 * em;
+  const headWidth = (shape === 'narrow' ? 9.4 : hasVerb ? 22 : 16) * em;
+  const head =
+    place === 'above'
+      ? { ...card, width: headWidth }
+      : { ...card, height: Math.min(card.height, (hasNote ? 4 : 3.1) * em) };
+  const log =
+    place === 'above'
+      ? { ...card, x: right(head), width: card.width - headWidth - 0.3 * em }
+      : {
+          x: card.x + 0.7 * em,
+          y: bottom(head),
+          width: card.width - 1.6 * em,
+          height: card.height - head.height - (hasNote ? 2 * em : 0),
+        };
+  const batches = place === 'quiet' ? [] : batchesOf(quorum, member, log, em);
+  const role = roleWords(controller, member, quorum);
+  const cut = cutOff(frame.board, node);
+  const brief = shape === 'narrow' ? [role] : [role, boardText.epoch(member.epoch)];
+  // An idle quorum always has a record or two under way, which is not worth a warning.
+  const isStuck =
+    member.uncommitted > 0 && (quorum.state !== 'active' || cut !== '' || batches.some(({ doomed }) => doomed));
+  const note = [cut, isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset)]
+    .filter(Boolean)
+    .join(' · ');
+  return {
+    controller,
+    member,
+    card,
+    head,
+    name: place === 'quiet' ? `${node}${controller.active ? ' ★' : ''}` : nodeName(node),
+    role: place === 'quiet' ? '' : brief.join(' · '),
+    warns: !controller.active && member.follows === null,
+    tone: member.epoch % epochTones,
+    lit: subjectsOf(frame).names(node, nodeName(node)),
+    verb: hasVerb ? verbFor(controller.state) : null,
+    batches,
+    flagAfter: batches.findLast(({ state }) => state === 'below')?.rect ?? null,
+    note: hasNote
+      ? { words: note, warns: isStuck || cut !== '', rect: { ...log, y: bottom(log), height: 1.5 * em } }
+      : null,
+    said: [
+      `${nodeName(node)}: ${role}, ${boardText.epoch(member.epoch)}, ${note}`,
+      ...batches.slice(-2).map(({ said }) => said),
+    ].join('. '),
+  };
+}
+
+function cutOff(board: Board, node: string): string {
+  const peers = board.controllers.map((one) => one.node).filter((other) => other !== node);
+  const lost = peers.filter((hub) => linkState(board, { hub, asker: node, partition: null }) === 'cut');
+  return lost.length === 0 ? '' : lost.length === peers.length ? text.isolated : text.cutOff(lost);
+}
+
+/** All logs share their columns, so a copy stands straight below its original. Records that change nothing have no cell. */
+function batchesOf({ members }: QuorumView, member: QuorumMemberView, log: Rect, em: number): BatchScene[] {
+  const width = CELL_WIDTH * smallText(em);
+  const height = Math.min(3.6 * em, log.height - 0.2 * em);
+  const last = Math.max(0, ...members.map(({ batches }) => batches.at(-1)?.index ?? 0));
+  const first = Math.max(0, last + 1 - Math.min(6, Math.floor(log.width / width)));
+  const sceneOf = (batch: MetadataBatchView): BatchScene => ({
+    index: batch.index,
+    rect: { x: log.x + (batch.index - first) * width, y: log.y + (log.height - height) / 2, width: width - 4, height },
+    words: [text.cell(batch), batch.subject],
+    tone: batch.epoch % epochTones,
+    state: recordState(batch),
+    doomed: batch.diverges,
+    said: text.batchSaid(batch),
+  });
+  return member.batches.filter(({ index }) => index >= first).map(sceneOf);
+}

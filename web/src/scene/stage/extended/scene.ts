@@ -1,0 +1,77 @@
+// The stage of a cluster with a controller quorum, groups or transactions: the plain stage, with room reserved and filled.
+
+import { isInternal } from '../../../model/partition_name';
+import type { Frame } from '../../frame';
+import { right } from '../../geometry';
+import type { Cast, Room } from '../layout';
+import { castOf, composeStage, type StageScene } from '../scene';
+import { type ExtendedClients, extendedClients } from './clients';
+import { GROUP_WIDTH, groupsOnStage, roomForGroups } from './groups';
+import { type MarkScene, marked } from './marks';
+import { matters, type QuorumScene, quorumScene, roomForQuorum } from './quorum';
+import { coordinationMovers, isCoordination, type WireScene, wiresOf } from './traffic';
+
+export interface ExtendedScene extends StageScene, ExtendedClients {
+  quorum: QuorumScene | null;
+  wires: WireScene[];
+  marks: MarkScene[];
+}
+
+/** In em: producers, the brokers' names and one log; and a consumer that says its isolation level. */
+const PLAIN_WIDTH = 42;
+const READER_WIDTH = 10;
+
+/** A caption that names an internal topic brings in its partition. */
+function withNamedTopics(frame: Frame): Frame {
+  const words = `${frame.caption?.headline} ${frame.caption?.text}`;
+  const named = frame.board.partitions.filter(({ name, topic }) => isInternal(name) && words.includes(topic));
+  return { ...frame, focus: [...frame.focus, ...named.map(({ name }) => name)] };
+}
+
+export function extendedCast(frame: Frame): Cast {
+  const { board } = frame;
+  const cast = castOf(withNamedTopics(frame));
+  const groups = groupsOnStage(board).length;
+  const readers = groups > 0 ? GROUP_WIDTH : cast.hasConsumers ? READER_WIDTH : 0;
+  const isOpen = board.quorum !== undefined && matters(frame);
+  return {
+    ...cast,
+    hasMarks: readers > 0 || board.producers.some(({ transaction }) => transaction),
+    reserve: (shape, width) => ({
+      readers,
+      ...roomForGroups(groups, shape),
+      ...(board.quorum && roomForQuorum(board.controllers.length, isOpen, shape, width - PLAIN_WIDTH - readers)),
+    }),
+  };
+}
+
+export function extendedScene(frame: Frame, room: Room): ExtendedScene {
+  const { board } = frame;
+  const messages = board.messages.filter((message) => !isCoordination(board, message));
+  const plain = composeStage(
+    { ...withNamedTopics(frame), board: { ...board, messages } },
+    room,
+    extendedCast(frame),
+    extendedClients,
+  );
+  const { em } = plain.layout;
+  const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, plain.layout, plain.rows);
+  const marks: MarkScene[] = [];
+  const rows = plain.rows.map((row) => {
+    const replicas = row.replicas.map((panel) => (panel === null ? null : marked(board, panel, em)));
+    marks.push(...replicas.flatMap((one) => one?.marks ?? []));
+    // One process is one card.
+    const half =
+      quorum?.place === 'within' ? quorum.voters.find(({ member }) => member.broker === row.broker.id) : undefined;
+    const card = half === undefined ? row.card : { ...row.card, width: right(half.card) + 0.4 * em - row.card.x };
+    return { ...row, card, replicas: replicas.map((one) => one?.panel ?? null) };
+  });
+  return {
+    ...plain,
+    rows,
+    quorum,
+    marks,
+    wires: wiresOf(board, quorum, em),
+    movers: [...plain.movers, ...coordinationMovers(frame, plain, quorum)],
+  };
+}

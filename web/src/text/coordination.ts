@@ -1,0 +1,41 @@
+// What a message of the quorum or of a coordinator says on its way, in everyday words. The inspector has Kafka's fields.
+
+import type { MessageView } from '../engine/view';
+
+/** By API: the request and its answer. */
+const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
+  FindCoordinator: ['who coordinates?', 'this broker'],
+  JoinGroup: ['join', 'joined'],
+  SyncGroup: ['my partitions?', 'assignment'],
+  Heartbeat: ['heartbeat', ''],
+  ConsumerGroupHeartbeat: ['heartbeat', 'assignment'],
+  LeaveGroup: ['leave', 'left'],
+  OffsetCommit: ['save my offsets', 'saved'],
+  OffsetFetch: ['what is saved?', 'saved offsets'],
+  TxnOffsetCommit: ['offsets', 'pending'],
+  AddPartitionsToTxn: ['add to the transaction', 'added'],
+  AddOffsetsToTxn: ['add the group', 'added'],
+  EndTxn: ['end the transaction', 'decided'],
+  WriteTxnMarkers: ['write the marker', 'written'],
+};
+
+const quorumApis: typeof coordinatorApis = {
+  BeginQuorumEpoch: ['I lead', ''],
+  EndQuorumEpoch: ['I step down', ''],
+};
+
+export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
+
+export function gistOf({ api, kind, fields, idle }: MessageView): { words: string; refuses: boolean } {
+  const field = (name: string) => fields.find((one) => one.name === name)?.value;
+  const says = (words: string, refuses = false) => ({ words: idle ? '' : words, refuses });
+  const isAnswer = kind.endsWith('-answer');
+  const error = field('errorCode') ?? 'NONE';
+  if (error !== 'NONE') return says(error, true);
+  if (api === 'Vote' && isAnswer) return field('voteGranted') === 'true' ? says('yes') : says('no', true);
+  if (api === 'Vote') return says(field('preVote') === 'true' ? 'would you vote for me?' : 'vote for me');
+  if (kind === 'metadata-fetch') return says(`fetch ${field('fetchOffset')}`);
+  if (kind === 'metadata-fetch-answer')
+    return says(field('divergingEpoch') === undefined ? 'metadata' : 'cut your log');
+  return says((coordinatorApis[api] ?? quorumApis[api])?.[Number(isAnswer)] ?? api);
+}

@@ -1,0 +1,68 @@
+// Words for consumer groups and transactions, on the stage and the board.
+
+import type { ConsumerView, GroupView, HolderView, MemberView, RecordNature, TransactionView } from '../engine/view';
+import { boardText } from './board';
+import { plural } from './quantity';
+
+export const groupText = {
+  groups: 'groups',
+  members: (count: number) => plural(count, 'member'),
+  name: (name: string) => `group ${name}`,
+  lag: (lag: number | null) => (lag === null ? 'lag unknown' : `lag ${lag}`),
+  whyLag: (name: string) => `Why? The lag of group ${name}`,
+  coordinator: ({ coordinator, loading }: GroupView) =>
+    coordinator === null ? 'no coordinator' : `broker ${coordinator} ${loading ? 'loads it' : 'coordinates'}`,
+  /** Empty while there is nothing to remark. */
+  state: ({ state }: GroupView) =>
+    state === null || state === 'Stable' ? '' : state === 'Empty' ? 'no members' : 'rebalancing',
+  addMember: 'Add a member',
+  more: (count: number) => `+${count} more`,
+  /** Each of these has a long and a short form. */
+  position: (node: string, offset: number) => [`${node} reads ${offset} next`, `${node} at ${offset}`],
+  saved: (group: string, offset: number) => [`${group} saved ${offset}`, `saved ${offset}`],
+  pending: (offset: number) => [`${offset} if the transaction commits`, `pending ${offset}`],
+};
+
+export function memberLines({ state, partitions }: ConsumerView, { listed, owns, polling }: MemberView): string[] {
+  const some = (names: readonly string[]) => (names.length === 1 ? names.join() : partitionList(names));
+  const held = owns.length === 0 ? [] : [`holds ${some(owns)}`];
+  if (state !== undefined) return [boardText.state[state], ...held];
+  if (!polling) return ['does not poll', ...held];
+  if (partitions.length === 0) return [listed ? 'has no partition' : 'not a member'];
+  return [`reads ${some(partitions.map(({ partition }) => partition))}`];
+}
+
+/** orders-0, 1, 2 */
+function partitionList(names: readonly string[]): string {
+  const prefix = names[0]?.replace(/\d+$/, '') ?? '';
+  const numbers = names.map((name) => (name.startsWith(prefix) ? name.slice(prefix.length) : ''));
+  const fits = names.length <= 3 && numbers.every((number) => /^\d+$/.test(number));
+  return fits ? prefix + numbers.join(', ') : plural(names.length, 'partition');
+}
+
+export const transactionText = {
+  state: {
+    initializing: 'initializing',
+    ready: 'no transaction open',
+    'in-transaction': 'transaction open',
+    committing: 'committing',
+    aborting: 'aborting',
+    'abortable-error': 'must abort',
+    'fatal-error': 'failed for good',
+  } satisfies Record<NonNullable<TransactionView['state']>, string>,
+  verbs: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
+  verbOn: (verb: string, node: string) => `${verb}: transaction of ${node}`,
+  /** Below a record's offset. */
+  cell: {
+    open: 'open',
+    committed: '',
+    aborted: '',
+    'commit-marker': 'commit',
+    'abort-marker': 'abort',
+  } satisfies Record<RecordNature, string>,
+  holder({ node, producerId, hanging }: HolderView): string[] {
+    const who = node ?? `producer ${producerId}`;
+    const holds = hanging ? `${who} left it hanging` : `held by ${who}`;
+    return [`last stable offset: ${holds}`, `last stable: ${holds}`, holds];
+  },
+};
