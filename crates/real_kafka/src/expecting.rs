@@ -256,6 +256,7 @@ impl Observed<'_> {
             false => Ok(()),
         };
         match subject {
+            Subject::Quorum => unseen("the quorum was not asked"),
             Subject::Time => Err((NotChecked::ModelTime, None)),
             _ if matches!(kind, FactKind::Time | FactKind::Label) => Err((NotChecked::ModelTime, None)),
             Subject::Answer(request) => self.answer(request, name),

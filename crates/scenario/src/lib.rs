@@ -9,6 +9,7 @@ pub mod checking;
 pub mod effort;
 pub mod language;
 pub mod printed;
+mod raft_facts;
 mod raw_request;
 pub mod reading;
 pub mod rebuild;

@@ -22,12 +22,14 @@ use simulation::world::World;
 use crate::language::condition::{Condition, FactKind, Found, Subject, Wanted};
 use crate::language::value::{NodeName, PartitionName};
 use crate::printed::Printout;
+use crate::raft_facts;
 
 /// A process by its name in the story.
 pub fn node(cluster: &Cluster, name: &NodeName) -> Option<NodeId> {
     match name {
         NodeName::Broker(id) => Some(NodeId::Broker(BrokerId(*id))),
         NodeName::Controller(id) => Some(NodeId::Controller(ControllerId(*id))),
+        NodeName::Role(name) => cluster.controller_named(name).map(NodeId::Controller),
         NodeName::Client(name) => cluster.client_named(name).map(NodeId::Client),
     }
 }
@@ -117,6 +119,7 @@ fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History,
                 _ => Found::Nothing,
             })
         }
+        Subject::Quorum => raft_facts::of_quorum(cluster, name),
         Subject::Time => Some(time_fact(condition, cluster, memory)),
     };
     found.unwrap_or(Found::Nothing)
@@ -218,6 +221,11 @@ fn server_fact(cluster: &Cluster, id: NodeId, name: &str) -> Option<Found> {
     if name == "renamed-logs" {
         return Some(Found::list(&simulation::names::renamed_logs(cluster, &cluster.slot(id)?.disk)));
     }
+    if cluster.quorum.is_some()
+        && let Some(found) = raft_facts::of_member(cluster, id, name)
+    {
+        return Some(found);
+    }
     let metrics = cluster.slot(id)?.metrics();
     let metric = metrics.iter().find(|metric| metric.name == name)?;
     Some(Found::Number(metric.value))
@@ -228,6 +236,9 @@ pub fn state(cluster: &Cluster, id: NodeId) -> &'static str {
     let Some(slot) = cluster.slots.get(&id) else {
         return "down";
     };
+    if cluster.quorum.is_some() && !slot.paused && cluster.is_leaving_quorum(id) {
+        return "stopping";
+    }
     if slot.process.is_none() {
         return "down";
     }

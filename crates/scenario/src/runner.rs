@@ -10,6 +10,7 @@ mod connections;
 mod dispatch;
 mod given;
 mod processes;
+mod raft;
 mod requests;
 mod waiting;
 
@@ -158,8 +159,13 @@ impl Runner {
     }
 
     fn node(&self, name: &NodeName, at: At) -> Result<NodeId, StoryError> {
+        let reason = if matches!(name, NodeName::Role(_)) {
+            "no controller has this role now"
+        } else {
+            "it has not been started yet"
+        };
         node(&self.history.world().cluster, name)
-            .ok_or_else(|| StoryError::new(Code::UnknownNode, at, name.to_string(), "it has not been started yet"))
+            .ok_or_else(|| StoryError::new(Code::UnknownNode, at, name.to_string(), reason))
     }
 
     fn partition(&self, name: &PartitionName, at: At) -> Result<TopicPartition, StoryError> {
@@ -211,6 +217,7 @@ fn not_possible(operation: &Operation, why: &Ineffective, at: At) -> StoryError 
         Ineffective::AlreadyThere(_) => "it is there already",
         Ineffective::NobodyToTalkTo => "there is no controller yet",
         Ineffective::NothingDue => "there is nothing to do it to",
+        Ineffective::NeedsQuorum => "it needs a quorum: add controllers=1 or controllers=3 to the cluster line",
         Ineffective::Config(_) => "the process has no such setting",
     };
     StoryError::new(Code::NotPossible, at, what, expected)

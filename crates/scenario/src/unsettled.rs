@@ -31,6 +31,8 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         }
         NotSettled::TimerRuns(node, timer) => format!("{} waits: {timer:?}", node_name(cluster, node)),
         NotSettled::SessionRuns(broker) => format!("the session of {broker} is not over"),
+        NotSettled::NoActiveController => "the controllers have not elected a leader".into(),
+        NotSettled::QuorumMember(node, what) => format!("{} {what}", node_name(cluster, node)),
         NotSettled::NotUnfenced(broker) => format!("{broker} is not unfenced"),
         NotSettled::MetadataBehind { broker, applied, end } => {
             format!("{broker} has applied metadata up to {applied} of {end}")

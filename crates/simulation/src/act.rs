@@ -17,6 +17,7 @@ use replication::message::application::Command;
 use replication::message::{Connection, Purpose};
 
 use crate::feed::Feed;
+use crate::raft::{DiskFault, Setup};
 
 /// One choice. The cluster changes by applying one, and in no other way.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -138,6 +139,30 @@ pub enum Operation {
         rule: Rule,
         on: bool,
     },
+    /// Makes the controllers that are added next a quorum. It comes before any process.
+    FormatQuorum(Box<Setup>),
+    ControllerDisk {
+        id: ControllerId,
+        fault: DiskFault,
+    },
+    /// Gives a controller of a quorum a second name.
+    AliasController {
+        name: Arc<str>,
+        id: ControllerId,
+    },
+}
+
+impl Operation {
+    /// A fault of a broker's or controller's disk. A client has none, and just dies.
+    pub fn on_disk(node: NodeId, fault: DiskFault) -> Self {
+        match (node, fault) {
+            (NodeId::Broker(id), DiskFault::PowerLoss) => Operation::PowerLoss(id),
+            (NodeId::Broker(id), DiskFault::Lost) => Operation::LoseDisk(id),
+            (NodeId::Broker(broker), DiskFault::Slow(per_append)) => Operation::SlowDisk { broker, per_append },
+            (NodeId::Controller(id), _) => Operation::ControllerDisk { id, fault },
+            (NodeId::Client(_), _) => Operation::Crash(node),
+        }
+    }
 }
 
 /// What a client is.

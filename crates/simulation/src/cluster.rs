@@ -15,6 +15,7 @@ use replication::base::time::{Micros, SimTime};
 use replication::base::timer::Timer;
 use replication::input::Input;
 use replication::log::disk::Disk;
+use replication::log::metadata_record::MetadataRecord;
 use replication::message::{Body, Connection, Envelope, Request, Response};
 use replication::node::Node;
 use replication::outbox::{Delay, Effect, Outbox};
@@ -25,6 +26,7 @@ use crate::chooser::{Chooser, Question, Topic};
 use crate::event::{Event, Happening, Ineffective, Late, Step};
 use crate::feed::Feeding;
 use crate::network::{Content, LinkId, Network, Parcel, direction_of};
+use crate::raft::Quorum;
 use crate::schedule::Schedule;
 
 /// One process and what outlives it.
@@ -82,8 +84,10 @@ pub struct Cluster {
     pub feeds: Map<u64, Feeding>,
     /// Records handed to each client so far.
     pub(crate) sent: Map<ClientId, u32>,
-    /// What the controller knew when it last ended. Its metadata log still says the same while it is down.
+    /// With a quorum, the committed metadata. Otherwise what the controller knew when it last ended.
     pub(crate) last_metadata: Option<Arc<MetadataImage>>,
+    /// `None` with the single controller that a story has by default.
+    pub quorum: Option<Arc<Quorum>>,
     next_seq: u64,
     /// How many times each question was asked.
     asked: Map<Topic, u32>,
@@ -105,6 +109,8 @@ pub trait Watch {
     fn keep_effects(&mut self, _: Vec<Effect>) {}
     /// A fault, and not its process, removed data from a disk.
     fn harmed(&mut self, cluster: &Moment, broker: BrokerId, before: &Disk, after: &Disk);
+    /// Metadata records were committed, and led to this image.
+    fn committed(&mut self, _: &Moment, _: &[Arc<MetadataRecord>], _: &MetadataImage, _unclean_requested: bool) {}
 }
 
 /// Which step it is.
@@ -155,6 +161,7 @@ impl Cluster {
             feeds: Map::new(),
             sent: Map::new(),
             last_metadata: None,
+            quorum: None,
             next_seq: 0,
             asked: Map::new(),
         }
@@ -207,10 +214,13 @@ impl Cluster {
         let happening = match act {
             Act::Due => self.happen(&mut doing),
             Act::Deliver(connection, direction) => self.deliver(*connection, *direction, &mut doing),
-            Act::Operate(operation) => match self.operate(operation, &mut doing) {
-                Ok(()) => Happening::Operated,
-                Err(ineffective) => Happening::Ineffective(ineffective),
-            },
+            Act::Operate(operation) => {
+                let outcome = match self.quorum {
+                    Some(_) => self.operate_with_quorum(operation, &mut doing),
+                    None => self.operate(operation, &mut doing),
+                };
+                outcome.map_or_else(Happening::Ineffective, |()| Happening::Operated)
+            }
             Act::Wait(until) => {
                 let until = self.next_due_at().map_or(*until, |due| due.min(*until));
                 self.now = self.now.max(until);
@@ -399,6 +409,9 @@ impl Cluster {
         node.handle(disk, moment.at, &slot.config, input, &mut out);
         let mut effects = out.into_effects();
         doing.watch.after(&moment, id, node, disk, &input, &effects);
+        if self.quorum.is_some() {
+            self.note_quorum(id, doing);
+        }
         self.carry_out(id, &mut effects, doing);
         doing.watch.keep_effects(effects);
     }
@@ -416,6 +429,9 @@ impl Cluster {
                 Effect::Exit => {
                     self.end(id, End::Stopped);
                     doing.watch.ended(&self.moment(), id, End::Stopped);
+                    if self.quorum.is_some() {
+                        self.end_other_half(id, doing);
+                    }
                 }
             }
         }
@@ -448,6 +464,12 @@ impl Cluster {
         let appends = match &envelope.body {
             Body::Request(Request::Produce(_)) => true,
             Body::Response(Response::Fetch(fetch)) => fetch.partitions.iter().any(|p| !p.records.is_empty()),
+            // The leader of a quorum flushes what it writes before it serves the next Fetch, so its disk counts too.
+            Body::Response(Response::RaftFetch(fetched)) if !fetched.batches.is_empty() => {
+                let controllers =
+                    [envelope.sender(), envelope.receiver()].into_iter().filter(|id| id.controller().is_some());
+                return Micros(controllers.filter_map(|id| self.slot(id)).map(|slot| slot.slow_disk.0).sum());
+            }
             Body::Request(_) | Body::Response(_) => false,
         };
         let receiver = appends.then(|| self.slots.get(&envelope.receiver())).flatten();
@@ -528,7 +550,9 @@ impl Cluster {
         let Some(slot) = self.slots.get_mut(&id).map(Arc::make_mut) else {
             return;
         };
-        if let Some(Node::Controller(controller)) = slot.process.take().as_deref() {
+        if let Some(Node::Controller(controller)) = slot.process.take().as_deref()
+            && self.quorum.is_none()
+        {
             self.last_metadata = Some(controller.shared_image());
         }
         slot.paused = false;

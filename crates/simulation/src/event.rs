@@ -135,4 +135,6 @@ pub enum Ineffective {
     /// A broker or client needs a controller or broker to talk to.
     NobodyToTalkTo,
     Config(ConfigError),
+    /// The default single controller has no disk that could be lost or slowed.
+    NeedsQuorum,
 }

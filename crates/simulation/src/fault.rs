@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use replication::base::config::{ConfigError, NodeConfig, ProcessConfig};
 use replication::base::id::IncarnationId;
-use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::time::{Micros, SimTime};
 use replication::broker::Broker;
 use replication::client::admin::Admin;
@@ -21,6 +21,7 @@ use crate::act::{ClientKind, Links, Operation};
 use crate::chooser::Topic;
 use crate::cluster::{Alarm, Cluster, Doing, End, Slot, Waiting, Watch};
 use crate::event::{Event, Ineffective, Late};
+use crate::raft::DiskFault;
 
 type Outcome = Result<(), Ineffective>;
 
@@ -93,7 +94,7 @@ impl Cluster {
                 Ok(())
             }
             Operation::WriteMetadata(records) => {
-                let id = NodeId::Controller(self.controller().ok_or(Ineffective::NobodyToTalkTo)?);
+                let id = NodeId::Controller(self.deciding_controller().ok_or(Ineffective::NobodyToTalkTo)?);
                 self.running(id)?;
                 self.run(id, Input::WriteMetadata(records), doing);
                 Ok(())
@@ -117,6 +118,16 @@ impl Cluster {
                 self.known(NodeId::Broker(*broker))?.slow_disk = *per_append;
                 Ok(())
             }
+            Operation::FormatQuorum(setup) => self.format_quorum(setup),
+            // A controller has flushed everything that it wrote.
+            Operation::ControllerDisk { id, fault: DiskFault::PowerLoss } => {
+                let id = NodeId::Controller(*id);
+                if self.known(id)?.process.is_some() {
+                    self.die(id, End::PowerLost, doing);
+                }
+                Ok(())
+            }
+            Operation::ControllerDisk { .. } | Operation::AliasController { .. } => Err(Ineffective::NeedsQuorum),
             Operation::Configure { node, name, value } => self.configure(*node, name, value),
             Operation::SwitchRule { rule, on } => {
                 let switch = |rules: &mut replication::base::rule::Rules| match on {
@@ -158,7 +169,7 @@ impl Cluster {
         self.slots.get(&NodeId::Broker(broker)).is_some_and(|slot| slot.disk.held_back.contains(&partition))
     }
 
-    fn known(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {
+    pub(crate) fn known(&mut self, id: NodeId) -> Result<&mut Slot, Ineffective> {
         self.slots.get_mut(&id).map(Arc::make_mut).ok_or(Ineffective::Unknown(id))
     }
 
@@ -191,15 +202,11 @@ impl Cluster {
         self.start(id, doing)
     }
 
-    fn controller(&self) -> Option<ControllerId> {
-        self.slots.keys().find_map(|id| match id {
-            NodeId::Controller(id) => Some(*id),
-            NodeId::Broker(_) | NodeId::Client(_) => None,
-        })
-    }
-
     fn start<W: Watch>(&mut self, id: NodeId, doing: &mut Doing<'_, '_, W>) -> Outcome {
-        let controller = self.controller();
+        if self.quorum.is_some() {
+            self.format_disks();
+        }
+        let controller = self.deciding_controller();
         let bootstrap: Vec<BrokerId> = self.brokers().map(|(broker, _)| broker).collect();
         let (moment, now) = (self.moment(), self.now);
         let slot = self.known(id)?;
@@ -226,11 +233,14 @@ impl Cluster {
         let mut effects = out.into_effects();
         doing.watch.started(&moment, id, &process, disk, &effects);
         slot.process = Some(Arc::new(process));
+        if self.quorum.is_some() {
+            self.note_quorum(id, doing);
+        }
         self.carry_out(id, &mut effects, doing);
         Ok(())
     }
 
-    fn die<W: Watch>(&mut self, id: NodeId, end: End, doing: &mut Doing<'_, '_, W>) {
+    pub(crate) fn die<W: Watch>(&mut self, id: NodeId, end: End, doing: &mut Doing<'_, '_, W>) {
         self.end(id, end);
         if let Some(client) = id.client() {
             self.end_feeds(client);

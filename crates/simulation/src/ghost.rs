@@ -7,6 +7,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
+use replication::base::chunks::Chunks;
 use replication::base::config::Acks;
 use replication::base::epoch::{LeaderEpoch, PartitionEpoch};
 use replication::base::error_code::ErrorCode;
@@ -19,7 +20,6 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
-use crate::chunks::Chunks;
 use crate::cluster::End;
 use crate::packed::PackedList;
 

@@ -4,7 +4,7 @@
 //! reasons are in the replication crate.
 
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::base::metric::Metric;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
@@ -223,12 +223,33 @@ impl Cluster {
         self.running_controllers_image().or(self.last_metadata.as_deref())
     }
 
-    /// Paused or not.
+    /// The single controller is up, paused or not; or a majority of the quorum can talk.
     pub fn controller_is_up(&self) -> bool {
-        self.running_controllers_image().is_some()
+        if self.quorum.is_some() { self.has_majority() } else { self.running_controllers_image().is_some() }
+    }
+
+    pub fn controllers(&self) -> impl Iterator<Item = ControllerId> {
+        self.slots.keys().map_while(|id| id.controller())
+    }
+
+    /// The single controller, or the latest leader of the quorum, whether or not it is up.
+    pub fn deciding_controller(&self) -> Option<ControllerId> {
+        let leader = self.quorum.as_ref().and_then(|quorum| quorum.leaders.last());
+        leader.map(|(_, id)| *id).or_else(|| self.controllers().next())
+    }
+
+    /// The end of the committed metadata, not counting NoOp records at its end; -1 before there is a controller.
+    pub fn metadata_changed_at(&self) -> i64 {
+        match &self.quorum {
+            Some(quorum) => quorum.committed.idle_from,
+            None => self.metadata().map_or(-1, |image| image.end_offset),
+        }
     }
 
     fn running_controllers_image(&self) -> Option<&MetadataImage> {
+        if self.quorum.is_some() {
+            return None;
+        }
         let controllers = self.slots.iter().filter(|(id, _)| matches!(id, NodeId::Controller(_)));
         controllers.filter_map(|(_, slot)| slot.node()).find_map(image_of)
     }

@@ -7,7 +7,6 @@
 pub mod act;
 mod checkpoints;
 pub mod chooser;
-mod chunks;
 pub mod client_trace;
 pub mod cluster;
 pub mod diff;
@@ -26,6 +25,7 @@ pub mod network;
 pub mod observe;
 pub mod outcome;
 mod packed;
+pub mod raft;
 pub mod restore;
 pub mod schedule;
 pub mod settle;

@@ -1,6 +1,7 @@
 //! How stories, traces and the page name processes, partitions, connections and times.
 
 use replication::base::id::{ClientId, NodeId, TopicId, TopicPartition};
+use replication::base::raft::{METADATA_PARTITION, METADATA_TOPIC};
 use replication::log::disk::Disk;
 use replication::message::Purpose;
 use replication::message::application::SendError;
@@ -27,6 +28,9 @@ impl Label for ClientId {
 
 impl Label for TopicId {
     fn label(self, cluster: &Cluster) -> String {
+        if self == METADATA_PARTITION.topic {
+            return METADATA_TOPIC.into();
+        }
         cluster.metadata().and_then(|image| image.topic_label(self)).map_or("?".into(), ToString::to_string)
     }
 }
@@ -104,4 +108,9 @@ pub fn print_duration(micros: u64) -> String {
         "" => format!("{}{name}", micros / unit),
         _ => format!("{}.{fraction}{name}", micros / unit),
     }
+}
+
+/// The controller that committed the latest metadata.
+pub fn committer(cluster: &Cluster) -> String {
+    cluster.quorum.as_ref().map_or("c1".into(), |quorum| quorum.committed_by.to_string())
 }

@@ -33,7 +33,7 @@ use self::words::{completion_text, condition_text, ids, leader_text, path_text, 
 use crate::cluster::Cluster;
 use crate::cluster::End;
 use crate::lens::Role;
-use crate::names::{self, Label, print_duration};
+use crate::names::{self, Label, committer, print_duration};
 use crate::network::{Condition, Path};
 
 events! {
@@ -247,7 +247,7 @@ events! {
     /// The controller refused the ISR that this leader proposed.
     ProposalRefused { broker: BrokerId, partition: TopicPartition, error: ErrorCode } => {
         moment ProposalRefused("proposal-refused", 7, "ISR proposal refused") in partition;
-        trace Always format!("c1 refuses the isr that {broker} asks for of {}: {}", partition.label(cluster), error.name());
+        trace Always format!("{} refuses the isr that {broker} asks for of {}: {}", committer(cluster), partition.label(cluster), error.name());
         page "proposal-refused";
         rule &PROPOSAL_IS_CHECKED;
         where {
@@ -389,7 +389,7 @@ events! {
     // The controller's record.
     IsrChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
         moment IsrChanged("isr-changed", 8, "ISR changed") in partition;
-        trace Always format!("c1 {}: isr {} → {}", partition.label(cluster), ids(from), ids(to));
+        trace Always format!("{} {}: isr {} → {}", committer(cluster), partition.label(cluster), ids(from), ids(to));
         page custom;
         rule &ISR_ON_RECORD;
         where {
@@ -401,7 +401,7 @@ events! {
 
     ElrChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
         moment ElrChanged("elr-changed", 6, "ELR changed") in partition;
-        trace Always format!("c1 {}: elr {} → {}", partition.label(cluster), ids(from), ids(to));
+        trace Always format!("{} {}: elr {} → {}", committer(cluster), partition.label(cluster), ids(from), ids(to));
         page "elr-changed";
         rule &ELR_ON_RECORD;
         where {
@@ -424,7 +424,7 @@ events! {
         trace Always {
             let how = if *unclean { ", unclean" } else { "" };
             format!(
-                "c1 {}: leader {} → {} in epoch {epoch}, partition epoch {}{how}",
+                "{} {}: leader {} → {} in epoch {epoch}, partition epoch {}{how}", committer(cluster),
                 partition.label(cluster),
                 leader_text(from),
                 leader_text(to),
@@ -448,7 +448,7 @@ events! {
 
     ReplicasChanged { partition: TopicPartition, from: Vec<BrokerId>, to: Vec<BrokerId> } => {
         moment ReplicasChanged("replicas-changed", 6, "replicas changed") in partition;
-        trace Always format!("c1 {}: replicas {} → {}", partition.label(cluster), ids(from), ids(to));
+        trace Always format!("{} {}: replicas {} → {}", committer(cluster), partition.label(cluster), ids(from), ids(to));
         page "replicas-changed";
         rule &ADDS_THEN_REMOVES;
         where {
@@ -459,7 +459,7 @@ events! {
 
     BrokerRegistered { broker: BrokerId, epoch: BrokerEpoch } => {
         moment BrokerRegistered("broker-registered", 3, "broker registered");
-        trace Always format!("c1 registers {broker}, broker epoch {}", epoch.0);
+        trace Always format!("{} registers {broker}, broker epoch {}", committer(cluster), epoch.0);
         page "broker-registered";
         rule &REGISTERS;
         where {
@@ -471,7 +471,7 @@ events! {
 
     BrokerFenced { broker: BrokerId } => {
         moment BrokerFenced("broker-fenced", 8, "broker fenced");
-        trace Always format!("c1 fences {broker}");
+        trace Always format!("{} fences {broker}", committer(cluster));
         page "broker-fenced";
         rule &FENCED;
         where {
@@ -482,7 +482,7 @@ events! {
 
     BrokerUnfenced { broker: BrokerId } => {
         moment BrokerUnfenced("broker-unfenced", 4, "broker unfenced");
-        trace Always format!("c1 unfences {broker}");
+        trace Always format!("{} unfences {broker}", committer(cluster));
         page "broker-unfenced";
         rule &UNFENCED;
         where {
@@ -493,7 +493,7 @@ events! {
 
     BrokerUnregistered { broker: BrokerId } => {
         moment BrokerUnregistered("broker-unregistered", 8, "broker unregistered");
-        trace Always format!("c1 forgets {broker}");
+        trace Always format!("{} forgets {broker}", committer(cluster));
         page "broker-unregistered";
         rule &FORGOTTEN;
         where {
@@ -504,7 +504,7 @@ events! {
 
     ControlledShutdownBegan { broker: BrokerId } => {
         moment Process("process", 7, "process started or ended");
-        trace Always format!("c1 lets {broker} shut down");
+        trace Always format!("{} lets {broker} shut down", committer(cluster));
         page "controlled-shutdown-began";
         rule &SHUTS_DOWN;
         where {
@@ -516,7 +516,7 @@ events! {
     /// A topic that was there got more partitions, from this one on.
     PartitionsAdded { topic: TopicId, first: i32, count: u32 } => {
         moment PartitionsAdded("partitions-added", 6, "partitions added");
-        trace Always format!("c1 adds {count} partitions to {}, from {first} on", topic.label(cluster));
+        trace Always format!("{} adds {count} partitions to {}, from {first} on", committer(cluster), topic.label(cluster));
         page "partitions-added";
         rule &TOPIC_PLACED;
         where {
@@ -527,14 +527,14 @@ events! {
 
     TopicCreated { topic: TopicId, name: Arc<str>, partitions: u32 } => {
         moment TopicCreated("topic-created", 4, "topic created");
-        trace Always format!("c1 creates {name} with {partitions} partitions");
+        trace Always format!("{} creates {name} with {partitions} partitions", committer(cluster));
         page custom;
         rule &TOPIC_PLACED;
     }
 
     TopicDeleted { topic: TopicId } => {
         moment TopicDeleted("topic-deleted", 9, "topic deleted");
-        trace Always format!("c1 deletes {}", topic.label(cluster));
+        trace Always format!("{} deletes {}", committer(cluster), topic.label(cluster));
         page "topic-deleted";
         rule &TOPIC_REMOVED;
         where {
@@ -545,12 +545,130 @@ events! {
 
     ConfigChanged { resource: ConfigResource, name: Arc<str>, value: Option<Arc<str>> } => {
         moment ConfigChanged("config-changed", 4, "config changed");
-        trace Always format!("c1 sets {name}={}", value.as_deref().unwrap_or_default());
+        trace Always format!("{} sets {name}={}", committer(cluster), value.as_deref().unwrap_or_default());
         page "config-changed";
         rule &CONFIG_ON_RECORD;
         where {
             CONFIG_ON_RECORD "config-on-record" "ConfigurationControlManager.incrementalAlterConfigs"
                 "A setting is a record of the metadata. Brokers apply it when they have fetched it, so that two of them may disagree for a while.";
+        }
+    }
+
+    // The controller quorum.
+    /// A controller took up a role in the quorum.
+    QuorumRoleChanged { controller: NodeId, role: Arc<str>, epoch: LeaderEpoch } => {
+        moment QuorumRoleChanged("quorum-role-changed", 6, "role in the quorum changed");
+        trace Always format!("{} is {role} in quorum epoch {epoch}", controller.label(cluster));
+        page "quorum-role-changed";
+        rule &QUORUM_ROLES;
+        where {
+            QUORUM_ROLES "quorum-roles" "QuorumState; KIP-595, KIP-996"
+                "A voter that cannot fetch for controller.quorum.fetch.timeout.ms asks for pre-votes, and raises the epoch only if a majority grants them. A leader resigns when it stops, or when no majority has fetched for 1.5 times as long.";
+        }
+    }
+
+    /// A controller granted or refused a vote or a pre-vote.
+    VoteAnswered { voter: NodeId, candidate: NodeId, epoch: LeaderEpoch, pre_vote: bool, verdict: Arc<str> } => {
+        moment VoteAnswered("vote-answered", 5, "vote answered");
+        trace Always {
+            let asked = if *pre_vote { "pre-vote" } else { "vote" };
+            format!("{} answers the {asked} of {} in epoch {epoch}: {verdict}", voter.label(cluster), candidate.label(cluster))
+        };
+        page "vote-answered";
+        rule &VOTES;
+        where {
+            VOTES "votes" "KafkaRaftClient.handleVoteRequest; KIP-595, KIP-996"
+                "A controller has one vote in an epoch, for a candidate whose log is at least as up to date as its own. A pre-vote binds nobody, and is refused by whoever still fetches from a leader."
+                - OneVotePerEpoch, VoteNeedsCurrentLog;
+        }
+    }
+
+    /// The leader of the quorum began to act as the controller.
+    ControllerActivated { controller: NodeId, epoch: LeaderEpoch } => {
+        moment ControllerActivated("controller-activated", 9, "controller became active");
+        trace Always format!("{} is the active controller in epoch {epoch}", controller.label(cluster));
+        page "controller-activated";
+        rule &ACTIVATES;
+        where {
+            ACTIVATES "activates" "QuorumController.claim, ClusterControlManager.activate"
+                "A new leader becomes the active controller once the first record of its epoch is committed. Sessions are not in the log, so every unfenced broker gets a fresh one.";
+        }
+    }
+
+    /// Records other than NoOp reached the log of a controller.
+    MetadataAppended { controller: NodeId, from: Offset, to: Offset, as_leader: bool } => {
+        moment MetadataAppended("metadata-appended", 4, "metadata appended");
+        trace Always format!("{} {} metadata: leo {from} → {to}", controller.label(cluster), if *as_leader { "appends" } else { "copies" });
+        page "metadata-appended";
+        rule &MAJORITY_COMMITS;
+    }
+
+    /// Records other than NoOp were committed.
+    MetadataCommitted { controller: NodeId, to: Offset } => {
+        moment MetadataCommitted("metadata-committed", 5, "metadata committed");
+        trace Always format!("{} commits metadata: hw {to}", controller.label(cluster));
+        page "metadata-committed";
+        rule &MAJORITY_COMMITS;
+        where {
+            MAJORITY_COMMITS "majority-commits" "LeaderState.maybeUpdateHighWatermark; KIP-595"
+                "Voters fetch the metadata log from its leader. A record is committed once a majority has it on disk, along with a record of the current epoch. Only then is it answered, and applied by others."
+                - CommitNeedsMajority, OnlyCommittedIsApplied;
+        }
+    }
+
+    /// A controller or broker cut its copy of the metadata log.
+    MetadataTruncated { node: NodeId, from: Offset, to: Offset } => {
+        moment MetadataTruncated("metadata-truncated", 8, "metadata log truncated");
+        trace Always format!("{} truncates metadata: leo {from} → {to}", node.label(cluster));
+        page "metadata-truncated";
+        rule &METADATA_DIVERGES;
+        where {
+            METADATA_DIVERGES "metadata-diverges" "KafkaRaftClient.handleFetchResponse; KIP-595"
+                "A Fetch names the epoch of the sender's last record. If that epoch ends earlier in the leader's log, the sender cuts its own log there.";
+        }
+    }
+
+    /// The leader wrote a new voter set.
+    VotersChanged { controller: NodeId, voter: NodeId, added: bool } => {
+        moment VotersChanged("voters-changed", 8, "voters changed");
+        trace Always format!("{} {} voter {}", controller.label(cluster), if *added { "adds" } else { "removes" }, voter.label(cluster));
+        page "voters-changed";
+        rule &ONE_VOTER_AT_A_TIME;
+        where {
+            ONE_VOTER_AT_A_TIME "one-voter-at-a-time" "AddVoterHandler, RemoveVoterHandler; KIP-853"
+                "Voters change one at a time. The new set counts as soon as it is in the log, and a majority of it has to commit the change.";
+        }
+    }
+
+    /// A broker learnt who leads the quorum.
+    ControllerFound { broker: BrokerId, controller: NodeId } => {
+        moment ControllerFound("controller-found", 3, "controller found");
+        trace Always format!("{broker} learns that {} leads the quorum", controller.label(cluster));
+        page "controller-found";
+        rule &FINDS_CONTROLLER;
+        where {
+            FINDS_CONTROLLER "finds-controller" "RaftControllerNodeProvider, NodeToControllerRequestThread"
+                "A broker learns who leads the quorum from its own fetches of the metadata log. After NOT_CONTROLLER or a lost connection it sends the same request again, to whoever leads by then.";
+        }
+    }
+
+    /// A request was refused with NOT_CONTROLLER for the first time.
+    NotController { controller: NodeId, asker: NodeId } => {
+        moment NotController("not-controller", 3, "not the controller");
+        trace Always format!("{} gets NOT_CONTROLLER from {}", asker.label(cluster), controller.label(cluster));
+        page "not-controller";
+        rule &FINDS_CONTROLLER;
+    }
+
+    /// A process ended itself because the quorum contradicts its disk.
+    RaftHalted { node: NodeId } => {
+        moment RaftHalted("raft-halted", 9, "process halted");
+        trace Always format!("{} halts: the quorum contradicts its disk", node.label(cluster));
+        page "raft-halted";
+        rule &HALTS;
+        where {
+            HALTS "halts" "KafkaRaftClient.maybeTransition, handleFetchResponse"
+                "A process halts if it is told to cut committed metadata, hears of a second leader of one epoch, or is named as the leader of an epoch that it does not remember.";
         }
     }
 

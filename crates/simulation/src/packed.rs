@@ -7,7 +7,7 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use crate::chunks::Chunks;
+use replication::base::chunks::Chunks;
 
 /// Items in a block.
 const BLOCK: usize = 32;

@@ -66,6 +66,9 @@ pub enum NotSettled {
         broker: BrokerId,
         partition: TopicPartition,
     },
+    /// A majority of the voters can talk, but none of them is active yet.
+    NoActiveController,
+    QuorumMember(NodeId, &'static str),
 }
 
 impl NotSettled {
@@ -172,6 +175,9 @@ fn is_consequential(timer: Timer) -> bool {
 }
 
 fn brokers(world: &World, open: &mut Vec<NotSettled>) {
+    if world.cluster.quorum.is_some() {
+        crate::raft::settle::unsettled(&world.cluster, open);
+    }
     let Some(image) = world.cluster.metadata() else { return };
     for (broker, slot) in world.cluster.brokers() {
         let registration = image.brokers.get(&broker);
@@ -186,7 +192,7 @@ fn brokers(world: &World, open: &mut Vec<NotSettled>) {
                     open.push(NotSettled::NotUnfenced(broker));
                 }
                 let applied = image_of(node).map_or(0, |image| image.end_offset);
-                if applied < image.end_offset {
+                if applied < world.cluster.metadata_changed_at() {
                     let end = image.end_offset;
                     open.push(NotSettled::MetadataBehind { broker, applied, end });
                 }

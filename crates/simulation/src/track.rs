@@ -10,6 +10,7 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, TopicId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
+use replication::base::raft::METADATA_PARTITION;
 use replication::base::time::SimTime;
 use replication::message::application::{Answer, Completion, SendOutcome};
 
@@ -257,7 +258,7 @@ impl Track {
         for finding in findings {
             let same = |known: &Finding| known.invariant == finding.invariant && known.partition == finding.partition;
             if !self.findings.iter().any(|(_, known)| same(known)) {
-                self.add(step, MomentKind::Finding, Some(finding.partition));
+                self.add(step, MomentKind::Finding, Some(finding.partition).filter(|of| *of != METADATA_PARTITION));
                 self.findings.push((step.number, finding));
             }
         }

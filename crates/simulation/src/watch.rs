@@ -21,6 +21,7 @@ use replication::message::produce::ProduceRequest;
 use replication::message::{Body, Connection, Envelope, Request, Response};
 use replication::node::Node;
 use replication::outbox::Effect;
+use replication::quorum::image::MetadataImage;
 
 use crate::cluster::{End, Moment, Watch};
 use crate::ghost::{
@@ -141,6 +142,16 @@ impl Watch for Watching<'_> {
         }
     }
 
+    fn committed(
+        &mut self,
+        moment: &Moment,
+        records: &[Arc<MetadataRecord>],
+        image: &MetadataImage,
+        unclean_requested: bool,
+    ) {
+        self.note_metadata(moment, records, image, unclean_requested);
+    }
+
     fn spare_effects(&mut self) -> Vec<Effect> {
         std::mem::take(&mut self.notes.effects)
     }
@@ -177,8 +188,10 @@ impl Watch for Watching<'_> {
 impl Watching<'_> {
     /// Records the replicas that the input can change.
     fn look_before(&mut self, node: &Node, disk: &Disk, input: &Input<'_>) {
-        let is_metadata =
-            matches!(input, Input::Message(Envelope { body: Body::Response(Response::MetadataFetch(_)), .. }));
+        let is_metadata = matches!(
+            input,
+            Input::Message(Envelope { body: Body::Response(Response::MetadataFetch(_) | Response::RaftFetch(_)), .. })
+        );
         let may_truncate = may_truncate(input);
         for &partition in &self.notes.reached {
             let log = disk.logs.get(&partition);
@@ -268,9 +281,18 @@ impl Watching<'_> {
     /// Reads what the controller added to the metadata log.
     fn controller_wrote(&mut self, moment: &Moment, node: &Node, disk: &Disk, input: Option<&Input<'_>>) {
         let records = disk.metadata_log.get(self.ghosts.metadata_end as usize..).unwrap_or_default();
-        if records.is_empty() {
-            return;
+        if let Some(image) = image_of(node).filter(|_| !records.is_empty()) {
+            self.note_metadata(moment, records, image, input.is_some_and(asks_for_unclean_election));
         }
+    }
+
+    fn note_metadata(
+        &mut self,
+        moment: &Moment,
+        records: &[Arc<MetadataRecord>],
+        image: &MetadataImage,
+        unclean_requested: bool,
+    ) {
         self.notes.work += records.len() as u64;
         self.ghosts.metadata_end += records.len() as u64;
         // A new partition, another number of replicas or another setting: nothing else moves min ISR.
@@ -286,13 +308,10 @@ impl Watching<'_> {
                     if let Some(ghost) = self.ghosts.partitions.get(partition) {
                         let old = ghost.registration.clone();
                         let new = old.merge(change);
-                        let asked = || input.is_some_and(asks_for_unclean_election);
-                        let consent = || {
-                            let topic = image_of(node).map(|image| image.topic_config(partition.topic));
-                            asked() || topic.is_some_and(|topic| topic.unclean_leader_election)
-                        };
+                        let consent =
+                            || unclean_requested || image.topic_config(partition.topic).unclean_leader_election;
                         let election = how_elected(&old, &new, consent);
-                        let asked = election == Election::Unclean && asked();
+                        let asked = election == Election::Unclean && unclean_requested;
                         self.ghosts.registered(moment, *partition, new, election, asked);
                     }
                 }
@@ -305,14 +324,13 @@ impl Watching<'_> {
                 }
                 MetadataRecord::ClearElr { .. } => {
                     for (partition, ghost) in Arc::make_mut(&mut self.ghosts.partitions) {
-                        if let Some(cleared) = image_of(node).and_then(|image| image.partitions.get(partition)) {
+                        if let Some(cleared) = image.partitions.get(partition) {
                             Arc::make_mut(ghost).registration = cleared.clone();
                         }
                     }
                 }
                 MetadataRecord::Config { resource, name, .. } if &**name == "min.insync.replicas" => {
-                    let image = image_of(node);
-                    let of = |topic| image.and_then(|image| image.topic_ids.get(topic)).copied();
+                    let of = |topic| image.topic_ids.get(topic).copied();
                     let partitions = self.ghosts.partitions.keys().copied();
                     min_isr_of.extend(partitions.filter(|partition| match resource {
                         ConfigResource::Topic(topic) => of(topic) == Some(partition.topic),
@@ -322,10 +340,8 @@ impl Watching<'_> {
                 _ => {}
             }
         }
-        if let Some(image) = image_of(node) {
-            for partition in min_isr_of {
-                self.ghosts.min_isr_is(partition, image.effective_min_insync_replicas(partition));
-            }
+        for partition in min_isr_of {
+            self.ghosts.min_isr_is(partition, image.effective_min_insync_replicas(partition));
         }
     }
 

@@ -1,6 +1,7 @@
 //! How processes, partitions and ways are called outside the engine.
 
 use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::raft::{METADATA_PARTITION, METADATA_TOPIC};
 use replication::quorum::image::MetadataImage;
 
 pub use scenario::language::value::purpose_name as purpose;
@@ -10,6 +11,7 @@ pub use scenario::reading::node_name as node;
 pub fn partition(image: Option<&MetadataImage>, id: TopicPartition) -> String {
     match image.and_then(|image| image.topic_label(id.topic)) {
         Some(topic) => format!("{topic}-{}", id.partition),
+        None if id == METADATA_PARTITION => format!("{METADATA_TOPIC}-0"),
         None => format!("topic {}-{}", id.topic.0, id.partition),
     }
 }

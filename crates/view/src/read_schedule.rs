@@ -1,6 +1,7 @@
 //! What happens next if nobody does anything, read off the schedule.
 
 use replication::base::id::NodeId;
+use replication::base::raft::RaftTimer;
 use replication::base::timer::Timer;
 use simulation::cluster::Cluster;
 use simulation::event::Event;
@@ -82,6 +83,13 @@ fn named(timer: Timer) -> (&'static str, bool) {
         Timer::CoordinatorWrite(_) => ("coordinator-write", false),
         Timer::GroupDeadline(_) => ("group-deadline", true),
         Timer::GroupPoll => ("group-poll", true),
+        Timer::Raft(RaftTimer::Role) => ("quorum-timeout", true),
+        Timer::Raft(RaftTimer::BeginQuorumEpoch) => ("begin-quorum-epoch", true),
+        Timer::Raft(RaftTimer::Linger | RaftTimer::NoOp) => ("metadata-write", true),
+        Timer::Raft(RaftTimer::FindLeader) => ("metadata-fetch-retry", true),
+        Timer::Raft(RaftTimer::ParkedFetch(_)) => ("delayed-metadata-fetch", true),
+        Timer::Raft(RaftTimer::Peer(_) | RaftTimer::Channel | RaftTimer::VoterChange) => ("request-timeout", true),
+        Timer::Raft(RaftTimer::Shutdown) => ("quorum-shutdown", false),
         Timer::MaxBlock => ("max-block", false),
         Timer::ProducerIdRetry => ("producer-id-retry", false),
         Timer::ProducerIdExpiration => ("producer-id-expiration", true),

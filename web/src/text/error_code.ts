@@ -23,7 +23,10 @@ const meanings: Record<string, string> = {
   FENCED_MEMBER_EPOCH: 'the member’s epoch is not the coordinator’s. It gives up its partitions and joins again.',
   STALE_MEMBER_EPOCH: 'the commit comes from an epoch in which the member did not have the partition.',
   UNSTABLE_OFFSET_COMMIT: 'an open transaction has committed an offset for this partition. It is tried again.',
-  MESSAGE_TOO_LARGE: 'the batch is larger than the broker takes.',
+  INVALID_VOTER_KEY: 'this controller is not on the disk that the voter set names.',
+DUPLICATE_VOTER: 'a voter of this id exists. Remove it first, even if its disk is gone.',
+VOTER_NOT_FOUND: 'it is no voter, or the last one.',
+MESSAGE_TOO_LARGE: 'the batch is larger than the broker takes.',
   NOT_ENOUGH_REPLICAS: 'the ISR has fewer members than min.insync.replicas asks for. Nothing was written.',
   NOT_ENOUGH_REPLICAS_AFTER_APPEND:
     'the ISR fell below min.insync.replicas after the records were written. They stay in the log.',

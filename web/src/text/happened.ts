@@ -3,6 +3,7 @@
 import type { Event, Happened } from '../engine/view';
 import { errorSentence } from './error_code';
 import { brokers, duration, nodeName, offsets, plural, sentenceCase } from './quantity';
+import { quorumSentence } from './raft';
 
 export function happenedSentence(event: Event): string {
   switch (event.kind) {
@@ -131,6 +132,17 @@ export function happenedSentence(event: Event): string {
       return `Messages from ${nodeName(event.from)} to ${nodeName(event.to)} are held on their way.`;
     case 'link-slowed':
       return `Messages from ${nodeName(event.from)} to ${nodeName(event.to)} now take ${duration(event.latency)} longer.`;
+    case 'quorum-role-changed':
+    case 'vote-answered':
+    case 'controller-activated':
+    case 'metadata-appended':
+    case 'metadata-committed':
+    case 'metadata-truncated':
+    case 'voters-changed':
+    case 'controller-found':
+    case 'not-controller':
+    case 'raft-halted':
+      return quorumSentence(event);
     case 'finding':
       return `A rule that must hold did not, ${event.invariant}: ${event.text}`;
   }

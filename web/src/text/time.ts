@@ -79,7 +79,11 @@ const timers: Record<string, TimerWords> = {
   'metadata-refresh': { name: 'request for metadata', does: 'The client asks again after retry.backoff.ms.' },
   'metadata-max-age': { name: 'refresh of old metadata', does: 'metadata.max.age.ms is over.' },
   reconnect: { name: 'reconnect', does: 'The connection is tried again: reconnect.backoff.ms.' },
-  'max-block': { name: 'end of max.block.ms', does: 'A send() that still waits for metadata has failed.' },
+  'quorum-timeout': { name: 'time-out in the quorum', does: 'A voter without a leader asks for votes; a leader without a majority resigns.' },
+'begin-quorum-epoch': { name: 'BeginQuorumEpoch', does: 'The leader announces itself to voters that do not fetch.' },
+'metadata-write': { name: 'write to the metadata log', does: 'The leader writes what it has collected, or a NoOp record.' },
+'quorum-shutdown': { name: 'end of a stopping controller', does: 'It exits without having seen a successor.' },
+'max-block': { name: 'end of max.block.ms', does: 'A send() that still waits for metadata has failed.' },
   'coordinator-load': { name: 'loading of a coordinator', does: 'The new leader has read its log and serves clients.' },
   'coordinator-write': {
     name: 'time-out of a coordinator’s write',

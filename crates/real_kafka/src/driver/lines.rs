@@ -170,6 +170,7 @@ impl Driver<'_> {
             | Command::Rate { .. }
             | Command::PowerLoss(_)
             | Command::Retention { .. }
+            | Command::Quorum(_)
             | Command::AddBroker { .. }
             | Command::Given
             | Command::Restore { .. }

@@ -19,7 +19,9 @@ impl Driver<'_> {
         match name {
             NodeName::Broker(id) => Ok(*id),
             NodeName::Controller(_) => Ok(FIRST_CONTROLLER),
-            NodeName::Client(name) => Err(LabError(format!("{name} is no process of the cluster"))),
+            NodeName::Client(name) | NodeName::Role(name) => {
+                Err(LabError(format!("{name} is no process of the cluster")))
+            }
         }
     }
 

@@ -330,6 +330,20 @@ settings! {
         num_partitions: i32 = "1" "num.partitions" COUNT, "Partitions of a topic created without a number.";
         metadata_version: i32 = "30" "metadata.version" Kind::Int { least: 7, most: 30 }, "Feature level the cluster is formatted with, 30 = 4.3-IV0; counts at the first start only.";
         elr_version: i32 = "1" "eligible.leader.replicas.version" Kind::Int { least: 0, most: 1 }, "Feature level the cluster is formatted with, 0 = no ELR, needs metadata.version 23; counts at the first start only.";
+        quorum_election_timeout: Millis = "1000" "controller.quorum.election.timeout.ms" INT_MS,
+            "A round of votes lasts between this and twice this.";
+        quorum_fetch_timeout: Millis = "2000" "controller.quorum.fetch.timeout.ms" INT_MS,
+            "A voter that cannot fetch for this long asks for pre-votes. A leader resigns after 1.5 times this without a majority.";
+        quorum_election_backoff_max: Millis = "1000" "controller.quorum.election.backoff.max.ms" INT_MS_OR_ZERO,
+            "Longest wait of a voter before it stands, after its leader has resigned.";
+        quorum_request_timeout: Millis = "2000" "controller.quorum.request.timeout.ms" INT_MS,
+            "How long a controller waits for an answer from another.";
+        quorum_retry_backoff: Millis = "20" "controller.quorum.retry.backoff.ms" INT_MS_OR_ZERO,
+            "Least wait after a failed request to another controller.";
+        quorum_append_linger: Millis = "25" "controller.quorum.append.linger.ms" INT_MS_OR_ZERO,
+            "How long the leader of a quorum collects records before it writes them.";
+        max_idle_interval: Millis = "500" "metadata.max.idle.interval.ms" INT_MS_OR_ZERO,
+            "Time between the NoOp records of the leader of a quorum; 0 for none.";
     }
 }
 

@@ -107,6 +107,9 @@ error_codes! {
     StaleMemberEpoch = 113 "STALE_MEMBER_EPOCH",
     InvalidRegistration = 119 "INVALID_REGISTRATION",
     TransactionAbortable = 120 "TRANSACTION_ABORTABLE",
+    InvalidVoterKey = 125 "INVALID_VOTER_KEY",
+    DuplicateVoter = 126 "DUPLICATE_VOTER",
+    VoterNotFound = 127 "VOTER_NOT_FOUND",
 }
 
 impl ErrorCode {

@@ -11,7 +11,7 @@ use std::sync::Arc;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct BrokerId(pub i32);
 
-/// `node.id` of a KRaft controller process. Controllers are processes apart from the brokers.
+/// `node.id` of a KRaft controller. On a combined node it is the broker's id too.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct ControllerId(pub i32);
 
@@ -32,6 +32,13 @@ pub enum NodeId {
 }
 
 impl NodeId {
+    pub fn controller(self) -> Option<ControllerId> {
+        match self {
+            NodeId::Controller(id) => Some(id),
+            NodeId::Broker(_) | NodeId::Client(_) => None,
+        }
+    }
+
     pub fn broker(self) -> Option<BrokerId> {
         match self {
             NodeId::Broker(id) => Some(id),

@@ -2,6 +2,7 @@
 //!
 //! Nothing here acts. A type lives here when more than one room must agree on it.
 
+pub mod chunks;
 pub mod config;
 pub mod coordinator;
 pub mod epoch;
@@ -13,6 +14,7 @@ pub mod map;
 pub mod metric;
 pub mod offset;
 pub mod queue;
+pub mod raft;
 pub mod rule;
 pub mod set;
 pub mod time;

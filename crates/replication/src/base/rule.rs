@@ -126,6 +126,18 @@ rules! {
     ConsumersReadCommitted "consumers-read-committed" "0.8" "FetchIsolation.of"
         "A consumer reads up to the high watermark."
         "Without it a consumer reads records that may go again.",
+    OneVotePerEpoch "one-vote-per-epoch" "2.8" "UnattachedState.canGrantVote; KIP-595"
+        "A controller votes for one candidate in an epoch."
+        "Without it two controllers win the same epoch.",
+    VoteNeedsCurrentLog "vote-needs-current-log" "2.8" "KafkaRaftClient.handleVoteRequest; KIP-595"
+        "A controller votes only for a candidate whose metadata log is at least as up to date as its own."
+        "Without it a controller that lacks committed records is elected.",
+    CommitNeedsMajority "commit-needs-majority" "2.8" "LeaderState.maybeUpdateHighWatermark; KIP-595"
+        "A metadata record is committed once a majority of the voters has it."
+        "Without it a leader that is cut off commits records that its successor never sees.",
+    OnlyCommittedIsApplied "only-committed-is-applied" "2.8" "KafkaRaftClient.updateListenersProgress; KIP-631"
+        "Brokers and standby controllers apply only committed metadata records."
+        "Without it a broker acts on a decision that the next active controller never made.",
 }
 
 /// The rules in force in one run.

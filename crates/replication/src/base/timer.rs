@@ -1,6 +1,7 @@
 //! Names of the timers a process can have running. A process has at most one of each name.
 
 use crate::base::id::{BrokerId, CorrelationId, TopicPartition};
+use crate::base::raft::RaftTimer;
 
 /// Grouped by who sets it; a timer of a process that stopped never fires.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -88,6 +89,7 @@ pub enum Timer {
     GroupDeadline(TopicPartition),
     /// A consumer with a group has something due: a heartbeat, a commit, a retry.
     GroupPoll,
+    Raft(RaftTimer),
 }
 
 /// A parked request, by its place in the broker's purgatory.

@@ -10,6 +10,7 @@ use super::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use super::error_code::ErrorCode;
 use super::id::{BrokerId, CorrelationId, ProducerIdAndEpoch, TopicPartition};
 use super::offset::Offset;
+use super::raft::RaftEvent;
 use super::time::SimTime;
 
 /// Each variant says in its first line what is the case, and names the Kafka method that decides it.
@@ -152,6 +153,8 @@ pub enum Why {
     LogRemoved { partition: TopicPartition },
     /// A consumer's position does not exist at the leader. Source: FetchCollector.handleInitializeErrors.
     PositionOutOfRange { partition: TopicPartition, position: Offset },
+    /// Something happened in the controller quorum.
+    Raft(RaftEvent),
 }
 
 /// Why a batch or marker conflicts with the leader's producer state.

@@ -313,6 +313,7 @@ impl Bench {
         let base_offset = self.broker.metadata.image.end_offset;
         let records: Vec<_> = records.into_iter().map(Arc::new).collect();
         let response = Response::MetadataFetch(MetadataFetchResponse {
+            leader: None,
             base_offset,
             high_watermark: base_offset + records.len() as i64,
             records,

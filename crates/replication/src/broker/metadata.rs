@@ -93,8 +93,18 @@ impl Broker {
         self.metadata.awaited = None;
         self.metadata.reconnect = None;
         context.out.cancel_timer(Timer::RequestTimeout(correlation));
+        self.apply_metadata(context, response.base_offset, &response.records);
+        self.fetch_metadata(context);
+    }
+
+    pub(super) fn apply_metadata(
+        &mut self,
+        context: &mut Context<'_>,
+        base_offset: i64,
+        records: &[Arc<MetadataRecord>],
+    ) {
         let mut delta = Delta::default();
-        for (record, offset) in response.records.iter().zip(response.base_offset..) {
+        for (record, offset) in records.iter().zip(base_offset..) {
             if offset == self.metadata.image.end_offset {
                 self.note(&mut delta, record);
                 Arc::make_mut(&mut self.metadata.image).apply(record);
@@ -103,7 +113,6 @@ impl Broker {
         if self.metadata.published {
             self.publish(context, &delta);
         }
-        self.fetch_metadata(context);
     }
 
     /// Notes what a record is about to change. Source: MetadataDelta.replay.

@@ -16,6 +16,7 @@
 //! | `storage.rs` | LogManager, ReplicaManager.checkpointHighWatermarks |
 //! | `directory.rs` | AssignmentsManager |
 //! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
+//! | `raft/` | SharedServer, NodeToControllerRequestThread, ForwardingManager |
 //! | `why.rs`, `reach.rs` | none: they serve observers |
 
 pub mod alter_partition;
@@ -39,6 +40,7 @@ pub mod metrics;
 mod offsets;
 mod produce;
 pub mod producer_ids;
+pub mod raft;
 mod reach;
 mod storage;
 mod topics;
@@ -101,6 +103,8 @@ pub struct Broker {
     producer_ids: ProducerIdManager,
     /// `None` until a group or a transaction needs this broker.
     pub coordinators: Option<Box<coordinator::Coordinators>>,
+    /// `None` with the single controller that a story has by default.
+    pub quorum: Option<Box<raft::Observer>>,
     pub(crate) meters: metrics::Meters,
     next_correlation: u64,
 }
@@ -155,6 +159,7 @@ impl Broker {
             alter_partition: AlterPartitionQueue::default(),
             producer_ids: ProducerIdManager::default(),
             coordinators: None,
+            quorum: None,
             meters: metrics::Meters::default(),
             // Distinct from the ids of earlier incarnations, so that a late response matches no current request.
             next_correlation: u64::from(incarnation.0) << 32,
@@ -165,8 +170,13 @@ impl Broker {
             return broker;
         }
         context.out.set_timer(Timer::InitialRegistration, config.broker().initial_registration_timeout);
+        if context.disk.raft.is_some() {
+            broker.observe_quorum(&mut context);
+        }
         broker.send_lifecycle_request(&mut context);
-        broker.fetch_metadata(&mut context);
+        if broker.quorum.is_none() {
+            broker.fetch_metadata(&mut context);
+        }
         broker
     }
 
@@ -178,6 +188,7 @@ impl Broker {
         let context = &mut context;
         self.wake_before(context, &input);
         match input {
+            _ if self.quorum.is_some() && self.handle_as_observer(context, input) => {}
             Input::Message(envelope) => match &envelope.body {
                 Body::Request(request) => self.handle_request(context, envelope, request),
                 Body::Response(response) => self.handle_response(context, envelope, response),
@@ -310,7 +321,9 @@ impl Broker {
             return;
         };
         let connection = self.to_controller(purpose);
-        context.out.disconnect(connection);
+        if self.quorum.is_none() {
+            context.out.disconnect(connection);
+        }
         self.handle_disconnect(context, connection);
     }
 
@@ -321,7 +334,10 @@ impl Broker {
     fn send_to_controller(&mut self, context: &mut Context<'_>, purpose: Purpose, request: Request) -> CorrelationId {
         let correlation = self.next_correlation();
         let Connection { from, to, purpose } = self.to_controller(purpose);
-        context.out.send(from, to, purpose, correlation, request);
+        match &mut self.quorum {
+            Some(observer) => observer.channel.enqueue(purpose, correlation, request, None, context),
+            None => context.out.send(from, to, purpose, correlation, request),
+        }
         correlation
     }
 

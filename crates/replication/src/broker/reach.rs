@@ -3,6 +3,8 @@
 //! Kafka has no counterpart. Observers compare only these replicas before and after a step, so that a step costs what it touches
 //! and not what the broker hosts. Frequent messages are listed one by one; any other is assumed to reach every replica.
 
+use std::sync::Arc;
+
 use super::Broker;
 use super::lifecycle::BrokerState;
 use crate::base::config::ConfigResource;
@@ -18,7 +20,7 @@ impl Broker {
     pub fn reach(&self, disk: &Disk, input: &Input<'_>, reached: &mut Vec<TopicPartition>) {
         reached.clear();
         let is_bounded = match input {
-            Input::Message(envelope) => self.reach_of_message(&envelope.body, reached),
+            Input::Message(envelope) => self.reach_of_message(disk, &envelope.body, reached),
             Input::Timer(Timer::IsrExpiration) => {
                 reached.extend(self.may_have_lagging_followers());
                 true
@@ -45,7 +47,7 @@ impl Broker {
     }
 
     /// Adds the partitions that a message names. Returns whether it can change no others.
-    fn reach_of_message(&self, body: &Body, reached: &mut Vec<TopicPartition>) -> bool {
+    fn reach_of_message(&self, disk: &Disk, body: &Body, reached: &mut Vec<TopicPartition>) -> bool {
         match body {
             Body::Request(Request::Produce(produce)) => reached.extend(produce.batches.iter().map(|(id, _)| *id)),
             Body::Request(Request::Fetch(fetch)) => {
@@ -58,11 +60,10 @@ impl Broker {
                 reached.extend(altered.partitions.iter().map(|p| p.partition));
             }
             Body::Response(Response::MetadataFetch(fetched)) => {
-                let mut is_bounded = true;
-                for record in &fetched.records {
-                    is_bounded &= self.reach_of_record(record, reached);
-                }
-                return is_bounded;
+                return self.reach_of_records(&fetched.records, reached);
+            }
+            Body::Response(Response::RaftFetch(fetched)) => {
+                return self.reach_of_records(&self.unapplied_records(disk, fetched), reached);
             }
             // In other states the answer may open or close the logs.
             Body::Response(Response::BrokerHeartbeat(_)) => return self.lifecycle.state == BrokerState::Running,
@@ -73,13 +74,17 @@ impl Broker {
         true
     }
 
+    fn reach_of_records(&self, records: &[Arc<MetadataRecord>], reached: &mut Vec<TopicPartition>) -> bool {
+        records.iter().fold(true, |is_bounded, record| self.reach_of_record(record, reached) & is_bounded)
+    }
+
     fn reach_of_record(&self, record: &MetadataRecord, reached: &mut Vec<TopicPartition>) -> bool {
         match record {
             MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
                 reached.push(*partition);
                 true
             }
-            MetadataRecord::Topic { .. } => true,
+            MetadataRecord::Topic { .. } | MetadataRecord::NoOp => true,
             // The settings of a new topic come with the records of its partitions.
             MetadataRecord::Config { resource: ConfigResource::Topic(name), .. } => {
                 !self.metadata.image.topic_ids.contains_key(name)

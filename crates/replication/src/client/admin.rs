@@ -39,20 +39,6 @@ impl Call {
     }
 }
 
-fn is_admin_call(request: &Request) -> bool {
-    matches!(
-        request,
-        Request::CreateTopics(_)
-            | Request::CreatePartitions(_)
-            | Request::DeleteTopics(_)
-            | Request::ElectLeaders(_)
-            | Request::AlterConfigs(_)
-            | Request::AlterPartitionReassignments(_)
-            | Request::ListPartitionReassignments(_)
-            | Request::UnregisterBroker(_)
-    )
-}
-
 /// A request whose answer has not come.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct OpenRequest {
@@ -69,18 +55,19 @@ pub struct Admin {
     open: Map<CorrelationId, OpenRequest>,
     /// By tag.
     calls: Map<u32, Call>,
+    /// A call that failed at one broker is tried at the next.
+    bootstrap: Vec<BrokerId>,
 }
 
 impl Admin {
-    /// An admin client names the node itself, so it needs no bootstrap brokers.
     pub fn start(
         id: ClientId,
-        _bootstrap: Vec<BrokerId>,
+        bootstrap: Vec<BrokerId>,
         _at: SimTime,
         _config: &NodeConfig,
         _out: &mut Outbox,
     ) -> Self {
-        Admin { id, next_correlation: 0, open: Map::new(), calls: Map::new() }
+        Admin { id, bootstrap, next_correlation: 0, open: Map::new(), calls: Map::new() }
     }
 
     /// Requests whose answer has not come, in the order sent.
@@ -91,7 +78,7 @@ impl Admin {
     pub fn handle(&mut self, at: SimTime, _config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         match input {
             Input::Command(Command::Request { to, request, tag }) => {
-                if is_admin_call(request) {
+                if request.is_forwarded() {
                     let call = Call {
                         to: *to,
                         request: (**request).clone(),
@@ -165,6 +152,9 @@ impl Admin {
     fn fail(&mut self, tag: u32, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.get_mut(&tag).filter(|call| at < call.deadline) {
             out.set_timer(Timer::AdminRetry(tag), call.bounded(call.backoff, at));
+            if let NodeId::Broker(failed) = &mut call.to {
+                *failed = self.bootstrap.iter().copied().min_by_key(|id| (*id <= *failed, *id)).unwrap_or(*failed);
+            }
             call.backoff = Millis(call.backoff.0 * 2).min(RETRY_BACKOFF_MAX);
         } else {
             self.calls.remove(&tag);

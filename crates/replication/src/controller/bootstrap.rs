@@ -2,8 +2,8 @@
 //!
 //! A fresh cluster's log begins with the feature levels it was formatted with and, when ELR is on, with the cluster-wide
 //! `min.insync.replicas`, which may not be removed from then on. Simplified: of a real cluster's features only the two that
-//! change a modelled rule are written (transaction, group, share and streams versions are not); control records of the
-//! quorum and NoOp records have no offset of their own, so offsets are lower than in a real cluster.
+//! change a modelled rule are written (transaction, group, share and streams versions are not), so offsets are lower than
+//! in a real cluster.
 //!
 //! Source: ActivationRecordsGenerator, ClusterControlManager.activate, QuorumController.registerPeriodicTasks.
 
@@ -23,7 +23,7 @@ pub const MIN_INSYNC_REPLICAS: &str = "min.insync.replicas";
 impl Controller {
     /// Every unfenced broker gets a fresh session; fenced ones have none. Periodic work starts with a full period.
     pub(super) fn activate(&mut self, turn: &mut Turn<'_>) {
-        if turn.disk.metadata_log.is_empty() {
+        if self.image.metadata_version() == 0 {
             let records = bootstrap_records(turn.config.metadata_version, turn.config.elr_version);
             self.write(Batch::of(records), turn);
         }

@@ -83,7 +83,12 @@ fn answer(fetch: &ParkedMetadataFetch, turn: &mut Turn<'_>) {
 fn records_from(disk: &Disk, offset: i64) -> MetadataFetchResponse {
     let log = &disk.metadata_log;
     let from = usize::try_from(offset).map_or(0, |from| from.min(log.len()));
-    MetadataFetchResponse { base_offset: offset, records: log[from..].to_vec(), high_watermark: log.len() as i64 }
+    MetadataFetchResponse {
+        leader: None,
+        base_offset: offset,
+        records: log[from..].to_vec(),
+        high_watermark: log.len() as i64,
+    }
 }
 
 #[cfg(test)]

@@ -51,7 +51,9 @@ impl Controller {
             (STATS, "UncleanLeaderElectionsPerSec", i64::from(self.meters.unclean_leader_elections)),
             (STATS, "ElectionFromEligibleLeaderReplicasPerSec", i64::from(self.meters.elections_from_elr)),
         ]
+        .into_iter()
+        .chain(self.quorum.as_ref().map(|member| (CONTROLLER, "ActiveControllerCount", member.is_active.into())))
         .map(|(mbean, name, value)| Metric { mbean, name, value })
-        .to_vec()
+        .collect()
     }
 }

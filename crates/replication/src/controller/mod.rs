@@ -4,9 +4,8 @@
 //! Decisions are pure functions of the image; this file writes their records and routes requests. Brokers pull the log at
 //! their own time (`metadata_fetch.rs`), so their images lag behind this one.
 //!
-//! Simplified: one controller process, so what it writes is committed at once and no answer waits for a quorum; records are
-//! not held for `controller.quorum.append.linger.ms`; a restarted controller is active at once. There is no
-//! `NOT_CONTROLLER` from a controller that is not active.
+//! Simplified: the single controller that a story has by default commits what it writes at once, and is active as soon as it
+//! starts. As a member of a quorum (`raft/`) it does neither.
 //!
 //! Source: QuorumController, ReplicationControlManager, ClusterControlManager, ControllerApis.
 
@@ -26,6 +25,7 @@ pub mod metrics;
 pub mod partition_change;
 pub mod placement;
 mod producer_ids;
+pub mod raft;
 pub mod reassignment;
 mod registration;
 mod session;
@@ -72,6 +72,8 @@ pub struct Controller {
     next_topic: TopicId,
     placement_draws: Random,
     meters: metrics::Meters,
+    /// `None` for the single controller that a story has by default.
+    pub quorum: Option<Box<raft::Member>>,
 }
 
 /// What one turn of the controller may read and change besides its own state.
@@ -115,7 +117,21 @@ impl Batch {
 impl Controller {
     /// Starts the process: reads its metadata log, or writes the first records of a fresh cluster, and becomes active.
     pub fn start(id: ControllerId, disk: &mut Disk, at: SimTime, config: &NodeConfig, out: &mut Outbox) -> Self {
-        let mut controller = Controller {
+        let mut controller = Controller::blank(id);
+        for record in disk.metadata_log.iter() {
+            controller.replay(record);
+        }
+        let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
+        if turn.disk.raft.is_some() {
+            controller.join_quorum(turn);
+        } else {
+            controller.activate(turn);
+        }
+        controller
+    }
+
+    fn blank(id: ControllerId) -> Self {
+        Controller {
             id,
             image: Arc::default(),
             sessions: BrokerHeartbeatTracker::default(),
@@ -124,18 +140,16 @@ impl Controller {
             next_topic: TopicId(0),
             placement_draws: Random::default(),
             meters: metrics::Meters::default(),
-        };
-        for record in disk.metadata_log.iter() {
-            controller.replay(record);
+            quorum: None,
         }
-        let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
-        controller.activate(turn);
-        controller
     }
 
     pub fn handle(&mut self, disk: &mut Disk, at: SimTime, config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         let end_offset = self.image.end_offset;
         let turn = &mut Turn { disk, at, config: config.controller(), rules: &config.rules, out };
+        if self.quorum.is_some() {
+            return self.handle_as_member(input, turn);
+        }
         match input {
             Input::Message(envelope) => self.serve(envelope, turn),
             Input::Timer(timer) => self.fire(timer, turn),
@@ -214,6 +228,9 @@ impl Controller {
                 return;
             }
         };
+        if self.quorum.is_some() {
+            return self.answer_when_committed(envelope, response, turn);
+        }
         turn.out.reply(envelope.connection, envelope.correlation, response);
     }
 
@@ -231,6 +248,9 @@ impl Controller {
     /// Appends records to the metadata log and applies them.
     /// Source: QuorumController.ControllerWriteEvent.
     fn write(&mut self, batch: Batch, turn: &mut Turn<'_>) {
+        if self.quorum.is_some() && !batch.records.is_empty() {
+            return self.propose(batch, turn);
+        }
         for why in batch.reasons {
             turn.out.explain(why);
         }

@@ -8,6 +8,7 @@
 use std::sync::Arc;
 
 use super::log::Log;
+use super::raft::RaftDisk;
 use crate::base::epoch::BrokerEpoch;
 use crate::base::id::{DirectoryId, TopicPartition};
 use crate::base::map::Map;
@@ -38,6 +39,8 @@ pub struct Disk {
     pub held_back: Set<TopicPartition>,
     /// The controller's `__cluster_metadata-0`. Entry n has offset n.
     pub metadata_log: Arc<Vec<Arc<MetadataRecord>>>,
+    /// In a cluster with a quorum it replaces `metadata_log`, and brokers have one too.
+    pub raft: Option<Arc<RaftDisk>>,
 }
 
 impl Disk {

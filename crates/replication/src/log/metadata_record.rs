@@ -6,7 +6,8 @@ use std::sync::Arc;
 
 use crate::base::config::ConfigResource;
 use crate::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
-use crate::base::id::{BrokerId, DirectoryId, IncarnationId, TopicId, TopicPartition};
+use crate::base::id::{BrokerId, ControllerId, DirectoryId, IncarnationId, TopicId, TopicPartition};
+use crate::base::raft::Voter;
 use crate::base::set::Set;
 
 /// Whether the leader was elected uncleanly and nobody has joined it since.
@@ -110,6 +111,16 @@ pub enum MetadataRecord {
     FeatureLevel {
         name: Arc<str>,
         level: i16,
+    },
+    /// Keeps the log of a quorum moving while nothing changes (KIP-835).
+    NoOp,
+    /// The first record of each epoch of a quorum.
+    LeaderChange {
+        leader: ControllerId,
+    },
+    /// The voter set of a dynamic quorum from here on.
+    Voters {
+        voters: Arc<[Voter]>,
     },
 }
 

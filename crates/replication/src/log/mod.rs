@@ -9,6 +9,7 @@ pub mod log;
 pub mod metadata_record;
 pub mod producer_state;
 pub mod producer_state_manager;
+pub mod raft;
 pub mod record_batch;
 pub mod transaction_index;
 #[cfg(test)]

@@ -24,6 +24,12 @@ impl Response {
             Response::Heartbeat(error) | Response::LeaveGroup(error) | Response::DeleteGroups(error) => {
                 vec![bare(*error)]
             }
+            Response::Vote(vote) => vec![(vote.status.error, None)],
+            Response::BeginQuorumEpoch(status) | Response::EndQuorumEpoch(status) => vec![(status.error, None)],
+            Response::RaftFetch(fetched) => vec![(fetched.status.error, None)],
+            Response::AddRaftVoter(change) | Response::RemoveRaftVoter(change) => {
+                vec![one(&change.error, &change.message)]
+            }
             Response::DeleteTopics(response) => vec![(response.error, None)],
             Response::CreatePartitions(response) => vec![one(&response.error, &response.message)],
             Response::UnregisterBroker(response) => vec![one(&response.error, &response.message)],

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use crate::base::id::BrokerId;
+use crate::base::id::{BrokerId, ControllerId};
 use crate::base::time::Millis;
 use crate::log::metadata_record::MetadataRecord;
 
@@ -24,4 +24,6 @@ pub struct MetadataFetchResponse {
     pub records: Vec<Arc<MetadataRecord>>,
     /// Committed records end here, exclusive.
     pub high_watermark: i64,
+    /// On a combined node: the leader of the quorum, as its controller knows it.
+    pub leader: Option<ControllerId>,
 }

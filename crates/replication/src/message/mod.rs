@@ -20,6 +20,7 @@ pub mod metadata_fetch;
 pub mod offset_for_leader_epoch;
 pub mod produce;
 pub mod producer_id;
+pub mod raft;
 pub mod reassignment;
 pub mod transaction;
 
@@ -27,6 +28,7 @@ use std::sync::Arc;
 
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{CorrelationId, NodeId};
+use crate::base::raft::Voter;
 
 macro_rules! apis {
     ($($api:ident: $request:ty => $response:ty, $name:literal;)*) => {
@@ -92,6 +94,31 @@ apis! {
     TxnOffsetCommit: Box<group::TxnOffsetCommitRequest> => group::OffsetCommitResponse, "TxnOffsetCommit";
     OffsetFetch: group::OffsetFetchRequest => group::OffsetFetchResponse, "OffsetFetch";
     DeleteGroups: Arc<str> => ErrorCode, "DeleteGroups";
+    Vote: Box<raft::VoteRequest> => raft::VoteResponse, "Vote";
+    BeginQuorumEpoch: raft::BeginQuorumEpochRequest => raft::RaftStatus, "BeginQuorumEpoch";
+    EndQuorumEpoch: raft::EndQuorumEpochRequest => raft::RaftStatus, "EndQuorumEpoch";
+    RaftFetch: raft::RaftFetchRequest => Box<raft::RaftFetchResponse>, "Fetch (metadata)";
+    AddRaftVoter: Voter => raft::VoterChangeResponse, "AddRaftVoter";
+    RemoveRaftVoter: Voter => raft::VoterChangeResponse, "RemoveRaftVoter";
+}
+
+impl Request {
+    /// An administrator's request that only the active controller can answer. Source: ApiKeys.forwardable.
+    pub fn is_forwarded(&self) -> bool {
+        matches!(
+            self,
+            Request::CreateTopics(_)
+                | Request::CreatePartitions(_)
+                | Request::DeleteTopics(_)
+                | Request::ElectLeaders(_)
+                | Request::AlterConfigs(_)
+                | Request::AlterPartitionReassignments(_)
+                | Request::ListPartitionReassignments(_)
+                | Request::UnregisterBroker(_)
+                | Request::AddRaftVoter(_)
+                | Request::RemoveRaftVoter(_)
+        )
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

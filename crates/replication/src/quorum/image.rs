@@ -118,6 +118,7 @@ impl MetadataImage {
                     }
                 }
             }
+            MetadataRecord::NoOp | MetadataRecord::LeaderChange { .. } | MetadataRecord::Voters { .. } => {}
             MetadataRecord::FeatureLevel { name, level } => {
                 self.features.insert(name.clone(), *level);
             }

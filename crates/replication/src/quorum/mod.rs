@@ -1,3 +1,4 @@
-//! The cluster metadata log as its readers see it. One controller writes it in this model; what it wrote is committed.
+//! The cluster metadata log: the quorum that agrees on it, and the image that its readers build.
 
 pub mod image;
+pub mod raft;

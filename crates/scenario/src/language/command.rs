@@ -9,11 +9,13 @@ use replication::log::record_batch::EndTransactionMarker;
 use replication::message::Request;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
+use simulation::raft::Setup;
 use simulation::restore::GivenTopic;
 
 use simulation::feed::numbered;
 
 use super::condition::Condition;
+use super::raft::QuorumCommand;
 use super::value::{At, LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
 
@@ -90,6 +92,7 @@ pub enum Command {
         held: bool,
     },
     Admin(AdminRequest),
+    Quorum(QuorumCommand),
     Producer {
         name: String,
         config: Box<ProducerConfig>,
@@ -224,6 +227,8 @@ pub struct ClusterLine {
     pub seed: u64,
     pub broker: BrokerConfig,
     pub controller: ControllerConfig,
+    /// `None` for the single controller c1.
+    pub quorum: Option<Setup>,
 }
 
 /// A client that is created when a line first names it.

@@ -10,6 +10,7 @@ use std::fmt;
 
 use super::declared::{Client, Declared};
 use super::error::{Code, StoryError, choices};
+use super::raft::QUORUM;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
 use super::value::{At, NodeName, PartitionName, duration, node, partition, print_duration, quoted};
@@ -23,6 +24,7 @@ pub enum Subject {
     },
     Partition(PartitionName),
     Server(NodeName),
+    Quorum,
     Producer(String),
     Position {
         consumer: String,
@@ -55,6 +57,8 @@ pub enum FactKind {
     /// Leader epochs with the offset each begins at: `0@0,1@4`; empty for none.
     Epochs,
     Label,
+    /// Controllers separated by commas, in any order, or `none`.
+    Controllers,
 }
 
 /// One fact of a subject.
@@ -67,11 +71,11 @@ pub struct FactSpec {
     pub words: &'static [&'static str],
 }
 
-const fn fact(name: &'static str, kind: FactKind, help: &'static str) -> FactSpec {
+pub(super) const fn fact(name: &'static str, kind: FactKind, help: &'static str) -> FactSpec {
     FactSpec { name, kind, help, words: &[] }
 }
 
-const fn word_fact(name: &'static str, words: &'static [&'static str], help: &'static str) -> FactSpec {
+pub(super) const fn word_fact(name: &'static str, words: &'static [&'static str], help: &'static str) -> FactSpec {
     FactSpec { name, kind: FactKind::Text, help, words }
 }
 
@@ -172,6 +176,24 @@ static SERVER: &[FactSpec] = &[
         FactKind::Number,
         "leaders from the ELR since the process started",
     ),
+    // Members of a quorum.
+    fact(
+        "ActiveControllerCount",
+        FactKind::Number,
+        "in a quorum: 1 on a controller that takes itself for the active one",
+    ),
+    word_fact(
+        "role",
+        &["leader", "follower", "observer", "unattached", "prospective", "candidate", "resigned", "none"],
+        "in a quorum: leader, follower, observer, unattached, prospective, candidate or resigned",
+    ),
+    fact("epoch", FactKind::Number, "in a quorum: the epoch that it is in"),
+    fact("leader", FactKind::Controllers, "in a quorum: whom it takes for the leader"),
+    fact("voted-for", FactKind::Controllers, "in a quorum: whom it voted for in its epoch"),
+    fact("leo", FactKind::Number, "in a quorum: the end of its metadata log"),
+    fact("hw", FactKind::Number, "in a quorum: the high watermark of the metadata log, as it knows it"),
+    fact("uncommitted", FactKind::Number, "records in a controller's log that are not committed"),
+    fact("uncommitted-topics", FactKind::Text, "the topics that those would create, or none"),
 ];
 static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
@@ -242,6 +264,7 @@ pub static SUBJECTS: &[(&str, &str, &[FactSpec])] = &[
     ("a replica", "b1.orders.placed-0", REPLICA),
     ("a partition", "orders.placed-0", PARTITION),
     ("a broker or controller", "b1", SERVER),
+    ("the controller quorum", "quorum", QUORUM),
     ("a producer", "order-service", PRODUCER),
     ("a consumer's position", "reporting.orders.placed-0", POSITION),
     ("a record, on the leader or on one broker", "orders.placed-0@42, b2.orders.placed-0@42", RECORD),
@@ -255,6 +278,7 @@ impl Subject {
             Subject::Replica { .. } => REPLICA,
             Subject::Partition(_) => PARTITION,
             Subject::Server(_) => SERVER,
+            Subject::Quorum => QUORUM,
             Subject::Producer(_) => PRODUCER,
             Subject::Position { .. } => POSITION,
             Subject::Record { .. } => RECORD,
@@ -265,10 +289,14 @@ impl Subject {
 
     /// Reads a subject.
     pub fn read(text: &str, at: At, declared: &Declared) -> Result<Subject, StoryError> {
+        if text == "quorum" && declared.quorum.is_some() {
+            return Ok(Subject::Quorum);
+        }
         if text == "time" {
             return Ok(Subject::Time);
         }
-        if let Some(server @ (NodeName::Broker(_) | NodeName::Controller(_))) = node(text, declared) {
+        if let Some(server @ (NodeName::Broker(_) | NodeName::Controller(_) | NodeName::Role(_))) = node(text, declared)
+        {
             return Ok(Subject::Server(server));
         }
         if matches!(declared.clients.get(text), Some(Client::Producer(_))) {
@@ -405,6 +433,16 @@ impl Wanted {
             FactKind::Broker if lower == "none" => Ok(Wanted::Broker(None)),
             FactKind::Broker => {
                 broker(&lower, "expected a broker id; write none for no leader").map(|id| Wanted::Broker(Some(id)))
+            }
+            FactKind::Controllers if is_empty => Ok(Wanted::Text("none".into())),
+            FactKind::Controllers => {
+                let id = |name: &str| {
+                    name.trim_start_matches('c').parse().ok().filter(|id| declared.controllers().contains(id))
+                };
+                let ids: Option<Set<i32>> = lower.split(',').map(id).collect();
+                let ids =
+                    ids.ok_or_else(|| bad("expected controllers of this cluster by id, such as c1,c2, or none"))?;
+                Ok(Wanted::Text(join(ids.iter().map(|id| format!("c{id}")))))
             }
             FactKind::Epochs if is_empty => Ok(Wanted::Epochs(Vec::new())),
             FactKind::Epochs => {

@@ -8,6 +8,7 @@ use simulation::restore::GivenTopic;
 
 use super::error::{Code, StoryError, choices};
 use super::limits;
+use super::raft::DeclaredQuorum;
 use super::spelling::keyword;
 use super::suggest::did_you_mean;
 use super::value::{At, is_server_name, quoted};
@@ -38,6 +39,7 @@ pub struct DeclaredCluster {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Declared {
     pub cluster: Option<DeclaredCluster>,
+    pub quorum: Option<Box<DeclaredQuorum>>,
     /// Topics with their number of partitions.
     pub topics: Map<String, i32>,
     /// What `given` lines have described, until `restore` takes it.
@@ -60,6 +62,15 @@ impl Declared {
         self.cluster.as_ref().map_or(&[], |cluster| &cluster.brokers)
     }
 
+    pub fn controllers(&self) -> &[i32] {
+        self.quorum.as_ref().map_or(&[1], |quorum| &quorum.controllers)
+    }
+
+    /// Whether this is a role or alias of a controller. Without a quorum these names are free.
+    pub fn is_role(&self, name: &str) -> bool {
+        self.quorum.as_ref().is_some_and(|quorum| quorum.names().any(|known| known == name))
+    }
+
     pub fn brokers_sentence(&self) -> String {
         format!("this cluster has {}", choices(self.brokers().iter().map(|id| format!("b{id}"))))
     }
@@ -75,6 +86,16 @@ impl Declared {
             "cluster" => {
                 let named = line.split([' ', '=', ',']).filter_map(|id| id.parse().ok());
                 let brokers = (1..=limits::BROKERS as i32).chain(named).collect::<Set<_>>().into_iter().collect();
+                if line.contains("controller") && self.cluster.is_none() {
+                    let (controllers, config) = (Vec::clone(&brokers), Default::default());
+                    self.quorum = Some(Box::new(DeclaredQuorum {
+                        controllers,
+                        aliases: Set::new(),
+                        dynamic: true,
+                        combined: false,
+                        config,
+                    }));
+                }
                 self.cluster.get_or_insert(DeclaredCluster {
                     brokers,
                     broker: BrokerConfig::default(),
@@ -138,9 +159,14 @@ impl Declared {
     }
 
     /// Clients, requests and keywords share one namespace, so that subjects are unambiguous.
-    pub fn client_name_is_free(&self, name: &str, at: At) -> Result<(), StoryError> {
+    pub fn is_taken(&self, name: &str) -> bool {
         let taken = self.clients.contains_key(name) || self.topics.contains_key(name);
-        if taken || is_server_name(name) || matches!(name, "all" | "time" | "admin" | "answer") {
+        let of_quorum = self.is_role(name) || (name == "quorum" && self.quorum.is_some());
+        of_quorum || taken || is_server_name(name) || matches!(name, "all" | "time" | "admin" | "answer")
+    }
+
+    pub fn client_name_is_free(&self, name: &str, at: At) -> Result<(), StoryError> {
+        if self.is_taken(name) {
             return Err(StoryError::new(Code::NameTaken, at, name, "every client has a name of its own"));
         }
         if self.clients.len() >= limits::CLIENTS {

@@ -157,6 +157,7 @@ fn conditions(out: &mut String) {
                 FactKind::Brokers => "brokers",
                 FactKind::Broker => "broker",
                 FactKind::Epochs => "epoch@offset, such as `0@0,1@4`",
+                FactKind::Controllers => "controllers",
                 FactKind::Label => "label",
             };
             let _ = writeln!(out, "| `{}` | {form} | {} |", fact.name, fact.help);

@@ -12,6 +12,8 @@ pub const MISTAKES: usize = 50;
 pub const LINE_CHARACTERS: usize = 200_000;
 /// Brokers of a cluster.
 pub const BROKERS: i64 = 64;
+/// Controllers of a quorum, added ones included.
+pub const CONTROLLERS: i64 = 9;
 /// Topics of a story.
 pub const TOPICS: usize = 300;
 /// Partitions of one topic.

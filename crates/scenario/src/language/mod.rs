@@ -10,6 +10,7 @@ pub mod error;
 pub mod grammar;
 pub mod limits;
 mod parse;
+pub mod raft;
 mod refusable;
 pub mod registry;
 pub mod spec;

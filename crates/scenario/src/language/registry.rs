@@ -11,6 +11,7 @@ mod connections;
 mod given;
 mod narration;
 mod processes;
+mod raft;
 mod requests;
 mod settings;
 mod time;
@@ -37,6 +38,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         narration::COMMANDS,
         checks::COMMANDS,
         tools::COMMANDS,
+        raft::COMMANDS,
     ]
     .concat()
 });

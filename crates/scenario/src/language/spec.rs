@@ -14,6 +14,8 @@ use super::value::{At, Kind, LinksName, NodeName, PartitionName, Value};
 /// What a menu entry belongs to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum MenuOf {
+    /// A member of a quorum.
+    Controller,
     Broker,
     Connection,
     Partition,
@@ -26,6 +28,7 @@ pub enum MenuOf {
 impl MenuOf {
     pub fn name(self) -> &'static str {
         match self {
+            MenuOf::Controller => "controller",
             MenuOf::Broker => "broker",
             MenuOf::Connection => "connection",
             MenuOf::Partition => "partition",
@@ -161,7 +164,7 @@ impl Args<'_> {
     pub fn broker(&mut self, name: &str) -> Option<BrokerId> {
         match self.node(name)? {
             NodeName::Broker(id) => Some(BrokerId(id)),
-            NodeName::Controller(_) | NodeName::Client(_) => None,
+            NodeName::Controller(_) | NodeName::Role(_) | NodeName::Client(_) => None,
         }
     }
 }

@@ -24,6 +24,8 @@ pub type At = (u32, u32);
 pub enum NodeName {
     Broker(i32),
     Controller(i32),
+    /// A controller of a quorum, by its role or an alias.
+    Role(String),
     Client(String),
 }
 
@@ -57,7 +59,7 @@ impl fmt::Display for NodeName {
         match self {
             NodeName::Broker(id) => write!(f, "b{id}"),
             NodeName::Controller(id) => write!(f, "c{id}"),
-            NodeName::Client(name) => f.write_str(name),
+            NodeName::Client(name) | NodeName::Role(name) => f.write_str(name),
         }
     }
 }
@@ -349,12 +351,23 @@ fn broker(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryErro
 
 fn server(text: &str, at: At, declared: &Declared) -> Result<NodeName, StoryError> {
     match text.strip_prefix('c').and_then(whole) {
-        Some(1) if declared.cluster.is_some() => Ok(NodeName::Controller(1)),
+        Some(id) if declared.controllers().iter().any(|known| i64::from(*known) == id) => {
+            Ok(NodeName::Controller(id as i32))
+        }
         Some(_) => {
-            let expected = "this cluster has one controller, c1";
+            let expected = match declared.controllers() {
+                [only] => format!("this cluster has one controller, c{only}"),
+                all => format!("the controllers are {}", choices(all.iter().map(|id| format!("c{id}")))),
+            };
             Err(StoryError::new(Code::UnknownNode, at, quoted(text), expected))
         }
-        None => broker(text, at, declared),
+        None if declared.is_role(text) => Ok(NodeName::Role(text.into())),
+        None => broker(text, at, declared).map_err(|error| {
+            match declared.quorum.as_ref().and_then(|quorum| did_you_mean(text, quorum.names())) {
+                Some(expected) => StoryError { code: Code::UnknownNode, expected, ..error },
+                None => error,
+            }
+        }),
     }
 }
 
@@ -413,7 +426,11 @@ fn links(text: &str, at: At, declared: &Declared) -> Result<LinksName, StoryErro
         (from != to).then_some(LinkName { from, to, purpose, both_ways: c == '-' })
     });
     found.map(LinksName::One).ok_or_else(|| {
-        let processes = declared.brokers().iter().map(|id| format!("b{id}")).chain(["c1".to_string()]);
+        let processes = declared
+            .brokers()
+            .iter()
+            .map(|id| format!("b{id}"))
+            .chain(declared.controllers().iter().map(|id| format!("c{id}")));
         let clients = declared.clients.keys().cloned();
         unknown(format!("write b3-b1, b2>b1 or b2>b1:fetch; the processes are {}", choices(processes.chain(clients))))
     })

@@ -81,6 +81,9 @@ pub fn command(request: &Request, assigned: &[Vec<BrokerId>], under_way: bool) -
 /// A tool's output, given the cluster before its request and the response, if any yet.
 pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) -> Option<Printout> {
     let assigned = match request {
+        Request::AddRaftVoter(voter) | Request::RemoveRaftVoter(voter) => {
+            return Some(super::raft::voter_change(request, voter, before, answer));
+        }
         Request::DeleteRecords(request) => return Some(super::delete_records::answered(request, before, answer)),
         Request::CreatePartitions(request) => assignment(before, &request.topic),
         _ => Vec::new(),
@@ -225,7 +228,7 @@ fn topic_failure(text: &str) -> String {
 }
 
 /// The ExecutionException around a controller's error, without stack frames.
-fn execution_failure(error: ErrorCode, text: &str) -> String {
+pub(super) fn execution_failure(error: ErrorCode, text: &str) -> String {
     let exception = error.exception();
     format!("java.util.concurrent.ExecutionException: {exception}: {text}\nCaused by: {exception}: {text}\n")
 }
@@ -236,7 +239,7 @@ pub(super) fn timed_out_call(name: &str) -> String {
     format!("Call(callName={name}, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)")
 }
 
-fn cancelled_call(name: &str) -> String {
+pub(super) fn cancelled_call(name: &str) -> String {
     format!(
         "Caused by: org.apache.kafka.common.errors.DisconnectException: Cancelled {name} request with correlation id … due to \
          node … being disconnected\n"

@@ -24,6 +24,7 @@ mod hash_order;
 mod log_dirs;
 mod log_line;
 pub mod offsets;
+pub mod raft;
 pub mod reassignment;
 pub mod topics;
 
@@ -40,6 +41,7 @@ pub enum Tool {
         exclude_internal: bool,
     },
     LogDirs,
+    DescribeQuorum(raft::Report),
     ReassignmentList,
     ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
     ReassignmentGenerate {
@@ -81,6 +83,7 @@ impl Tool {
             Tool::ListTopics { exclude_internal: false } => "kafka-topics.sh --list".into(),
             Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
             Tool::GetOffsets(wanted) => offsets::command(wanted),
+            Tool::DescribeQuorum(report) => report.command(),
             Tool::LogDirs => "kafka-log-dirs.sh --describe".into(),
             Tool::ReassignmentList => "kafka-reassign-partitions.sh --list".into(),
             Tool::ReassignmentVerify(_) => {
@@ -108,6 +111,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
             return Some(Printout::of(remark, topics::describe(cluster, wanted)));
         }
         Tool::Describe(wanted) => topics::describe(cluster, wanted),
+        Tool::DescribeQuorum(report) => raft::describe(cluster, *report),
         Tool::LogDirs => log_dirs::describe(cluster),
         Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
             admin::listing_timed_out()

@@ -50,8 +50,9 @@ impl Runner {
                 both_ways: link.both_ways,
             }],
             LinksName::Of(name) => {
-                let id = self.node(name, at)?;
-                all.into_iter().filter(|other| *other != id).map(|other| Links::both(id, other)).collect()
+                let own = self.halves(self.node(name, at)?);
+                let others = all.into_iter().filter(|other| !own.contains(other));
+                others.flat_map(|other| own.iter().map(move |id| Links::both(*id, other))).collect()
             }
             LinksName::All => {
                 let pairs = all.iter().enumerate();

@@ -5,6 +5,7 @@ use replication::base::offset::Offset;
 use replication::base::time::Micros;
 use replication::message::application::Command as ClientCommand;
 use simulation::act::{ClientKind, Operation};
+use simulation::raft::DiskFault;
 
 use super::waiting::Goal;
 use super::{Caption, Runner};
@@ -18,6 +19,7 @@ impl Runner {
         match &line.command {
             Command::Cluster(cluster) => self.cluster(cluster, at),
             Command::AddBroker { id, config } => self.add_broker(*id, config, at),
+            Command::Quorum(command) => self.quorum_command(command, at),
             Command::Given => Ok(()),
             Command::Restore { topics, down } => self.restore(topics, down, at),
             Command::HoldReplica { broker, partition, held } => {
@@ -100,11 +102,11 @@ impl Runner {
             Command::Start(names) => self.on_nodes(names, at, &Operation::Start),
             Command::Pause(names) => self.on_nodes(names, at, &Operation::Pause),
             Command::Resume(names) => self.on_nodes(names, at, &Operation::Resume),
-            Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::PowerLoss(broker(id))),
-            Command::LoseDisk(names) => self.on_nodes(names, at, &|id| Operation::LoseDisk(broker(id))),
+            Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::PowerLoss)),
+            Command::LoseDisk(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::Lost)),
             Command::SlowDisk { brokers, per_append } => {
                 let per_append = Micros(*per_append);
-                self.on_nodes(brokers, at, &|id| Operation::SlowDisk { broker: broker(id), per_append })
+                self.on_nodes(brokers, at, &|id| Operation::on_disk(id, DiskFault::Slow(per_append)))
             }
             Command::Retention { broker: name, partition, below } => {
                 let (broker, partition) = (broker(self.node(name, at)?), self.partition(partition, at)?);

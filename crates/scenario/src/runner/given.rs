@@ -1,7 +1,6 @@
 //! Restores a given state, and holds replicas back.
 
 use replication::base::id::BrokerId;
-use replication::log::metadata_record::MetadataRecord;
 use simulation::act::Operation;
 use simulation::restore::{GivenTopic, phases};
 
@@ -13,9 +12,8 @@ use crate::language::value::{At, PartitionName};
 impl Runner {
     pub(super) fn restore(&mut self, topics: &[GivenTopic], down: &[BrokerId], at: At) -> Outcome {
         let cluster = &self.history.world().cluster;
-        let is_topic = |record: &MetadataRecord| matches!(record, MetadataRecord::Topic { .. });
         let had_topics =
-            cluster.slots.values().any(|slot| slot.disk.metadata_log.iter().any(|record| is_topic(record)));
+            cluster.metadata().is_some_and(|image| !image.topics.is_empty() || !image.deleted_topics.is_empty());
         if self.begin.is_some() || had_topics {
             let expected = "it comes once, before begin and before any topic is created";
             return Err(StoryError::new(Code::NotPossible, at, "restore", expected));

@@ -18,8 +18,12 @@ impl Runner {
             let expected = format!("a broker starts only if it is at least replica.fetch.wait.max.ms, which is {wait}");
             return Err(StoryError::new(Code::NotPossible, at, format!("{setting}={}", limit.0), expected));
         }
-        let id = ControllerId(1);
-        self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
+        if let Some(setup) = &line.quorum {
+            self.operate(Operation::FormatQuorum(Box::new(setup.clone())), at)?;
+        }
+        for &id in line.quorum.as_ref().map_or(&[ControllerId(1)][..], |setup| &setup.voters) {
+            self.operate(Operation::AddController { id, config: line.controller.clone() }, at)?;
+        }
         for (place, id) in line.brokers.iter().enumerate() {
             let mut config = line.broker.clone();
             config.rack = line.racks.get(place).filter(|rack| !rack.is_empty()).cloned();
@@ -36,7 +40,15 @@ impl Runner {
 
     /// Applies one operation to each named process.
     pub(super) fn on_nodes(&mut self, names: &[NodeName], at: At, operation: &dyn Fn(NodeId) -> Operation) -> Outcome {
-        names.iter().try_for_each(|name| self.operate(operation(self.node(name, at)?), at))
+        // Roles are resolved first, because the operations may change them.
+        let nodes: Vec<NodeId> = names.iter().map(|name| self.node(name, at)).collect::<Result<_, _>>()?;
+        nodes.into_iter().try_for_each(|node| self.operate(operation(node), at))
+    }
+
+    /// The node, and on a combined node its other half.
+    pub(super) fn halves(&self, node: NodeId) -> Vec<NodeId> {
+        let cluster = &self.history.world().cluster;
+        [node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.other_half(node))).collect()
     }
 
     pub(super) fn configure(&mut self, process: &NodeName, settings: &[(String, String)], at: At) -> Outcome {
@@ -50,10 +62,15 @@ impl Runner {
     /// Stops a broker, starts it when its process has ended, and waits for it.
     pub(super) fn restart(&mut self, name: &NodeName, wait: RollWait, max: u64, at: At) -> Outcome {
         let id = self.node(name, at)?;
+        // Of a combined node, it is the broker that takes time to come back.
+        let id = self.halves(id).into_iter().max().unwrap_or(id);
         self.tasks.push_back(Task::Operate(Operation::Stop(id).into()));
         self.queue_wait(Goal::State(id, "down"), max)?;
         self.tasks.push_back(Task::Operate(Operation::Start(id).into()));
         self.queue_wait(Goal::State(id, "running"), max)?;
+        if self.history.world().cluster.quorum.is_some() {
+            self.queue_wait(Goal::InQuorum(id), max)?;
+        }
         if wait == RollWait::Isr {
             self.queue_wait(Goal::InSync(id), max)?;
         }

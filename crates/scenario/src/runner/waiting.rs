@@ -40,6 +40,7 @@ pub(super) enum Goal {
     State(NodeId, &'static str),
     /// All replicas of a broker are in the ISR, except those that are held back.
     InSync(NodeId),
+    InQuorum(NodeId),
     Answer {
         tag: u32,
         to: &'static str,
@@ -114,6 +115,8 @@ impl Runner {
         match goal {
             Goal::Settled => unsettled(history.world()),
             Goal::Holds(condition) => unmet(condition, history, &self.memory),
+            Goal::InQuorum(id) if cluster.has_rejoined_quorum(*id) => Vec::new(),
+            Goal::InQuorum(id) => vec![format!("{} has not rejoined the quorum", node_name(cluster, *id))],
             Goal::State(id, wanted) if state(cluster, *id) == *wanted => Vec::new(),
             Goal::State(id, _) => vec![format!("{} is {}", node_name(cluster, *id), state(cluster, *id))],
             Goal::InSync(id) => self

@@ -35,11 +35,10 @@ pub(super) fn metadata_changes(
                 changes.push(Change::BrokerUnregistered { broker: *broker });
             }
             MetadataRecord::Topic { topic, name } => {
-                let of_topic = |record: &&Arc<MetadataRecord>| matches!(&***record, MetadataRecord::Partition { partition, .. } if partition.topic == *topic);
                 changes.push(Change::TopicCreated {
                     topic: *topic,
                     name: name.clone(),
-                    partitions: records.iter().filter(of_topic).count() as u32,
+                    partitions: new_partitions(records, *topic),
                 });
             }
             MetadataRecord::RemoveTopic { topic } => changes.push(Change::TopicDeleted { topic: *topic }),
@@ -53,7 +52,7 @@ pub(super) fn metadata_changes(
                     changes.push(Change::PartitionsAdded {
                         topic: partition.topic,
                         first: partition.partition,
-                        count: records.len() as u32,
+                        count: new_partitions(records, partition.topic),
                     });
                 }
                 registration_changes(*partition, None, registration, &mut changes);
@@ -77,6 +76,11 @@ fn is_created(records: &[Arc<MetadataRecord>], topic: TopicId) -> bool {
     let creates =
         |record: &Arc<MetadataRecord>| matches!(&**record, MetadataRecord::Topic { topic: of, .. } if *of == topic);
     records.iter().any(creates)
+}
+
+fn new_partitions(records: &[Arc<MetadataRecord>], topic: TopicId) -> u32 {
+    let is_new = |record: &MetadataRecord| matches!(record, MetadataRecord::Partition { partition, .. } if partition.topic == topic);
+    records.iter().filter(|record| is_new(record)).count() as u32
 }
 
 fn registration_changes(

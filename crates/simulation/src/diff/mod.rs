@@ -142,7 +142,7 @@ impl ProcessBefore {
         match (id, slot, slot.and_then(Slot::node)) {
             (NodeId::Broker(_), Some(slot), _) => ProcessBefore::Broker(BrokerBefore::of(slot, partitions)),
             (NodeId::Controller(_), ..) => ProcessBefore::Controller {
-                log_length: slot.map_or(0, |slot| slot.disk.metadata_log.len()),
+                log_length: world.cluster.metadata().map_or(0, |image| image.end_offset as usize),
                 partitions: world.ghosts.partitions.clone(),
             },
             (_, _, Some(Node::Consumer(consumer))) => ProcessBefore::Consumer { saved: consumer.saved().clone() },
@@ -155,7 +155,10 @@ impl ProcessBefore {
         match (self, id, slot.node()) {
             (ProcessBefore::Broker(before), NodeId::Broker(broker), _) => before.changes(broker, slot, changes),
             (ProcessBefore::Controller { log_length, partitions }, ..) => {
-                let records = slot.disk.metadata_log.get(*log_length..).unwrap_or_default();
+                let quorum = after.cluster.quorum.as_ref();
+                let committed =
+                    quorum.map(|quorum| crate::raft::changes::committed(quorum, id, *log_length as i64, changes));
+                let records = committed.as_deref().or(slot.disk.metadata_log.get(*log_length..)).unwrap_or_default();
                 changes.extend(metadata_changes(records, |id| partitions.get(&id).map(|of| of.registration.clone())));
                 // A ClearElr record names no partitions, so those it emptied are found by comparing.
                 if records.iter().any(|record| matches!(**record, MetadataRecord::ClearElr { .. })) {

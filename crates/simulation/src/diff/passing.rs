@@ -43,7 +43,10 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         }
         _ => None,
     };
-    changes.extend(step.explained.iter().filter_map(change));
+    changes.extend(step.explained.iter().filter_map(|why| match why {
+        Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
+        _ => change(why),
+    }));
 }
 
 /// What a client told its application.

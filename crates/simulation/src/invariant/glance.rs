@@ -158,7 +158,7 @@ impl Glances {
         match step.actor() {
             Some(NodeId::Client(_)) => Vec::new(),
             Some(NodeId::Broker(broker)) => self.broker_acted(broker, after),
-            Some(NodeId::Controller(_)) if self.metadata_end == metadata_end(&after.cluster) => Vec::new(),
+            Some(NodeId::Controller(_)) if self.metadata_end == after.cluster.metadata_changed_at() => Vec::new(),
             Some(NodeId::Controller(_)) => self.anybody_acted(after),
             None => match step.happening {
                 // No process handled an input.
@@ -197,8 +197,8 @@ impl Glances {
 
     /// Who is registered, fenced or stopping concerns every partition.
     fn anybody_acted(&mut self, after: &World) -> Vec<(TopicPartition, Glance)> {
-        let news = self.metadata_end != metadata_end(&after.cluster);
-        self.metadata_end = metadata_end(&after.cluster);
+        let news = self.metadata_end != after.cluster.metadata_changed_at();
+        self.metadata_end = after.cluster.metadata_changed_at();
         let mut touched = Vec::new();
         for partition in after.cluster.partitions() {
             let new = Glance::of(after, partition);
@@ -209,9 +209,4 @@ impl Glances {
         }
         touched
     }
-}
-
-/// The end of the controller's metadata; -1 before there is a controller.
-fn metadata_end(cluster: &Cluster) -> i64 {
-    cluster.metadata().map_or(-1, |image| image.end_offset)
 }

@@ -26,6 +26,7 @@ mod prefix_reads;
 mod producer_order;
 mod producer_sequence;
 mod quorum_superset;
+mod raft;
 mod record_structure;
 mod role_matches_metadata;
 mod strong_isr;
@@ -41,8 +42,10 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
 use replication::quorum::image::MetadataImage;
 
+use crate::cluster::Cluster;
 use crate::event::Step;
 use crate::ghost::{Election, LossCause};
+use crate::raft::Quorum;
 use crate::world::World;
 pub use glance::{Glance, Glances};
 
@@ -68,6 +71,8 @@ pub enum Check {
     Whole(fn(&World, TopicPartition, &mut Report)),
     /// A property of two consecutive states.
     Step(fn(&Glance, &World, TopicPartition, &mut Report)),
+    /// A property of the controller quorum.
+    Quorum(fn(&Cluster, &Quorum, &mut Report)),
 }
 
 pub const INVARIANTS: &[Invariant] = &[
@@ -96,6 +101,10 @@ pub const INVARIANTS: &[Invariant] = &[
     consistent_read::INVARIANT,
     prefix_reads::INVARIANT,
     last_stable_offset::INVARIANT,
+    raft::ONE_LEADER,
+    raft::COMMITTED_IS_KEPT,
+    raft::COMMITTED_IS_ON_A_MAJORITY,
+    raft::APPLIED_IS_COMMITTED,
 ];
 
 /// An invariant that does not hold.
@@ -130,7 +139,7 @@ impl Report {
                 (Check::State(check), _) => check(after, partition, self),
                 (Check::Whole(check), _) if whole_logs => check(after, partition, self),
                 (Check::Step(check), Some(before)) => check(before, after, partition, self),
-                (Check::Whole(_), _) | (Check::Step(_), None) => {}
+                (Check::Whole(_) | Check::Quorum(_), _) | (Check::Step(_), None) => {}
             }
         }
     }
@@ -177,6 +186,9 @@ pub fn check_step(before: &mut Glances, step: &Step, after: &World) -> Vec<Findi
 /// Checks everything that holds of one world.
 pub fn check_all(world: &World) -> Vec<Finding> {
     let mut report = Report::default();
+    if world.cluster.quorum.is_some() {
+        raft::check(&world.cluster, &mut report);
+    }
     for partition in world.cluster.partitions() {
         report.look(None, world, partition, true);
     }
@@ -185,6 +197,9 @@ pub fn check_all(world: &World) -> Vec<Finding> {
 
 fn check(touched: Vec<(TopicPartition, Glance)>, after: &World, whole_logs: bool) -> Vec<Finding> {
     let mut report = Report::default();
+    if after.cluster.quorum.is_some() {
+        raft::check(&after.cluster, &mut report);
+    }
     for (partition, before) in &touched {
         report.look(Some(before), after, *partition, whole_logs);
     }

@@ -88,7 +88,12 @@ fn nothing_is_done_with_metadata_before_the_controller_says_that_it_is_all() {
     bench.register(7);
     let topic = MetadataRecord::Topic { topic: TOPIC, name: "t".into() };
     let part = |base_offset, record: MetadataRecord| {
-        Response::MetadataFetch(MetadataFetchResponse { base_offset, records: vec![record.into()], high_watermark: 3 })
+        Response::MetadataFetch(MetadataFetchResponse {
+            leader: None,
+            base_offset,
+            records: vec![record.into()],
+            high_watermark: 3,
+        })
     };
     let metadata = Bench::controller(Purpose::Metadata);
     bench.answer(metadata, part(0, topic));

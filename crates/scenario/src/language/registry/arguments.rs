@@ -13,7 +13,7 @@ use crate::language::value::{At, Kind, NodeName, PartitionName, Value, print_dur
 
 pub const ANSWER_NAME: Arg =
     optional("as", Kind::Name, "names the answer for `expect` and `print`; a named request may be refused");
-pub const BROKERS: &[Arg] = &[repeated("broker", Kind::Broker, "")];
+pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
 pub const OF_PARTITION: Arg = required("partition", Kind::Partition, "");
 pub const WAIT: Arg = optional("max", Kind::Duration, "longest wait; one minute when left out");
 pub const RECORD_COUNT: Arg = optional(
@@ -55,7 +55,9 @@ pub fn broker_ids(ids: &[i32]) -> Vec<BrokerId> {
 
 /// Declares a request by its name.
 pub fn request_name(args: &mut Args<'_>, name: String) -> Result<String, StoryError> {
-    let taken = args.declared.clients.contains_key(&name) || args.declared.topics.contains_key(&name);
+    let taken = args.declared.clients.contains_key(&name)
+        || args.declared.topics.contains_key(&name)
+        || args.declared.is_role(&name);
     if taken {
         return Err(StoryError::new(Code::NameTaken, args.at, name, "a request has a name of its own"));
     }

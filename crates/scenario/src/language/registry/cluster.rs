@@ -4,10 +4,12 @@ use replication::base::config::{BrokerConfig, ConfigError, ControllerConfig};
 use replication::base::id::BrokerId;
 
 use super::arguments::apply_settings;
+use super::raft;
 use crate::language::command::{ClusterLine, Command, Group, Lab};
 use crate::language::declared::DeclaredCluster;
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
+use crate::language::raft::DeclaredQuorum;
 use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional};
 use crate::language::value::{Kind, Value, quoted};
 
@@ -18,13 +20,23 @@ const CLUSTER: Spec = Spec {
     group: Group::SetUp,
     words: &[],
     keys: &[
-        optional(
-            "brokers",
-            count(1, limits::BROKERS),
-            "broker processes, b1 onwards; the controller, c1, is a separate process",
-        ),
+        optional("brokers", count(1, limits::BROKERS), "broker processes, b1 onwards"),
         optional("ids", Kind::Ids, "instead of brokers=: any numbers from 0"),
         optional("racks", Kind::Racks, "rack of each broker"),
+        optional(
+            "controllers",
+            count(1, limits::CONTROLLERS),
+            "voters of a KRaft quorum, c1 onwards; when left out, a single c1 that commits at once",
+        ),
+        optional("controller-ids", Kind::Ids, "instead of controllers=: any numbers from 0"),
+        optional(
+            "process.roles",
+            Kind::Word(&["controller", "broker,controller", "controller,broker"]),
+            "of the controllers; with both roles, c1 and b1 are one process",
+        ),
+        optional("kraft.version", count(0, 1), "1 lets voters be added and removed; 0 when left out"),
+        optional("active", Kind::Text, "the controller that wins the first election; the first when left out"),
+        optional("quorum-epoch", count(1, 2_000_000_000), "the epoch of that election; 1 when left out"),
         optional("seed", count(0, i64::MAX), "decides latencies and time-outs within their ranges; 1 when left out"),
     ],
     extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
@@ -60,9 +72,13 @@ fn cluster(args: &mut Args<'_>) -> Built {
             (outcome, also) => outcome.and(also),
         },
     })?;
+    let has_quorum = args.values.iter().any(|(key, ..)| raft::KEYS.contains(key));
+    let quorum = if has_quorum { Some(raft::setup(args, &brokers)?) } else { None };
+    args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
     let num_partitions = controller.num_partitions;
     args.declared.cluster = Some(DeclaredCluster { brokers: brokers.clone(), broker: broker.clone(), num_partitions });
     Ok(Command::Cluster(Box::new(ClusterLine {
+        quorum,
         brokers,
         racks,
         seed: args.number("seed").unwrap_or(1) as u64,
@@ -119,7 +135,9 @@ fn add_broker(args: &mut Args<'_>) -> Built {
         _ => None,
     };
     let cluster = args.declared.cluster.as_mut().expect("a story begins with its cluster");
-    if cluster.brokers.contains(&id) {
+    let is_controller =
+        args.declared.quorum.as_ref().is_some_and(|quorum| quorum.combined && quorum.controllers.contains(&id));
+    if cluster.brokers.contains(&id) || is_controller {
         return Err(StoryError::new(Code::NameTaken, at, format!("b{id}"), "every broker has an id of its own"));
     }
     if cluster.brokers.len() as i64 >= limits::BROKERS {

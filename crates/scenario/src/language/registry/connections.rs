@@ -1,6 +1,6 @@
 //! Network faults.
 
-use super::arguments::{BROKERS, given, nodes, run_duration};
+use super::arguments::{SERVERS, given, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab};
 use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, required};
 use crate::language::value::Kind;
@@ -12,14 +12,14 @@ const LINKS: &[Arg] = &[required("connection", Kind::Links, "")];
 const ISOLATE: Spec = Spec {
     name: "isolate",
     group: Group::Connections,
-    words: BROKERS,
+    words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
-    help: "Cuts a broker off from all other brokers and the controller; clients still reach it.",
+    help: "Cuts a broker or controller off from all the others; clients still reach it.",
     example: "isolate b1",
-    menu: &[(MenuOf::Broker, "Isolate")],
+    menu: &[(MenuOf::Broker, "Isolate"), (MenuOf::Controller, "Isolate")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::Isolate(nodes(args, "broker"))),
+    build: |args| Ok(Command::Isolate(nodes(args, "process"))),
 };
 
 const CUT: Spec = Spec {

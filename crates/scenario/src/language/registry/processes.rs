@@ -1,6 +1,6 @@
 //! Stopping, starting and disturbing processes and their disks.
 
-use super::arguments::{BROKERS, OF_PARTITION, WAIT, given, nodes, run_duration};
+use super::arguments::{OF_PARTITION, SERVERS, WAIT, given, nodes, run_duration};
 use crate::language::command::{Command, Group, Lab, RollWait};
 use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
 use crate::language::value::Kind;
@@ -19,6 +19,7 @@ const CRASH: Spec = Spec {
     example: "crash b1",
     menu: &[
         (MenuOf::Broker, "Crash (kill -9)"),
+        (MenuOf::Controller, "Crash (kill -9)"),
         (MenuOf::Producer, "Crash (kill -9)"),
         (MenuOf::Consumer, "Crash (kill -9)"),
     ],
@@ -34,7 +35,7 @@ const STOP: Spec = Spec {
     extra: Extra::Nothing,
     help: "SIGTERM: begins a controlled shutdown, and returns at once.",
     example: "stop b1",
-    menu: &[(MenuOf::Broker, "Stop (controlled)")],
+    menu: &[(MenuOf::Broker, "Stop (controlled)"), (MenuOf::Controller, "Stop (controlled)")],
     lab: Lab::Runs,
     build: |args| Ok(Command::Stop(nodes(args, "process"))),
 };
@@ -47,7 +48,12 @@ const START: Spec = Spec {
     extra: Extra::Nothing,
     help: "Starts processes that are down, each with its old disk, and returns at once. A consumer subscribes again.",
     example: "start b1",
-    menu: &[(MenuOf::Broker, "Start"), (MenuOf::Producer, "Start"), (MenuOf::Consumer, "Start")],
+    menu: &[
+        (MenuOf::Broker, "Start"),
+        (MenuOf::Controller, "Start"),
+        (MenuOf::Producer, "Start"),
+        (MenuOf::Consumer, "Start"),
+    ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Start(nodes(args, "process"))),
 };
@@ -55,7 +61,7 @@ const START: Spec = Spec {
 const ROLL: Spec = Spec {
     name: "roll",
     group: Group::Processes,
-    words: BROKERS,
+    words: SERVERS,
     keys: &[
         optional(
             "wait",
@@ -65,9 +71,9 @@ const ROLL: Spec = Spec {
         WAIT,
     ],
     extra: Extra::Nothing,
-    help: "Restarts brokers one after another: each is stopped, started, and waited for.",
+    help: "Restarts brokers or controllers one after another: each is stopped, started, and waited for.",
     example: "roll b1 b2 b3",
-    menu: &[(MenuOf::Broker, "Restart (controlled)")],
+    menu: &[(MenuOf::Broker, "Restart (controlled)"), (MenuOf::Controller, "Restart (controlled)")],
     lab: Lab::Runs,
     build: roll,
 };
@@ -78,7 +84,7 @@ fn roll(args: &mut Args<'_>) -> Built {
         _ => RollWait::Isr,
     };
     let max = run_duration(args, "max")?;
-    let brokers = nodes(args, "broker");
+    let brokers = nodes(args, "process");
     Ok(Command::Roll { brokers, wait, max })
 }
 
@@ -92,6 +98,7 @@ const PAUSE: Spec = Spec {
     example: "pause b1",
     menu: &[
         (MenuOf::Broker, "Pause (long GC)"),
+        (MenuOf::Controller, "Pause (long GC)"),
         (MenuOf::Producer, "Pause (long GC)"),
         (MenuOf::Consumer, "Pause (long GC)"),
     ],
@@ -107,7 +114,12 @@ const RESUME: Spec = Spec {
     extra: Extra::Nothing,
     help: "Resumes a paused process. It reads its sockets first, then fires overdue timers.",
     example: "resume b1",
-    menu: &[(MenuOf::Broker, "Resume"), (MenuOf::Producer, "Resume"), (MenuOf::Consumer, "Resume")],
+    menu: &[
+        (MenuOf::Broker, "Resume"),
+        (MenuOf::Controller, "Resume"),
+        (MenuOf::Producer, "Resume"),
+        (MenuOf::Consumer, "Resume"),
+    ],
     lab: Lab::Runs,
     build: |args| Ok(Command::Resume(nodes(args, "process"))),
 };
@@ -115,40 +127,40 @@ const RESUME: Spec = Spec {
 const POWER_LOSS: Spec = Spec {
     name: "power-loss",
     group: Group::Processes,
-    words: BROKERS,
+    words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
     help: "A crash that also loses whatever was not flushed to disk.",
     example: "power-loss b1 b2",
-    menu: &[(MenuOf::Broker, "Power loss")],
+    menu: &[(MenuOf::Broker, "Power loss"), (MenuOf::Controller, "Power loss")],
     lab: Lab::Refuses("a process can be killed, but what the page cache holds survives it"),
-    build: |args| Ok(Command::PowerLoss(nodes(args, "broker"))),
+    build: |args| Ok(Command::PowerLoss(nodes(args, "process"))),
 };
 
 const LOSE_DISK: Spec = Spec {
     name: "lose-disk",
     group: Group::Processes,
-    words: BROKERS,
+    words: SERVERS,
     keys: &[],
     extra: Extra::Nothing,
     help: "A crash that also wipes the disk.",
     example: "lose-disk b3",
-    menu: &[(MenuOf::Broker, "Lose its disk")],
+    menu: &[(MenuOf::Broker, "Lose its disk"), (MenuOf::Controller, "Lose its disk")],
     lab: Lab::Runs,
-    build: |args| Ok(Command::LoseDisk(nodes(args, "broker"))),
+    build: |args| Ok(Command::LoseDisk(nodes(args, "process"))),
 };
 
 const SLOW_DISK: Spec = Spec {
     name: "slow-disk",
     group: Group::Processes,
-    words: BROKERS,
+    words: SERVERS,
     keys: &[required("by", Kind::Duration, "per append; 0ms ends it")],
     extra: Extra::Nothing,
-    help: "Each append of these brokers takes this much longer.",
+    help: "Each append of these processes takes this much longer.",
     example: "slow-disk b3 by=20ms",
-    menu: &[(MenuOf::Broker, "Slow its disk")],
+    menu: &[(MenuOf::Broker, "Slow its disk"), (MenuOf::Controller, "Slow its disk")],
     lab: Lab::Refuses("the lab has no disk that it could slow down"),
-    build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "broker"), per_append: run_duration(args, "by")? }),
+    build: |args| Ok(Command::SlowDisk { brokers: nodes(args, "process"), per_append: run_duration(args, "by")? }),
 };
 
 const RETENTION: Spec = Spec {

@@ -65,7 +65,7 @@ const CONFIG_PROCESS: Spec = Spec {
 fn config_process(args: &mut Args<'_>) -> Built {
     let process = given(args.node("process"));
     apply_settings(args, |name, text| match process {
-        NodeName::Controller(_) => ControllerConfig::default().set(name, text),
+        NodeName::Controller(_) | NodeName::Role(_) => ControllerConfig::default().set(name, text),
         _ => BrokerConfig::default().set(name, text),
     })?;
     Ok(Command::Configure { process, settings: given_settings(args)? })

@@ -1,0 +1,165 @@
+//! A broker's requests for whichever controller is active.
+//!
+//! Each purpose has a queue with one request in flight. After `NOT_CONTROLLER` or a lost connection the same request is sent again,
+//! to whoever leads by then. A forwarded request is tried for a minute, even if its client has given up by then.
+//!
+//! Source: NodeToControllerRequestThread.
+
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{BrokerId, ControllerId, CorrelationId, NodeId};
+use crate::base::raft::{RaftEvent, RaftTimer};
+use crate::base::time::{Millis, SimTime};
+use crate::base::timer::Timer;
+use crate::base::why::Why;
+use crate::broker::Context;
+use crate::broker::lifecycle::{RECONNECT, SOCKET_TIMEOUT};
+use crate::input::Input;
+use crate::message::{Body, Connection, Envelope, Purpose, Request, Response};
+use crate::outbox::Delay;
+
+/// Source: BrokerServer.startup, the forwarding channel's retryTimeoutMs.
+const RETRY_TIMEOUT: Millis = Millis(60_000);
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct ControllerChannel {
+    broker: BrokerId,
+    /// As this broker's raft client knows it.
+    pub leader: Option<ControllerId>,
+    queue: Vec<Queued>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Queued {
+    purpose: Purpose,
+    correlation: CorrelationId,
+    request: Request,
+    /// Who gets the answer to a forwarded request.
+    client: Option<(Connection, CorrelationId)>,
+    deadline: SimTime,
+    in_flight_on: Option<Connection>,
+    /// When the attempt in flight times out, or the next may begin.
+    due: SimTime,
+    was_refused: bool,
+}
+
+impl Queued {
+    fn retry_later(&mut self, at: SimTime) {
+        (self.in_flight_on, self.due) = (None, at + RECONNECT);
+    }
+}
+
+impl ControllerChannel {
+    pub(super) fn new(broker: BrokerId, leader: Option<ControllerId>) -> Self {
+        ControllerChannel { broker, leader, queue: Vec::new() }
+    }
+
+    pub fn is_forwarding(&self) -> bool {
+        self.queue.iter().any(|queued| queued.client.is_some())
+    }
+
+    pub(super) fn set_leader(&mut self, leader: Option<ControllerId>, context: &mut Context<'_>) {
+        self.leader = leader;
+        self.poll(context);
+    }
+
+    #[inline(never)]
+    pub(in crate::broker) fn enqueue(
+        &mut self,
+        purpose: Purpose,
+        correlation: CorrelationId,
+        request: Request,
+        client: Option<(Connection, CorrelationId)>,
+        context: &mut Context<'_>,
+    ) {
+        let (due, deadline) = (context.at, context.at + RETRY_TIMEOUT);
+        self.queue.push(Queued {
+            purpose,
+            correlation,
+            request,
+            client,
+            deadline,
+            in_flight_on: None,
+            due,
+            was_refused: false,
+        });
+        self.poll(context);
+    }
+
+    /// Returns whether the input concerns nobody else in the broker.
+    pub(super) fn handle(&mut self, input: Input<'_>, context: &mut Context<'_>) -> bool {
+        let place_of = |correlation| self.queue.iter().position(|queued| queued.correlation == correlation);
+        let is_consumed = match input {
+            Input::Message(Envelope { body: Body::Response(response), connection, correlation }) => {
+                let Some(place) = place_of(*correlation) else { return false };
+                self.handle_response(place, *connection, response, context)
+            }
+            Input::Disconnected(lost) if lost.to.controller().is_some() => {
+                let failed = self.queue.iter_mut().filter(|queued| queued.in_flight_on == Some(lost));
+                failed.for_each(|queued| queued.retry_later(context.at));
+                true
+            }
+            // The part of the broker that made the request gives it up.
+            Input::Timer(Timer::RequestTimeout(correlation)) => {
+                let Some(place) = place_of(correlation) else { return false };
+                if let Some(connection) = self.queue.remove(place).in_flight_on {
+                    context.out.disconnect(connection);
+                }
+                false
+            }
+            Input::Timer(Timer::Raft(RaftTimer::Channel)) => true,
+            _ => return false,
+        };
+        self.poll(context);
+        is_consumed
+    }
+
+    fn handle_response(
+        &mut self,
+        place: usize,
+        connection: Connection,
+        response: &Response,
+        context: &mut Context<'_>,
+    ) -> bool {
+        if response.errors().iter().any(|(error, _)| *error == ErrorCode::NotController) {
+            self.queue[place].retry_later(context.at);
+            if !std::mem::replace(&mut self.queue[place].was_refused, true) {
+                context
+                    .out
+                    .explain(Why::Raft(RaftEvent::NotController { controller: connection.to, asker: connection.from }));
+            }
+            return true;
+        }
+        let Some((client, correlation)) = self.queue.remove(place).client else { return false };
+        context.out.reply(client, correlation, response.clone());
+        true
+    }
+
+    fn poll(&mut self, context: &mut Context<'_>) {
+        let now = context.at;
+        self.queue.retain(|queued| queued.in_flight_on.is_some() || now < queued.deadline);
+        let mut served = Vec::new();
+        for queued in &mut self.queue {
+            if served.contains(&queued.purpose) {
+                continue;
+            }
+            served.push(queued.purpose);
+            match (queued.in_flight_on, self.leader) {
+                _ if now < queued.due => {}
+                (Some(silent), _) => {
+                    context.out.disconnect(silent);
+                    queued.retry_later(now);
+                }
+                (None, Some(leader)) => {
+                    let (from, to, purpose) = (NodeId::Broker(self.broker), NodeId::Controller(leader), queued.purpose);
+                    context.out.send(from, to, purpose, queued.correlation, queued.request.clone());
+                    (queued.in_flight_on, queued.due) = (Some(Connection { from, to, purpose }), now + SOCKET_TIMEOUT);
+                }
+                (None, None) => {}
+            }
+        }
+        match self.queue.iter().map(|queued| queued.due).filter(|due| *due > now).min() {
+            Some(due) => context.out.set_timer(Timer::Raft(RaftTimer::Channel), Delay::Exactly(due.since(now))),
+            None => context.out.cancel_timer(Timer::Raft(RaftTimer::Channel)),
+        }
+    }
+}

@@ -1,0 +1,200 @@
+//! A controller as a member of a quorum: standby, or active.
+//!
+//! A standby applies committed records and refuses requests. The leader becomes active once the first record of its epoch is
+//! committed, for only then is it sure to have applied everything before. It applies what it writes at once, so that the next
+//! decision builds on it, but holds back every answer until all that it has applied is committed. When it stops leading, it fails
+//! those answers and goes back to the committed state.
+//!
+//! Simplified: a leader that resigns stops being active at once; in Kafka with its next write, at most half a second later.
+//!
+//! Source: QuorumController (claim, renounce, ControllerWriteEvent), OffsetControlManager.
+
+mod refusal;
+
+use std::sync::Arc;
+
+use super::{Batch, Controller, Turn};
+use crate::base::id::{ControllerId, CorrelationId, NodeId};
+use crate::base::raft::{RaftEvent, RaftTimer};
+use crate::base::time::Millis;
+use crate::base::timer::Timer;
+use crate::input::Input;
+use crate::log::metadata_record::MetadataRecord;
+use crate::log::raft::Origin;
+use crate::message::admin::ElectionType;
+use crate::message::metadata_fetch::MetadataFetchResponse;
+use crate::message::{Body, Connection, Envelope, Request, Response};
+use crate::quorum::raft::{RaftClient, RaftContext};
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Member {
+    pub client: RaftClient,
+    pub is_active: bool,
+    /// Oldest first.
+    pub deferred: Vec<Arc<DeferredAnswer>>,
+    /// The request being served asks for an unclean election.
+    serves_unclean_election: bool,
+    /// On a combined node: the broker's waiting fetch with its offset, and the leader that it was last told of.
+    local_fetch: Option<(Connection, CorrelationId, i64)>,
+    told_leader: Option<ControllerId>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct DeferredAnswer {
+    /// The high watermark that releases it.
+    pub offset: i64,
+    pub request: Envelope,
+    response: Response,
+}
+
+impl Turn<'_> {
+    fn raft(&mut self, id: ControllerId) -> RaftContext<'_> {
+        let Turn { disk, at, config, rules, out } = self;
+        RaftContext { node: NodeId::Controller(id), disk, at: *at, config, rules, out }
+    }
+
+    fn schedule_no_op(&mut self) {
+        if self.config.max_idle_interval > Millis(0) {
+            self.out.set_timer(Timer::Raft(RaftTimer::NoOp), self.config.max_idle_interval);
+        }
+    }
+}
+
+impl Controller {
+    fn member(&mut self) -> &mut Member {
+        self.quorum.as_mut().expect("it has joined a quorum")
+    }
+
+    #[inline(never)]
+    pub(super) fn join_quorum(&mut self, turn: &mut Turn<'_>) {
+        self.quorum = Some(Box::new(Member {
+            client: RaftClient::start(&mut turn.raft(self.id)),
+            is_active: false,
+            deferred: Vec::new(),
+            serves_unclean_election: false,
+            local_fetch: None,
+            told_leader: None,
+        }));
+        self.follow_quorum(turn);
+    }
+
+    #[inline(never)]
+    pub(super) fn handle_as_member(&mut self, input: Input<'_>, turn: &mut Turn<'_>) {
+        let id = self.id;
+        if !self.member().client.handle(input, &mut turn.raft(id)) {
+            match input {
+                Input::Stop => self.member().client.stop(&mut turn.raft(id)),
+                Input::Timer(Timer::Raft(RaftTimer::Shutdown)) => return turn.out.exit(),
+                Input::Message(envelope) => self.serve_as_member(envelope, turn),
+                _ if !self.member().is_active => {}
+                Input::Timer(Timer::Raft(RaftTimer::NoOp)) => {
+                    self.write(Batch::of(vec![MetadataRecord::NoOp]), turn);
+                    turn.schedule_no_op();
+                }
+                Input::Timer(timer) => self.fire(timer, turn),
+                Input::WriteMetadata(records) => self.write(Batch::of(records.to_vec()), turn),
+                _ => {}
+            }
+        }
+        self.follow_quorum(turn);
+        if self.member().client.is_finished(&turn.raft(id)) {
+            turn.out.exit();
+        }
+    }
+
+    fn serve_as_member(&mut self, envelope: &Envelope, turn: &mut Turn<'_>) {
+        let Body::Request(request) = &envelope.body else { return };
+        let member = self.member();
+        match request {
+            Request::MetadataFetch(fetch) => {
+                member.local_fetch = Some((envelope.connection, envelope.correlation, fetch.fetch_offset));
+            }
+            _ if member.is_active || matches!(request, Request::ApiVersions(_)) => {
+                member.serves_unclean_election =
+                    matches!(request, Request::ElectLeaders(elect) if elect.election == ElectionType::Unclean);
+                self.serve(envelope, turn);
+                self.member().serves_unclean_election = false;
+            }
+            _ => refusal::not_controller(envelope, turn.out),
+        }
+    }
+
+    /// Even an answer that wrote nothing waits, because it may rest on records that are not committed.
+    #[inline(never)]
+    pub(super) fn answer_when_committed(&mut self, request: &Envelope, response: Response, turn: &mut Turn<'_>) {
+        let offset = self.image.end_offset;
+        let member = self.member();
+        if offset <= member.client.high_watermark || !member.is_active {
+            return turn.out.reply(request.connection, request.correlation, response);
+        }
+        member.deferred.push(Arc::new(DeferredAnswer { offset, request: request.clone(), response }));
+    }
+
+    #[inline(never)]
+    pub(super) fn propose(&mut self, batch: Batch, turn: &mut Turn<'_>) {
+        for record in &batch.records {
+            self.count_election(record);
+            self.replay(record);
+        }
+        let context = &mut turn.raft(self.id);
+        let member = self.member();
+        let origin = Origin { reasons: batch.reasons, is_requested_unclean_election: member.serves_unclean_election };
+        member.client.append(batch.records, origin, context);
+    }
+
+    /// Brings the controller in line with what its raft client has come to know.
+    fn follow_quorum(&mut self, turn: &mut Turn<'_>) {
+        let id = self.id;
+        let member = self.member();
+        let committed = member.deferred.partition_point(|answer| answer.offset <= member.client.high_watermark);
+        for answer in member.deferred.drain(..committed) {
+            turn.out.reply(answer.request.connection, answer.request.correlation, answer.response.clone());
+        }
+        let is_active = member.client.as_leader().is_some_and(|leader| leader.high_watermark.is_some());
+        let was_active = std::mem::replace(&mut member.is_active, is_active);
+        if was_active && !is_active {
+            self.renounce(turn);
+        }
+        let context = &mut turn.raft(id);
+        // The raft client writes control records by itself, and the active controller has to count their offsets too.
+        let end = if is_active { i64::MAX } else { self.member().client.applicable_end(context) };
+        for record in context.stored().log.records(self.image.end_offset, end) {
+            self.replay(&record);
+        }
+        self.member().feed_local_broker(context);
+        if is_active && !was_active {
+            context.report(RaftEvent::Activated { controller: context.node, epoch: context.stored().election.epoch });
+            self.activate(turn);
+            turn.schedule_no_op();
+        }
+    }
+
+    /// Forgets all that it has applied; the committed part is then replayed.
+    fn renounce(&mut self, turn: &mut Turn<'_>) {
+        for answer in self.member().deferred.drain(..) {
+            refusal::not_controller(&answer.request, turn.out);
+        }
+        for timer in [
+            Timer::FenceStaleBroker,
+            Timer::PreferredLeaderCheck,
+            Timer::UncleanElectionCheck,
+            Timer::Raft(RaftTimer::NoOp),
+        ] {
+            turn.out.cancel_timer(timer);
+        }
+        *self = Controller { quorum: self.quorum.take(), meters: self.meters, ..Controller::blank(self.id) };
+    }
+}
+
+impl Member {
+    /// The broker of a combined node shares this raft client. Its fetch stands for Kafka's listener, and never times out.
+    fn feed_local_broker(&mut self, context: &mut RaftContext<'_>) {
+        let (high_watermark, leader) = (self.client.applicable_end(context), context.stored().election.leader);
+        let has_news = |(_, _, offset): &mut (_, _, i64)| *offset < high_watermark || self.told_leader != leader;
+        let Some((connection, correlation, base_offset)) = self.local_fetch.take_if(has_news) else { return };
+        self.told_leader = leader;
+        let records = context.stored().log.records(base_offset, high_watermark);
+        let response = MetadataFetchResponse { base_offset, records, high_watermark, leader };
+        context.out.reply(connection, correlation, Response::MetadataFetch(response));
+    }
+}

@@ -1,0 +1,211 @@
+//! The controller quorum: its part of the `cluster` line, aliases, voter changes and kafka-metadata-quorum.
+
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::ControllerId;
+use simulation::raft::Setup;
+
+use super::arguments::{ANSWER_NAME, given, request_name};
+use crate::language::command::{Command, Group, Lab};
+use crate::language::error::{Code, StoryError, choices};
+use crate::language::limits;
+use crate::language::raft::{DeclaredQuorum, QuorumCommand};
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, optional, required};
+use crate::language::value::{At, Kind, NodeName, Value, quoted};
+use crate::printed::Tool;
+use crate::printed::raft::Report;
+
+pub static COMMANDS: &[Spec] = &[ALIAS, ADD_CONTROLLER, ADD_VOTER, REMOVE_VOTER, DESCRIBE_QUORUM];
+
+/// The keys of the `cluster` line that ask for a quorum.
+pub const KEYS: [&str; 6] =
+    ["controllers", "controller-ids", "process.roles", "kraft.version", "active", "quorum-epoch"];
+
+#[inline(never)]
+pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> {
+    let combined = args.text("process.roles").is_some_and(|roles| roles.contains("broker"));
+    let ids: Vec<i32> = match (args.number("controllers"), args.take("controller-ids")) {
+        (count, Some((Value::Replicas(ids), at))) => {
+            if !count.map_or(1..=limits::CONTROLLERS, |count| count..=count).contains(&(ids.len() as i64)) {
+                let expected = format!("expected one id for each controller, and at most {}", limits::CONTROLLERS);
+                return Err(StoryError::new(Code::OutOfBounds, at, format!("{} ids", ids.len()), expected));
+            }
+            ids
+        }
+        (Some(count), _) if combined => brokers.get(..count as usize).map(Vec::from).ok_or_else(|| {
+            let expected = format!("each combined node is one of the {} brokers", brokers.len());
+            StoryError::new(Code::OutOfBounds, args.at, format!("controllers={count}"), expected)
+        })?,
+        (Some(count), _) => (1..=count as i32).collect(),
+        (None, _) => {
+            return Err(StoryError::new(
+                Code::MissingArgument,
+                args.at,
+                "cluster",
+                "controllers=… is needed for a quorum",
+            ));
+        }
+    };
+    let first_leader = match controller_id(args, "active")? {
+        Some((id, at)) if !ids.contains(&id) => {
+            return Err(StoryError::new(
+                Code::UnknownNode,
+                at,
+                id.to_string(),
+                format!("the controllers are {}", choices(&ids)),
+            ));
+        }
+        named => named.map_or(ids[0], |(id, _)| id),
+    };
+    Ok(Setup {
+        voters: ids.into_iter().map(ControllerId).collect(),
+        first_leader: ControllerId(first_leader),
+        first_epoch: LeaderEpoch(args.number("quorum-epoch").unwrap_or(1) as i32),
+        dynamic: args.number("kraft.version") == Some(1),
+        combined,
+    })
+}
+
+fn controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, At)>, StoryError> {
+    let Some((Value::Text(text), at)) = args.take(name) else { return Ok(None) };
+    match text.trim_start_matches(['c', 'C']).parse() {
+        Ok(id @ 0..) => Ok(Some((id, at))),
+        _ => Err(StoryError::new(Code::BadValue, at, quoted(&text), "expected an id such as c2 or 3002")),
+    }
+}
+
+fn quorum<'a>(args: &'a mut Args<'_>) -> Result<&'a mut DeclaredQuorum, StoryError> {
+    let expected = "it needs a quorum: add controllers=3 to the cluster line";
+    args.declared
+        .quorum
+        .as_deref_mut()
+        .ok_or_else(|| StoryError::new(Code::NotPossible, args.at, args.command.name, expected))
+}
+
+const CONTROLLER: Arg = required("controller", Kind::Server, "a controller, by id, role or alias");
+
+fn controller(args: &mut Args<'_>) -> Result<NodeName, StoryError> {
+    quorum(args)?;
+    match given(args.node("controller")) {
+        broker @ NodeName::Broker(_) => Err(StoryError::new(
+            Code::BadValue,
+            args.at,
+            broker.to_string(),
+            "expected a controller such as c1 or active",
+        )),
+        controller => Ok(controller),
+    }
+}
+
+const ALIAS: Spec = Spec {
+    name: "alias",
+    group: Group::SetUp,
+    words: &[required("name", Kind::Name, ""), CONTROLLER],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Gives a lasting name to the controller that has a role now. Aliases and roles can stand wherever c1 can. The roles are \
+           `active`, `standby1` to `standby4` (the voters other than the latest leader, by id) and `longest-log`.",
+    example: "alias old active",
+    menu: &[],
+    lab: Lab::Runs,
+    build: alias,
+};
+
+fn alias(args: &mut Args<'_>) -> Built {
+    let (name, of) = (given(args.text("name")), controller(args)?);
+    if args.declared.is_taken(&name) || args.declared.requests.contains(&name) {
+        return Err(StoryError::new(Code::NameTaken, args.at, name, "an alias needs a name of its own"));
+    }
+    quorum(args)?.aliases.insert(name.clone());
+    Ok(Command::Quorum(QuorumCommand::Alias { name, of }))
+}
+
+const ADD_CONTROLLER: Spec = Spec {
+    name: "add-controller",
+    group: Group::Processes,
+    words: &[optional("id", Kind::Text, "such as c4; one above the highest when left out")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Starts one more controller with an empty disk. It is an observer until `add-voter`. Needs kraft.version=1.",
+    example: "add-controller c4",
+    menu: &[(MenuOf::Controller, "Start another controller")],
+    lab: Lab::Refuses("the lab sets up all its controllers at the start"),
+    build: add_controller,
+};
+
+fn add_controller(args: &mut Args<'_>) -> Built {
+    let (named, at, brokers) = (controller_id(args, "id")?, args.at, args.declared.brokers().to_vec());
+    let quorum = quorum(args)?;
+    let taken = || quorum.controllers.iter().chain(brokers.iter().filter(|_| quorum.combined));
+    let (id, at) = named.unwrap_or((taken().max().map_or(1, |highest| highest.saturating_add(1)), at));
+    let refusal = |code, expected: &str| Err(StoryError::new(code, at, format!("c{id}"), expected));
+    if !quorum.dynamic {
+        return refusal(Code::NotPossible, "static voters cannot change: add kraft.version=1 to the cluster line");
+    }
+    if taken().any(|other| *other == id) {
+        return refusal(Code::NameTaken, "every node has an id of its own");
+    }
+    if quorum.controllers.len() as i64 >= limits::CONTROLLERS {
+        return refusal(Code::OutOfBounds, &format!("a cluster has at most {} controllers", limits::CONTROLLERS));
+    }
+    quorum.controllers.push(id);
+    Ok(Command::Quorum(QuorumCommand::AddController { id: ControllerId(id), config: Box::new(quorum.config.clone()) }))
+}
+
+const ADD_VOTER: Spec = Spec {
+    name: "add-voter",
+    group: Group::Administration,
+    words: &[CONTROLLER],
+    keys: &[ANSWER_NAME],
+    extra: Extra::Nothing,
+    help: "kafka-metadata-quorum add-controller: makes a controller that has caught up a voter, with its present disk.",
+    example: "add-voter c3",
+    menu: &[(MenuOf::Controller, "Add to the voters")],
+    lab: Lab::Runs,
+    build: |args| change_voter(args, true),
+};
+
+const REMOVE_VOTER: Spec = Spec {
+    name: "remove-voter",
+    help: "kafka-metadata-quorum remove-controller: a voter becomes an observer. A leader resigns once that is committed.",
+    example: "remove-voter c3",
+    menu: &[(MenuOf::Controller, "Remove from the voters")],
+    build: |args| change_voter(args, false),
+    ..ADD_VOTER
+};
+
+fn change_voter(args: &mut Args<'_>, add: bool) -> Built {
+    let controller = controller(args)?;
+    let name = args.text("as").map(|name| request_name(args, name)).transpose()?;
+    Ok(Command::Quorum(QuorumCommand::ChangeVoter { controller, add, name }))
+}
+
+const DESCRIBE_QUORUM: Spec = Spec {
+    name: "describe-quorum",
+    group: Group::Checking,
+    words: &[optional("report", Kind::Word(&["status", "replication"]), "status when left out")],
+    keys: &[optional("human-readable", Kind::Bool, "with replication: times as `12 ms ago`")],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-metadata-quorum describe prints. If separate controllers share ids with brokers, which Kafka does \
+           not allow, c1 is printed as node 3001.",
+    example: "describe-quorum replication",
+    menu: &[],
+    lab: Lab::Runs,
+    build: describe_quorum,
+};
+
+fn describe_quorum(args: &mut Args<'_>) -> Built {
+    let human_readable = args.bool("human-readable").unwrap_or(false);
+    let report = match args.text("report").as_deref() {
+        Some("replication") => Report::Replication { human_readable },
+        _ if human_readable => {
+            return Err(StoryError::new(
+                Code::ConfigConflict,
+                args.at,
+                "human-readable",
+                "it goes with replication only",
+            ));
+        }
+        _ => Report::Status,
+    };
+    Ok(Command::Print(Tool::DescribeQuorum(report)))
+}

@@ -1,0 +1,42 @@
+//! Carries out the commands of a controller quorum.
+
+use replication::base::id::NodeId;
+use replication::base::raft::Voter;
+use replication::message::Request;
+use simulation::act::Operation;
+
+use super::waiting::Goal;
+use super::{Outcome, Runner, SET_UP_TIMEOUT};
+use crate::language::command::AdminRequest;
+use crate::language::raft::QuorumCommand;
+use crate::language::value::At;
+
+impl Runner {
+    #[inline(never)]
+    pub(super) fn quorum_command(&mut self, command: &QuorumCommand, at: At) -> Outcome {
+        let resolve = |name| self.node(name, at).map(|node| node.controller().expect("it was read as a controller"));
+        match command {
+            QuorumCommand::Alias { name, of } => {
+                return self.operate(Operation::AliasController { name: name.as_str().into(), id: resolve(of)? }, at);
+            }
+            QuorumCommand::AddController { id, config } => {
+                self.operate(Operation::AddController { id: *id, config: (**config).clone() }, at)?;
+            }
+            QuorumCommand::ChangeVoter { controller, add, name } => {
+                let (id, cluster) = (resolve(controller)?, &self.history.world().cluster);
+                let on_disk = cluster.slot(NodeId::Controller(id)).map(|slot| slot.disk.directory);
+                // An operator removes the voter that `describe` lists, whose disk may be gone.
+                let listed = cluster.voter_keys().iter().find(|voter| voter.id == id).and_then(|voter| voter.directory);
+                let request = match add {
+                    true => Request::AddRaftVoter(Voter { id, directory: on_disk }),
+                    false => Request::RemoveRaftVoter(Voter { id, directory: listed.or(on_disk) }),
+                };
+                self.administer(
+                    &AdminRequest { request, action: "changing the voters", name: name.clone(), additional: true },
+                    at,
+                )?;
+            }
+        }
+        if self.begin.is_some() { Ok(()) } else { self.queue_wait(Goal::Settled, SET_UP_TIMEOUT) }
+    }
+}

@@ -1,0 +1,55 @@
+//! The events of the quorum.
+
+use std::sync::Arc;
+
+use replication::base::id::NodeId;
+use replication::base::offset::Offset;
+use replication::base::raft::RaftEvent;
+use replication::log::metadata_record::MetadataRecord;
+
+use super::Quorum;
+use crate::observe::Change;
+
+/// The records that this controller has just committed, from an offset on. NoOp records alone make no event.
+#[inline(never)]
+pub(crate) fn committed(
+    quorum: &Quorum,
+    controller: NodeId,
+    from: i64,
+    changes: &mut Vec<Change>,
+) -> Vec<Arc<MetadataRecord>> {
+    if controller != NodeId::Controller(quorum.committed_by) || quorum.committed.idle_from <= from {
+        return Vec::new();
+    }
+    let to = quorum.committed.end_offset();
+    changes.push(Change::MetadataCommitted { controller, to: Offset(to) });
+    quorum.committed.records(from, to)
+}
+
+#[inline(never)]
+pub(crate) fn reported(event: RaftEvent) -> Change {
+    let node = NodeId::Controller;
+    match event {
+        RaftEvent::RoleChanged { controller, role, epoch } => {
+            Change::QuorumRoleChanged { controller, role: role.into(), epoch }
+        }
+        RaftEvent::VoteAnswered { voter, candidate, epoch, pre_vote, verdict } => {
+            Change::VoteAnswered { voter, candidate: node(candidate), epoch, pre_vote, verdict: verdict.name().into() }
+        }
+        RaftEvent::Activated { controller, epoch } => Change::ControllerActivated { controller, epoch },
+        RaftEvent::Appended { controller, from, to, as_leader } => {
+            Change::MetadataAppended { controller, from: Offset(from), to: Offset(to), as_leader }
+        }
+        RaftEvent::Truncated { node, from, to } => {
+            Change::MetadataTruncated { node, from: Offset(from), to: Offset(to) }
+        }
+        RaftEvent::VotersChanged { controller, voter, added } => {
+            Change::VotersChanged { controller, voter: node(voter), added }
+        }
+        RaftEvent::ControllerFound { broker, controller } => {
+            Change::ControllerFound { broker, controller: node(controller) }
+        }
+        RaftEvent::NotController { controller, asker } => Change::NotController { controller, asker },
+        RaftEvent::Halted { node } => Change::RaftHalted { node },
+    }
+}

@@ -1,0 +1,186 @@
+//! Operations that a quorum adds or changes: formatting disks, the shared fate of a combined node, and where a tool connects.
+
+use std::sync::Arc;
+
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{ControllerId, DirectoryId, NodeId};
+use replication::base::map::Map;
+use replication::base::raft::Voter;
+use replication::base::time::Micros;
+use replication::log::raft::{Election, RaftDisk, RaftLog};
+use replication::message::Purpose;
+use replication::message::application::Command;
+
+use super::{Quorum, Setup};
+use crate::act::Operation;
+use crate::cluster::{Cluster, Doing, End, Watch};
+use crate::event::{Event, Ineffective, Late};
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum DiskFault {
+    PowerLoss,
+    Lost,
+    /// Per append; zero ends it.
+    Slow(Micros),
+}
+
+impl Cluster {
+    #[inline(never)]
+    pub(crate) fn format_quorum(&mut self, setup: &Setup) -> Result<(), Ineffective> {
+        if let Some(node) = self.slots.keys().next() {
+            return Err(Ineffective::AlreadyThere(*node));
+        }
+        self.last_metadata = Some(Arc::default());
+        self.quorum = Some(Arc::new(Quorum {
+            setup: setup.clone(),
+            committed: RaftLog::default(),
+            committed_by: setup.first_leader,
+            leaders: Vec::new(),
+            aliases: Map::new(),
+            has_amnesiac_voter: false,
+            rewritten_from: None,
+        }));
+        Ok(())
+    }
+
+    /// kafka-storage format, for every disk that is new. Also keeps each node's bootstrap servers current, as an operator would.
+    #[inline(never)]
+    pub(crate) fn format_disks(&mut self) {
+        let setup = self.quorum_mut().setup.clone();
+        let added = self.controllers().filter(|id| !setup.voters.contains(id));
+        let bootstrap: Arc<[ControllerId]> = setup.voters.iter().copied().chain(added).collect();
+        for (&node, slot) in &mut self.slots {
+            if node.client().is_none() && slot.disk.raft.as_ref().is_none_or(|stored| stored.bootstrap != bootstrap) {
+                let disk = Arc::make_mut(&mut Arc::make_mut(slot).disk);
+                let stored = disk.raft.get_or_insert_with(|| Arc::new(setup.format(node, disk.directory)));
+                Arc::make_mut(stored).bootstrap = bootstrap.clone();
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(crate) fn operate_with_quorum<W: Watch>(
+        &mut self,
+        operation: &Operation,
+        doing: &mut Doing<'_, '_, W>,
+    ) -> Result<(), Ineffective> {
+        for part in self.parts_of(operation) {
+            match part {
+                Operation::AliasController { name, id } => drop(self.quorum_mut().aliases.insert(name, id)),
+                Operation::ControllerDisk { id, fault: DiskFault::Lost } => self.lose_controller_disk(id, doing)?,
+                Operation::ControllerDisk { id, fault: DiskFault::Slow(by) } => {
+                    self.known(NodeId::Controller(id))?.slow_disk = by
+                }
+                _ => self.operate(&part, doing)?,
+            }
+        }
+        Ok(())
+    }
+
+    /// What an operation comes to in this cluster.
+    fn parts_of(&self, operation: &Operation) -> Vec<Operation> {
+        // A combined node's controller comes first. It is the last to stop, so it tells whether the process is up.
+        let halves = |node: NodeId| match self.other_half(node) {
+            Some(other) => vec![node.min(other), node.max(other)],
+            None => vec![node],
+        };
+        let running = |node| {
+            let mut halves = halves(node);
+            halves.pop_if(|half| {
+                half.broker().is_some() && self.other_half(*half).is_some() && self.node(*half).is_none()
+            });
+            halves.into_iter()
+        };
+        let on_disks =
+            |node, fault: DiskFault| halves(node).into_iter().map(|half| Operation::on_disk(half, fault)).collect();
+        match *operation {
+            Operation::Start(node) => halves(node).into_iter().map(Operation::Start).collect(),
+            Operation::Crash(node) => running(node).map(Operation::Crash).collect(),
+            Operation::Pause(node) => running(node).map(Operation::Pause).collect(),
+            Operation::Resume(node) => running(node).map(Operation::Resume).collect(),
+            Operation::Stop(node) => running(node).rev().take(1).map(Operation::Stop).collect(),
+            Operation::PowerLoss(id) => on_disks(NodeId::Broker(id), DiskFault::PowerLoss),
+            Operation::LoseDisk(id) => on_disks(NodeId::Broker(id), DiskFault::Lost),
+            Operation::SlowDisk { broker, per_append } => on_disks(NodeId::Broker(broker), DiskFault::Slow(per_append)),
+            Operation::ControllerDisk { id, fault } => on_disks(NodeId::Controller(id), fault),
+            // No network lies between the halves of a process.
+            Operation::Cut(links)
+            | Operation::Hold(links)
+            | Operation::HoldRequests(links)
+            | Operation::Lose(links)
+            | Operation::Reset(links)
+            | Operation::Slow { links, .. }
+                if self.other_half(links.from) == Some(links.to) =>
+            {
+                Vec::new()
+            }
+            Operation::Command {
+                client,
+                command: Command::Request { to: to @ NodeId::Controller(_), ref request, tag },
+            } if request.is_forwarded() => {
+                let to = self.forwarding_broker().unwrap_or(to);
+                vec![Operation::Command { client, command: Command::Request { to, request: request.clone(), tag } }]
+            }
+            _ => vec![operation.clone()],
+        }
+    }
+
+    /// Kafka's tools ask any live broker. Here they ask the first of those that are best placed to get an answer.
+    fn forwarding_broker(&self) -> Option<NodeId> {
+        let leader = self.latest_leader().map(NodeId::Controller);
+        let best = self.brokers().min_by_key(|(id, slot)| {
+            let serves = !slot.paused && slot.node().is_some_and(crate::lens::is_running);
+            (!serves, !leader.is_some_and(|leader| self.can_talk(NodeId::Broker(*id), leader, Purpose::Forwarding)))
+        });
+        best.map(|(id, _)| NodeId::Broker(id))
+    }
+
+    fn lose_controller_disk<W: Watch>(
+        &mut self,
+        id: ControllerId,
+        doing: &mut Doing<'_, '_, W>,
+    ) -> Result<(), Ineffective> {
+        let node = NodeId::Controller(id);
+        if self.known(node)?.process.is_some() {
+            self.die(node, End::DiskLost, doing);
+        }
+        let slot = self.known(node)?;
+        slot.disk = Arc::new(slot.disk.replacement());
+        self.format_disks();
+        let quorum = self.quorum_mut();
+        quorum.has_amnesiac_voter |= !quorum.setup.dynamic;
+        Ok(())
+    }
+
+    /// A combined node stops its broker first, which needs the controller for that. If the controller ends first, the process has
+    /// halted. Source: KafkaRaftServer.shutdown.
+    #[inline(never)]
+    pub(crate) fn end_other_half<W: Watch>(&mut self, ended: NodeId, doing: &mut Doing<'_, '_, W>) {
+        match self.other_half(ended).filter(|other| self.node(*other).is_some()) {
+            Some(broker @ NodeId::Broker(_)) => self.die(broker, End::Crashed, doing),
+            Some(controller) => {
+                let seq = self.take_seq();
+                self.queue.enter((self.now, seq), Event::Late(controller, Late::Stop));
+            }
+            None => {}
+        }
+    }
+}
+
+impl Setup {
+    fn format(&self, node: NodeId, directory: DirectoryId) -> RaftDisk {
+        let first_disk = DirectoryId::default();
+        let voters = self.voters.iter().map(|&id| Voter { id, directory: self.dynamic.then_some(first_disk) });
+        let first = Voter { id: self.first_leader, directory: Some(first_disk) };
+        RaftDisk {
+            election: match first.is(node, directory) {
+                true => Election { epoch: self.first_epoch, leader: None, voted_for: Some(first) },
+                false => Election::undecided(LeaderEpoch::ZERO),
+            },
+            log: RaftLog::default(),
+            initial_voters: voters.collect(),
+            bootstrap: Arc::default(),
+            is_combined: self.combined && node.broker().is_some_and(|id| self.voters.contains(&ControllerId(id.0))),
+        }
+    }
+}

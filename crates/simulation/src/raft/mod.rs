@@ -1,0 +1,111 @@
+//! A cluster whose controllers form a quorum.
+//!
+//! With one controller, its log is the truth about the cluster. With a quorum no single process has that truth at all times, so the
+//! simulation keeps the committed log itself, and `Cluster::metadata` is its image. No process reads either.
+
+pub(crate) mod changes;
+mod fault;
+mod lens;
+pub(crate) mod settle;
+
+use std::sync::Arc;
+
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{ControllerId, NodeId};
+use replication::base::map::Map;
+use replication::log::metadata_record::MetadataRecord;
+use replication::log::raft::RaftLog;
+use replication::quorum::image::MetadataImage;
+
+pub use self::fault::DiskFault;
+pub use self::lens::ROLES;
+use crate::cluster::{Cluster, Doing, Watch};
+
+/// How the disks of a quorum are formatted.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Setup {
+    pub voters: Vec<ControllerId>,
+    /// It starts as the candidate of `first_epoch`, and so wins. In Kafka the first election goes to whoever times out first.
+    pub first_leader: ControllerId,
+    pub first_epoch: LeaderEpoch,
+    /// `kraft.version=1`: the voters stand in the log, and can be changed.
+    pub dynamic: bool,
+    /// A controller and a broker of the same id are one process.
+    pub combined: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Quorum {
+    pub setup: Setup,
+    pub committed: RaftLog,
+    pub committed_by: ControllerId,
+    /// Everybody who won an election, oldest first.
+    pub leaders: Vec<(LeaderEpoch, ControllerId)>,
+    /// The names that the story has given to controllers.
+    pub aliases: Map<Arc<str>, ControllerId>,
+    /// A static voter lost its disk. It votes as if it had promised nothing, so KRaft's guarantees are void.
+    pub has_amnesiac_voter: bool,
+    /// A leader replaced committed records from this offset on.
+    pub rewritten_from: Option<i64>,
+}
+
+impl Cluster {
+    fn quorum_mut(&mut self) -> &mut Quorum {
+        Arc::make_mut(self.quorum.as_mut().expect("the cluster has a quorum"))
+    }
+
+    /// Takes note of an election won and of records committed by the process that has just acted.
+    #[inline(never)]
+    pub(crate) fn note_quorum<W: Watch>(&mut self, node: NodeId, doing: &mut Doing<'_, '_, W>) {
+        let (Some(id), Some(quorum)) = (node.controller(), &self.quorum) else { return };
+        let (Some(client), Some(stored)) = (self.raft(node), self.raft_disk(node)) else { return };
+        let (elected, high_watermark) = ((stored.election.epoch, id), client.high_watermark);
+        if stored.election.leader != Some(id) {
+            return;
+        }
+        let is_new = !quorum.leaders.iter().rev().any(|known| *known == elected);
+        let common = stored.log.common_end(&quorum.committed);
+        let extends = common == quorum.committed.end_offset();
+        // A deposed leader that does not know it yet has no say against a later one.
+        let commits = high_watermark > common && (extends || is_new || quorum.leaders.last() == Some(&elected));
+        let log = commits.then(|| stored.log.clone());
+        if is_new {
+            self.quorum_mut().leaders.push(elected);
+        }
+        let Some(log) = log else { return };
+        if !extends {
+            self.forget_committed_from(common, doing);
+        }
+        let moment = self.moment();
+        self.quorum_mut().committed_by = id;
+        for batch in log.batches_from(common).take_while(|batch| batch.end_offset() <= high_watermark) {
+            self.quorum_mut().committed.append(batch.clone());
+            let image = Arc::make_mut(self.last_metadata.get_or_insert_default());
+            batch.records.iter().for_each(|record| image.apply(record));
+            doing.watch.committed(&moment, &batch.records, image, batch.origin.is_requested_unclean_election);
+            doing.step.explained.extend(batch.origin.reasons.iter().cloned());
+        }
+    }
+
+    /// Only lost disks or a rule that is switched off lead here. Topics that the shorter log lacks count as deleted.
+    fn forget_committed_from<W: Watch>(&mut self, offset: i64, doing: &mut Doing<'_, '_, W>) {
+        let before = self.last_metadata.take().unwrap_or_default();
+        let quorum = self.quorum_mut();
+        quorum.rewritten_from = Some(offset);
+        quorum.committed.truncate_to(offset);
+        let mut image = MetadataImage::default();
+        quorum.committed.records(0, offset).iter().for_each(|record| image.apply(record));
+        for (&topic, name) in before.topics.iter().chain(&before.deleted_topics) {
+            if image.topic_label(topic).is_none() {
+                image.deleted_topics.insert(topic, name.clone());
+                doing.watch.committed(
+                    &self.moment(),
+                    &[Arc::new(MetadataRecord::RemoveTopic { topic })],
+                    &image,
+                    false,
+                );
+            }
+        }
+        self.last_metadata = Some(Arc::new(image));
+    }
+}
