@@ -9,7 +9,6 @@ mod opening;
 pub use opening::open;
 use replication::base::time::Micros;
 use serde::Serialize;
-use serde_wasm_bindgen::Serializer;
 use simulation::workload::{Shape, Workload, fast_forward};
 use view::lane::Columns;
 use view::seen::Seen as BoardSeen;
@@ -301,7 +300,8 @@ fn whole(number: f64) -> u64 {
     number as u64
 }
 
+/// Through JSON text: one call of the browser's parser is faster than a call into JavaScript for every field.
 fn out(value: &impl Serialize) -> JsValue {
-    let plain = Serializer::json_compatible();
-    value.serialize(&plain).expect("view types are plain data")
+    let json = serde_json::to_string(value).expect("view types are plain data");
+    js_sys::JSON::parse(&json).expect("it was just written")
 }
