@@ -3,6 +3,7 @@
 
 import type { Mark } from '../engine/view';
 import type { Group } from './grouping';
+import { firstWhere } from './sorted';
 
 export type Gait =
   /** Model time passes: messages travel. */
@@ -82,7 +83,7 @@ export class CourseBuilder {
 }
 
 export function placeAt(course: Course, wall: number): Place | undefined {
-  const leg = course.legs[Math.max(0, firstLeg(course.legs, ({ starts }) => starts > wall) - 1)];
+  const leg = course.legs[Math.max(0, firstWhere(course.legs, ({ starts }) => starts > wall) - 1)];
   if (leg === undefined) return undefined;
   const share = Math.min(1, Math.max(0, (wall - leg.starts) / (leg.ends - leg.starts)));
   const time = leg.from.time + share * (leg.to.time - leg.from.time);
@@ -93,7 +94,9 @@ export function placeAt(course: Course, wall: number): Place | undefined {
 /** The wall time at which a place is reached, or with `last` the time at which it is left. */
 export function wallOf({ legs, length }: Course, place: Mark, last = false): number {
   // Legs are sorted by both start and end.
-  const i = last ? firstLeg(legs, ({ from }) => after(from, place)) - 1 : firstLeg(legs, ({ to }) => !after(place, to));
+  const i = last
+    ? firstWhere(legs, ({ from }) => after(from, place)) - 1
+    : firstWhere(legs, ({ to }) => !after(place, to));
   const leg = legs[i];
   if (leg === undefined) return last ? 0 : length;
   return wallWithin(leg, place, last);
@@ -109,15 +112,4 @@ function wallWithin(leg: Leg, place: Mark, last: boolean): number {
 /** Compares by time, then by position. */
 function after(a: Mark, b: Mark): boolean {
   return a.time > b.time || (a.time === b.time && a.position > b.position);
-}
-
-/** Binary search for the first leg that satisfies a monotonic predicate. */
-function firstLeg(legs: readonly Leg[], holds: (leg: Leg) => boolean): number {
-  let [low, high] = [0, legs.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(legs[middle] as Leg)) high = middle;
-    else low = middle + 1;
-  }
-  return low;
 }

@@ -8,6 +8,7 @@ import { isFreePlay, liveCourse } from './free_play';
 import { type Group, groupsOf } from './grouping';
 import { eventCourse, type Pace, steadyCourse } from './pacing';
 import type { Run } from './run';
+import { firstWhere } from './sorted';
 
 export interface Telling {
   timeline: Timeline;
@@ -65,7 +66,7 @@ function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timelin
 export function nextStop({ timeline, groups }: Telling, position: number): Mark | null {
   const caption = timeline.captions.find((caption) => caption.position > position);
   if (caption !== undefined) return { position: caption.position, time: caption.time };
-  return groups.find(({ place }) => place.position > position)?.place ?? null;
+  return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? null;
 }
 
 /** The story's actions up to the next stop. */
@@ -90,11 +91,10 @@ export function actsBeyond(telling: Telling, position: number): readonly ActMark
 
 /** The moment after a place, or before it. */
 export function momentBeside({ timeline, end, groups }: Telling, { position, time }: Mark, by: 1 | -1): Mark {
-  const places = groups.map(({ place }) => place);
-  if (by > 0) return places.find((place) => place.position > position) ?? end;
+  if (by > 0) return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? end;
   const before = (place: Mark) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
-  return places.findLast(before) ?? timeline.begin;
+  return groups[firstWhere(groups, ({ place }) => !before(place)) - 1]?.place ?? timeline.begin;
 }
 
 /** Where "back" leads: to the caption before, or after a person's own act to the moment before. */

@@ -4,7 +4,9 @@ import { html, type TemplateResult } from 'lit/html.js';
 import { type Entry, markTerms } from '../text/glossary';
 
 export function withTerms(text: string, seen?: Set<Entry>): (string | TemplateResult)[] {
-  return markTerms(text, seen).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
+  const parts = markTerms(text, seen).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
+  // Terms at the odd places, so that the next sentence finds their nodes there.
+  return typeof parts[0] === 'object' ? ['', ...parts] : parts;
 }
 
 export function term(text: string, entry: Entry): TemplateResult {

@@ -52,14 +52,22 @@ export function custom(element: HTMLElement, name: string, value: number): boole
 
 export function write(element: Element, text: string): boolean {
   if (element.textContent === text) return false;
-  element.textContent = text;
+  const { firstChild } = element;
+  // Keeping the text node spares the browser a new layout object.
+  if (text !== '' && firstChild instanceof Text && firstChild.nextSibling === null) firstChild.data = text;
+  else element.textContent = text;
   return true;
 }
 
-/** Moves an SVG node by a transform, the only thing a frame changes. */
-export function place(element: SVGElement, x: number, y: number, turn = 0): void {
+/** As last written. The browser returns a transform in another spelling, and slowly. */
+const transforms = new WeakMap<Element, string>();
+
+/** Moves a node by a transform, the only thing a frame changes. */
+export function place(element: SVGElement | HTMLElement, x: number, y: number, turn = 0): void {
   const transform = `translate(${x}px,${y}px)${turn ? ` rotate(${turn}deg)` : ''}`;
-  if (element.style.transform !== transform) element.style.transform = transform;
+  if (transforms.get(element) === transform) return;
+  transforms.set(element, transform);
+  element.style.transform = transform;
 }
 
 /** A node and its update function, which returns whether text or size may have changed. */

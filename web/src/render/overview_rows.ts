@@ -4,7 +4,7 @@
 import type { Thing } from '../model/thing';
 import type { OverviewLayout, TopicBlock } from '../scene/overview';
 import { type TileScene, tileRect } from '../scene/tile';
-import { attribute, type Drawn, flag, html, write } from './nodes';
+import { attribute, type Drawn, flag, html, place, write } from './nodes';
 import type { Stops } from './stops';
 import { mean } from './things';
 
@@ -34,6 +34,8 @@ export function drawRow({ partition }: RowOfTiles, stops: Stops): Drawn<RowOfTil
   element.setAttribute('role', 'row');
   stops.add(head, `row|${partition}`, { thing, opens: partition });
   const cells = new Map<number, HTMLElement>();
+  /** What each cell was last drawn from. Most cells of a frame are unchanged. */
+  const drawn = new WeakMap<HTMLElement, string>();
   const cellOf = (broker: number): HTMLElement => {
     let cell = cells.get(broker);
     if (cell === undefined) {
@@ -48,7 +50,7 @@ export function drawRow({ partition }: RowOfTiles, stops: Stops): Drawn<RowOfTil
   return {
     element,
     update: ({ y, index, tiles, isOpen, warnings, layout, columns }) => {
-      move(element, y);
+      place(element, 0, y);
       attribute(element, 'aria-rowindex', index);
       attribute(head, 'aria-expanded', String(isOpen));
       flag(element, 'data-open', isOpen);
@@ -61,10 +63,12 @@ export function drawRow({ partition }: RowOfTiles, stops: Stops): Drawn<RowOfTil
       for (const tile of tiles) {
         const cell = cellOf(tile.broker);
         const { x, width } = tileRect(tile, layout.grid, 0, layout.rowHeight);
-        const place = `translateX(${Math.round(x)}px)`;
-        if (cell.style.transform !== place) cell.style.transform = place;
-        if (cell.style.inlineSize !== `${Math.round(width)}px`) cell.style.inlineSize = `${Math.round(width)}px`;
         const meant: Thing = { kind: 'replica', partition, broker: tile.broker };
+        const inputs = `${Math.round(x)} ${Math.round(width)} ${tile.column} ${stops.isSelected(meant)} ${tile.said}`;
+        if (drawn.get(cell) === inputs) continue;
+        drawn.set(cell, inputs);
+        place(cell, Math.round(x), 0);
+        cell.style.inlineSize = `${Math.round(width)}px`;
         stops.mark(cell, meant);
         if (attribute(cell, 'data-said', tile.said)) {
           mean(cell, { thing: meant, said: tile.said });
@@ -97,18 +101,13 @@ export function drawTopic({ topic }: RowOfTopic, stops: Stops, fold: () => void)
   return {
     element,
     update: (block) => {
-      move(element, block.y);
+      place(element, 0, block.y);
       attribute(element, 'aria-rowindex', block.index);
       attribute(button, 'aria-expanded', String(!block.folded));
       write(said, block.said);
       return false;
     },
   };
-}
-
-function move(element: HTMLElement, y: number): void {
-  const place = `translateY(${y}px)`;
-  if (element.style.transform !== place) element.style.transform = place;
 }
 
 /** Cuts a long name at the front, because the number at its end tells partitions apart. */

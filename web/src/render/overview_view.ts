@@ -42,6 +42,7 @@ export class OverviewView {
   readonly #box = html('div', 'hw-tiles-box');
   readonly #grid = html('table', 'hw-tiles');
   readonly #body = html('tbody', 'hw-list');
+  readonly #coarse = matchMedia('(pointer: coarse)');
   readonly #still = new Surface();
   readonly #moving = new Surface();
   readonly #sizer: HTMLTableRowElement;
@@ -113,7 +114,7 @@ export class OverviewView {
     const { board } = frame;
     const isFirst = this.#frame === null;
     this.#frame = frame;
-    this.#room = { ...room, brokers: board.brokers.length, coarse: matchMedia('(pointer: coarse)').matches };
+    this.#room = { ...room, brokers: board.brokers.length, coarse: this.#coarse.matches };
     if (isFirst) this.#unfolded = firstUnfolded(frame);
     const layout = overviewLayout(board, this.#state, this.#room);
     this.#layout = layout;
@@ -271,7 +272,7 @@ export class OverviewView {
     return shown;
   }
 
-  /** Updates accessible labels when idle; screen readers do not need every frame. */
+  /** Updates accessible labels when idle, and while playing a few times a second: screen readers do not need every frame. */
   #sayLater(): void {
     if (this.#wordsDue !== null) return;
     const say = () => {
@@ -283,8 +284,10 @@ export class OverviewView {
         this.#onTheWay.update(this.#frame.board, this.#marks, this.#view.top, this.#time, this.#frame.reducedMotion);
       }
     };
-    this.#wordsDue =
-      'requestIdleCallback' in window ? requestIdleCallback(say, { timeout: 300 }) : setTimeout(say, 100);
+    if (this.#frame?.glides) this.#wordsDue = window.setTimeout(say, 300);
+    else
+      this.#wordsDue =
+        'requestIdleCallback' in window ? requestIdleCallback(say, { timeout: 300 }) : setTimeout(say, 100);
   }
 
   // ── the canvas ──

@@ -4,7 +4,7 @@ import type { Thing } from '../model/thing';
 import { replicaKey } from '../scene/geometry';
 import type { CellScene, ClientCell, HeadCell, RowScene, TableScene } from '../scene/table';
 import { boardText as text } from '../text/board';
-import { custom, type Drawn, flag, html, Keyed, scaleOf, write } from './nodes';
+import { attribute, custom, type Drawn, flag, html, Keyed, scaleOf, write } from './nodes';
 import type { Stops } from './stops';
 import { mean } from './things';
 
@@ -179,7 +179,7 @@ export class TableView {
     return {
       element,
       update: (scene) => {
-        cell.colSpan = scene.cells.length + 2;
+        attribute(cell, 'colspan', scene.cells.length + 2);
         this.#stops.mark(name, thing);
         const changed = [write(facts, scene.facts.join(' · ')), write(warnings, scene.warnings.join(', '))];
         return changed.includes(true);

@@ -20,6 +20,8 @@ export class Walk {
   readonly #act: (event: Event) => void;
   /** Key of the stop that Tab reaches. */
   #current: string | null = null;
+  /** Its element, which may have been recycled for another stop since. */
+  #tabStop: HTMLElement | null = null;
 
   constructor(
     root: HTMLElement,
@@ -49,16 +51,21 @@ export class Walk {
     this.#current = keys.find((key) => key.startsWith('replica')) ?? keys[0] ?? null;
     const element = this.#current === null ? undefined : this.#stops.get(this.#current);
     if (!element) return;
+    const hadFocus = focusedBefore !== null && (!focusedBefore.isConnected || focusedBefore === this.#tabStop);
+    this.#moveTabStop(element);
+    if (hadFocus) element.focus({ preventScroll: true });
+  }
+
+  #moveTabStop(element: HTMLElement): void {
+    if (this.#tabStop !== null) this.#tabStop.tabIndex = -1;
     element.tabIndex = 0;
-    if (focusedBefore && !focusedBefore.isConnected) element.focus({ preventScroll: true });
+    this.#tabStop = element;
   }
 
   #arrived(target: EventTarget | null): void {
     for (const [key, element] of this.#stops) {
       if (element !== target) continue;
-      const before = this.#current === null ? undefined : this.#stops.get(this.#current);
-      if (before) before.tabIndex = -1;
-      element.tabIndex = 0;
+      this.#moveTabStop(element);
       this.#current = key;
     }
   }

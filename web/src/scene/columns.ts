@@ -8,12 +8,19 @@ export interface Band {
   columns: number;
 }
 
+/** Every row and wire of a frame asks for the columns. */
+const sorted = new WeakMap<Board['brokers'], readonly BrokerView[]>();
+
 export function columnsOf({ brokers }: Board): BrokerView[] {
-  return brokers.toSorted((a, b) => {
-    if (a.rack === b.rack) return a.id - b.id;
-    if (a.rack === null || b.rack === null) return a.rack === null ? 1 : -1;
-    return a.rack < b.rack ? -1 : 1;
-  });
+  const columns = sorted.get(brokers) ?? brokers.toSorted(byRack);
+  sorted.set(brokers, columns);
+  return [...columns];
+}
+
+function byRack(a: BrokerView, b: BrokerView): number {
+  if (a.rack === b.rack) return a.id - b.id;
+  if (a.rack === null || b.rack === null) return a.rack === null ? 1 : -1;
+  return a.rack < b.rack ? -1 : 1;
 }
 
 /** One for each rack, in the order of the columns; none when no broker has a rack. */

@@ -6,7 +6,7 @@ import { boardText as text } from '../text/board';
 import { epochTones } from '../tokens/tokens';
 import { type DockScene, dockHalf, dockLabel, docksOf, timersOf } from './dock';
 import type { Frame } from './frame';
-import type { Geometry, Layout, Point } from './geometry';
+import { type Geometry, type Layout, type Point, replicaKey } from './geometry';
 import { beside, dockSide, type Labelled, type LabelPlace, placeLabels, sideOf } from './label';
 import {
   drawnRecords,
@@ -54,7 +54,13 @@ const labelled = 12;
 export function motionScene(frame: Frame, geometry: Geometry): MotionScene {
   const { board, selected } = frame;
   const ways = new Map<string, Route | null>();
+  const drawn = board.partitions.filter(({ name, replicas }) =>
+    replicas.some(({ broker }) => geometry.replicas.has(replicaKey(name, broker))),
+  );
+  const rows = new Set(drawn.map(({ name }) => name));
   const wayOf = (ends: Ends): Route | null => {
+    // On a large board, nearly all messages belong to closed rows.
+    if (ends.partition !== null && !rows.has(ends.partition)) return null;
     const key = `${ends.partition}|${ends.asker}|${ends.hub}`;
     const known = ways.get(key);
     if (known !== undefined) return known;

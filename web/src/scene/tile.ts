@@ -49,14 +49,20 @@ export const barShare: Record<Heat, number> = { 0: 1, 1: 0.84, 2: 0.66, 3: 0.46,
 export const tileText = 0.78;
 
 export function tilesOf(board: Board, partition: PartitionView, grid: TileGrid, em: number): TileScene[] {
-  const columns = new Map(columnsOf(board).map(({ id }, index) => [id, index]));
+  const columns = columnsOf(board);
   return partition.replicas.map((replica, place) => {
     const { behind } = replica;
     const role = roles[replica.standing];
     return {
       partition: partition.name,
       broker: replica.broker,
-      column: grid.kind === 'columns' ? (columns.get(replica.broker) ?? 0) : place,
+      column:
+        grid.kind === 'columns'
+          ? Math.max(
+              0,
+              columns.findIndex(({ id }) => id === replica.broker),
+            )
+          : place,
       role,
       tone: Math.max(0, replica.leaderEpoch, role === 'leader' ? partition.leaderEpoch : 0) % epochTones,
       heat: heatOf(behind),

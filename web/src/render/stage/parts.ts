@@ -25,12 +25,18 @@ type Arguments = [meaning: Meaning, stops?: Stops, key?: string];
 /** Gives an element its meaning for the pointer, and with a key makes it a stop of the arrow keys. */
 export const means = directive(
   class extends Directive {
+    #key: string | undefined;
+
     render(..._: Arguments) {
       return nothing;
     }
 
     override update({ element }: ElementPart, [meaning, stops, key]: Arguments) {
       mean(element, meaning);
+      // A recycled node no longer stands for its old key.
+      if (this.#key !== undefined && this.#key !== key && stops?.byKey.get(this.#key) === element)
+        stops.byKey.delete(this.#key);
+      this.#key = key;
       if (key !== undefined) stops?.byKey.set(key, element as HTMLElement);
       return nothing;
     }

@@ -1,0 +1,12 @@
+// Binary search, for the lists that grow with a run.
+
+/** The index of the first item for which a predicate holds, or the length. It must hold for all later items too. */
+export function firstWhere<T>(items: readonly T[], holds: (item: T) => boolean): number {
+  let [low, high] = [0, items.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (holds(items[middle] as T)) high = middle;
+    else low = middle + 1;
+  }
+  return low;
+}
