@@ -25,6 +25,8 @@ pub fn read(question: &JsValue) -> Option<Question> {
         "message" => Question::Message { key: text("key")? },
         "producer" => Question::Producer { node: text("node")? },
         "consumer" => Question::Consumer { node: text("node")? },
+        "last-stable-offset" => Question::LastStableOffset { partition: partition()? },
+        "transaction" => Question::Transaction { producer: text("producer")? },
         "session" => Question::Session { broker: broker()? },
         "metadata" => Question::Metadata { broker: broker()? },
         "refusal" => Question::Refusal { position: number("position")? as u64 },

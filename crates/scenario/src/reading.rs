@@ -1,5 +1,7 @@
 //! Evaluates conditions: resolves a story's names to ids and reads each subject's facts from the current state.
 
+pub(crate) mod txn;
+
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
@@ -153,6 +155,14 @@ fn replica_fact(cluster: &Cluster, broker: BrokerId, partition: TopicPartition, 
         "hw" => Some(offset(replica?.high_watermark)),
         "last-stable-offset" => last_stable_offset(cluster, broker, partition).map(offset),
         "isr" => Some(brokers(&cluster.leading(broker, partition)?.isr)),
+        "read-committed" => {
+            let (log, end) = (log?, last_stable_offset(cluster, broker, partition)?);
+            let stable = log.batches().take_while(|batch| batch.next_offset() <= end);
+            Some(keys(
+                stable.filter(|batch| !batch.is_transactional || simulation::txn::is_delivered(log, batch)),
+                log.log_start_offset(),
+            ))
+        }
         "last-stable-offset-held-by" => {
             let high_watermark = replica?.high_watermark;
             let producer = log?.producers.first_unstable_producer(high_watermark)?;
@@ -207,7 +217,7 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
             LeaderRecoveryState::Recovering => "recovering".into(),
             LeaderRecoveryState::Recovered => "recovered".into(),
         }),
-        "leo" | "hw" | "log" | "last-stable-offset" | "last-stable-offset-held-by" => {
+        "leo" | "hw" | "log" | "read-committed" | "last-stable-offset" | "last-stable-offset-held-by" => {
             replica_fact(cluster, cluster.acting_leader(partition)?.0, partition, name)?
         }
         _ => return None,
@@ -257,6 +267,10 @@ pub fn state(cluster: &Cluster, id: NodeId) -> &'static str {
 }
 
 fn producer_fact(world: &World, id: ClientId, name: &str) -> Found {
+    if name.starts_with("transaction") || matches!(name, "exception" | "coordinator") {
+        let found = world.cluster.uses_transactions().then(|| txn::producer_fact(&world.cluster, id, name));
+        return found.flatten().unwrap_or(Found::Nothing);
+    }
     if let Some(fact) = numbering_fact(&world.cluster, id, name) {
         return fact;
     }
@@ -345,6 +359,9 @@ fn record_fact(
         "sequence" if batch.base_sequence != NO_SEQUENCE => {
             let place = (wanted.0 - batch.base_offset.0) as i32;
             Some(Found::Number(increment_sequence(batch.base_sequence, place).into()))
+        }
+        "transaction" if batch.is_transactional => {
+            Some(Found::Text(simulation::txn::outcome(cluster.log(broker, partition)?, batch)?.name().into()))
         }
         "control" => Some(Found::Text(transaction_result(batch.control?.result).into())),
         _ => None,

@@ -12,6 +12,7 @@ mod given;
 mod processes;
 mod raft;
 mod requests;
+pub mod txn;
 mod waiting;
 
 use std::collections::VecDeque;

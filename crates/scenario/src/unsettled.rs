@@ -26,6 +26,9 @@ fn phrase(world: &World, what: &NotSettled) -> String {
             format!("the application of {} has {records} records to send", client(id))
         }
         NotSettled::RequestOpen(id) => format!("a request of {} is under way", client(id)),
+        NotSettled::TransactionEnds(partition) => {
+            format!("the end of a transaction is not written to {}", of(partition))
+        }
         NotSettled::ConsumerBehind { client: id, partition, next, high_watermark } => {
             format!("{} is at {next} of {}, high watermark {high_watermark}", client(id), of(partition))
         }

@@ -640,7 +640,7 @@ mod tests {
         cluster.send(Envelope {
             connection: connection(purpose),
             correlation: CorrelationId(n),
-            body: Body::Response(Response::ApiVersions(ApiVersionsResponse {})),
+            body: Body::Response(Response::ApiVersions(ApiVersionsResponse::default())),
         });
     }
 

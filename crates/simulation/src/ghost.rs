@@ -22,6 +22,7 @@ use replication::message::application::SendError;
 
 use crate::cluster::End;
 use crate::packed::PackedList;
+use crate::txn::ghost::TxnGhosts;
 
 /// All that is remembered of a run besides its state.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -45,6 +46,8 @@ pub struct Ghosts {
     pub traffic: Arc<Map<(NodeId, NodeId), Traffic>>,
     /// Raw Produce requests without an answer yet: the first record of each batch.
     pub(crate) raw: Map<(ClientId, CorrelationId), Vec<(TopicPartition, RecordId)>>,
+    /// From the first transaction on.
+    pub txn: Option<Arc<TxnGhosts>>,
 }
 
 /// The records of one client.
@@ -258,6 +261,11 @@ pub struct Ended {
 }
 
 impl Ghosts {
+    /// Whether a consumer left this batch out as aborted.
+    pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
+        self.txn.as_ref().is_some_and(|txn| txn.has_skipped(consumer, partition, base_offset))
+    }
+
     /// What became of a record.
     pub fn record(&self, id: RecordId) -> Option<(RecordGhost, Option<Cow<'_, BatchGhost>>)> {
         let sender = self.senders.get(&id.producer)?;

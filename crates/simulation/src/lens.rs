@@ -3,6 +3,7 @@
 //! It returns what a broker believes and what the controller has recorded, and derives nothing. Decisions and their
 //! reasons are in the replication crate.
 
+use replication::base::config::ProcessConfig;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::base::metric::Metric;
@@ -286,6 +287,13 @@ impl Cluster {
         let replica = self.replica(broker, partition)?;
         let acts = replica.role == Role::Leader && replica.leader_epoch == registration.leader_epoch;
         acts.then_some((broker, replica))
+    }
+
+    /// Whether any producer has a `transactional.id`.
+    pub fn uses_transactions(&self) -> bool {
+        self.slots.values().any(
+            |slot| matches!(&slot.config.process, ProcessConfig::Producer(config) if config.transactional_id.is_some()),
+        )
     }
 
     /// The partition of this name and number.

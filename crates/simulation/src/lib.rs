@@ -30,6 +30,7 @@ pub mod restore;
 pub mod schedule;
 pub mod settle;
 pub mod track;
+pub mod txn;
 pub mod watch;
 pub mod workload;
 pub mod world;

@@ -76,11 +76,13 @@ pub fn send_error(error: SendError) -> &'static str {
     match error {
         SendError::Broker(code) => code.name(),
         SendError::Timeout { .. } => "TimeoutException",
+        SendError::NotInTransaction => "IllegalStateException",
+        SendError::TransactionAborted => "TransactionAbortedException",
     }
 }
 
 /// What a connection is for, as a story writes it.
-pub const PURPOSES: [(&str, Purpose); 7] = [
+pub const PURPOSES: [(&str, Purpose); 9] = [
     ("fetch", Purpose::Fetch),
     ("heartbeat", Purpose::Heartbeat),
     ("alter-partition", Purpose::AlterPartition),
@@ -88,6 +90,8 @@ pub const PURPOSES: [(&str, Purpose); 7] = [
     ("client", Purpose::Client),
     ("forwarding", Purpose::Forwarding),
     ("coordinator", Purpose::Coordinator),
+    ("txn-markers", Purpose::TxnMarkers),
+    ("txn-verification", Purpose::TxnVerification),
 ];
 
 /// `fetch`, `alter-partition`, …

@@ -799,6 +799,50 @@ events! {
                 "A live connection loses, doubles and reorders nothing. When it breaks, what was on its way is gone, and who waits for an answer learns nothing about what became of the request.";
         }
     }
+
+    /// A transactional method of a producer returned or threw.
+    TxnCallEnded { producer: ClientId, method: Arc<str>, exception: Option<Arc<str>>, error: Option<Arc<str>> } => {
+        moment TransactionFailed("transaction-failed", 8, "transactional call failed") if exception.is_some();
+        moment Transaction("transaction", 6, "transaction");
+        trace Always format!("{} {method}(): {}", producer.label(cluster), exception.as_deref().unwrap_or("ok"));
+        page "txn-call-ended";
+        rule &TRANSACTIONAL_CALLS;
+        where {
+            TRANSACTIONAL_CALLS "transactional-calls" "TransactionManager; KIP-98"
+                "A producer commits only when all its records are acknowledged. After a failed record it can only abort; once fenced it can only close.";
+        }
+    }
+
+    /// A record of `__transaction_state` took effect.
+    TxnStateChanged { broker: BrokerId, id: Arc<str>, state: Arc<str>, epoch: i32, timed_out: bool, fenced: bool } => {
+        moment Transaction;
+        trace Always format!("{broker} records transaction {id}: {state}, epoch {epoch}{}", if *timed_out { ", timed out" } else { "" });
+        page "txn-state-changed";
+        rule &TRANSACTION_LOG;
+        where {
+            TRANSACTION_LOG "transaction-log" "TransactionCoordinator, TransactionStateManager; KIP-98, KIP-890"
+                "A transaction's state is a record in __transaction_state, and counts once it is replicated. Whoever leads that partition writes the markers of what is decided there.";
+        }
+    }
+
+    /// A new coordinator found a decided transaction that is not complete.
+    TxnMarkersResumed { broker: BrokerId, id: Arc<str>, state: Arc<str> } => {
+        moment Transaction;
+        trace Always format!("{broker} resumes transaction {id}: {state}");
+        page "txn-markers-resumed";
+        rule &TRANSACTION_LOG;
+    }
+
+    /// A leader could not confirm that its partition is in a transaction.
+    TxnNotVerified { broker: BrokerId, id: Arc<str>, partition: TopicPartition, error: ErrorCode } => {
+        trace Always format!("{broker} cannot verify {} for transaction {id}: {}", partition.label(cluster), error.name());
+        page "txn-not-verified";
+        rule &VERIFIES_TRANSACTION;
+        where {
+            VERIFIES_TRANSACTION "verifies-transaction" "ReplicaManager.handleProduceAppend; KIP-890"
+                "Before a transaction's first write to a partition the leader asks the coordinator. If that cannot be reached, the producer is told NOT_ENOUGH_REPLICAS and retries.";
+        }
+    }
 }
 
 /// Members of one list that are not in the other.

@@ -155,6 +155,7 @@ fn told(batch: &BatchGhost) -> Option<(String, Option<i64>)> {
         Outcome::Acknowledged { base_offset } => ("acknowledged".into(), base_offset.map(|offset| offset.0)),
         Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => (error.name().into(), None),
         Outcome::Failed(SendError::Timeout { .. }) => ("timeout".into(), None),
+        Outcome::Failed(error) => (crate::names::send_error(error).into(), None),
         Outcome::Unknown => ("unknown".into(), None),
     })
 }

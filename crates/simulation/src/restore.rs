@@ -188,7 +188,12 @@ fn produce(partitions: &Partitions<'_>, keys: &[&str], next: &mut RecordId, time
     };
     let request = |(leader, led): (BrokerId, Vec<TopicPartition>)| {
         let batches = led.into_iter().map(|id| (id, RecordBatch::of(keys.iter().map(&mut record).collect()))).collect();
-        let request = Box::new(Request::Produce(ProduceRequest { acks: Acks::All, timeout: Millis(30_000), batches }));
+        let request = Box::new(Request::Produce(ProduceRequest {
+            transactional_id: None,
+            acks: Acks::All,
+            timeout: Millis(30_000),
+            batches,
+        }));
         Operation::Command {
             client,
             command: Command::Request { to: NodeId::Broker(leader), request, tag: WRITER_TAG },

@@ -12,6 +12,7 @@ use replication::quorum::image::MetadataImage;
 
 use crate::lens::{Role, image_of};
 use crate::network::Link;
+use crate::txn;
 use crate::world::World;
 
 /// Something that is still under way.
@@ -69,6 +70,8 @@ pub enum NotSettled {
     /// A majority of the voters can talk, but none of them is active yet.
     NoActiveController,
     QuorumMember(NodeId, &'static str),
+    /// A coordinator has a marker, or the completion of a transaction, to write here.
+    TransactionEnds(TopicPartition),
 }
 
 impl NotSettled {
@@ -120,6 +123,9 @@ pub fn is_settled(world: &World) -> bool {
 }
 
 fn clients(world: &World, open: &mut Vec<NotSettled>) {
+    if world.cluster.uses_transactions() {
+        txn::settle::under_way(&world.cluster, open);
+    }
     for (client, sender) in &world.ghosts.senders {
         let records = (sender.records.len() as u32).saturating_sub(sender.told);
         if records > 0 && world.cluster.node(NodeId::Client(*client)).is_some() {
@@ -252,7 +258,11 @@ fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<No
         let node = world.cluster.node(NodeId::Client(*client));
         // It may have been sent on beyond what was deleted.
         let next = next.max(node.and_then(|node| position(node, image, partition)).unwrap_or(next));
-        if *of == partition && node.is_some() && next < leader.high_watermark {
+        let is_held_by_transaction = || {
+            world.cluster.log(named, partition).is_some_and(|log| log.producers.has_transactions())
+                && txn::settle::is_at_last_stable_offset(&world.cluster, *client, named, partition, next)
+        };
+        if *of == partition && node.is_some() && next < leader.high_watermark && !is_held_by_transaction() {
             open.push(NotSettled::ConsumerBehind {
                 client: *client,
                 partition,

@@ -381,6 +381,9 @@ impl Watching<'_> {
 
     fn client_did(&mut self, moment: &Moment, client: ClientId, node: &Node, effects: &[Effect]) {
         for effect in effects {
+            if concerns_transactions(effect) {
+                crate::txn::ghost::note(self.ghosts, client, effect);
+            }
             match effect {
                 Effect::Send(envelope) => {
                     if let Body::Request(Request::Produce(produce)) = &envelope.body {
@@ -479,6 +482,14 @@ impl Watching<'_> {
             }
             | Completion::ReadFailed { .. } => {}
         }
+    }
+}
+
+fn concerns_transactions(effect: &Effect) -> bool {
+    match effect {
+        Effect::Complete(Completion::Received { left_out, .. }) => !left_out.is_empty(),
+        Effect::Send(envelope) => matches!(envelope.body, Body::Request(Request::WriteTxnMarkers(_))),
+        _ => matches!(effect, Effect::Explain(Why::Txn(_))),
     }
 }
 

@@ -225,7 +225,12 @@ fn request(run: &mut Workload, to: NodeId, request: Request) {
 }
 
 fn produce(partition: TopicPartition, batch: RecordBatch) -> Request {
-    Request::Produce(ProduceRequest { acks: Acks::All, timeout: Millis(1_000), batches: vec![(partition, batch)] })
+    Request::Produce(ProduceRequest {
+        transactional_id: None,
+        acks: Acks::All,
+        timeout: Millis(1_000),
+        batches: vec![(partition, batch)],
+    })
 }
 
 fn leader_of_the_first(run: &Workload) -> (TopicPartition, NodeId) {

@@ -34,6 +34,8 @@ pub struct LedgerCounts {
     /// Lost although the producer reported success (with acks=0: sent).
     pub lost_though_promised: u32,
     pub duplicated: u32,
+    /// In the leader's log, and part of an aborted transaction.
+    pub aborted: u32,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -55,6 +57,8 @@ pub struct LedgerRow {
     pub attempts: u32,
     pub told: Told,
     pub fate: Fate,
+    /// `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
+    pub transaction: Option<String>,
     /// Where it lies, or lay, in the log of a leader; several when it was appended again.
     pub places: Vec<LedgerPlace>,
     /// Of the replicas the partition has now, and of others that hold it.

@@ -13,6 +13,7 @@ pub mod event_rule;
 pub mod health;
 pub mod lane;
 pub mod ledger;
+pub mod txn_fact;
 
 pub mod metric;
 pub mod name;

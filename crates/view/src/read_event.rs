@@ -3,7 +3,7 @@
 use replication::base::config::ProcessConfig;
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
-use replication::message::application::{Answer, Completion, SendError, SendOutcome};
+use replication::message::application::{Answer, Completion, SendOutcome};
 use replication::partition::Partition;
 use simulation::act::Direction;
 use simulation::cluster::{Cluster, End};
@@ -255,11 +255,8 @@ impl Reading<'_> {
                         producer,
                         partition,
                         records: count,
-                        error: match error {
-                            SendError::Broker(code) => code.name().to_string(),
-                            _ => "TimeoutException".to_string(),
-                        },
-                        ever_sent: !matches!(error, SendError::Timeout { ever_sent: false }),
+                        error: simulation::names::send_error(*error).to_string(),
+                        ever_sent: error.may_have_been_sent(),
                     },
                 }
             }

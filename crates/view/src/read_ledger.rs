@@ -21,6 +21,7 @@ use simulation::ghost::{BatchGhost, LossCause as GoneBy, Outcome, Sender, Told a
 use simulation::history::History;
 use simulation::ledger::loss::{Cause, Lost, Setting};
 use simulation::ledger::{self as facts, Fate as FactFate, Ledger as Facts, Removal, places};
+use simulation::txn;
 
 use crate::board::ProcessState;
 use crate::ledger::*;
@@ -76,6 +77,7 @@ struct Entry<'a> {
     fate: FactFate,
     /// The leader has it at more than one offset.
     is_duplicated: bool,
+    transaction: Option<txn::Outcome>,
 }
 
 /// What the application handed to `send()`.
@@ -136,6 +138,7 @@ impl<'a> Reading<'a> {
                 sent_at: record.sent_at,
                 batch: known.map(|(batch, ..)| *batch),
                 fate: known.map_or(outside, |(_, fate, _)| *fate),
+                transaction: known.and_then(|(batch, ..)| self.facts.transaction(batch)),
                 is_duplicated: known.is_some_and(|(.., again)| *again),
             }
         })
@@ -160,6 +163,7 @@ impl<'a> Reading<'a> {
             attempts: batch.map_or(0, |batch| batch.attempts),
             told: self.told(batch.and_then(|batch| batch.told), entry.sent_at, after_first),
             fate: fate(entry.fate),
+            transaction: entry.transaction.map(|outcome| outcome.name().into()),
             places: batch.map_or_else(Vec::new, |batch| self.places(batch, after_first)),
             copies: match (batch, partition) {
                 (Some(batch), Some(partition)) => self.copies(batch, partition, after_first),
@@ -195,6 +199,7 @@ impl<'a> Reading<'a> {
             Outcome::Failed(SendError::Broker(error)) | Outcome::Refused(error) => {
                 Told::Failed { error: error.name().into(), at, after }
             }
+            Outcome::Failed(error) => Told::Failed { error: simulation::names::send_error(error).into(), at, after },
             Outcome::Unknown => Told::Unknown { at, after },
         }
     }
@@ -339,6 +344,7 @@ fn counts(entries: &[Entry<'_>]) -> LedgerCounts {
         };
         *count += 1;
         counts.duplicated += u32::from(entry.is_duplicated);
+        counts.aborted += u32::from(matches!(entry.transaction, Some(txn::Outcome::Aborted)));
         let told = entry.batch.and_then(|batch| batch.told);
         let promised = told.is_some_and(|told| matches!(told.outcome, Outcome::Acknowledged { .. }));
         counts.lost_though_promised += u32::from(promised && entry.fate == FactFate::Lost);
@@ -371,7 +377,7 @@ fn texts(history: &History, ids: Set<RecordId>) -> Map<RecordId, Text> {
                     records.for_each(|record| add(record.id, None, &record.key, &record.value));
                 }
             }
-            Command::Assign { .. } | Command::Save { .. } => {}
+            Command::Txn(_) | Command::Assign { .. } | Command::Save { .. } => {}
         }
     }
     texts

@@ -1,5 +1,7 @@
 //! Messages on their way, decoded.
 
+mod txn;
+
 use replication::base::config::Acks;
 use replication::base::epoch::LeaderEpoch;
 use replication::base::error_code::ErrorCode;
@@ -350,6 +352,9 @@ impl Fields<'_> {
     fn of_request(&mut self, request: &Request) {
         match request {
             Request::Produce(produce) => {
+                if let Some(id) = &produce.transactional_id {
+                    self.add("transactionalId", id);
+                }
                 self.add("acks", acks_number(produce.acks));
                 self.add("timeoutMs", produce.timeout.0);
                 for (partition, batch) in &produce.batches {
@@ -439,6 +444,10 @@ impl Fields<'_> {
             Request::AllocateProducerIds(allocate) => {
                 self.add("brokerId", allocate.broker.0);
                 self.add("brokerEpoch", allocate.broker_epoch.0);
+            }
+            Request::InitProducerId(init) if init.transaction.is_some() => self.of_txn_request(request),
+            Request::AddPartitionsToTxn(_) | Request::AddOffsetsToTxn(_) | Request::EndTxn(_) => {
+                self.of_txn_request(request)
             }
             Request::WriteTxnMarkers(write) => {
                 for marker in &write.markers {
@@ -567,6 +576,9 @@ impl Fields<'_> {
                     self.add("producerIdStart", block.first_producer_id);
                     self.add("producerIdLen", block.size);
                 }
+            }
+            Response::AddPartitionsToTxn(_) | Response::AddOffsetsToTxn(_) | Response::EndTxn(_) => {
+                self.of_txn_response(response)
             }
             Response::WriteTxnMarkers(written) => {
                 for marker in &written.markers {

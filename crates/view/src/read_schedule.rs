@@ -3,6 +3,7 @@
 use replication::base::id::NodeId;
 use replication::base::raft::RaftTimer;
 use replication::base::timer::Timer;
+use replication::base::txn::TxnTimer;
 use simulation::cluster::Cluster;
 use simulation::event::Event;
 
@@ -93,5 +94,9 @@ fn named(timer: Timer) -> (&'static str, bool) {
         Timer::MaxBlock => ("max-block", false),
         Timer::ProducerIdRetry => ("producer-id-retry", false),
         Timer::ProducerIdExpiration => ("producer-id-expiration", true),
+        Timer::Txn(TxnTimer::AbortTimedOut) => ("txn-timeout-check", true),
+        Timer::Txn(TxnTimer::MarkerRetry | TxnTimer::RequestRetry) => ("txn-retry", false),
+        Timer::Txn(TxnTimer::MarkerTimeout(_) | TxnTimer::Verification(_)) => ("request-timeout", true),
+        Timer::Txn(TxnTimer::MaxBlock) => ("txn-max-block", false),
     }
 }

@@ -84,6 +84,7 @@ fn declarations() -> String {
         Because,
         Position,
         ProducerFaultView,
+        crate::txn_fact::TxnFact,
         LostBy,
         CountedAs,
         Ground,

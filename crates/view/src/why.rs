@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::board::{LinkState, ProcessState};
 use crate::ledger::{LossCause, SettingValue};
+use crate::txn_fact::TxnFact;
 
 /// What can be asked about.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,6 +34,10 @@ pub enum Question {
     Producer { node: String },
     /// What does this consumer wait for?
     Consumer { node: String },
+    /// Why is the leader's last stable offset where it is?
+    LastStableOffset { partition: String },
+    /// How does this producer's transaction stand?
+    Transaction { producer: String },
     /// Why is this broker fenced, or not?
     Session { broker: i32 },
     /// Why is this broker behind in the metadata, or not?
@@ -69,6 +74,9 @@ impl From<Because> for Cause {
 #[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum Because {
+    Transaction {
+        fact: TxnFact,
+    },
     // Records.
     RecordCommitted {
         partition: String,

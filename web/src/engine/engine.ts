@@ -174,6 +174,8 @@ export type Question =
   | { kind: 'consumer'; node: string }
   /** Is this broker fenced? */
   | { kind: 'session'; broker: number }
+  | { kind: 'last-stable-offset'; partition: string }
+  | { kind: 'transaction'; producer: string }
   /** Is this broker behind in the metadata? */
   | { kind: 'metadata'; broker: number }
   /** Why was a request refused in the step that led to this position? */

@@ -4,6 +4,7 @@ import type { Event, Happened } from '../engine/view';
 import { errorSentence } from './error_code';
 import { brokers, duration, nodeName, offsets, plural, sentenceCase } from './quantity';
 import { quorumSentence } from './raft';
+import { txnSentence } from './txn_happened';
 
 export function happenedSentence(event: Event): string {
   switch (event.kind) {
@@ -116,6 +117,11 @@ export function happenedSentence(event: Event): string {
       return `${event.consumer} went back: position ${event.from} → ${event.to}. The new leader does not have the records it had read there.`;
     case 'position-reset':
       return `${event.consumer} jumped: position ${event.from} → ${event.to}. The leader's log does not have its position, so auto.offset.reset decided.`;
+    case 'txn-call-ended':
+    case 'txn-state-changed':
+    case 'txn-markers-resumed':
+    case 'txn-not-verified':
+      return txnSentence(event);
     case 'log-removed':
       return `Broker ${event.broker} removed the directory of its deleted replica of ${event.partition}. The disk space is free now.`;
     case 'stray-log-found':

@@ -110,6 +110,7 @@ export function summary(counts: LedgerCounts): string {
     [counts.notStored, 'not stored'],
     [counts.lost, `lost${lostThough(counts)}`],
     [counts.duplicated, 'there twice'],
+    [counts.aborted, 'in aborted transactions'],
   ];
   const said = parts.filter(([count]) => count > 0).map(([count, word]) => `${count} ${word}`);
   const all = plural(counts.sent, 'record');
@@ -139,6 +140,14 @@ function processNote(process: ProcessState): string {
   return process === 'paused' ? ', process paused' : '';
 }
 
+const inTransaction: Record<string, string[]> = {
+  open: ['Its transaction has no marker here yet: read_committed consumers wait before it.'],
+  committed: ['Its transaction has committed.'],
+  aborted: [
+    'Its transaction was aborted. It stays in the log: read_committed leaves it out, read_uncommitted is given it.',
+  ],
+};
+
 /** The record's history, from send() until now. */
 export function chainOf(row: LedgerRow): string[] {
   return [
@@ -147,6 +156,7 @@ export function chainOf(row: LedgerRow): string[] {
     ...placed(row),
     ...held(row),
     ...committed(row),
+    ...(inTransaction[row.transaction ?? ''] ?? []),
     ...row.removed.map((one) => removed(one, row.copies)),
   ];
 }

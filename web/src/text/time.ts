@@ -79,11 +79,17 @@ const timers: Record<string, TimerWords> = {
   'metadata-refresh': { name: 'request for metadata', does: 'The client asks again after retry.backoff.ms.' },
   'metadata-max-age': { name: 'refresh of old metadata', does: 'metadata.max.age.ms is over.' },
   reconnect: { name: 'reconnect', does: 'The connection is tried again: reconnect.backoff.ms.' },
-  'quorum-timeout': { name: 'time-out in the quorum', does: 'A voter without a leader asks for votes; a leader without a majority resigns.' },
-'begin-quorum-epoch': { name: 'BeginQuorumEpoch', does: 'The leader announces itself to voters that do not fetch.' },
-'metadata-write': { name: 'write to the metadata log', does: 'The leader writes what it has collected, or a NoOp record.' },
-'quorum-shutdown': { name: 'end of a stopping controller', does: 'It exits without having seen a successor.' },
-'max-block': { name: 'end of max.block.ms', does: 'A send() that still waits for metadata has failed.' },
+  'quorum-timeout': {
+    name: 'time-out in the quorum',
+    does: 'A voter without a leader asks for votes; a leader without a majority resigns.',
+  },
+  'begin-quorum-epoch': { name: 'BeginQuorumEpoch', does: 'The leader announces itself to voters that do not fetch.' },
+  'metadata-write': {
+    name: 'write to the metadata log',
+    does: 'The leader writes what it has collected, or a NoOp record.',
+  },
+  'quorum-shutdown': { name: 'end of a stopping controller', does: 'It exits without having seen a successor.' },
+  'max-block': { name: 'end of max.block.ms', does: 'A send() that still waits for metadata has failed.' },
   'coordinator-load': { name: 'loading of a coordinator', does: 'The new leader has read its log and serves clients.' },
   'coordinator-write': {
     name: 'time-out of a coordinator’s write',
@@ -92,6 +98,12 @@ const timers: Record<string, TimerWords> = {
   'group-deadline': { name: 'time-out in a group', does: 'The coordinator ends a session or a rebalance that is due.' },
   'group-poll': { name: 'heartbeat or commit of a member', does: 'The consumer turns to its group’s coordinator.' },
   'producer-id-retry': { name: 'request for a producer id', does: 'The producer asks again after retry.backoff.ms.' },
+  'txn-timeout-check': {
+    name: 'check for transactions',
+    does: 'The coordinator aborts those older than their transaction.timeout.ms.',
+  },
+  'txn-retry': { name: 'retry in a transaction', does: 'A request to a coordinator, or a marker, is sent again.' },
+  'txn-max-block': { name: 'end of a transactional call', does: 'It throws TimeoutException after max.block.ms.' },
   'producer-id-expiration': {
     name: 'check for producers to forget',
     does: 'Those that have not written for producer.id.expiration.ms go: producer.id.expiration.check.interval.ms.',

@@ -79,6 +79,10 @@ export function questionTitle(question: Question, withPartition: boolean): strin
       return `Who leads${withPartition ? ` ${question.partition}` : ''}, and why not another?`;
     case 'membership':
       return `Is broker ${question.broker} in the ISR${of(question.partition)}, and why?`;
+    case 'last-stable-offset':
+      return `Who holds the last stable offset${of(question.partition)}?`;
+    case 'transaction':
+      return `What does the transaction of ${question.producer} wait for?`;
     case 'parked':
       return 'Why does this request wait?';
     case 'message':

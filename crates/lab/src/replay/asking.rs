@@ -38,6 +38,7 @@ impl Replay {
                 let partition = self.partition(partition)?;
                 let (client, before) = (self.client(), self.closed);
                 let request = Request::Produce(ProduceRequest {
+                    transactional_id: None,
                     acks: acks_of(*acks),
                     timeout: Millis((*timeout_ms).into()),
                     batches: vec![(partition, self.batch(client, records, *numbered))],

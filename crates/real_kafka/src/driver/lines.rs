@@ -168,6 +168,7 @@ impl Driver<'_> {
             | Command::HoldRequests(_)
             | Command::Configure { .. }
             | Command::Rate { .. }
+            | Command::Txn(_)
             | Command::PowerLoss(_)
             | Command::Retention { .. }
             | Command::Quorum(_)

@@ -29,6 +29,9 @@ impl Driver<'_> {
             Some(ModelPurpose::AlterPartition) => Some(Purpose::AlterPartition),
             Some(ModelPurpose::Metadata) => Some(Purpose::Metadata),
             Some(ModelPurpose::Forwarding) => Some(Purpose::Forwarding),
+            Some(ModelPurpose::TxnMarkers | ModelPurpose::TxnVerification) => {
+                return Err(LabError("the gate does not tell the connections of transactions apart".into()));
+            }
             Some(ModelPurpose::Client | ModelPurpose::Coordinator) => {
                 return Err(LabError("the gate knows no connections of clients".into()));
             }

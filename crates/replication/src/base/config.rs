@@ -315,6 +315,16 @@ settings! {
             "Replicas of __transaction_state; with fewer brokers it is not created.";
         transaction_log_min_isr: i32 = "2" "transaction.state.log.min.isr" COUNT,
             "min.insync.replicas of __transaction_state.";
+        transaction_max_timeout: Millis = "900000" "transaction.max.timeout.ms" INT_MS,
+            "Largest transaction.timeout.ms that a producer may ask for.";
+        transaction_abort_interval: Millis = "10000" "transaction.abort.timed.out.transaction.cleanup.interval.ms" INT_MS,
+            "Time between a coordinator's checks for transactions that have timed out.";
+        transaction_verification: bool = "true" "transaction.partition.verification.enable" Kind::Bool,
+            "Whether a leader checks with the coordinator before a transaction's first write; with transaction.version 2 it always asks.";
+        add_partitions_backoff: Millis = "20" "add.partitions.to.txn.retry.backoff.ms" INT_MS,
+            "Wait before a leader asks again while the producer's last transaction is still ending.";
+        add_partitions_backoff_max: Millis = "100" "add.partitions.to.txn.retry.backoff.max.ms" INT_MS_OR_ZERO,
+            "How long a leader keeps asking before it answers CONCURRENT_TRANSACTIONS.";
     }
 }
 
@@ -330,6 +340,8 @@ settings! {
         num_partitions: i32 = "1" "num.partitions" COUNT, "Partitions of a topic created without a number.";
         metadata_version: i32 = "30" "metadata.version" Kind::Int { least: 7, most: 30 }, "Feature level the cluster is formatted with, 30 = 4.3-IV0; counts at the first start only.";
         elr_version: i32 = "1" "eligible.leader.replicas.version" Kind::Int { least: 0, most: 1 }, "Feature level the cluster is formatted with, 0 = no ELR, needs metadata.version 23; counts at the first start only.";
+        transaction_version: i32 = "2" "transaction.version" Kind::Int { least: 0, most: 2 },
+            "Feature level the cluster is formatted with, 2 = a new epoch for each transaction (KIP-890), needs metadata.version 24; counts at the first start only.";
         quorum_election_timeout: Millis = "1000" "controller.quorum.election.timeout.ms" INT_MS,
             "A round of votes lasts between this and twice this.";
         quorum_fetch_timeout: Millis = "2000" "controller.quorum.fetch.timeout.ms" INT_MS,
@@ -362,6 +374,10 @@ settings! {
     ProducerConfig {
         acks: Acks = "all" "acks" Kind::Acks, "What the producer waits for: 0 nothing, 1 the leader's append, all the high watermark.";
         enable_idempotence: bool = "true" "enable.idempotence" Kind::Bool, "Whether the broker recognises a batch sent twice.";
+        transactional_id: Option<String> = "" "transactional.id" Kind::Text,
+            "Makes the producer transactional; a later producer with the same id fences it.";
+        transaction_timeout: Millis = "60000" "transaction.timeout.ms" INT_MS_OR_ZERO,
+            "The coordinator aborts a transaction that has been open for longer.";
         batch_size: i32 = "16384" "batch.size" COUNT_OR_ZERO, "Bytes a batch may grow to before it is sent.";
         linger: Millis = "5" "linger.ms" MS_OR_ZERO, "How long a batch waits for more records.";
         max_in_flight: i32 = "5" "max.in.flight.requests.per.connection" COUNT, "Unanswered requests allowed per broker.";

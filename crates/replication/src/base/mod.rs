@@ -19,4 +19,5 @@ pub mod rule;
 pub mod set;
 pub mod time;
 pub mod timer;
+pub mod txn;
 pub mod why;

@@ -138,6 +138,24 @@ rules! {
     OnlyCommittedIsApplied "only-committed-is-applied" "2.8" "KafkaRaftClient.updateListenersProgress; KIP-631"
         "Brokers and standby controllers apply only committed metadata records."
         "Without it a broker acts on a decision that the next active controller never made.",
+    ReadCommittedStopsAtOpen "read-committed-stops-at-open" "0.11" "UnifiedLog.lastStableOffset; KIP-98"
+        "A read_committed consumer reads up to the first open transaction."
+        "Without it the consumer is given records that may still be aborted.",
+    FetchNamesAborted "fetch-names-aborted" "0.11" "LocalLog.addAbortedTransactions; KIP-98"
+        "The answer to a read_committed fetch lists the aborted transactions among its records."
+        "Without it the consumer cannot leave aborted records out.",
+    CoordinatorFencesOldEpochs "coordinator-fences-old-epochs" "0.11" "TransactionCoordinator.endTransaction; KIP-98"
+        "Only the newest epoch of a transactional.id may end a transaction."
+        "Without it a replaced producer commits its successor's records and believes them to be its own.",
+    TransactionStateIsReplicatedFirst "transaction-state-is-replicated-first" "0.11" "TransactionStateManager.appendTransactionToLog; KIP-98"
+        "A transaction coordinator acts on a change only when the high watermark has passed its record."
+        "Without it the next coordinator forgets partitions and decisions.",
+    NewCoordinatorResendsMarkers "new-coordinator-resends-markers" "0.11" "TransactionStateManager.loadTransactionsForTxnTopicPartition; KIP-98"
+        "A new coordinator sends the markers of every transaction that is decided and not complete."
+        "Without it a partition that missed its marker keeps the transaction open.",
+    LeaderAsksTransactionCoordinator "leader-asks-transaction-coordinator" "3.6" "ReplicaManager.handleProduceAppend; KIP-890"
+        "A leader asks the coordinator before a transaction's first write to a partition."
+        "Without it a record opens a transaction that no coordinator will end.",
 }
 
 /// The rules in force in one run.

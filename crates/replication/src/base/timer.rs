@@ -2,6 +2,7 @@
 
 use crate::base::id::{BrokerId, CorrelationId, TopicPartition};
 use crate::base::raft::RaftTimer;
+use crate::base::txn::TxnTimer;
 
 /// Grouped by who sets it; a timer of a process that stopped never fires.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -90,6 +91,7 @@ pub enum Timer {
     /// A consumer with a group has something due: a heartbeat, a commit, a retry.
     GroupPoll,
     Raft(RaftTimer),
+    Txn(TxnTimer),
 }
 
 /// A parked request, by its place in the broker's purgatory.

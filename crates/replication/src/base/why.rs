@@ -12,6 +12,7 @@ use super::id::{BrokerId, CorrelationId, ProducerIdAndEpoch, TopicPartition};
 use super::offset::Offset;
 use super::raft::RaftEvent;
 use super::time::SimTime;
+use crate::base::txn::TxnEvent;
 
 /// Each variant says in its first line what is the case, and names the Kafka method that decides it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -33,13 +34,28 @@ pub enum Why {
         min_insync_replicas: i32,
     },
     /// Everything in the leader's log is below the high watermark already.
-    HighWatermarkAtLogEnd { partition: TopicPartition, high_watermark: Offset },
+    HighWatermarkAtLogEnd {
+        partition: TopicPartition,
+        high_watermark: Offset,
+    },
     /// An acks=all produce was refused before anything was written. Source: Partition.appendRecordsToLeader.
-    NotEnoughReplicas { partition: TopicPartition, isr: Vec<BrokerId>, min_insync_replicas: i32 },
+    NotEnoughReplicas {
+        partition: TopicPartition,
+        isr: Vec<BrokerId>,
+        min_insync_replicas: i32,
+    },
     /// A produce or fetch came to a broker that does not lead the partition. Source: Partition.localLogWithEpochOrThrow.
-    NotLeader { partition: TopicPartition, broker: BrokerId, leader: Option<BrokerId>, leader_epoch: LeaderEpoch },
+    NotLeader {
+        partition: TopicPartition,
+        broker: BrokerId,
+        leader: Option<BrokerId>,
+        leader_epoch: LeaderEpoch,
+    },
     /// A request was refused. For refusals without facts of their own.
-    Refused { partition: TopicPartition, error: ErrorCode },
+    Refused {
+        partition: TopicPartition,
+        error: ErrorCode,
+    },
     /// A leader has this batch already: it is answered as the first copy was, and not written again.
     /// Source: UnifiedLog.analyzeAndValidateProducerState; KIP-98.
     DuplicateBatch {
@@ -68,7 +84,11 @@ pub enum Why {
         until: SimTime,
     },
     /// A fetch waits for records. Source: DelayedFetch.tryComplete.
-    FetchWaits { partition: TopicPartition, fetch_offset: Offset, until: SimTime },
+    FetchWaits {
+        partition: TopicPartition,
+        fetch_offset: Offset,
+        until: SimTime,
+    },
     /// A member is about to be taken out of the ISR. Source: Partition.maybeShrinkIsr.
     OutOfSync {
         partition: TopicPartition,
@@ -79,7 +99,11 @@ pub enum Why {
         last_caught_up: Option<SimTime>,
     },
     /// A follower may not join the ISR yet. Source: Partition.maybeExpandIsr, isReplicaIsrEligible.
-    NotYetInSync { partition: TopicPartition, replica: BrokerId, because: NotInSync },
+    NotYetInSync {
+        partition: TopicPartition,
+        replica: BrokerId,
+        because: NotInSync,
+    },
     /// The controller chose a leader, kept one, or found none. Source: PartitionChangeBuilder.electLeader.
     Leadership {
         partition: TopicPartition,
@@ -89,12 +113,23 @@ pub enum Why {
         others: Vec<(BrokerId, NotElected)>,
     },
     /// The controller refused an ISR that a leader proposed. Source: ReplicationControlManager.validateAlterPartitionData.
-    IsrProposalRefused { partition: TopicPartition, leader: BrokerId, error: ErrorCode, because: ProposalFault },
+    IsrProposalRefused {
+        partition: TopicPartition,
+        leader: BrokerId,
+        error: ErrorCode,
+        because: ProposalFault,
+    },
     /// A broker sent no heartbeat within its session time-out.
     /// Source: ReplicationControlManager.maybeFenceStaleBroker.
-    SessionExpired { broker: BrokerId, last_contact: SimTime },
+    SessionExpired {
+        broker: BrokerId,
+        last_contact: SimTime,
+    },
     /// A restarted broker has to wait until its former incarnation's session is over. Source: ClusterControlManager.registerBroker.
-    OldSessionMayBeAlive { broker: BrokerId, ends_after: SimTime },
+    OldSessionMayBeAlive {
+        broker: BrokerId,
+        ends_after: SimTime,
+    },
     /// A fenced broker stays fenced. Source: BrokerHeartbeatManager.calculateNextBrokerState.
     StaysFenced {
         broker: BrokerId,
@@ -115,7 +150,10 @@ pub enum Why {
         behind: Vec<(BrokerId, i64)>,
     },
     /// A batch waits in its producer's queue. Source: RecordAccumulator.ready.
-    BatchWaits { partition: TopicPartition, because: BatchWaits },
+    BatchWaits {
+        partition: TopicPartition,
+        because: BatchWaits,
+    },
     /// A producer bumps its epoch and restarts these partitions' sequences, because it does not know whether some
     /// batches were stored.
     /// Source: TransactionManager.bumpIdempotentProducerEpoch; KIP-360.
@@ -136,25 +174,55 @@ pub enum Why {
         disconnected_from: Option<BrokerId>,
     },
     /// A batch that the broker found too large is sent again in parts. Source: Sender.completeBatch.
-    BatchSplit { partition: TopicPartition, attempts: u32, correlation: CorrelationId },
+    BatchSplit {
+        partition: TopicPartition,
+        attempts: u32,
+        correlation: CorrelationId,
+    },
     /// A send() waits for metadata of its topic. Source: KafkaProducer.waitOnMetadata.
-    SendWaitsForMetadata { topic: Arc<str>, until: SimTime },
+    SendWaitsForMetadata {
+        topic: Arc<str>,
+        until: SimTime,
+    },
     /// A consumer does not read a partition at present. Source: AbstractFetch.prepareFetchRequests.
-    NotRead { topic: Arc<str>, partition: i32, because: NotRead },
+    NotRead {
+        topic: Arc<str>,
+        partition: i32,
+        because: NotRead,
+    },
     /// An answer's entry for a partition is older than what the client knows, and is ignored.
     /// Source: Metadata.updateLatestMetadata.
-    MetadataIsOlder { partition: TopicPartition, leader_epoch: LeaderEpoch, last_seen_leader_epoch: LeaderEpoch },
+    MetadataIsOlder {
+        partition: TopicPartition,
+        leader_epoch: LeaderEpoch,
+        last_seen_leader_epoch: LeaderEpoch,
+    },
     /// A consumer rewinds to the divergence point, because what it read beyond is not in the leader's log.
     /// Source: SubscriptionState.maybeCompleteValidation; KIP-320.
-    PositionTruncated { partition: TopicPartition, position: Offset, end_offset: Offset, leader_epoch: LeaderEpoch },
+    PositionTruncated {
+        partition: TopicPartition,
+        position: Offset,
+        end_offset: Offset,
+        leader_epoch: LeaderEpoch,
+    },
     /// A consumer goes on where `auto.offset.reset` says. Source: SubscriptionState.maybeSeekUnvalidated.
-    PositionReset { partition: TopicPartition, from: Offset, to: Offset },
+    PositionReset {
+        partition: TopicPartition,
+        from: Offset,
+        to: Offset,
+    },
     /// A log that was renamed for deletion has waited long enough. Source: LogManager.deleteLogs.
-    LogRemoved { partition: TopicPartition },
+    LogRemoved {
+        partition: TopicPartition,
+    },
     /// A consumer's position does not exist at the leader. Source: FetchCollector.handleInitializeErrors.
-    PositionOutOfRange { partition: TopicPartition, position: Offset },
+    PositionOutOfRange {
+        partition: TopicPartition,
+        position: Offset,
+    },
     /// Something happened in the controller quorum.
     Raft(RaftEvent),
+    Txn(Box<TxnEvent>),
 }
 
 /// Why a batch or marker conflicts with the leader's producer state.

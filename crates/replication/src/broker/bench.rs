@@ -413,6 +413,7 @@ impl Bench {
         acks: Acks,
     ) -> (u64, Option<ProducedPartition>) {
         let (number, answer) = self.request(Request::Produce(ProduceRequest {
+            transactional_id: None,
             acks,
             timeout: Millis(30_000),
             batches: vec![(id(partition), batch)],

@@ -45,6 +45,7 @@ mod reach;
 mod storage;
 mod topics;
 mod transaction_markers;
+pub mod txn;
 #[cfg(test)]
 mod vectors;
 mod why;
@@ -68,7 +69,7 @@ use crate::message::{Body, Connection, Envelope, Purpose, Request, Response};
 use crate::outbox::Outbox;
 use crate::partition::{Partition, Surroundings};
 use alter_partition::AlterPartitionQueue;
-use delayed::{ParkedFetch, ParkedProduce, Purgatory};
+use delayed::{ParkedFetch, ParkedProduce, Purgatory, Requester};
 use delete_records::ParkedDelete;
 use fetch_session_cache::FetchSessionCache;
 use fetcher::Fetcher;
@@ -101,6 +102,7 @@ pub struct Broker {
     checkpoints_coincide: bool,
     pub alter_partition: AlterPartitionQueue,
     producer_ids: ProducerIdManager,
+    pub txn: Option<Arc<txn::Transactions>>,
     /// `None` until a group or a transaction needs this broker.
     pub coordinators: Option<Box<coordinator::Coordinators>>,
     /// `None` with the single controller that a story has by default.
@@ -158,6 +160,7 @@ impl Broker {
             checkpoints_coincide: true,
             alter_partition: AlterPartitionQueue::default(),
             producer_ids: ProducerIdManager::default(),
+            txn: None,
             coordinators: None,
             quorum: None,
             meters: metrics::Meters::default(),
@@ -215,7 +218,9 @@ impl Broker {
             return context.out.disconnect(connection);
         }
         let response = match request {
-            Request::Produce(request) => return self.handle_produce(context, connection, correlation, request),
+            Request::Produce(request) if request.transactional_id.is_none() => {
+                return self.handle_produce(context, Requester { connection, correlation, lost: false }, request, &[]);
+            }
             Request::Fetch(request) => return self.handle_fetch(context, connection, correlation, request),
             Request::WriteTxnMarkers(request) => {
                 return self.handle_write_txn_markers(context, connection, correlation, request);
@@ -223,14 +228,24 @@ impl Broker {
             Request::DeleteRecords(request) => {
                 return self.handle_delete_records(context, connection, correlation, request);
             }
-            Request::InitProducerId(_) => Response::InitProducerId(self.handle_init_producer_id(context)),
+            Request::InitProducerId(request) if request.transaction.is_none() => {
+                Response::InitProducerId(self.handle_init_producer_id(context))
+            }
+            Request::Produce(_)
+            | Request::InitProducerId(_)
+            | Request::AddPartitionsToTxn(_)
+            | Request::AddOffsetsToTxn(_)
+            | Request::TxnOffsetCommit(_)
+            | Request::EndTxn(_) => return self.handle_txn_request(context, envelope, request),
             Request::ListOffsets(request) => Response::ListOffsets(self.handle_list_offsets(context, request)),
             Request::OffsetForLeaderEpoch(request) => {
                 Response::OffsetForLeaderEpoch(self.handle_offset_for_leader_epoch(context, request))
             }
             Request::Metadata(request) => Response::Metadata(self.handle_metadata(request)),
             Request::FindCoordinator(request) => Response::FindCoordinator(self.find_coordinator(context, request)),
-            Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {}),
+            Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {
+                transaction_version: self.metadata.image.transaction_version(),
+            }),
             // For a controller: a broker does not know the API.
             _ => return context.out.disconnect(connection),
         };
@@ -253,6 +268,8 @@ impl Broker {
             Response::AlterPartition(response) => self.handle_alter_partition_response(context, correlation, response),
             Response::BrokerRegistration(response) => self.handle_registration_response(context, correlation, response),
             Response::BrokerHeartbeat(response) => self.handle_heartbeat_response(context, correlation, response),
+            Response::WriteTxnMarkers(response) => self.handle_markers_response(context, envelope, response),
+            Response::AddPartitionsToTxn(response) => self.handle_verification_response(context, correlation, response),
             Response::AllocateProducerIds(response) => {
                 self.handle_allocate_producer_ids_response(context, correlation, response);
             }
@@ -279,6 +296,7 @@ impl Broker {
             Timer::LogStartOffsetCheckpoint => self.checkpoint_log_start_offsets(context),
             Timer::DirectoryAssignment => self.assign_directories(context),
             Timer::ProducerIdExpiration => self.remove_expired_producers(context),
+            Timer::Txn(timer) => self.handle_txn_timer(context, timer),
             Timer::MetadataFetchRetry => self.fetch_metadata(context),
             Timer::RequestTimeout(correlation) => self.request_timed_out(context, correlation),
             _ => {}
@@ -286,6 +304,9 @@ impl Broker {
     }
 
     fn handle_disconnect(&mut self, context: &mut Context<'_>, connection: Connection) {
+        if self.txn.is_some() {
+            self.handle_txn_disconnect(context, connection);
+        }
         if connection.from == NodeId::Broker(self.id) {
             match connection.purpose {
                 Purpose::Fetch => {
@@ -297,7 +318,7 @@ impl Broker {
                 Purpose::AlterPartition => self.alter_partition_disconnected(context),
                 Purpose::Metadata => self.metadata_disconnected(context),
                 Purpose::Forwarding => self.producer_ids_failed(context),
-                Purpose::Client | Purpose::Coordinator => {}
+                Purpose::Client | Purpose::Coordinator | Purpose::TxnMarkers | Purpose::TxnVerification => {}
             }
         } else {
             // Requests parked by the lost peer stay parked; their responses are dropped.

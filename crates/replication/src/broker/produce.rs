@@ -9,33 +9,36 @@ use super::delayed::{ParkedProduce, ParkedProducePartition, Reply, Requester};
 use super::{Broker, Context, surroundings};
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
-use crate::base::id::{CorrelationId, TopicPartition};
+use crate::base::id::TopicPartition;
 use crate::base::offset::Offset;
 use crate::base::why::Why;
 use crate::log::producer_state_manager::AppendOrigin;
 use crate::log::record_batch::RecordBatch;
+use crate::message::Response;
 use crate::message::produce::{ProduceRequest, ProduceResponse, ProducedPartition};
-use crate::message::{Connection, Response};
 use crate::partition::append::Appended;
 
 impl Broker {
+    /// `unverified` are the partitions that a transaction may not write to, with their errors.
     pub(super) fn handle_produce(
         &mut self,
         context: &mut Context<'_>,
-        connection: Connection,
-        correlation: CorrelationId,
+        requester: Requester,
         request: &ProduceRequest,
+        unverified: &[(TopicPartition, ErrorCode)],
     ) {
         let mut partitions = Vec::with_capacity(request.batches.len());
         let mut appends = Vec::with_capacity(request.batches.len());
         for (partition, batch) in &request.batches {
-            let result = self.append(context, *partition, batch, AppendOrigin::Client, request.acks);
+            let result = match unverified.iter().find(|(other, _)| other == partition) {
+                Some((_, error)) => Err(*error),
+                None => self.append(context, *partition, batch, AppendOrigin::Client, request.acks),
+            };
             if let Ok(appended) = &result {
                 appends.push((*partition, appended.high_watermark_rose));
             }
             partitions.push(self.produced(context, *partition, result));
         }
-        let requester = Requester { connection, correlation, lost: false };
         self.answer_produce(context, requester, request, partitions, !appends.is_empty());
         self.examine_after_appends(context, appends);
     }
@@ -166,7 +169,7 @@ impl Broker {
             Acks::All | Acks::Leader | Acks::Invalid(_) => {
                 let partitions = partitions.into_iter().map(|partition| partition.answer).collect();
                 let response = Response::Produce(ProduceResponse { partitions });
-                context.out.reply(requester.connection, requester.correlation, response);
+                requester.answer(context, response);
             }
         }
     }

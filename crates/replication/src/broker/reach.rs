@@ -25,6 +25,12 @@ impl Broker {
                 reached.extend(self.may_have_lagging_followers());
                 true
             }
+            // A Produce that waited for its verification is appended when that fails for some of its partitions.
+            Input::Timer(Timer::Txn(_)) | Input::Disconnected(_)
+                if self.txn.as_ref().is_some_and(|txn| !txn.unverified.is_empty()) =>
+            {
+                false
+            }
             Input::Timer(timer) => !matches!(timer, Timer::InitialRegistration | Timer::ControlledShutdown),
             Input::Disconnected(_) | Input::Connected(_) => true,
             _ => false,

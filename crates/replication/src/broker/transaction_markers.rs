@@ -1,12 +1,14 @@
 //! WriteTxnMarkers: writes how transactions ended into partitions led here, as an acks=all produce of the coordinator.
 //!
-//! Simplified: there is no transaction coordinator yet; whoever sends this request is taken for one.
+//! `kafka-transactions abort` sends the same request. A marker in `__consumer_offsets` is written by the group
+//! coordinator, which appends without checking min ISR and then waits for the high watermark.
 //!
 //! Source: KafkaApis.handleWriteTxnMarkersRequest.
 
 use super::delayed::{ParkedProduce, Reply, Requester};
 use super::{Broker, Context};
 use crate::base::config::Acks;
+use crate::base::coordinator::OFFSETS_TOPIC;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::CorrelationId;
 use crate::log::producer_state_manager::AppendOrigin;
@@ -27,8 +29,10 @@ impl Broker {
             let batch = RecordBatch::end_transaction(marker.producer, marker.marker, context.at.as_millis());
             let origin = AppendOrigin::Coordinator { transaction_version: marker.transaction_version };
             for partition in &marker.partitions {
+                let is_of_groups = self.metadata.image.topic_ids.get(OFFSETS_TOPIC) == Some(&partition.topic);
+                let acks = if is_of_groups { Acks::Leader } else { Acks::All };
                 let result = match self.partitions.contains_key(partition) {
-                    true => self.append(context, *partition, &batch, origin, Acks::All),
+                    true => self.append(context, *partition, &batch, origin, acks),
                     false => Err(ErrorCode::UnknownTopicOrPartition),
                 };
                 if let Ok(appended) = &result {

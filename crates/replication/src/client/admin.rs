@@ -12,11 +12,11 @@ use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::input::Input;
 use crate::message::application::{Answer, Command, Completion};
-use crate::message::{Body, Connection, Purpose, Request};
+use crate::message::{Body, Connection, Purpose, Request, Response};
 use crate::outbox::{Delay, Outbox};
 
 /// `request.timeout.ms` of an admin client. Source: AdminClientConfig.
-const REQUEST_TIMEOUT: Millis = Millis(30_000);
+pub const REQUEST_TIMEOUT: Millis = Millis(30_000);
 /// `default.api.timeout.ms`.
 pub const API_TIMEOUT: Millis = Millis(60_000);
 /// `retry.backoff.ms` and `retry.backoff.max.ms`.
@@ -78,7 +78,7 @@ impl Admin {
     pub fn handle(&mut self, at: SimTime, _config: &NodeConfig, input: Input<'_>, out: &mut Outbox) {
         match input {
             Input::Command(Command::Request { to, request, tag }) => {
-                if request.is_forwarded() {
+                if request.is_forwarded() || matches!(**request, Request::InitProducerId(_)) {
                     let call = Call {
                         to: *to,
                         request: (**request).clone(),
@@ -100,6 +100,10 @@ impl Admin {
                     && let Some(open) = self.open.remove(&envelope.correlation)
                 {
                     out.cancel_timer(Timer::RequestTimeout(envelope.correlation));
+                    // Fencing a producer takes a second request, once its transaction is aborted.
+                    if matches!(response, Response::InitProducerId(given) if given.error.is_retriable()) {
+                        return self.fail(open.tag, at, out);
+                    }
                     self.calls.remove(&open.tag);
                     let answer = Answer::Response(Box::new(response.clone()));
                     out.complete(Completion::Answered { tag: open.tag, answer });

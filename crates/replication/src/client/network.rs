@@ -526,7 +526,7 @@ mod tests {
     /// A client whose connection to broker 1 is ready and whose metadata request is answered.
     fn connected() -> NetworkClient<&'static str> {
         let mut client = client(&[1]);
-        for response in [Response::ApiVersions(ApiVersionsResponse {}), Response::Metadata(cluster(&[]))] {
+        for response in [Response::ApiVersions(ApiVersionsResponse::default()), Response::Metadata(cluster(&[]))] {
             let mut out = Outbox::default();
             client.maybe_update_metadata(SimTime::ZERO, &settings(), &mut out);
             let request = sends(out).remove(0);
@@ -608,7 +608,7 @@ mod tests {
             correlation: client.connections[&B1].in_flight[0].correlation,
             body: Body::Request(Request::ApiVersions(ApiVersionsRequest {})),
         };
-        let response = Response::ApiVersions(ApiVersionsResponse {});
+        let response = Response::ApiVersions(ApiVersionsResponse::default());
         answer(&mut client, &request, response, SimTime::ZERO);
         let mut out = Outbox::default();
         client.disconnected(to(1), SimTime::ZERO, &settings(), &mut out);

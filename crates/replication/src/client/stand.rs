@@ -51,6 +51,7 @@ pub struct Stand<C> {
     /// Requests that wait for the test's answer, oldest first.
     pub requests: Vec<Envelope>,
     pub metadata_requests: u32,
+    pub transaction_version: i16,
     pub timers: Map<Timer, SimTime>,
     pub completed: Vec<Completion>,
     pub explained: Vec<Why>,
@@ -115,6 +116,7 @@ impl<C: Client> Stand<C> {
             reachable: vec![1, 2, 3],
             requests: Vec::new(),
             metadata_requests: 0,
+            transaction_version: 2,
             timers: Map::new(),
             completed: Vec::new(),
             explained: Vec::new(),
@@ -157,7 +159,10 @@ impl<C: Client> Stand<C> {
         let broker = envelope.connection.to.broker().unwrap();
         match &envelope.body {
             Body::Request(Request::ApiVersions(_)) if self.reachable.contains(&broker.0) => {
-                self.answer(&envelope, Response::ApiVersions(ApiVersionsResponse {}));
+                self.answer(
+                    &envelope,
+                    Response::ApiVersions(ApiVersionsResponse { transaction_version: self.transaction_version }),
+                );
             }
             Body::Request(Request::ApiVersions(_)) => self.input(Input::Disconnected(envelope.connection)),
             Body::Request(Request::Metadata(_)) => {

@@ -1,8 +1,8 @@
 //! What a controller does when it becomes active: the first records of a fresh cluster, sessions, periodic work.
 //!
 //! A fresh cluster's log begins with the feature levels it was formatted with and, when ELR is on, with the cluster-wide
-//! `min.insync.replicas`, which may not be removed from then on. Simplified: of a real cluster's features only the two that
-//! change a modelled rule are written (transaction, group, share and streams versions are not), so offsets are lower than
+//! `min.insync.replicas`, which may not be removed from then on. Simplified: of a real cluster's features only those that
+//! change a modelled rule are written (transaction.version only below its default), so offsets are lower than
 //! in a real cluster.
 //!
 //! Source: ActivationRecordsGenerator, ClusterControlManager.activate, QuorumController.registerPeriodicTasks.
@@ -14,7 +14,7 @@ use crate::base::time::{Micros, Millis};
 use crate::base::timer::Timer;
 use crate::log::metadata_record::MetadataRecord;
 use crate::outbox::Delay;
-use crate::quorum::image::{ELR_FEATURE, METADATA_VERSION_FEATURE};
+use crate::quorum::image::{ELR_FEATURE, METADATA_VERSION_FEATURE, TRANSACTION_VERSION_FEATURE};
 
 /// `metadata.version` 4.0-IV1: ELR can be switched on from here.
 const ELR_SUPPORTED: i32 = 23;
@@ -24,7 +24,10 @@ impl Controller {
     /// Every unfenced broker gets a fresh session; fenced ones have none. Periodic work starts with a full period.
     pub(super) fn activate(&mut self, turn: &mut Turn<'_>) {
         if self.image.metadata_version() == 0 {
-            let records = bootstrap_records(turn.config.metadata_version, turn.config.elr_version);
+            let mut records = bootstrap_records(turn.config.metadata_version, turn.config.elr_version);
+            if let level @ 0..2 = turn.config.transaction_version as i16 {
+                records.push(MetadataRecord::FeatureLevel { name: TRANSACTION_VERSION_FEATURE.into(), level });
+            }
             self.write(Batch::of(records), turn);
         }
         for (broker, registration) in &self.image.brokers {

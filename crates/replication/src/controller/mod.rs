@@ -221,7 +221,7 @@ impl Controller {
             Request::AssignReplicasToDirs(request) => {
                 Response::AssignReplicasToDirs(self.assign_replicas_to_dirs(request, turn))
             }
-            Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {}),
+            Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse::default()),
             // A controller's listener does not know these: it closes the connection.
             _ => {
                 turn.out.disconnect(envelope.connection);

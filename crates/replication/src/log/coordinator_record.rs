@@ -7,11 +7,14 @@ use std::sync::Arc;
 
 use super::group_record::GroupRecord;
 use super::record_batch::{Record, RecordBatch};
+use super::txn_metadata::TxnMetadata;
 use crate::base::id::RecordId;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum CoordinatorRecords {
     Group(Vec<GroupRecord>),
+    /// The state of one `transactional.id`.
+    Transaction(Arc<str>, TxnMetadata),
 }
 
 impl CoordinatorRecords {
@@ -19,6 +22,7 @@ impl CoordinatorRecords {
     fn texts(&self) -> Vec<(String, Option<String>)> {
         match self {
             CoordinatorRecords::Group(records) => records.iter().map(GroupRecord::text).collect(),
+            CoordinatorRecords::Transaction(id, metadata) => vec![(id.to_string(), Some(metadata.text()))],
         }
     }
 }

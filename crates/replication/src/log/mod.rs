@@ -12,5 +12,7 @@ pub mod producer_state_manager;
 pub mod raft;
 pub mod record_batch;
 pub mod transaction_index;
+pub mod txn_metadata;
+pub mod txn_verification;
 #[cfg(test)]
 mod vectors;

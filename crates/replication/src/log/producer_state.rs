@@ -5,7 +5,7 @@
 //! that is over, is refused. Nothing is kept beside the log: followers derive the same from what they copy, and a new leader
 //! goes on where the old one stopped.
 //!
-//! Not modelled: the verification of a transaction at its coordinator (KIP-890), which comes before these checks.
+//! A transaction's first batch is verified at its coordinator before these checks (`txn_verification.rs`).
 //!
 //! Source: ProducerStateEntry, BatchMetadata, ProducerAppendInfo; KIP-98, KIP-360.
 

@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use super::producer_state::{BatchMetadata, ProducerStateEntry, find_duplicate, may_append, may_append_marker};
 use super::record_batch::{RecordBatch, TransactionResult};
+use super::txn_verification::Verification;
 use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::rule::{Rule, Rules};
@@ -27,6 +28,8 @@ pub struct ProducerStateManager {
     unreplicated: Vec<CompletedTransaction>,
     /// Files on disk, by ascending offset.
     snapshots: Vec<Snapshot>,
+    /// By producer id; in memory only.
+    pub(super) verifications: Map<i64, Verification>,
 }
 
 /// File `<offset>.snapshot`: what is known of the producers from the log before this offset.
@@ -104,6 +107,9 @@ impl ProducerStateManager {
     /// Source: ProducerStateManager.update, completeTxn.
     pub(super) fn appended(&mut self, batch: &RecordBatch) -> Option<CompletedTransaction> {
         let producer = batch.producer?;
+        if batch.is_transactional && !self.verifications.is_empty() {
+            self.end_verification(producer, batch);
+        }
         let known = self.producers.get(&producer.id).copied();
         let (entry, ended) = ProducerStateEntry::appended(known, producer.epoch, batch);
         let began = entry.current_txn_first_offset;
@@ -204,6 +210,7 @@ impl ProducerStateManager {
     /// Only the newest snapshot file outlives a start; none that was written before an unclean stop.
     /// Source: ProducerStateManager.removeStraySnapshots; LogLoader.recoverSegment.
     pub(super) fn remove_stray_snapshots(&mut self, clean: bool) {
+        self.verifications.clear();
         let kept = usize::from(clean).min(self.snapshots.len());
         self.snapshots.drain(..self.snapshots.len() - kept);
     }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::txn::TxnCall;
 use super::{Request, Response};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{NodeId, RecordId, TopicPartition};
@@ -20,6 +21,8 @@ pub enum Command {
     Save { topic: Arc<str>, partition: i32, offset: Option<Offset> },
     /// To an admin client: one request to one node, one answer. `tag` comes back with the answer.
     Request { to: NodeId, request: Box<Request>, tag: u32 },
+    /// To a producer with a `transactional.id`.
+    Txn(TxnCall),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -113,6 +116,17 @@ pub enum SendError {
     Broker(ErrorCode),
     /// `TimeoutException`: `delivery.timeout.ms` or `max.block.ms` is over. Whether it is stored is not known if it was ever sent.
     Timeout { ever_sent: bool },
+    /// `IllegalStateException`: a transactional producer has no transaction open.
+    NotInTransaction,
+    /// `TransactionAbortedException`: the application aborted before the record was sent.
+    TransactionAborted,
+}
+
+impl SendError {
+    /// False if the error proves that the record never left the producer.
+    pub fn may_have_been_sent(self) -> bool {
+        matches!(self, SendError::Broker(_) | SendError::Timeout { ever_sent: true })
+    }
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

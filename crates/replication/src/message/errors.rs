@@ -58,6 +58,9 @@ impl Response {
             Response::BrokerRegistration(registration) => vec![(registration.error, None)],
             Response::BrokerHeartbeat(heartbeat) => vec![(heartbeat.error, None)],
             Response::InitProducerId(given) => vec![(given.error, None)],
+            Response::AddPartitionsToTxn(added) => added.partitions.iter().map(|(_, error)| bare(*error)).collect(),
+            Response::AddOffsetsToTxn(added) => vec![(added.error, None)],
+            Response::EndTxn(ended) => vec![(ended.error, None)],
             Response::AllocateProducerIds(given) => vec![(given.error, None)],
             Response::WriteTxnMarkers(written) => {
                 let parts = written.markers.iter().flat_map(|marker| &marker.partitions);

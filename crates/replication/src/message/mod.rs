@@ -23,6 +23,7 @@ pub mod producer_id;
 pub mod raft;
 pub mod reassignment;
 pub mod transaction;
+pub mod txn;
 
 use std::sync::Arc;
 
@@ -100,6 +101,9 @@ apis! {
     RaftFetch: raft::RaftFetchRequest => Box<raft::RaftFetchResponse>, "Fetch (metadata)";
     AddRaftVoter: Voter => raft::VoterChangeResponse, "AddRaftVoter";
     RemoveRaftVoter: Voter => raft::VoterChangeResponse, "RemoveRaftVoter";
+    AddPartitionsToTxn: Box<txn::AddPartitionsToTxnRequest> => txn::AddPartitionsToTxnResponse, "AddPartitionsToTxn";
+    AddOffsetsToTxn: Box<txn::AddOffsetsToTxnRequest> => txn::AddOffsetsToTxnResponse, "AddOffsetsToTxn";
+    EndTxn: txn::EndTxnRequest => txn::EndTxnResponse, "EndTxn";
 }
 
 impl Request {
@@ -153,6 +157,10 @@ pub enum Purpose {
     Forwarding,
     /// A consumer to its group's coordinator, so that heartbeats do not wait behind a parked Fetch.
     Coordinator,
+    /// WriteTxnMarkers, from a transaction coordinator to a leader.
+    TxnMarkers,
+    /// AddPartitionsToTxn, from a leader to a transaction coordinator.
+    TxnVerification,
 }
 
 /// A connection is named by who opened it, to whom and for what; responses come back over the same one.

@@ -1,5 +1,7 @@
 //! Produce: a client hands record batches to the leaders of their partitions.
 
+use std::sync::Arc;
+
 use crate::base::config::Acks;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::TopicPartition;
@@ -11,6 +13,7 @@ use super::metadata::CurrentLeader;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct ProduceRequest {
+    pub transactional_id: Option<Arc<str>>,
     pub acks: Acks,
     /// How long the broker may park an acks=all request.
     pub timeout: Millis,

@@ -3,14 +3,17 @@
 //! Any broker hands out ids from a block that the controller has given to it alone; so no two producers get the same, and no
 //! request for an id has to reach the controller.
 //!
-//! Simplified: no `transactional.id`, so a producer is given an id of its own each time it asks, and epoch 0.
+//! A producer without a `transactional.id` is given a new id each time it asks, and epoch 0.
 
+use super::txn::InitTxn;
 use crate::base::epoch::BrokerEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, ProducerIdAndEpoch};
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct InitProducerIdRequest {}
+pub struct InitProducerIdRequest {
+    pub transaction: Option<Box<InitTxn>>,
+}
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct InitProducerIdResponse {

@@ -154,7 +154,7 @@ impl Partition {
         let bound = read_bound(&offsets, reader, rules);
         if asked.fetch_offset < bound {
             found.records = log.read(asked.fetch_offset, bound, max_bytes, limit.at_least_one);
-            if reader.is_read_committed() {
+            if reader.is_read_committed() && rules.on(Rule::FetchNamesAborted) {
                 found.aborted_transactions = aborted_among(log, asked.fetch_offset, &found.records);
             }
         }
@@ -276,6 +276,7 @@ pub fn read_bound(offsets: &LogOffsetSnapshot, reader: &Reader, rules: &Rules) -
         Reader::Consumer { .. } if !rules.on(Rule::ConsumersReadCommitted) => offsets.log_end_offset,
         Reader::Consumer { isolation, .. } => match isolation {
             Isolation::ReadUncommitted => offsets.high_watermark,
+            Isolation::ReadCommitted if !rules.on(Rule::ReadCommittedStopsAtOpen) => offsets.high_watermark,
             Isolation::ReadCommitted => offsets.last_stable_offset,
         },
     }

@@ -18,6 +18,10 @@ pub const ELR_FEATURE: &str = "eligible.leader.replicas.version";
 
 /// `metadata.version`: which records and rules the whole cluster has agreed on; 30 = 4.3-IV0.
 pub const METADATA_VERSION_FEATURE: &str = "metadata.version";
+/// `transaction.version`. The log has a record for it only if it is below the default.
+pub const TRANSACTION_VERSION_FEATURE: &str = "transaction.version";
+/// `metadata.version` 4.0-IV2: a cluster formatted with it has `transaction.version` 2.
+const TRANSACTION_V2_IS_DEFAULT: i16 = 24;
 /// `metadata.version` 3.7-IV2: from here on replicas are assigned to directories.
 const DIRECTORY_ASSIGNMENT_SUPPORTED: i16 = 17;
 
@@ -154,6 +158,11 @@ impl MetadataImage {
     /// Level of `metadata.version`; 0 before the first record.
     pub fn metadata_version(&self) -> i16 {
         self.features.get(METADATA_VERSION_FEATURE).copied().unwrap_or(0)
+    }
+
+    pub fn transaction_version(&self) -> i16 {
+        let default = if self.metadata_version() >= TRANSACTION_V2_IS_DEFAULT { 2 } else { 0 };
+        self.features.get(TRANSACTION_VERSION_FEATURE).copied().unwrap_or(default)
     }
 
     pub fn is_active(&self, broker: BrokerId) -> bool {

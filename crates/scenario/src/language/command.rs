@@ -16,6 +16,7 @@ use simulation::feed::numbered;
 
 use super::condition::Condition;
 use super::raft::QuorumCommand;
+use super::txn::TxnCommand;
 use super::value::{At, LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
 
@@ -92,6 +93,7 @@ pub enum Command {
         held: bool,
     },
     Admin(AdminRequest),
+    Txn(TxnCommand),
     Quorum(QuorumCommand),
     Producer {
         name: String,

@@ -113,6 +113,7 @@ static REPLICA: &[FactSpec] = &[
         FactKind::Number,
         "of a follower: its log end offset as its leader knows it; -1 before its first fetch",
     ),
+    fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
 ];
 static PARTITION: &[FactSpec] = &[
     fact("leader", FactKind::Broker, "as the controller has it"),
@@ -138,6 +139,7 @@ static PARTITION: &[FactSpec] = &[
         &["recovering", "recovered"],
         "recovering from an unclean election until its leader reports back, else recovered",
     ),
+    fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
 ];
 static SERVER: &[FactSpec] = &[
     word_fact(
@@ -199,13 +201,44 @@ static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
     fact("acknowledged", FactKind::Number, "records acknowledged so far"),
     fact("failed", FactKind::Number, "records failed for good so far"),
-    word_fact("error", &["none", "TimeoutException"], "name of the last failure, or none"),
+    word_fact(
+        "error",
+        &["none", "TimeoutException", "IllegalStateException", "TransactionAbortedException"],
+        "name of the last failure, or none",
+    ),
     fact(
         "producer-id",
         FactKind::Number,
         "under which it numbers its batches; none without idempotence, or before it has one",
     ),
     fact("producer-epoch", FactKind::Number, "in which it numbers batches at present"),
+    word_fact(
+        "transaction",
+        &[
+            "initializing",
+            "ready",
+            "in-transaction",
+            "committing",
+            "aborting",
+            "abortable-error",
+            "fatal-error",
+            "none",
+        ],
+        "initializing, ready, in-transaction, committing, aborting, abortable-error or fatal-error",
+    ),
+    fact(
+        "exception",
+        FactKind::Text,
+        "what its last transactional call threw, such as ProducerFencedException, or none",
+    ),
+    fact("coordinator", FactKind::Broker, "of its transactional.id"),
+    word_fact(
+        "transaction-state",
+        &["Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort", "none"],
+        "at the coordinator: Empty, Ongoing, PrepareCommit, PrepareAbort, CompleteCommit, CompleteAbort or none",
+    ),
+    fact("transaction-epoch", FactKind::Number, "producer epoch at the coordinator"),
+    fact("transaction-partitions", FactKind::Text, "those that the coordinator owes a marker, sorted; or none"),
 ];
 static POSITION: &[FactSpec] = &[
     fact("position", FactKind::Number, "next offset it will read"),
@@ -226,6 +259,11 @@ static RECORD: &[FactSpec] = &[
     fact("producer-epoch", FactKind::Number, "of its batch, if that is numbered"),
     fact("sequence", FactKind::Number, "its own, if its batch is numbered"),
     word_fact("control", &["commit", "abort", "none"], "commit or abort, if a transaction coordinator wrote it"),
+    word_fact(
+        "transaction",
+        &["open", "committed", "aborted", "none"],
+        "open, committed or aborted, by the markers in this log",
+    ),
 ];
 static ANSWER: &[FactSpec] = &[
     word_fact(

@@ -17,6 +17,7 @@ pub mod spec;
 pub(crate) mod spelling;
 pub mod suggest;
 pub(crate) mod token;
+pub mod txn;
 pub mod value;
 
 pub use parse::line;

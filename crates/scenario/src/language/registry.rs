@@ -17,6 +17,7 @@ mod settings;
 mod time;
 mod tools;
 mod topics;
+mod transactions;
 
 use std::sync::LazyLock;
 
@@ -38,6 +39,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         narration::COMMANDS,
         checks::COMMANDS,
         tools::COMMANDS,
+        transactions::COMMANDS,
         raft::COMMANDS,
     ]
     .concat()

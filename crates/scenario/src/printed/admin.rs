@@ -85,6 +85,9 @@ pub fn answered(request: &Request, before: &Cluster, answer: Option<&Answer>) ->
             return Some(super::raft::voter_change(request, voter, before, answer));
         }
         Request::DeleteRecords(request) => return Some(super::delete_records::answered(request, before, answer)),
+        Request::WriteTxnMarkers(_) | Request::InitProducerId(_) => {
+            return super::txn::answered(request, before, answer);
+        }
         Request::CreatePartitions(request) => assignment(before, &request.topic),
         _ => Vec::new(),
     };

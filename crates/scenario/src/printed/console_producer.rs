@@ -112,10 +112,14 @@ fn log_failure(
             record.serialized, config.max_request_size
         ),
         (SendError::Broker(code), _) => code.message().into(),
+        (SendError::NotInTransaction, _) => String::new(),
+        (SendError::TransactionAborted, _) => "Failing batch since transaction was aborted".into(),
     };
     let class = match error {
         SendError::Timeout { .. } => ErrorCode::RequestTimedOut.exception(),
         SendError::Broker(code) => code.exception(),
+        SendError::NotInTransaction => "java.lang.IllegalStateException".into(),
+        SendError::TransactionAborted => "org.apache.kafka.common.errors.TransactionAbortedException".into(),
     };
     let colon = if text.is_empty() { "" } else { ": " };
     let logger = "org.apache.kafka.clients.producer.internals.ErrorLoggingCallback";

@@ -27,6 +27,7 @@ pub mod offsets;
 pub mod raft;
 pub mod reassignment;
 pub mod topics;
+pub mod txn;
 
 /// What a line of a story asks to be printed.
 #[derive(Clone, PartialEq, Debug)]
@@ -41,6 +42,7 @@ pub enum Tool {
         exclude_internal: bool,
     },
     LogDirs,
+    Transactions(txn::Query),
     DescribeQuorum(raft::Report),
     ReassignmentList,
     ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
@@ -84,6 +86,7 @@ impl Tool {
             Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
             Tool::GetOffsets(wanted) => offsets::command(wanted),
             Tool::DescribeQuorum(report) => report.command(),
+            Tool::Transactions(query) => query.command(),
             Tool::LogDirs => "kafka-log-dirs.sh --describe".into(),
             Tool::ReassignmentList => "kafka-reassign-partitions.sh --list".into(),
             Tool::ReassignmentVerify(_) => {
@@ -112,6 +115,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
         }
         Tool::Describe(wanted) => topics::describe(cluster, wanted),
         Tool::DescribeQuorum(report) => raft::describe(cluster, *report),
+        Tool::Transactions(query) => query.output(cluster),
         Tool::LogDirs => log_dirs::describe(cluster),
         Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
             admin::listing_timed_out()

@@ -26,6 +26,7 @@ impl Runner {
                 self.hold_replica(*broker, partition.as_ref(), *held, at)
             }
             Command::Admin(request) => self.administer(request, at),
+            Command::Txn(command) => self.txn(command, at),
             Command::Producer { name, config } => self.add_client(name, ClientKind::Producer((**config).clone()), at),
             Command::Consumer { name, config } => self.add_client(name, ClientKind::Consumer((**config).clone()), at),
             Command::Produce(produce) => self.produce(produce, at),

@@ -87,7 +87,13 @@ impl Runner {
     }
 
     /// Sends a raw request; its answer will be found by its tag, and under its name.
-    fn ask(&mut self, name: Option<&String>, to: NodeId, request: Request, at: At) -> Result<u32, StoryError> {
+    pub(super) fn ask(
+        &mut self,
+        name: Option<&String>,
+        to: NodeId,
+        request: Request,
+        at: At,
+    ) -> Result<u32, StoryError> {
         let admin = self.admin(at)?;
         let position = self.history.position();
         let tag = position as u32;
@@ -97,7 +103,7 @@ impl Runner {
         Ok(tag)
     }
 
-    fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, refused: Option<Printout>) {
+    pub(super) fn name_request(&mut self, name: Option<&String>, tag: Option<u32>, refused: Option<Printout>) {
         let at = self.history.position();
         let named = name.map(|name| NamedRequest { name: name.clone(), at, tag, refused });
         self.memory.requests.extend(named);

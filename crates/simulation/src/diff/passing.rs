@@ -38,6 +38,7 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
             Some(Change::ProposalRefused { broker: *leader, partition: *partition, error: *error })
         }
+        (Why::Txn(event), actor) => crate::txn::events::change(event, actor),
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
             Some(Change::ProducerEpochBumped { client, producer: *producer })
         }

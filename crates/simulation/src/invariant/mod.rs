@@ -30,6 +30,8 @@ mod raft;
 mod record_structure;
 mod role_matches_metadata;
 mod strong_isr;
+mod transactions;
+mod txn;
 mod weak_isr;
 
 use std::sync::Arc;
@@ -105,6 +107,9 @@ pub const INVARIANTS: &[Invariant] = &[
     raft::COMMITTED_IS_KEPT,
     raft::COMMITTED_IS_ON_A_MAJORITY,
     raft::APPLIED_IS_COMMITTED,
+    transactions::ONLY_COMMITTED_IS_READ,
+    transactions::ALL_OR_NOTHING,
+    transactions::NOTHING_HANGS,
 ];
 
 /// An invariant that does not hold.
@@ -214,7 +219,7 @@ fn check(touched: Vec<(TopicPartition, Glance)>, after: &World, whole_logs: bool
 /// | --- | --- |
 /// | min ISR 1, or ELR off | any number of processes killed, no records lost by a disk |
 /// | min ISR m >= 2, ELR on | any number of processes killed; or fewer than m ended uncleanly, records lost or not |
-fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
+pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
     let Some(ghost) = world.ghosts.partitions.get(&partition) else {
         return false;
     };

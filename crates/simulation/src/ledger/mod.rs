@@ -152,6 +152,14 @@ impl<'a> Ledger<'a> {
         with_it.map(removal).collect()
     }
 
+    /// How the batch's transaction stands in the leader's log; `None` outside transactions.
+    pub fn transaction(&self, batch: &BatchGhost) -> Option<crate::txn::Outcome> {
+        let partition = batch.partition.filter(|_| self.world.ghosts.txn.is_some())?;
+        let log = self.world.cluster.log(self.acting_leader(partition)?.0, partition)?;
+        let place = places(batch).find(|place| lies_in(log, batch.first, place))?;
+        crate::txn::outcome(log, log.batch_at(place.base_offset)?)
+    }
+
     /// Consumers that were given a record.
     pub fn readers(&self, partition: TopicPartition, place: &Append, offset: Offset) -> Vec<ClientId> {
         let here = self.world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition);
@@ -160,7 +168,9 @@ impl<'a> Ledger<'a> {
                 |read: &crate::ghost::Read| read.epoch == place.epoch && (read.from..read.next).contains(&offset);
             reads.iter().any(covers)
         });
-        got.map(|(key, _)| key.0).collect()
+        got.map(|(key, _)| key.0)
+            .filter(|reader| !self.world.ghosts.has_skipped(*reader, partition, place.base_offset))
+            .collect()
     }
 
     fn deleted_at(&self, partition: TopicPartition) -> Option<SimTime> {

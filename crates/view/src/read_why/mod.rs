@@ -18,6 +18,7 @@ mod request;
 mod tests;
 #[cfg(test)]
 mod truth;
+mod txn;
 mod watermark;
 
 use replication::base::config::ProcessConfig;
@@ -97,6 +98,8 @@ impl<'a> Asking<'a> {
             Question::Message { key } => self.message(key)?,
             Question::Producer { node } => self.producer_waits(self.client(node)?)?,
             Question::Consumer { node } => self.consumer_waits(self.client(node)?)?,
+            Question::LastStableOffset { partition } => self.last_stable_offset(self.find(partition)?)?,
+            Question::Transaction { producer } => self.transaction(self.client(producer)?)?,
             Question::Session { broker } => self.session(self.known(*broker)?),
             Question::Metadata { broker } => self.metadata(self.known(*broker)?),
             // Answered with the history.

@@ -27,6 +27,14 @@ impl<'a> Asking<'a> {
         let Some((producer, config)) = self.producer(client) else {
             return self.raw_waits(client);
         };
+        let records = self.records_wait(client, producer, config);
+        let waits = if producer.txn().is_some() { self.transaction_waits(client, producer, records) } else { records };
+        waits.or_else(|| Some(one(Because::NothingWaits { node: self.node(node) })))
+    }
+
+    /// `None` if the producer has no record without a result.
+    fn records_wait(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Option<Chain> {
+        let node = NodeId::Client(client);
         let queued: Vec<&ProducerBatch> =
             producer.accumulator().queues().values().flat_map(|queue| &queue.batches).collect();
         let count = |batches: &[&ProducerBatch]| batches.iter().map(|batch| batch.records().len() as u32).sum::<u32>();
@@ -35,7 +43,7 @@ impl<'a> Asking<'a> {
             in_flight.iter().flat_map(|(.., batches)| batches.iter()).map(|batch| batch.records().len() as u32).sum();
         let waiting = count(&queued) + producer.calls().len() as u32;
         if waiting + sent == 0 {
-            return Some(one(Because::NothingWaits { node: self.node(node) }));
+            return None;
         }
         let head = one(Because::ProducerHas { producer: self.node(node), waiting, in_flight: sent });
         let mut branches = vec![self.call_waits(client, producer, config)];
@@ -74,6 +82,9 @@ impl<'a> Asking<'a> {
 
     /// The application's first call, if it has not returned.
     pub(super) fn call_waits(self, client: ClientId, producer: &Producer, config: &ProducerConfig) -> Chain {
+        if producer.txn().is_some_and(|txn| txn.blocked_in().is_some() && txn.awaits_coordinator()) {
+            return self.transaction_waits(client, producer, None).unwrap_or_default();
+        }
         let Some(Why::SendWaitsForMetadata { topic, until }) = producer.why_send_waits(config) else {
             return Chain::new();
         };

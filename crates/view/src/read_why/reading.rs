@@ -140,13 +140,13 @@ impl<'a> Asking<'a> {
         id: TopicPartition,
         leader: BrokerId,
         offset: i64,
-    ) -> Option<Because> {
+    ) -> Option<Chain> {
         let leading = held(self.cluster, leader, id).filter(|_| isolation == Isolation::ReadCommitted)?;
         let last_stable_offset = leading.last_stable_offset(self.cluster.log(leader, id)?).0;
-        (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| Because::RecordNotStable {
-            consumer: self.node(NodeId::Client(client)),
-            offset,
-            last_stable_offset,
+        (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| {
+            let head =
+                Because::RecordNotStable { consumer: self.node(NodeId::Client(client)), offset, last_stable_offset };
+            [one(head), self.stable_offset_held(id, leader)].concat()
         })
     }
 
@@ -168,6 +168,12 @@ impl<'a> Asking<'a> {
             let reads = self.ghosts.reads.get(&(client, id));
             let read =
                 reads.is_some_and(|reads| reads.iter().any(|read| read.from.0 <= offset && offset < read.next.0));
+            if read
+                && self.ghosts.txn.is_some()
+                && let Some(left_out) = self.left_out(client, id, offset)
+            {
+                return Some(left_out);
+            }
             return Some(one(if read {
                 Because::ConsumerHasRead { consumer, offset, position }
             } else {
@@ -182,7 +188,7 @@ impl<'a> Asking<'a> {
             return Some(one(deleted));
         }
         if let Some(unstable) = self.not_stable(client, config.isolation, id, leader, offset) {
-            return Some(one(unstable));
+            return Some(unstable);
         }
         let high_watermark = held(self.cluster, leader, id).map_or(-1, |held| held.high_watermark.0);
         Some(if offset >= high_watermark {

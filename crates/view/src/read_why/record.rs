@@ -5,7 +5,6 @@ use replication::base::offset::Offset;
 use replication::client::producer::RecordState;
 use replication::client::producer::batch::ProducerBatch;
 use replication::log::log::Log;
-use replication::message::application::SendError;
 use simulation::ghost::{BatchGhost, LossCause, Outcome, RecordGhost};
 use simulation::history::History;
 use simulation::ledger::{self, Fate, Ledger};
@@ -123,11 +122,8 @@ impl<'a> Asking<'a> {
             Outcome::Failed(error) => {
                 let failed = Because::ToldFailed {
                     producer,
-                    error: match error {
-                        SendError::Broker(code) => code.name().to_string(),
-                        SendError::Timeout { .. } => "TimeoutException".to_string(),
-                    },
-                    ever_sent: !matches!(error, SendError::Timeout { ever_sent: false }),
+                    error: simulation::names::send_error(error).to_string(),
+                    ever_sent: error.may_have_been_sent(),
                     after,
                 };
                 std::iter::once(failed.into()).chain(self.stored(ledger, id, batch)).collect()

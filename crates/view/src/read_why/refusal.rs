@@ -113,6 +113,13 @@ impl Asking<'_> {
         match change {
             Change::ProduceAnswered { broker, partition, base_offset, error, .. } => {
                 let mut chain = one(self.refusal_of("Produce", from, *broker, *partition, *error));
+                let unverified = observed.step.explained.iter().find_map(|why| match why {
+                    Why::Txn(event) if !error.is_invalid_metadata() => super::txn::not_verified(event, *partition),
+                    _ => None,
+                });
+                if let Some(unverified) = unverified {
+                    return Some([chain, unverified].concat());
+                }
                 chain.extend(match error {
                     ErrorCode::NotEnoughReplicas => self.not_enough(observed, *partition),
                     ErrorCode::RequestTimedOut => self.too_late(*broker, *partition, base_offset.0),

@@ -4,7 +4,7 @@ use replication::base::id::{BrokerId, CorrelationId, NodeId};
 use replication::base::time::SimTime;
 use replication::base::timer::Timer;
 use replication::base::why::Why;
-use replication::broker::delayed::{ParkedFetch, Requester};
+use replication::broker::delayed::{ParkedFetch, Reply, Requester};
 use replication::client::network::ConnectionState;
 use replication::message::fetch::{FetchPartition, Reader};
 use replication::message::{Connection, Purpose};
@@ -117,6 +117,11 @@ impl Asking<'_> {
         let is_it = |requester: &Requester| requester.connection == connection && requester.correlation == correlation;
         let broker = connection.to.broker().and_then(|id| self.broker(id));
         if let Some((broker, _)) = broker {
+            if broker.txn.is_some()
+                && let Some(held) = self.held_for_transaction(broker, &is_it)
+            {
+                return held;
+            }
             if let Some((key, _)) = broker.produces.iter().find(|(_, produce)| is_it(&produce.requester)) {
                 return self.parked_produce(broker.id, key);
             }
@@ -165,7 +170,8 @@ impl Asking<'_> {
             Some(obstacle) => vec![one(obstacle)],
             None => waits.collect(),
         };
-        self.asked("Produce", parked.requester, parked.since, waits)
+        let api = if parked.reply == Reply::Produce { "Produce" } else { "WriteTxnMarkers" };
+        self.asked(api, parked.requester, parked.since, waits)
     }
 
     fn parked_fetch(self, broker: BrokerId, key: u64) -> Chain {
@@ -223,7 +229,7 @@ impl Asking<'_> {
                     chain.extend(self.high_watermark_of(partition, broker, Some(fetch_offset.0)));
                     chain
                 } else {
-                    one(unstable().unwrap_or_else(|| self.too_few_bytes(parked, "fetch.min.bytes")))
+                    unstable().unwrap_or_else(|| one(self.too_few_bytes(parked, "fetch.min.bytes")))
                 })
             }
             _ => None,
@@ -272,13 +278,16 @@ impl Asking<'_> {
                 let limit = slot.config.broker().request_timeout;
                 ("request.timeout.ms", self.ahead(awaited.since + limit))
             }
+            (_, Purpose::TxnMarkers | Purpose::TxnVerification) => {
+                ("request.timeout.ms", self.txn_request_ends_in(connection, correlation)?)
+            }
             (from, purpose) => {
                 let setting = match purpose {
                     Purpose::Heartbeat => "broker.heartbeat.interval.ms",
                     Purpose::Metadata => "controller.quorum.request.timeout.ms",
                     Purpose::AlterPartition | Purpose::Forwarding => "controller.socket.timeout.ms",
                     Purpose::Client if self.is_connecting(connection) => "socket.connection.setup.timeout.ms",
-                    Purpose::Fetch | Purpose::Client | Purpose::Coordinator => "request.timeout.ms",
+                    _ => "request.timeout.ms",
                 };
                 (setting, self.timer(from, Timer::RequestTimeout(correlation))?)
             }

@@ -61,7 +61,12 @@ impl Broker {
     }
 
     /// `None` while the internal topic does not exist.
-    fn coordinator_partition(&self, context: &Context<'_>, kind: CoordinatorType, key: &str) -> Option<TopicPartition> {
+    pub(super) fn coordinator_partition(
+        &self,
+        context: &Context<'_>,
+        kind: CoordinatorType,
+        key: &str,
+    ) -> Option<TopicPartition> {
         let topic = self.metadata.image.topic_ids.get(kind.topic())?;
         Some(TopicPartition::new(*topic, kind.partition_for(key, context.config.broker())))
     }
@@ -135,31 +140,31 @@ impl Broker {
         self.end_replicated_writes(context);
     }
 
-    fn load_coordinator(&mut self, _context: &mut Context<'_>, kind: CoordinatorType, _partition: TopicPartition) {
+    fn load_coordinator(&mut self, context: &mut Context<'_>, kind: CoordinatorType, partition: TopicPartition) {
         match kind {
             CoordinatorType::Group => {}
-            CoordinatorType::Transaction => {}
+            CoordinatorType::Transaction => self.load_transactions(context, partition),
         }
     }
 
-    fn unload_coordinator(&mut self, _context: &mut Context<'_>, kind: CoordinatorType, _partition: TopicPartition) {
+    fn unload_coordinator(&mut self, context: &mut Context<'_>, kind: CoordinatorType, partition: TopicPartition) {
         match kind {
             CoordinatorType::Group => {}
-            CoordinatorType::Transaction => {}
+            CoordinatorType::Transaction => self.unload_transactions(partition),
         }
     }
 
     fn complete_write(
         &mut self,
-        _context: &mut Context<'_>,
+        context: &mut Context<'_>,
         kind: CoordinatorType,
-        _partition: TopicPartition,
-        _write: WriteId,
-        _error: ErrorCode,
+        partition: TopicPartition,
+        write: WriteId,
+        error: ErrorCode,
     ) {
         match kind {
             CoordinatorType::Group => {}
-            CoordinatorType::Transaction => {}
+            CoordinatorType::Transaction => self.complete_txn_write(context, write, error),
         }
     }
 }

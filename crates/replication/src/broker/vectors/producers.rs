@@ -148,7 +148,7 @@ fn a_marker_from_a_client_and_a_producer_without_sequences_are_refused() {
 }
 
 fn init_producer_id(bench: &mut Bench) -> (ErrorCode, Option<ProducerIdAndEpoch>) {
-    let (_, answer) = bench.request(Request::InitProducerId(InitProducerIdRequest {}));
+    let (_, answer) = bench.request(Request::InitProducerId(InitProducerIdRequest { transaction: None }));
     match answer {
         Some(Response::InitProducerId(response)) => (response.error, response.producer),
         other => panic!("{other:?}"),

@@ -333,6 +333,12 @@ impl RecordAccumulator {
         queues.flat_map(|queue| std::mem::take(&mut queue.batches)).collect()
     }
 
+    /// Takes out the batches that were never sent. Source: RecordAccumulator.abortUndrainedBatches.
+    pub fn abort_undrained(&mut self) -> Vec<ProducerBatch> {
+        let queues = self.queues.values_mut().map(|queue| &mut queue.batches);
+        queues.flat_map(|batches| batches.split_off(batches.partition_point(ProducerBatch::was_sent))).collect()
+    }
+
     /// Replaces a batch that the broker finds too large by smaller ones, at the front of the queue.
     /// Source: RecordAccumulator.splitAndReenqueue.
     pub fn split_and_reenqueue(

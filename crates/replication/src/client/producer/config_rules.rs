@@ -1,7 +1,7 @@
 //! What a producer's settings become together: which combinations are refused, and what is settled silently.
 //!
 //! A default gives way where a written value would be refused, so the rules need to know what was written. Texts are
-//! those Kafka throws. `transactional.id` is not a setting yet.
+//! those Kafka throws.
 //!
 //! Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs;
 //! CommonClientConfigs.postProcessReconnectBackoffConfigs; KafkaProducer.configureDeliveryTimeout.
@@ -19,9 +19,13 @@ pub enum ConfigException {
     /// `enable.idempotence=true` is written, and so is `retries=0`.
     IdempotenceNeedsRetries,
     /// Idempotence was not written off.
-    IdempotenceNeedsFewInFlight { max_in_flight: i32 },
+    IdempotenceNeedsFewInFlight {
+        max_in_flight: i32,
+    },
     /// `delivery.timeout.ms` is written.
     DeliveryTimeoutTooShort,
+    TransactionsNeedIdempotence,
+    EmptyTransactionalId,
 }
 
 impl fmt::Display for ConfigException {
@@ -38,7 +42,9 @@ impl fmt::Display for ConfigException {
                 "To use the idempotent producer, max.in.flight.requests.per.connection must be set to at most 5. \
                  Current value is {max_in_flight}."
             ),
-            ConfigException::DeliveryTimeoutTooShort => {
+            ConfigException::TransactionsNeedIdempotence => f.write_str("Cannot set a transactional.id without also enabling idempotence."),
+ConfigException::EmptyTransactionalId => f.write_str("Invalid value  for configuration transactional.id: String must be non-empty"),
+ConfigException::DeliveryTimeoutTooShort => {
                 f.write_str("delivery.timeout.ms should be equal to or larger than linger.ms + request.timeout.ms")
             }
         }
@@ -55,6 +61,11 @@ pub fn settle(config: &mut ProducerConfig, is_written: impl Fn(&str) -> bool) ->
         config.reconnect_backoff_max = config.reconnect_backoff;
     }
     config.enable_idempotence = effective_idempotence(config, is_written("enable.idempotence"))?;
+    match config.transactional_id {
+        Some(_) if !config.enable_idempotence => return Err(ConfigException::TransactionsNeedIdempotence),
+        None if is_written("transactional.id") => return Err(ConfigException::EmptyTransactionalId),
+        _ => {}
+    }
     let least = Millis(config.linger.0.saturating_add(config.request_timeout.0));
     if config.delivery_timeout < least {
         if is_written("delivery.timeout.ms") {

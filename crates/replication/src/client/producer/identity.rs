@@ -60,7 +60,7 @@ impl Producer {
             return;
         };
         transactions.id_asked();
-        let request = Request::InitProducerId(InitProducerIdRequest {});
+        let request = Request::InitProducerId(InitProducerIdRequest { transaction: None });
         self.client.send(node, request, Asked::InitProducerId, at, settings, out);
     }
 
@@ -94,7 +94,7 @@ impl Producer {
     }
 
     /// Wherever the batches are at present.
-    fn renumber(&mut self, renumbered: Vec<(u64, ProducerState)>) {
+    pub(super) fn renumber(&mut self, renumbered: Vec<(u64, ProducerState)>) {
         for (number, state) in renumbered {
             self.accumulator.renumber(number, state);
             for batch in self.client.in_flight_mut().flat_map(Asked::batches_mut) {
@@ -106,7 +106,7 @@ impl Producer {
     }
 
     /// Source: Sender.maybeAbortBatches.
-    fn abort_batches(&mut self, error: ErrorCode, at: SimTime, out: &mut Outbox) {
+    pub(super) fn abort_batches(&mut self, error: ErrorCode, at: SimTime, out: &mut Outbox) {
         let outcome = || failed(SendError::Broker(error), at);
         for batch in self.accumulator.abort() {
             report(&batch, outcome(), out);

@@ -7,7 +7,7 @@
 //! numbers its batches (`transaction_manager.rs`).
 //!
 //! Simplified: one application thread, so a `send()` that waits holds back the calls after it; records of one call meet
-//! in the accumulator before the sender looks. Not built yet: transactions.
+//! in the accumulator before the sender looks. Transactions are in `txn`.
 //!
 //! Source: KafkaProducer, Sender.
 
@@ -22,12 +22,14 @@ mod sender;
 #[cfg(test)]
 mod tests;
 pub mod transaction_manager;
+pub mod txn;
 
 use std::sync::Arc;
 
 use self::accumulator::RecordAccumulator;
 use self::batch::ProducerBatch;
 use self::transaction_manager::TransactionManager;
+use self::txn::TxnSession;
 use super::metadata::Metadata;
 use super::network::NetworkClient;
 use super::partitioner::partition_for_key;
@@ -65,13 +67,15 @@ pub struct MetadataWait {
 pub enum Asked {
     Produce(Vec<ProducerBatch>),
     InitProducerId,
+    /// A request of a transactional producer to a coordinator, or to find one.
+    Txn,
 }
 
 impl Asked {
     fn batches_mut(&mut self) -> impl Iterator<Item = &mut ProducerBatch> {
         let batches = match self {
             Asked::Produce(batches) => batches.as_mut_slice(),
-            Asked::InitProducerId => &mut [],
+            Asked::InitProducerId | Asked::Txn => &mut [],
         };
         batches.iter_mut()
     }
@@ -85,6 +89,8 @@ pub struct Producer {
     topic_names: Map<TopicId, Arc<str>>,
     /// Of an idempotent producer.
     transactions: Option<TransactionManager>,
+    /// Of a producer with a `transactional.id`.
+    txn: Option<Box<TxnSession>>,
     /// In the order called; only the first can be waiting for metadata.
     calls: SharedQueue<Call>,
     metadata_wait: Option<MetadataWait>,
@@ -129,13 +135,15 @@ impl Producer {
             accumulator: RecordAccumulator::default(),
             topic_names: Map::new(),
             transactions: None,
+            txn: None,
             calls: SharedQueue::default(),
             metadata_wait: None,
             delivery_timer: None,
             closing: false,
         };
         if let ProcessConfig::Producer(config) = &config.process {
-            producer.transactions = config.enable_idempotence.then(TransactionManager::default);
+            producer.txn = config.transactional_id.as_deref().map(TxnSession::new);
+            producer.transactions = config.enable_idempotence.then(|| TransactionManager::new(producer.txn.is_some()));
             producer.run(at, config, out);
         }
         producer
@@ -149,6 +157,9 @@ impl Producer {
         if self.delivery_timer.is_some_and(|due| due <= at) {
             self.run(at, config, out);
         }
+        if self.txn.is_some() {
+            self.note_txn_input(input, out);
+        }
         let settings = ClientSettings::from(config);
         match input {
             Input::Message(envelope) => {
@@ -156,6 +167,7 @@ impl Producer {
                     match answered.asked {
                         Asked::Produce(batches) => self.handle_produce_response(batches, envelope, at, config, out),
                         Asked::InitProducerId => self.handle_init_producer_id_response(envelope, config, out),
+                        Asked::Txn => self.handle_txn_answer(Some(&envelope.body), config, out),
                     }
                 } else {
                     self.follow_recreated_topics();
@@ -196,6 +208,7 @@ impl Producer {
                 }
             }
             Timer::MaxBlock if self.metadata_wait.take().is_some() => {
+                self.spoil_transaction(ErrorCode::RequestTimedOut);
                 self.fail_call(SendError::Timeout { ever_sent: false }, at, out);
             }
             _ => {
@@ -208,6 +221,9 @@ impl Producer {
 
     /// The application's thread as far as it gets, then the sender's loop until it has nothing to do.
     fn run(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
+        if self.txn.is_some() {
+            return self.run_txn(at, config, out);
+        }
         while !self.calls.is_empty() && self.send_first(at, config, out) {}
         self.run_sender(at, config, out);
         if self.closing && self.calls.is_empty() && !self.has_undone_batches() {
@@ -231,6 +247,7 @@ impl Producer {
         self.client.metadata.add_topic(&call.topic, at);
         if self.client.metadata.topic_error(&call.topic) == Some(ErrorCode::InvalidTopicException) {
             self.end_metadata_wait(out);
+            self.spoil_transaction(ErrorCode::InvalidTopicException);
             self.fail_call(SendError::Broker(ErrorCode::InvalidTopicException), at, out);
             return true;
         }
@@ -305,14 +322,32 @@ impl Producer {
             return;
         }
         if record.batch_size_upper_bound() > i64::from(config.max_request_size) {
+            self.spoil_transaction(ErrorCode::MessageTooLarge);
             fail_record(name, &record, SendError::Broker(ErrorCode::MessageTooLarge), at, out);
             return;
         }
         let partition = TopicPartition::new(topic, index);
+        if let Some(txn) = &mut self.txn
+            && let Err(error) = txn.add_record(record.id, partition, out)
+        {
+            return fail_record(name, &record, error, at, out);
+        }
         let bytes = self.accumulator.append(partition, record, at, config);
         if is_sticky {
             self.accumulator.sticky_appended(topic, bytes, snapshot, config);
         }
+    }
+
+    /// A record that fails in `send()` keeps its transaction from committing, like one that fails later.
+    fn spoil_transaction(&mut self, error: ErrorCode) {
+        if let Some(txn) = &mut self.txn {
+            txn.record_failed(error);
+        }
+    }
+
+    /// Batches do not linger while the producer closes, or ends a transaction.
+    fn is_flushing(&self) -> bool {
+        self.closing || self.txn.as_ref().is_some_and(|txn| txn.state.is_completing())
     }
 
     /// The first call ends without having reached the accumulator.
@@ -366,13 +401,17 @@ impl Producer {
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &Vec<ProducerBatch>)> {
         self.client.in_flight().filter_map(|(broker, since, asked)| match asked {
             Asked::Produce(batches) => Some((broker, since, batches)),
-            Asked::InitProducerId => None,
+            Asked::InitProducerId | Asked::Txn => None,
         })
     }
 
     /// How an idempotent producer numbers its batches; `None` without idempotence.
     pub fn transactions(&self) -> Option<&TransactionManager> {
         self.transactions.as_ref()
+    }
+
+    pub fn txn(&self) -> Option<&TxnSession> {
+        self.txn.as_deref()
     }
 
     /// Connections and metadata.
@@ -421,7 +460,7 @@ impl Producer {
     /// Why the first batch of a partition's queue has not left.
     pub fn why_batch_waits(&self, partition: TopicPartition, at: SimTime, config: &ProducerConfig) -> Option<Why> {
         let snapshot = self.client.metadata.snapshot();
-        let readiness = self.accumulator.readiness(partition, snapshot, at, config, self.closing)?;
+        let readiness = self.accumulator.readiness(partition, snapshot, at, config, self.is_flushing())?;
         let unsent = self.accumulator.queues().get(&partition)?.batches.front()?;
         let transactions = self.transactions.as_ref();
         let stops = transactions.and_then(|transactions| transactions.stops(unsent));

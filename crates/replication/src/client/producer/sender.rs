@@ -17,6 +17,7 @@ use crate::base::time::SimTime;
 use crate::base::why::Why;
 use crate::client::network::Lost;
 use crate::client::settings::ClientSettings;
+use crate::log::record_batch::RecordBatch;
 use crate::message::application::{Completion, SendError, SendOutcome};
 use crate::message::produce::{ProduceRequest, ProducedPartition};
 use crate::message::{Body, Envelope, Request, Response};
@@ -103,11 +104,12 @@ impl Producer {
     pub(super) fn run_sender(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) {
         let settings = ClientSettings::from(config);
         loop {
-            let sent = match self.has_what_it_needs_to_send(at, &settings, out) {
-                true => self.send_producer_data(at, config, &settings, out),
-                false => false,
+            let may_send = match self.txn {
+                Some(_) => self.serve_transaction(at, config, out),
+                None => self.has_what_it_needs_to_send(at, &settings, out),
             };
-            let over = self.accumulator.set_timers(at, config, self.closing, out);
+            let sent = may_send && self.send_producer_data(at, config, &settings, out);
+            let over = self.accumulator.set_timers(at, config, self.is_flushing(), out);
             let concludes = self.transactions.as_ref().is_some_and(TransactionManager::has_conclusions);
             if !sent && !over && !concludes {
                 break;
@@ -124,7 +126,7 @@ impl Producer {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> bool {
-        let check = self.accumulator.ready(self.client.metadata.snapshot(), at, config, self.closing);
+        let check = self.accumulator.ready(self.client.metadata.snapshot(), at, config, self.is_flushing());
         for topic in check.unknown_leader_topics {
             if let Some(name) = self.client.metadata.snapshot().names.get(&topic).cloned() {
                 self.client.metadata.add_topic(&name, at);
@@ -192,10 +194,15 @@ impl Producer {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) {
+        let is_transactional = self.txn.is_some();
         let request = Request::Produce(ProduceRequest {
+            transactional_id: self.txn.as_ref().map(|txn| txn.transactional_id.clone()),
             acks: config.acks,
             timeout: config.request_timeout,
-            batches: batches.iter_mut().map(|batch| (batch.partition, batch.to_record_batch())).collect(),
+            batches: batches
+                .iter_mut()
+                .map(|batch| (batch.partition, RecordBatch { is_transactional, ..batch.to_record_batch() }))
+                .collect(),
         });
         if config.acks != Acks::None {
             self.client.send(node, request, Asked::Produce(batches), at, settings, out);
@@ -262,6 +269,7 @@ impl Producer {
             let carrier = Carrier { correlation, disconnected_from: Some(lost.broker) };
             match asked {
                 Asked::InitProducerId => self.producer_id_failed(config, out),
+                Asked::Txn => self.handle_txn_answer(None, config, out),
                 Asked::Produce(batches) => {
                     for batch in batches {
                         self.complete_batch(batch, Answer::without_offsets(error), carrier, at, config, out);
@@ -324,7 +332,14 @@ impl Producer {
             Verdict::Split => transactions.remove_in_flight(batch),
             Verdict::Retry { bump_epoch: true } => transactions.request_epoch_bump(batch.partition),
             Verdict::Retry { bump_epoch: false } => {}
-            Verdict::Fail(_) => transactions.failed(batch, Some(answer.error), !retries_used_up(batch, config)),
+            Verdict::Fail(_) => {
+                let was_refused = !retries_used_up(batch, config);
+                transactions.failed(batch, Some(answer.error), was_refused);
+                if was_refused && self.txn.is_some() {
+                    let renumbered = transactions.close_gap(batch);
+                    self.renumber(renumbered);
+                }
+            }
         }
     }
 }

@@ -5,7 +5,7 @@
 //! When the producer cannot know whether a batch was stored, it bumps its epoch and restarts at sequence 0. That risks
 //! a duplicate rather than a loss.
 //!
-//! Not built yet: `transactional.id`.
+//! A transactional producer cannot bump its own epoch: it aborts instead, and its coordinator gives it the next one.
 //!
 //! Differs: when the epochs of an id are used up, batches that are to be numbered anew wait for the new id; Kafka
 //! numbers them under no id first.
@@ -64,6 +64,9 @@ pub struct TransactionManager {
     to_rewrite: Set<TopicPartition>,
     /// Nothing can be sent any more.
     fatal: Option<ErrorCode>,
+    is_transactional: bool,
+    /// The error of a transactional batch that has failed since `take_failure`.
+    failure: Option<ErrorCode>,
 }
 
 /// What an idempotent producer makes of a batch's error.
@@ -86,14 +89,16 @@ pub struct Bump {
     pub rewritten: Vec<(u64, ProducerState)>,
 }
 
-impl Default for TransactionManager {
-    fn default() -> Self {
+impl TransactionManager {
+    pub(super) fn new(is_transactional: bool) -> Self {
         TransactionManager {
             id: IdState::Wanted,
             partitions: Map::new(),
             unresolved: Map::new(),
             to_rewrite: Set::new(),
             fatal: None,
+            is_transactional,
+            failure: None,
         }
     }
 }
@@ -227,6 +232,10 @@ impl TransactionManager {
     pub fn can_retry(&self, batch: &ProducerBatch, error: ErrorCode, log_start_offset: Offset) -> Retry {
         let partition = batch.partition;
         let sequence = batch.producer_state().map_or(-1, |numbered| numbered.base_sequence);
+        if self.is_transactional && error == ErrorCode::OutOfOrderSequenceNumber {
+            let follows_a_retry = batch.sequence_has_been_reset || !self.is_next(partition, sequence);
+            return if follows_a_retry && !self.unresolved.contains_key(&partition) { Retry::Yes } else { Retry::No };
+        }
         match (error, self.unresolved.get(&partition)) {
             (ErrorCode::OutOfOrderSequenceNumber, None) => {
                 // Not the next one: an earlier batch has to be sent again first.
@@ -271,6 +280,9 @@ impl TransactionManager {
     /// that ran out of retries or time may have been accepted. Source: TransactionManager.handleFailedBatch.
     pub(super) fn failed(&mut self, batch: &ProducerBatch, error: Option<ErrorCode>, adjust: bool) {
         self.remove_in_flight(batch);
+        if self.is_transactional {
+            self.failure = Some(error.unwrap_or(ErrorCode::RequestTimedOut));
+        }
         if let Some(error) = error.filter(|error| is_fatal(*error)) {
             return self.failed_for_good(error);
         }
@@ -285,7 +297,9 @@ impl TransactionManager {
 
     /// Source: TransactionManager.requestIdempotentEpochBumpForPartition.
     pub(super) fn request_epoch_bump(&mut self, partition: TopicPartition) {
-        self.to_rewrite.insert(partition);
+        if !self.is_transactional {
+            self.to_rewrite.insert(partition);
+        }
     }
 
     /// A batch that was sent more than once has run out of time. Source: TransactionManager.markSequenceUnresolved.
@@ -314,7 +328,7 @@ impl TransactionManager {
     /// Whether the next pass of the loop has something to conclude.
     pub(super) fn has_conclusions(&self) -> bool {
         let bumps = !self.to_rewrite.is_empty() && self.producer().is_some();
-        bumps || self.unresolved.keys().any(|partition| !self.has_in_flight(*partition))
+        bumps || self.failure.is_some() || self.unresolved.keys().any(|partition| !self.has_in_flight(*partition))
     }
 
     /// Ends the epoch if that was asked for. Batches in flight of the partitions for which it was are numbered anew; others keep
@@ -343,6 +357,32 @@ impl TransactionManager {
             rewritten.extend(in_flight.map(|in_flight| (in_flight.number, in_flight.producer_state())));
         }
         rewritten
+    }
+}
+
+/// What only a transactional producer needs.
+impl TransactionManager {
+    pub(super) fn take_failure(&mut self) -> Option<ErrorCode> {
+        self.maybe_resolve_sequences();
+        self.failure.take()
+    }
+
+    /// Source: TransactionManager.setProducerIdAndEpoch, resetSequenceNumbers.
+    pub(super) fn restart_sequences(&mut self, producer: ProducerIdAndEpoch) {
+        *self = TransactionManager { id: IdState::Known(producer), ..TransactionManager::new(true) };
+    }
+
+    /// The batches behind a refused one take over its sequences. Source: TxnPartitionEntry.adjustSequencesDueToFailedBatch.
+    pub(super) fn close_gap(&mut self, refused: &ProducerBatch) -> Vec<(u64, ProducerState)> {
+        let Some(gap) = refused.producer_state() else { return Vec::new() };
+        let (entry, records) = (self.entry(refused.partition), refused.records().len() as i32);
+        entry.next_sequence -= records;
+        let mut renumbered = Vec::new();
+        for later in entry.in_flight.iter_mut().filter(|other| other.base_sequence >= gap.base_sequence) {
+            later.base_sequence -= records;
+            renumbered.push((later.number, later.producer_state()));
+        }
+        renumbered
     }
 }
 

@@ -76,6 +76,9 @@ pub fn resolve_producer(mut config: ProducerConfig, given: &[&str], at: At) -> R
                 format!("max.in.flight.requests.per.connection={max_in_flight}")
             }
             ConfigException::DeliveryTimeoutTooShort => "delivery.timeout.ms".to_string(),
+            ConfigException::TransactionsNeedIdempotence | ConfigException::EmptyTransactionalId => {
+                "transactional.id".to_string()
+            }
         };
         StoryError::new(Code::ConfigConflict, at, found, exception.to_string())
     };

@@ -1,6 +1,7 @@
 //! Java producers and consumers, and what their applications ask of them.
 
 use replication::base::config::{Acks, ConsumerConfig, ProducerConfig};
+use replication::base::coordinator::CoordinatorType;
 use replication::message::application::StartPosition;
 
 use super::arguments::{OF_PARTITION, RECORD_COUNT, RECORD_FIRST, apply_settings, given, records, resolve_producer};
@@ -19,7 +20,7 @@ const PRODUCER: Spec = Spec {
     words: &[required("name", Kind::NewClient, "")],
     keys: &[],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
-    help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false.",
+    help: "Starts a Java producer. It is idempotent, unless acks is 0 or 1, retries is 0 or enable.idempotence=false. With a transactional.id it calls initTransactions().",
     example: "producer billing acks=1",
     menu: &[(MenuOf::Cluster, "Add a producer")],
     lab: Lab::Runs,
@@ -33,6 +34,9 @@ fn producer(args: &mut Args<'_>) -> Built {
     let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
     let config = resolve_producer(config, &names, args.at)?;
     args.declared.clients.insert(name.clone(), Client::Producer((*config).clone()));
+    if config.transactional_id.is_some() {
+        args.declared.expect_internal_topic(CoordinatorType::Transaction);
+    }
     Ok(Command::Producer { name, config })
 }
 

@@ -92,6 +92,15 @@ fn config_producer(args: &mut Args<'_>) -> Built {
     apply_settings(args, |name, text| config.set(name, text))?;
     let names: Vec<&str> = args.extra.iter().map(|(name, ..)| name.as_str()).collect();
     let after = resolve_producer(config, &names, args.at)?;
+    if (&after.transactional_id, after.transaction_timeout) != (&before.transactional_id, before.transaction_timeout) {
+        let expected = "a producer tells its coordinator these when it starts; add another producer";
+        return Err(StoryError::new(
+            Code::ConfigConflict,
+            args.at,
+            "transactional.id and transaction.timeout.ms",
+            expected,
+        ));
+    }
     if after.enable_idempotence != before.enable_idempotence {
         let found = format!("enable.idempotence={}", after.enable_idempotence);
         let expected = "a producer is idempotent from its start or not at all; add another producer";

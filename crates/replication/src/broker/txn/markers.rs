@@ -1,0 +1,155 @@
+//! The second phase of a commit or abort: the coordinator has each partition's leader write a marker, however long that
+//! takes, and then records that the transaction is complete. The producer had its answer before this began.
+//!
+//! Differs: Kafka retries a failed marker without a pause. Here it waits 100 ms, so that an offline partition does not
+//! fill a run with retries.
+//!
+//! Source: TransactionMarkerChannelManager, TransactionMarkerRequestCompletionHandler.
+
+use super::state_log::{Key, Write};
+use super::transition::TxnEntry;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{BrokerId, CorrelationId, TopicPartition};
+use crate::base::map::Map;
+use crate::base::time::Millis;
+use crate::base::timer::Timer;
+use crate::base::txn::{TxnCause, TxnTimer};
+use crate::broker::{Broker, Context};
+use crate::log::record_batch::EndTransactionMarker;
+use crate::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest, WriteTxnMarkersResponse};
+use crate::message::{Envelope, Purpose, Request};
+
+const RETRY_BACKOFF: Millis = Millis(100);
+
+/// An unanswered WriteTxnMarkers request. There is at most one to a broker.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct SentMarkers {
+    pub correlation: CorrelationId,
+    pub markers: Vec<(Key, WritableTxnMarker)>,
+}
+
+impl SentMarkers {
+    pub fn includes(&self, key: &Key, partition: TopicPartition) -> bool {
+        self.markers.iter().any(|(of, marker)| of == key && marker.partitions.contains(&partition))
+    }
+}
+
+fn is_finishing(entry: &TxnEntry) -> bool {
+    entry.metadata.prepared().is_some() && !entry.is_writing && !entry.markers_cancelled
+}
+
+impl Broker {
+    /// Sends the markers that these transactions lack, and completes those that lack none.
+    pub(super) fn continue_markers(&mut self, context: &mut Context<'_>, keys: &[Key]) {
+        let mut by_leader: Map<BrokerId, Vec<(Key, WritableTxnMarker)>> = Map::new();
+        for key in keys {
+            let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_finishing(entry)).cloned() else { continue };
+            let (Some(result), Some(own)) = (entry.metadata.prepared(), self.partitions.get(&key.partition)) else {
+                continue;
+            };
+            let marker = EndTransactionMarker { result, coordinator_epoch: own.leader_epoch.0 };
+            // A partition of a deleted topic needs no marker.
+            let leader = |id: &TopicPartition| Some((*id, self.metadata.image.partitions.get(id)?.leader));
+            let lacking: Vec<_> = entry.metadata.partitions.iter().filter_map(leader).collect();
+            if lacking.is_empty() {
+                let write = Write {
+                    key: key.clone(),
+                    metadata: entry.completion(),
+                    cause: TxnCause::MarkersWritten,
+                    asked: None,
+                };
+                self.write_txn_state(context, write);
+            }
+            for (leader, partitions) in self.sendable(context, key, lacking) {
+                let transaction_version = if entry.metadata.bumps_epoch { 2 } else { 0 };
+                let marker =
+                    WritableTxnMarker { producer: entry.metadata.producer, marker, transaction_version, partitions };
+                by_leader.entry(leader).or_default().push((key.clone(), marker));
+            }
+        }
+        for (leader, markers) in by_leader {
+            let request =
+                WriteTxnMarkersRequest { markers: markers.iter().map(|(_, marker)| marker.clone()).collect() };
+            let correlation =
+                self.send_to_broker(context, leader, Purpose::TxnMarkers, Request::WriteTxnMarkers(request));
+            context.out.set_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)), context.config.broker().request_timeout);
+            self.txn_mut().sent_markers.insert(leader, SentMarkers { correlation, markers });
+        }
+    }
+
+    /// By leader, the partitions whose marker is not on its way and whose leader has no request to answer.
+    fn sendable(
+        &mut self,
+        context: &mut Context<'_>,
+        key: &Key,
+        lacking: Vec<(TopicPartition, Option<BrokerId>)>,
+    ) -> Map<BrokerId, Vec<TopicPartition>> {
+        let mut by_leader: Map<BrokerId, Vec<TopicPartition>> = Map::new();
+        for (partition, leader) in lacking {
+            let sent = &self.txn_mut().sent_markers;
+            match leader {
+                _ if sent.values().any(|sent| sent.includes(key, partition)) => {}
+                Some(leader) if sent.contains_key(&leader) => {}
+                Some(leader) => by_leader.entry(leader).or_default().push(partition),
+                None => self.retry_markers_later(context),
+            }
+        }
+        by_leader
+    }
+
+    #[inline(never)]
+    pub(in crate::broker) fn handle_markers_response(
+        &mut self,
+        context: &mut Context<'_>,
+        envelope: &Envelope,
+        response: &WriteTxnMarkersResponse,
+    ) {
+        let txn = self.txn_mut();
+        let is_awaited =
+            |to: &BrokerId| txn.sent_markers.get(to).is_some_and(|sent| sent.correlation == envelope.correlation);
+        let Some(leader) = envelope.connection.to.broker().filter(is_awaited) else { return };
+        context.out.cancel_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)));
+        let mut has_failed = false;
+        for (key, marker) in txn.sent_markers.remove(&leader).into_iter().flat_map(|sent| sent.markers) {
+            let Some(entry) = txn.entries.get_mut(&key).filter(|entry| is_finishing(entry)) else { continue };
+            let answers = response.markers.iter().filter(|written| written.producer_id == marker.producer.id);
+            for (partition, error) in answers.flat_map(|written| &written.partitions) {
+                match error {
+                    ErrorCode::None => entry.metadata.partitions.retain(|other| other != partition),
+                    ErrorCode::InvalidProducerEpoch | ErrorCode::TransactionCoordinatorFenced => {
+                        entry.markers_cancelled = true
+                    }
+                    _ => has_failed = true,
+                }
+            }
+        }
+        if has_failed {
+            self.retry_markers_later(context);
+        } else {
+            self.continue_all_markers(context);
+        }
+    }
+
+    pub(super) fn markers_lost(&mut self, context: &mut Context<'_>, leader: BrokerId) {
+        if self.txn_mut().sent_markers.remove(&leader).is_some() {
+            context.out.cancel_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)));
+            self.retry_markers_later(context);
+        }
+    }
+
+    pub(super) fn retry_markers_later(&mut self, context: &mut Context<'_>) {
+        if !std::mem::replace(&mut self.txn_mut().retries_markers, true) {
+            context.out.set_timer(Timer::Txn(TxnTimer::MarkerRetry), RETRY_BACKOFF);
+        }
+    }
+
+    pub(super) fn retry_markers(&mut self, context: &mut Context<'_>) {
+        self.txn_mut().retries_markers = false;
+        self.continue_all_markers(context);
+    }
+
+    fn continue_all_markers(&mut self, context: &mut Context<'_>) {
+        let keys = self.txn_keys(&|_, entry| is_finishing(entry));
+        self.continue_markers(context, &keys);
+    }
+}

@@ -1,0 +1,111 @@
+//! A broker's two parts in transactions.
+//!
+//! As leader of a partition of `__transaction_state` it coordinates the `transactional.id`s that hash to it. As leader
+//! of any partition it asks the coordinator before it lets a transaction write there.
+//!
+//! | file | Kafka |
+//! | --- | --- |
+//! | `requests.rs`, `transition.rs` | TransactionCoordinator, TransactionMetadata |
+//! | `state_log.rs` | TransactionStateManager |
+//! | `markers.rs` | TransactionMarkerChannelManager |
+//! | `verification.rs` | AddPartitionsToTxnManager, ReplicaManager.handleProduceAppend |
+
+mod markers;
+mod requests;
+mod state_log;
+pub mod transition;
+#[cfg(test)]
+mod transition_tests;
+mod verification;
+
+use std::sync::Arc;
+
+pub use self::markers::SentMarkers;
+pub use self::state_log::{Key, Write};
+use self::transition::TxnEntry;
+pub use self::verification::Unverified;
+use super::coordinator::WriteId;
+use super::{Broker, Context};
+use crate::base::id::{BrokerId, CorrelationId, NodeId};
+use crate::base::map::Map;
+use crate::base::txn::{TxnEvent, TxnTimer};
+use crate::base::why::Why;
+use crate::message::{Connection, Purpose, Request};
+
+/// Created when a broker first meets a transaction.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Transactions {
+    /// The ids that it coordinates.
+    pub entries: Map<Key, TxnEntry>,
+    /// Records of `__transaction_state` that wait for replication.
+    pub writes: Map<WriteId, Write>,
+    /// The unanswered WriteTxnMarkers request to each broker.
+    pub sent_markers: Map<BrokerId, SentMarkers>,
+    /// Requests that wait for a coordinator's word, by the key of their timer.
+    pub unverified: Map<u32, Unverified>,
+    /// `TxnTimer::AbortTimedOut` is running.
+    checks_timeouts: bool,
+    /// `TxnTimer::MarkerRetry` is running.
+    retries_markers: bool,
+}
+
+impl Broker {
+    fn txn_mut(&mut self) -> &mut Transactions {
+        Arc::make_mut(self.txn.get_or_insert_default())
+    }
+
+    fn bumps_epochs(&self) -> bool {
+        self.metadata.image.transaction_version() >= 2
+    }
+
+    #[inline(never)]
+    pub(super) fn handle_txn_timer(&mut self, context: &mut Context<'_>, timer: TxnTimer) {
+        match timer {
+            TxnTimer::AbortTimedOut => self.abort_timed_out_transactions(context),
+            TxnTimer::MarkerRetry => self.retry_markers(context),
+            TxnTimer::MarkerTimeout(to) => {
+                context.out.disconnect(self.to_broker(to, Purpose::TxnMarkers));
+                self.markers_lost(context, to);
+            }
+            TxnTimer::Verification(key) => self.verification_timer_fired(context, key),
+            TxnTimer::RequestRetry | TxnTimer::MaxBlock => {}
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn handle_txn_disconnect(&mut self, context: &mut Context<'_>, connection: Connection) {
+        // On a connection to itself a broker hears only of a close that it made and has dealt with.
+        match (connection.to.broker().filter(|to| *to != self.id), connection.purpose) {
+            (Some(to), Purpose::TxnMarkers) => self.markers_lost(context, to),
+            (Some(to), Purpose::TxnVerification) => self.verifications_lost(context, to),
+            _ => {
+                let txn = self.txn_mut();
+                let writing = txn.writes.values_mut().filter_map(|write| Some(&mut write.asked.as_mut()?.0));
+                for requester in writing.chain(txn.unverified.values_mut().map(|held| &mut held.requester)) {
+                    requester.lost |= requester.connection == connection;
+                }
+            }
+        }
+    }
+
+    /// As in Kafka, a broker reaches even itself over a connection.
+    pub fn to_broker(&self, to: BrokerId, purpose: Purpose) -> Connection {
+        Connection { from: NodeId::Broker(self.id), to: NodeId::Broker(to), purpose }
+    }
+
+    fn send_to_broker(
+        &mut self,
+        context: &mut Context<'_>,
+        to: BrokerId,
+        purpose: Purpose,
+        request: Request,
+    ) -> CorrelationId {
+        let correlation = self.next_correlation();
+        context.out.send(NodeId::Broker(self.id), NodeId::Broker(to), purpose, correlation, request);
+        correlation
+    }
+}
+
+fn report(context: &mut Context<'_>, event: TxnEvent) {
+    context.out.explain(Why::Txn(Box::new(event)));
+}

@@ -1,0 +1,187 @@
+//! The coordinator's requests and its check for time-outs. Each asks `transition.rs` what to write, and is answered
+//! when that record is replicated.
+//!
+//! Source: TransactionCoordinator, KafkaApis.handleAddPartitionsToTxnRequest.
+
+use std::sync::Arc;
+
+use super::state_log::{Key, Write};
+use super::transition::{Decision, Means, TxnEntry};
+use crate::base::coordinator::CoordinatorType;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{ProducerIdAndEpoch, TopicPartition};
+use crate::base::rule::Rule;
+use crate::base::time::Millis;
+use crate::base::timer::Timer;
+use crate::base::txn::{TxnCause, TxnTimer};
+use crate::broker::delayed::Requester;
+use crate::broker::{Broker, Context};
+use crate::log::txn_metadata::TxnMetadata;
+use crate::message::producer_id::{InitProducerIdRequest, InitProducerIdResponse};
+use crate::message::txn::{
+    AddOffsetsToTxnResponse, AddPartitionsToTxnRequest, AddPartitionsToTxnResponse, EndTxnResponse, InitTxn,
+};
+use crate::message::{Envelope, Request, Response};
+
+/// Which response a request gets.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Asked {
+    Init,
+    AddPartitions(Vec<TopicPartition>),
+    AddOffsets,
+    End,
+}
+
+impl Asked {
+    /// `result` is the entry once the request has taken effect.
+    pub(super) fn response(self, result: Result<&TxnEntry, ErrorCode>) -> Response {
+        let (entry, error) = (result.ok(), result.err().unwrap_or(ErrorCode::None));
+        match self {
+            // The transaction of the producer before was aborted; the new one asks again when that is complete.
+            Asked::Init if entry.is_some_and(|entry| entry.metadata.prepared().is_some()) => {
+                Asked::Init.response(Err(ErrorCode::ConcurrentTransactions))
+            }
+            Asked::Init => {
+                Response::InitProducerId(InitProducerIdResponse { error, producer: entry.map(TxnEntry::next_producer) })
+            }
+            Asked::AddPartitions(partitions) => {
+                let partitions = partitions.into_iter().map(|partition| (partition, error)).collect();
+                Response::AddPartitionsToTxn(AddPartitionsToTxnResponse { partitions })
+            }
+            Asked::AddOffsets => Response::AddOffsetsToTxn(AddOffsetsToTxnResponse { error }),
+            Asked::End => {
+                let producer = entry.filter(|entry| entry.metadata.bumps_epoch).map(TxnEntry::next_producer);
+                Response::EndTxn(EndTxnResponse { error, producer })
+            }
+        }
+    }
+}
+
+impl Broker {
+    #[inline(never)]
+    pub(in crate::broker) fn handle_txn_request(
+        &mut self,
+        context: &mut Context<'_>,
+        envelope: &Envelope,
+        request: &Request,
+    ) {
+        let requester = Requester { connection: envelope.connection, correlation: envelope.correlation, lost: false };
+        let (asked, decided) = match request {
+            Request::InitProducerId(InitProducerIdRequest { transaction: Some(init) }) => {
+                (Asked::Init, self.decide_init(context, init))
+            }
+            Request::AddPartitionsToTxn(add) if add.verify_only => {
+                let response = self.verify_partitions(context, add);
+                return requester.answer(context, response);
+            }
+            Request::AddPartitionsToTxn(add) => {
+                let decided = self.decide_add(context, &add.transactional_id, add.producer, &add.partitions);
+                (Asked::AddPartitions(add.partitions.clone()), decided)
+            }
+            Request::AddOffsetsToTxn(add) => {
+                let decided = self
+                    .coordinator_partition(context, CoordinatorType::Group, &add.group)
+                    .ok_or(ErrorCode::CoordinatorNotAvailable)
+                    .and_then(|partition| self.decide_add(context, &add.transactional_id, add.producer, &[partition]));
+                (Asked::AddOffsets, decided)
+            }
+            Request::EndTxn(end) => {
+                let fences = context.config.rules.on(Rule::CoordinatorFencesOldEpochs);
+                let decided = self.decide(context, &end.transactional_id, &|entry, means| {
+                    entry.end(if fences { end.producer } else { entry.metadata.producer }, end.result, means)
+                });
+                (Asked::End, decided)
+            }
+            _ => return self.verify_then_write(context, requester, request),
+        };
+        match decided {
+            Ok((key, Some(metadata))) => {
+                let fences = asked == Asked::Init && metadata.prepared().is_some();
+                let cause = if fences { TxnCause::Fenced } else { TxnCause::Requested };
+                self.write_txn_state(context, Write { key, metadata, cause, asked: Some((requester, asked)) });
+            }
+            Ok((key, None)) => requester.answer(context, asked.response(self.txn_entry(&key))),
+            Err(error) => requester.answer(context, asked.response(Err(error))),
+        }
+    }
+
+    fn txn_key(&mut self, context: &mut Context<'_>, id: &Arc<str>) -> Result<Key, ErrorCode> {
+        Ok(Key { partition: self.coordinator_for(context, CoordinatorType::Transaction, id)?, id: id.clone() })
+    }
+
+    pub(super) fn txn_entry(&self, key: &Key) -> Result<&TxnEntry, ErrorCode> {
+        self.txn.as_ref().and_then(|txn| txn.entries.get(key)).ok_or(ErrorCode::InvalidProducerIdMapping)
+    }
+
+    fn new_producer_id(&mut self, context: &mut Context<'_>) -> Result<i64, ErrorCode> {
+        let given = self.handle_init_producer_id(context);
+        given.producer.map(|producer| producer.id).ok_or(given.error)
+    }
+
+    /// Applies a decision to the entry of an id, if this broker coordinates it.
+    fn decide(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &Arc<str>,
+        decide: &dyn Fn(&mut TxnEntry, Means<'_>) -> Decision,
+    ) -> Decided {
+        let key = self.txn_key(context, id)?;
+        let mut entry = self.txn_entry(&key)?.clone();
+        let (at, bumps_epoch) = (context.at, self.bumps_epochs());
+        let next =
+            decide(&mut entry, Means { at, bumps_epoch, new_producer_id: &mut || self.new_producer_id(context) })?;
+        self.txn_mut().entries.insert(key.clone(), entry);
+        Ok((key, next))
+    }
+
+    fn decide_init(&mut self, context: &mut Context<'_>, init: &InitTxn) -> Decided {
+        if init.timeout <= Millis(0) || init.timeout > context.config.broker().transaction_max_timeout {
+            return Err(ErrorCode::InvalidTransactionTimeout);
+        }
+        let key = self.txn_key(context, &init.transactional_id)?;
+        if self.txn_entry(&key).is_err() {
+            let metadata = TxnMetadata::new(self.new_producer_id(context)?, init.timeout);
+            self.txn_mut().entries.insert(key, TxnEntry::new(metadata));
+        }
+        self.decide(context, &init.transactional_id, &|entry, means| entry.init(init.current, init.timeout, means))
+    }
+
+    fn decide_add(
+        &mut self,
+        context: &mut Context<'_>,
+        id: &Arc<str>,
+        producer: ProducerIdAndEpoch,
+        partitions: &[TopicPartition],
+    ) -> Decided {
+        if !partitions.iter().all(|partition| self.metadata.image.partitions.contains_key(partition)) {
+            return Err(ErrorCode::UnknownTopicOrPartition);
+        }
+        self.decide(context, id, &|entry, means| entry.add(producer, partitions, means.at))
+    }
+
+    fn verify_partitions(&mut self, context: &mut Context<'_>, request: &AddPartitionsToTxnRequest) -> Response {
+        let entry = self.txn_key(context, &request.transactional_id).and_then(|key| self.txn_entry(&key));
+        let error = |partition| entry.and_then(|entry| entry.verify(request.producer, partition)).err();
+        let partitions = request.partitions.iter().map(|id| (*id, error(*id).unwrap_or(ErrorCode::None))).collect();
+        Response::AddPartitionsToTxn(AddPartitionsToTxnResponse { partitions })
+    }
+
+    /// Source: TransactionCoordinator.abortTimedOutTransactions.
+    pub(super) fn abort_timed_out_transactions(&mut self, context: &mut Context<'_>) {
+        context.repeat(Timer::Txn(TxnTimer::AbortTimedOut), context.config.broker().transaction_abort_interval);
+        let now = context.at;
+        for key in self.txn_keys(&|_, entry| entry.metadata.deadline().is_some_and(|deadline| deadline < now)) {
+            if let Ok((key, Some(metadata))) = self.decide(context, &key.id, &TxnEntry::fence) {
+                self.write_txn_state(context, Write { key, metadata, cause: TxnCause::TimedOut, asked: None });
+            }
+        }
+    }
+
+    pub(super) fn txn_keys(&self, wanted: &dyn Fn(&Key, &TxnEntry) -> bool) -> Vec<Key> {
+        let entries = self.txn.iter().flat_map(|txn| &txn.entries);
+        entries.filter(|(key, entry)| wanted(key, entry)).map(|(key, _)| key.clone()).collect()
+    }
+}
+
+/// A `Decision`, with the entry that it is about.
+type Decided = Result<(Key, Option<TxnMetadata>), ErrorCode>;

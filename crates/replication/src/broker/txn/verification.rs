@@ -1,0 +1,254 @@
+//! Before a leader lets a transaction write to a partition for the first time, it asks the coordinator. Under
+//! `transaction.version` 2 the question adds the partition; under earlier versions it checks that the producer has.
+//! Without it a record could open a transaction of which no coordinator knows, and which would hang.
+//!
+//! Source: ReplicaManager.handleProduceAppend, maybeSendPartitionsToTransactionCoordinator, AddPartitionsToTxnManager;
+//! KIP-890.
+
+use std::sync::Arc;
+
+use super::report;
+use crate::base::coordinator::CoordinatorType;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{BrokerId, CorrelationId, ProducerIdAndEpoch, TopicPartition};
+use crate::base::rule::Rule;
+use crate::base::time::SimTime;
+use crate::base::timer::Timer;
+use crate::base::txn::{TxnEvent, TxnTimer};
+use crate::broker::delayed::Requester;
+use crate::broker::{Broker, Context};
+use crate::log::record_batch::NO_SEQUENCE;
+use crate::log::txn_verification::Verification;
+use crate::message::group::OffsetCommitResponse;
+use crate::message::txn::{AddPartitionsToTxnRequest, AddPartitionsToTxnResponse};
+use crate::message::{Purpose, Request, Response};
+
+/// A Produce or TxnOffsetCommit that waits for the coordinator's word.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Unverified {
+    pub requester: Requester,
+    pub transactional_id: Arc<str>,
+    /// The unanswered AddPartitionsToTxn; `None` during the back-off.
+    pub sent: Option<(BrokerId, CorrelationId)>,
+    request: Request,
+    producer: ProducerIdAndEpoch,
+    since: SimTime,
+    parts: Vec<Part>,
+}
+
+/// One partition of the request.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Part {
+    partition: TopicPartition,
+    sequence: i32,
+    /// `None` where the transaction is open already, and nothing is asked.
+    guard: Result<Option<u64>, ErrorCode>,
+}
+
+impl Unverified {
+    fn asked_about(&mut self) -> impl Iterator<Item = &mut Part> {
+        self.parts.iter_mut().filter(|part| matches!(part.guard, Ok(Some(_))))
+    }
+}
+
+/// Old producers do not expect a coordinator's errors from Produce, so they get one that they retry.
+pub(super) fn produce_error(error: ErrorCode, bumps_epoch: bool) -> ErrorCode {
+    match error {
+        ErrorCode::NetworkException
+        | ErrorCode::CoordinatorLoadInProgress
+        | ErrorCode::CoordinatorNotAvailable
+        | ErrorCode::NotCoordinator => ErrorCode::NotEnoughReplicas,
+        ErrorCode::ConcurrentTransactions if !bumps_epoch => ErrorCode::NotEnoughReplicas,
+        other => other,
+    }
+}
+
+/// Source: CoordinatorOperationExceptionHelper.handleOperationException.
+fn offset_commit_error(error: ErrorCode) -> Response {
+    let error = match error {
+        ErrorCode::NetworkException => ErrorCode::CoordinatorLoadInProgress,
+        ErrorCode::UnknownTopicOrPartition => ErrorCode::CoordinatorNotAvailable,
+        ErrorCode::NotLeaderOrFollower => ErrorCode::NotCoordinator,
+        other => other,
+    };
+    Response::TxnOffsetCommit(OffsetCommitResponse { error })
+}
+
+impl Broker {
+    pub(super) fn verify_then_write(&mut self, context: &mut Context<'_>, requester: Requester, request: &Request) {
+        let part = |partition, sequence| Part { partition, sequence, guard: Ok(None) };
+        let (transactional_id, producer, parts) = match request {
+            Request::Produce(produce) => {
+                let producer = produce.batches.iter().find_map(|(_, batch)| batch.producer);
+                let Some((id, producer)) = produce.transactional_id.clone().zip(producer) else {
+                    return self.handle_produce(context, requester, produce, &[]);
+                };
+                (id, producer, produce.batches.iter().map(|(id, batch)| part(*id, batch.base_sequence)).collect())
+            }
+            Request::TxnOffsetCommit(offsets) => {
+                match self.coordinator_for(context, CoordinatorType::Group, &offsets.commit.group) {
+                    Ok(partition) => {
+                        (offsets.transactional_id.clone(), offsets.producer, vec![part(partition, NO_SEQUENCE)])
+                    }
+                    Err(error) => return requester.answer(context, offset_commit_error(error)),
+                }
+            }
+            _ => return,
+        };
+        let held = Unverified {
+            requester,
+            transactional_id,
+            sent: None,
+            request: request.clone(),
+            producer,
+            since: context.at,
+            parts,
+        };
+        let is_enabled = self.bumps_epochs() || context.config.broker().transaction_verification;
+        if is_enabled && context.config.rules.on(Rule::LeaderAsksTransactionCoordinator) {
+            self.ask_txn_coordinator(context, held);
+        } else {
+            self.write_verified(context, Unverified { parts: Vec::new(), ..held });
+        }
+    }
+
+    fn ask_txn_coordinator(&mut self, context: &mut Context<'_>, mut held: Unverified) {
+        // Correlation ids are never used twice, so one serves as the guard and as the timer's key.
+        let guard = self.next_correlation().0;
+        for part in &mut held.parts {
+            part.guard = self.start_verification(context, part, held.producer, guard);
+        }
+        let partitions: Vec<_> = held.asked_about().map(|part| part.partition).collect();
+        let state_partition = self.coordinator_partition(context, CoordinatorType::Transaction, &held.transactional_id);
+        let coordinator = state_partition.and_then(|id| self.metadata.image.partitions.get(&id)?.leader);
+        let Some(coordinator) = coordinator.filter(|_| !partitions.is_empty()) else {
+            held.asked_about().for_each(|part| part.guard = Err(ErrorCode::CoordinatorNotAvailable));
+            return self.write_verified(context, held);
+        };
+        let request = Request::AddPartitionsToTxn(Box::new(AddPartitionsToTxnRequest {
+            transactional_id: held.transactional_id.clone(),
+            producer: held.producer,
+            verify_only: !self.bumps_epochs(),
+            partitions,
+        }));
+        held.sent = Some((coordinator, self.send_to_broker(context, coordinator, Purpose::TxnVerification, request)));
+        context
+            .out
+            .set_timer(Timer::Txn(TxnTimer::Verification(guard as u32)), context.config.broker().request_timeout);
+        self.txn_mut().unverified.insert(guard as u32, held);
+    }
+
+    /// Source: Partition.maybeStartTransactionVerification.
+    fn start_verification(
+        &self,
+        context: &mut Context<'_>,
+        part: &Part,
+        producer: ProducerIdAndEpoch,
+        guard: u64,
+    ) -> Result<Option<u64>, ErrorCode> {
+        self.check_known(part.partition)?;
+        self.hosted(part.partition)?.as_leader().ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let producers = &mut context.disk.log_or_new(part.partition).producers;
+        let new = Verification {
+            guard,
+            epoch: producer.epoch,
+            lowest_sequence: part.sequence,
+            bumps_epoch: self.bumps_epochs(),
+        };
+        Ok(producers.needs_verification(producer)?.then(|| producers.start_verification(producer.id, new).guard))
+    }
+
+    /// Takes the oldest request that waits for such an answer.
+    fn take_unverified(
+        &mut self,
+        context: &mut Context<'_>,
+        awaits: &dyn Fn((BrokerId, CorrelationId)) -> bool,
+    ) -> Option<(u32, Unverified)> {
+        let unverified = &mut self.txn_mut().unverified;
+        let key = *unverified.iter().find(|(_, held)| held.sent.is_some_and(awaits))?.0;
+        context.out.cancel_timer(Timer::Txn(TxnTimer::Verification(key)));
+        Some((key, unverified.remove(&key)?))
+    }
+
+    #[inline(never)]
+    pub(in crate::broker) fn handle_verification_response(
+        &mut self,
+        context: &mut Context<'_>,
+        correlation: CorrelationId,
+        response: &AddPartitionsToTxnResponse,
+    ) {
+        let Some((key, mut held)) = self.take_unverified(context, &|(_, sent)| sent == correlation) else { return };
+        // The markers of the transaction before usually take a moment, so the leader tries again by itself.
+        let config = context.config.broker();
+        if response.partitions.iter().any(|(_, error)| *error == ErrorCode::ConcurrentTransactions)
+            && self.bumps_epochs()
+            && matches!(held.request, Request::Produce(_))
+            && context.at < held.since + config.add_partitions_backoff_max.min(config.request_timeout)
+        {
+            context.out.set_timer(Timer::Txn(TxnTimer::Verification(key)), config.add_partitions_backoff);
+            self.txn_mut().unverified.insert(key, Unverified { sent: None, ..held });
+            return;
+        }
+        for (part, (_, error)) in held.asked_about().zip(&response.partitions) {
+            match error {
+                ErrorCode::None => {}
+                ErrorCode::ProducerFenced => part.guard = Err(ErrorCode::InvalidProducerEpoch),
+                error => part.guard = Err(*error),
+            }
+        }
+        self.write_verified(context, held);
+    }
+
+    pub(super) fn verification_timer_fired(&mut self, context: &mut Context<'_>, key: u32) {
+        let unverified = &mut self.txn_mut().unverified;
+        if let Some((coordinator, _)) = unverified.get(&key).and_then(|held| held.sent) {
+            context.out.disconnect(self.to_broker(coordinator, Purpose::TxnVerification));
+            self.verifications_lost(context, coordinator);
+        } else if let Some(held) = unverified.remove(&key) {
+            self.ask_txn_coordinator(context, held);
+        }
+    }
+
+    pub(super) fn verifications_lost(&mut self, context: &mut Context<'_>, coordinator: BrokerId) {
+        while let Some((_, mut held)) = self.take_unverified(context, &|(to, _)| to == coordinator) {
+            held.asked_about().for_each(|part| part.guard = Err(ErrorCode::NetworkException));
+            self.write_verified(context, held);
+        }
+    }
+
+    /// Carries the request out for the partitions that passed, and refuses it for the others.
+    fn write_verified(&mut self, context: &mut Context<'_>, held: Unverified) {
+        let mut refused = Vec::new();
+        for part in &held.parts {
+            if let Err(error) = self.check_verified(context, part, held.producer) {
+                let (transactional_id, partition) = (held.transactional_id.clone(), part.partition);
+                report(context, TxnEvent::NotVerified { transactional_id, partition, error });
+                refused.push((partition, error));
+            }
+        }
+        match (&held.request, refused.first()) {
+            (Request::Produce(produce), _) => {
+                refused.iter_mut().for_each(|(_, error)| *error = produce_error(*error, self.bumps_epochs()));
+                self.handle_produce(context, held.requester, produce, &refused);
+            }
+            (_, Some((_, error))) => held.requester.answer(context, offset_commit_error(*error)),
+            _ => {}
+        }
+    }
+
+    /// Whether what was verified still holds. Source: UnifiedLog.analyzeAndValidateProducerState.
+    fn check_verified(
+        &self,
+        context: &Context<'_>,
+        part: &Part,
+        producer: ProducerIdAndEpoch,
+    ) -> Result<(), ErrorCode> {
+        let guard = part.guard?;
+        self.hosted(part.partition)?.as_leader().ok_or(ErrorCode::NotLeaderOrFollower)?;
+        let producers = &context.disk.log(part.partition).ok_or(ErrorCode::NotLeaderOrFollower)?.producers;
+        if context.config.broker().transaction_verification {
+            producers.check_guard(producer, guard)?;
+        }
+        if part.sequence == NO_SEQUENCE { Ok(()) } else { producers.check_first_sequence(producer.id, part.sequence) }
+    }
+}

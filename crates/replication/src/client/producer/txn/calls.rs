@@ -1,0 +1,111 @@
+//! What the application may call in which state, and how a blocked call returns.
+//!
+//! Source: TransactionManager.beginTransaction, beginCommit, beginAbort, sendOffsetsToTransaction, maybeAddPartition.
+
+use super::requests::Pending;
+use super::{Awaited, SessionState, TxnSession, explain};
+use crate::base::config::ProducerConfig;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{RecordId, TopicPartition};
+use crate::base::timer::Timer;
+use crate::base::txn::{TxnError, TxnEvent, TxnTimer};
+use crate::log::record_batch::TransactionResult;
+use crate::message::application::SendError;
+use crate::message::txn::TxnCall;
+use crate::outbox::Outbox;
+
+impl TxnSession {
+    pub(super) fn call(&mut self, call: TxnCall, config: &ProducerConfig, out: &mut Outbox) {
+        match &mut self.awaited {
+            Some(timed_out) if timed_out.call == call => timed_out.blocks = true,
+            Some(_) => return self.end_call(&call, Some(TxnError::IllegalState), out),
+            None => match self.begin_call(&call) {
+                Ok(Some(request)) => {
+                    self.pending.push_back(request);
+                    self.awaited = Some(Awaited { call, blocks: true, result: None });
+                }
+                returned => return self.end_call(&call, returned.err(), out),
+            },
+        }
+        out.set_timer(Timer::Txn(TxnTimer::MaxBlock), config.max_block);
+    }
+
+    /// Changes the state, and gives the request for which the call blocks.
+    fn begin_call(&mut self, call: &TxnCall) -> Result<Option<Pending>, TxnError> {
+        use SessionState::*;
+        let (state, request) = match (call, self.state) {
+            (TxnCall::SendOffsets(commit), _) if commit.offsets.is_empty() => return Ok(None),
+            (TxnCall::Init, Uninitialized) => (Initializing, Some(Pending::Init)),
+            (TxnCall::Begin, Ready) => (InTransaction, None),
+            (TxnCall::SendOffsets(commit), InTransaction) if self.bumps_epoch => {
+                self.is_started = true;
+                (InTransaction, Some(Pending::CommitOffsets(commit.clone())))
+            }
+            (TxnCall::SendOffsets(commit), InTransaction) => (InTransaction, Some(Pending::AddOffsets(commit.clone()))),
+            (TxnCall::Commit, InTransaction) => (Committing, Some(Pending::End(TransactionResult::Commit))),
+            (TxnCall::Abort, InTransaction | AbortableError(_)) => {
+                (Aborting, Some(Pending::End(TransactionResult::Abort)))
+            }
+            _ => return Err(self.refusal()),
+        };
+        self.state = state;
+        Ok(request)
+    }
+
+    /// What a call throws that the state does not allow. Source: TransactionManager.maybeFailWithError.
+    fn refusal(&self) -> TxnError {
+        match self.state.error().and_then(TxnError::cause) {
+            Some(code @ (ErrorCode::ProducerFenced | ErrorCode::InvalidProducerEpoch)) => TxnError::Broker(code),
+            Some(code) => TxnError::Wrapped(code),
+            None => TxnError::IllegalState,
+        }
+    }
+
+    /// Lets the blocked call return if it has its result.
+    pub(super) fn maybe_return(&mut self, out: &mut Outbox) -> bool {
+        let Some(awaited) = self.awaited.take_if(|awaited| awaited.result.is_some()) else { return false };
+        out.cancel_timer(Timer::Txn(TxnTimer::MaxBlock));
+        self.end_call(&awaited.call, awaited.result.and_then(Result::err), out);
+        true
+    }
+
+    /// The request goes on. Only `sendOffsetsToTransaction()` need not be repeated.
+    pub(super) fn call_timed_out(&mut self, out: &mut Outbox) {
+        let Some(awaited) = self.awaited.take() else { return };
+        self.end_call(&awaited.call, Some(TxnError::Timeout), out);
+        if !matches!(awaited.call, TxnCall::SendOffsets(_)) {
+            self.awaited = Some(Awaited { blocks: false, ..awaited });
+        }
+    }
+
+    fn end_call(&mut self, call: &TxnCall, thrown: Option<TxnError>, out: &mut Outbox) {
+        self.last_thrown = thrown;
+        explain(TxnEvent::CallEnded { method: call.method(), thrown }, out);
+    }
+
+    /// Takes a record into the transaction. Under version 2 its leader will add the partition at the coordinator;
+    /// under earlier versions the producer does, before it sends.
+    #[inline(never)]
+    pub(in crate::client::producer) fn add_record(
+        &mut self,
+        record: RecordId,
+        partition: TopicPartition,
+        out: &mut Outbox,
+    ) -> Result<(), SendError> {
+        if self.state != SessionState::InTransaction {
+            return Err(self.refusal().cause().map_or(SendError::NotInTransaction, SendError::Broker));
+        }
+        if self.first_record.is_none() {
+            self.first_record = Some(record);
+            explain(TxnEvent::FirstRecord(record), out);
+        }
+        self.is_started |= self.bumps_epoch;
+        if self.partitions.insert(partition) && !self.bumps_epoch {
+            match self.pending.back_mut() {
+                Some(Pending::AddPartitions(partitions)) if !self.is_in_flight => partitions.push(partition),
+                _ => self.pending.push_back(Pending::AddPartitions(vec![partition])),
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,224 @@
+//! The sender's requests to coordinators: one at a time, each repeated until it succeeds or cannot.
+//!
+//! Source: TransactionManager.nextRequest and the subclasses of TxnRequestHandler.
+
+use std::sync::Arc;
+
+use super::{SessionState, TxnSession, explain};
+use crate::base::config::ProducerConfig;
+use crate::base::coordinator::CoordinatorType;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{BrokerId, ProducerIdAndEpoch, TopicPartition};
+use crate::base::set::Set;
+use crate::base::time::{Millis, SimTime};
+use crate::base::timer::Timer;
+use crate::base::txn::{TxnError, TxnEvent, TxnTimer};
+use crate::base::why::NodeNotReady;
+use crate::client::producer::{Asked, Producer};
+use crate::client::settings::ClientSettings;
+use crate::log::record_batch::TransactionResult;
+use crate::message::coordinator::FindCoordinatorRequest;
+use crate::message::group::{OffsetCommitRequest, TxnOffsetCommitRequest};
+use crate::message::producer_id::InitProducerIdRequest;
+use crate::message::txn::{AddOffsetsToTxnRequest, AddPartitionsToTxnRequest, EndTxnRequest, InitTxn, TxnCall};
+use crate::message::{Body, Request, Response};
+use crate::outbox::Outbox;
+
+/// The transaction before is usually complete sooner than `retry.backoff.ms`.
+/// Source: TransactionManager.ADD_PARTITIONS_RETRY_BACKOFF_MS.
+const FIRST_PARTITION_BACKOFF: Millis = Millis(20);
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(super) enum Pending {
+    Init,
+    AddPartitions(Vec<TopicPartition>),
+    AddOffsets(Arc<OffsetCommitRequest>),
+    CommitOffsets(Arc<OffsetCommitRequest>),
+    End(TransactionResult),
+}
+
+impl TxnSession {
+    /// The coordinator to which the next request goes, and its key.
+    pub fn addressee(&self) -> (CoordinatorType, &Arc<str>) {
+        match self.pending.front() {
+            Some(Pending::CommitOffsets(commit)) => (CoordinatorType::Group, &commit.group),
+            _ => (CoordinatorType::Transaction, &self.transactional_id),
+        }
+    }
+
+    fn addressed_broker(&mut self) -> &mut Option<BrokerId> {
+        match self.addressee().0 {
+            CoordinatorType::Group => &mut self.group_coordinator,
+            CoordinatorType::Transaction => &mut self.coordinator,
+        }
+    }
+
+    fn next_request(&self, producer: Option<ProducerIdAndEpoch>, timeout: Millis) -> Option<Request> {
+        let transactional_id = self.transactional_id.clone();
+        Some(match self.pending.front()?.clone() {
+            Pending::Init => {
+                let init = InitTxn { transactional_id, timeout, current: producer };
+                Request::InitProducerId(InitProducerIdRequest { transaction: Some(Box::new(init)) })
+            }
+            Pending::AddPartitions(partitions) => {
+                let add =
+                    AddPartitionsToTxnRequest { transactional_id, producer: producer?, verify_only: false, partitions };
+                Request::AddPartitionsToTxn(Box::new(add))
+            }
+            Pending::AddOffsets(commit) => {
+                let add = AddOffsetsToTxnRequest { transactional_id, producer: producer?, group: commit.group.clone() };
+                Request::AddOffsetsToTxn(Box::new(add))
+            }
+            Pending::CommitOffsets(commit) => {
+                let commit =
+                    TxnOffsetCommitRequest { transactional_id, producer: producer?, commit: (*commit).clone() };
+                Request::TxnOffsetCommit(Box::new(commit))
+            }
+            Pending::End(result) => Request::EndTxn(EndTxnRequest { transactional_id, producer: producer?, result }),
+        })
+    }
+
+    /// Ends the first requests if they need no answer. Returns whether one is left that is due.
+    fn has_due_request(&mut self, has_incomplete_batches: bool, out: &mut Outbox) -> bool {
+        while let Some(request) = self.pending.front() {
+            match (request, self.state.error()) {
+                // Every record must have its result first, or it could arrive behind the marker.
+                (Pending::End(_), _) if has_incomplete_batches => return false,
+                (_, Some(error)) => self.finish(Err(error)),
+                (Pending::End(_), None) if !self.is_started => self.succeed(out),
+                _ => return true,
+            }
+        }
+        false
+    }
+
+    /// Removes the first request, and gives its result to the call that made it.
+    fn finish(&mut self, result: Result<(), TxnError>) {
+        let (Some(request), Some(awaited)) = (self.pending.pop_front(), &mut self.awaited) else { return };
+        let is_awaited = match request {
+            Pending::Init | Pending::End(_) => true,
+            Pending::AddOffsets(commit) | Pending::CommitOffsets(commit) => {
+                awaited.call == TxnCall::SendOffsets(commit)
+            }
+            Pending::AddPartitions(_) => false,
+        };
+        if is_awaited {
+            awaited.result = Some(result);
+        }
+    }
+
+    fn succeed(&mut self, out: &mut Outbox) {
+        let Some(request) = self.pending.front_mut() else { return };
+        match request {
+            Pending::Init => self.state = SessionState::Ready,
+            Pending::AddPartitions(_) | Pending::CommitOffsets(_) => self.is_started = true,
+            Pending::AddOffsets(commit) => {
+                (*request, self.is_started) = (Pending::CommitOffsets(commit.clone()), true);
+                return;
+            }
+            Pending::End(result) => {
+                if let Some(first_record) = self.first_record.take() {
+                    explain(TxnEvent::Ended { first_record, committed: *result == TransactionResult::Commit }, out);
+                }
+                (self.state, self.partitions, self.is_started) = (SessionState::Ready, Set::new(), false);
+                if std::mem::take(&mut self.needs_new_epoch) {
+                    (*request, self.state) = (Pending::Init, SessionState::Initializing);
+                    return;
+                }
+            }
+        }
+        self.finish(Ok(()));
+    }
+
+    fn retry(&mut self, code: ErrorCode, config: &ProducerConfig, out: &mut Outbox) {
+        use ErrorCode::*;
+        if matches!(code, NotCoordinator | CoordinatorNotAvailable | NetworkException | RequestTimedOut) {
+            self.addressed_broker().take();
+        }
+        let adds_first = matches!(self.pending.front(), Some(Pending::AddPartitions(_))) && !self.is_started;
+        let most = if adds_first && code == ConcurrentTransactions { FIRST_PARTITION_BACKOFF } else { Millis::FOREVER };
+        self.backs_off = true;
+        out.set_timer(Timer::Txn(TxnTimer::RequestRetry), config.retry_backoff.min(most));
+    }
+
+    /// An answer that is not retried either spoils the transaction or ends the producer.
+    fn fail(&mut self, code: ErrorCode) {
+        use ErrorCode::*;
+        let (error, is_fatal) = match (code, self.pending.front()) {
+            (InvalidProducerEpoch | ProducerFenced, _) => (TxnError::Broker(ProducerFenced), true),
+            (TransactionAbortable, Some(Pending::End(TransactionResult::Abort))) => (TxnError::Wrapped(code), true),
+            (TransactionAbortable, _) => (TxnError::Broker(code), false),
+            (UnknownMemberId | IllegalGeneration, _) => (TxnError::CommitFailed(code), false),
+            (_, Some(Pending::Init | Pending::CommitOffsets(_))) => (TxnError::Wrapped(code), true),
+            (InvalidTxnState | InvalidProducerIdMapping, _) => (TxnError::Broker(code), true),
+            _ => (TxnError::Wrapped(code), true),
+        };
+        if is_fatal {
+            self.state = SessionState::FatalError(error);
+        } else {
+            self.spoil(error);
+        }
+        self.finish(Err(error));
+    }
+}
+
+impl Producer {
+    /// Sends the request that is due, or looks for its coordinator. Returns whether one is due.
+    pub(super) fn make_txn_request(&mut self, at: SimTime, config: &ProducerConfig, out: &mut Outbox) -> bool {
+        let has_incomplete_batches = self.accumulator.queues().values().any(|queue| !queue.batches.is_empty())
+            || self.in_flight().flat_map(|(.., batches)| batches).any(|batch| !batch.is_done);
+        let (Some(txn), Some(sequences)) = (&mut self.txn, &self.transactions) else { return false };
+        if !txn.has_due_request(has_incomplete_batches, out) {
+            return false;
+        }
+        let settings = ClientSettings::from(config);
+        let sendable = match *txn.addressed_broker() {
+            None => self.client.ready_least_loaded(at, &settings, out).map(|any| {
+                let (key_type, key) = txn.addressee();
+                (any, Request::FindCoordinator(FindCoordinatorRequest { key_type, key: key.clone() }))
+            }),
+            Some(broker) => match self.client.ready(broker, at, &settings, out) {
+                Ok(()) => Some(broker).zip(txn.next_request(sequences.producer(), config.transaction_timeout)),
+                // The connection has failed, so the coordinator may have moved. Source: Sender.awaitNodeReady.
+                Err(NodeNotReady::ReconnectBackoff) => {
+                    txn.retry(ErrorCode::NetworkException, config, out);
+                    None
+                }
+                Err(_) => None,
+            },
+        };
+        if let Some((broker, request)) = sendable {
+            txn.is_in_flight = true;
+            self.client.send(broker, request, Asked::Txn, at, &settings, out);
+        }
+        true
+    }
+
+    /// `answer` is `None` if the connection was lost.
+    #[inline(never)]
+    pub(in crate::client::producer) fn handle_txn_answer(
+        &mut self,
+        answer: Option<&Body>,
+        config: &ProducerConfig,
+        out: &mut Outbox,
+    ) {
+        let (Some(txn), Some(sequences)) = (&mut self.txn, &mut self.transactions) else { return };
+        txn.is_in_flight = false;
+        let Some(Body::Response(response)) = answer else { return txn.retry(ErrorCode::NetworkException, config, out) };
+        let next_producer = match (response.first_error(), response) {
+            (code, _) if code.is_retriable() => return txn.retry(code, config, out),
+            (code, _) if code.is_error() => return txn.fail(code),
+            (_, Response::FindCoordinator(found)) => {
+                *txn.addressed_broker() = found.coordinator;
+                return;
+            }
+            (_, Response::InitProducerId(given)) => given.producer,
+            (_, Response::EndTxn(ended)) => ended.producer,
+            _ => None,
+        };
+        if let Some(producer) = next_producer {
+            sequences.restart_sequences(producer);
+        }
+        txn.succeed(out);
+    }
+}

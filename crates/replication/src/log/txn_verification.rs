@@ -1,0 +1,68 @@
+//! What a replica remembers while it asks a coordinator whether a producer's transaction includes its partition.
+//!
+//! The transaction can end between the coordinator's yes and the append. A record appended then would follow its own
+//! marker and open a transaction that nobody ends. So the request carries a guard, and a marker invalidates the guard.
+//!
+//! Source: VerificationStateEntry, UnifiedLog.maybeStartTransactionVerification, updateProducers; KIP-890.
+
+use super::producer_state_manager::ProducerStateManager;
+use super::record_batch::RecordBatch;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::ProducerIdAndEpoch;
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Verification {
+    pub guard: u64,
+    pub epoch: i16,
+    /// The lowest sequence seen in `epoch`. A later batch must not overtake one whose verification failed.
+    pub lowest_sequence: i32,
+    /// The producer uses `transaction.version` 2.
+    pub bumps_epoch: bool,
+}
+
+impl ProducerStateManager {
+    /// Whether a write of this producer would open a transaction here; an error if its epoch is over.
+    pub fn needs_verification(&self, producer: ProducerIdAndEpoch) -> Result<bool, ErrorCode> {
+        match self.producers().get(&producer.id) {
+            Some(entry) if producer.epoch < entry.producer_epoch => Err(ErrorCode::InvalidProducerEpoch),
+            Some(entry) => Ok(entry.current_txn_first_offset.is_none() || entry.producer_epoch != producer.epoch),
+            None => Ok(true),
+        }
+    }
+
+    /// Starts a verification, or joins the one under way. Source: maybeCreateVerificationStateEntry.
+    pub fn start_verification(&mut self, producer_id: i64, new: Verification) -> Verification {
+        let entry = self.verifications.entry(producer_id).or_insert_with(|| new);
+        if new.epoch > entry.epoch || (new.epoch == entry.epoch && new.lowest_sequence < entry.lowest_sequence) {
+            (entry.epoch, entry.lowest_sequence) = (new.epoch, new.lowest_sequence);
+        }
+        *entry
+    }
+
+    /// Source: UnifiedLog.batchMissingRequiredVerification.
+    pub fn check_guard(&self, producer: ProducerIdAndEpoch, guard: Option<u64>) -> Result<(), ErrorCode> {
+        let is_valid = self.verifications.get(&producer.id).is_some_and(|entry| Some(entry.guard) == guard);
+        if self.needs_verification(producer)? && !is_valid { Err(ErrorCode::InvalidTxnState) } else { Ok(()) }
+    }
+
+    /// Source: ProducerAppendInfo.checkSequence.
+    pub fn check_first_sequence(&self, producer_id: i64, sequence: i32) -> Result<(), ErrorCode> {
+        let Some(entry) = self.verifications.get(&producer_id) else { return Ok(()) };
+        let has_no_batch = self.producers().get(&producer_id).is_none_or(|known| known.batches().is_empty());
+        // With an epoch for each transaction, each begins at sequence 0.
+        match sequence > entry.lowest_sequence || (entry.bumps_epoch && has_no_batch && sequence != 0) {
+            true => Err(ErrorCode::OutOfOrderSequenceNumber),
+            false => Ok(()),
+        }
+    }
+
+    /// Any transactional batch ends the verification, except the marker of the transaction before: under version 2
+    /// that marker has the epoch of the transaction that is being verified.
+    #[inline(never)]
+    pub(super) fn end_verification(&mut self, producer: ProducerIdAndEpoch, batch: &RecordBatch) {
+        let is_of_next = |entry: &Verification| entry.bumps_epoch && entry.epoch == producer.epoch;
+        if !(batch.control.is_some() && self.verifications.get(&producer.id).is_some_and(is_of_next)) {
+            self.verifications.remove(&producer.id);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+//! What is asked of a transaction coordinator, and what an application asks of its transactional producer.
+//!
+//! Simplified: `transaction.version` never changes during a run, so requests do not carry their version; a broker's
+//! AddPartitionsToTxn names one transaction, where Kafka's may batch several.
+
+use std::sync::Arc;
+
+use super::group::OffsetCommitRequest;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::{ProducerIdAndEpoch, TopicPartition};
+use crate::base::time::Millis;
+use crate::log::record_batch::TransactionResult;
+
+/// The fields of InitProducerId that only a transactional producer sets.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct InitTxn {
+    pub transactional_id: Arc<str>,
+    pub timeout: Millis,
+    /// Of a running producer that wants its next epoch (KIP-360).
+    pub current: Option<ProducerIdAndEpoch>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AddPartitionsToTxnRequest {
+    pub transactional_id: Arc<str>,
+    pub producer: ProducerIdAndEpoch,
+    /// A leader only asks whether the producer has added them.
+    pub verify_only: bool,
+    pub partitions: Vec<TopicPartition>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AddPartitionsToTxnResponse {
+    pub partitions: Vec<(TopicPartition, ErrorCode)>,
+}
+
+/// Adds the group's partition of `__consumer_offsets`.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AddOffsetsToTxnRequest {
+    pub transactional_id: Arc<str>,
+    pub producer: ProducerIdAndEpoch,
+    pub group: Arc<str>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct AddOffsetsToTxnResponse {
+    pub error: ErrorCode,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct EndTxnRequest {
+    pub transactional_id: Arc<str>,
+    pub producer: ProducerIdAndEpoch,
+    pub result: TransactionResult,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct EndTxnResponse {
+    pub error: ErrorCode,
+    /// For the next transaction; only under `transaction.version` 2.
+    pub producer: Option<ProducerIdAndEpoch>,
+}
+
+/// A transactional method of KafkaProducer.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum TxnCall {
+    Init,
+    Begin,
+    SendOffsets(Arc<OffsetCommitRequest>),
+    Commit,
+    Abort,
+}
+
+impl TxnCall {
+    pub fn method(&self) -> &'static str {
+        match self {
+            TxnCall::Init => "initTransactions",
+            TxnCall::Begin => "beginTransaction",
+            TxnCall::SendOffsets(_) => "sendOffsetsToTransaction",
+            TxnCall::Commit => "commitTransaction",
+            TxnCall::Abort => "abortTransaction",
+        }
+    }
+}

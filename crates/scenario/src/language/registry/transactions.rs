@@ -1,0 +1,210 @@
+//! The calls of a transactional producer, and kafka-transactions.
+
+use replication::message::txn::TxnCall;
+
+use super::arguments::{OF_PARTITION, given, request_name};
+use crate::language::command::{Command, Group, Lab};
+use crate::language::error::{Code, StoryError};
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, required};
+use crate::language::txn::TxnCommand;
+use crate::language::value::Kind;
+use crate::printed::Tool;
+use crate::printed::txn::{HangingSearch, Query};
+
+pub static COMMANDS: &[Spec] = &[
+    BEGIN,
+    COMMIT,
+    ABORT,
+    OFFSETS,
+    COPY,
+    INIT,
+    LIST,
+    DESCRIBE,
+    DESCRIBE_PRODUCERS,
+    FIND_HANGING,
+    ABORT_HANGING,
+    FORCE_TERMINATE,
+];
+
+const OF_CONSUMER: Arg = required("of", Kind::Consumer, "a consumer with a group.id");
+const TRANSACTIONAL_ID: Arg = required("transactional-id", Kind::Text, "");
+const ON_BROKER: Arg = optional("broker", Kind::Broker, "asks this broker's replica; the leader when left out");
+const ANSWER_NAME: Arg =
+    optional("as", Kind::Name, "names the answer for `expect` and `print`; `answer` when left out");
+
+const BEGIN: Spec = Spec {
+    name: "transaction begin",
+    group: Group::Clients,
+    words: &[required("producer", Kind::Producer, "one with a transactional.id")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Calls beginTransaction(). A producer's calls run in order, each when the one before has returned; the story does not wait for them.",
+    example: "transaction begin payments",
+    menu: &[(MenuOf::Producer, "Begin a transaction")],
+    lab: Lab::Runs,
+    build: |args| call(args, TxnCall::Begin),
+};
+
+const COMMIT: Spec = Spec {
+    name: "transaction commit",
+    help: "Calls commitTransaction(). It returns when the decision is replicated in __transaction_state; the markers follow.",
+    example: "transaction commit payments",
+    menu: &[(MenuOf::Producer, "Commit its transaction")],
+    build: |args| call(args, TxnCall::Commit),
+    ..BEGIN
+};
+
+const ABORT: Spec = Spec {
+    name: "transaction abort",
+    help: "Calls abortTransaction(). Records that were sent stay in the log; those still in the producer fail.",
+    example: "transaction abort payments",
+    menu: &[(MenuOf::Producer, "Abort its transaction")],
+    build: |args| call(args, TxnCall::Abort),
+    ..BEGIN
+};
+
+const INIT: Spec = Spec {
+    name: "transaction init",
+    help: "Repeats initTransactions() after it has timed out. A producer makes the first call when it starts.",
+    example: "transaction init payments",
+    menu: &[],
+    build: |args| call(args, TxnCall::Init),
+    ..BEGIN
+};
+
+const OFFSETS: Spec = Spec {
+    name: "transaction offsets",
+    keys: &[OF_CONSUMER],
+    help: "Calls sendOffsetsToTransaction() with the positions that a consumer has now. They count for its group if the transaction commits.",
+    example: "transaction offsets payments of=reporting",
+    menu: &[],
+    build: |args| Ok(Command::Txn(TxnCommand::Offsets { producer: producer(args)?, consumer: given(args.text("of")) })),
+    ..BEGIN
+};
+
+const COPY: Spec = Spec {
+    name: "transaction copy",
+    keys: &[OF_CONSUMER, required("to", Kind::Topic, "")],
+    help: "Read-process-write: begins a transaction, sends what a consumer has read beyond its group's committed offsets to a topic, and adds its positions. Commit or abort it next.",
+    example: "transaction copy payments of=reporting to=orders",
+    menu: &[(MenuOf::Producer, "Copy a consumer's records in a transaction")],
+    build: |args| {
+        let (consumer, to) = (given(args.text("of")), given(args.text("to")));
+        Ok(Command::Txn(TxnCommand::Copy { producer: producer(args)?, consumer, to }))
+    },
+    ..BEGIN
+};
+
+fn call(args: &mut Args<'_>, call: TxnCall) -> Built {
+    Ok(Command::Txn(TxnCommand::Call { producer: producer(args)?, call }))
+}
+
+/// Source: KafkaProducer.throwIfNoTransactionManager, TransactionManager.ensureTransactional.
+fn producer(args: &mut Args<'_>) -> Result<String, StoryError> {
+    let name = given(args.text("producer"));
+    let config = args.declared.producer(&name, args.at)?;
+    let thrown = match (&config.transactional_id, config.enable_idempotence) {
+        (Some(_), _) => return Ok(name),
+        (None, true) => {
+            "Transactional method invoked on a non-transactional producer. Start one with transactional.id=…"
+        }
+        (None, false) => {
+            "Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property"
+        }
+    };
+    Err(StoryError::new(Code::NotPossible, args.at, format!("a transaction of {name}"), thrown))
+}
+
+const LIST: Spec = Spec {
+    name: "kafka-transactions list",
+    group: Group::Checking,
+    words: &[],
+    keys: &[optional("duration-filter", Kind::Duration, "only ids whose last transaction began longer ago")],
+    extra: Extra::Nothing,
+    help: "Prints every transactional.id with its coordinator and state.",
+    example: "kafka-transactions list",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| {
+        print(Query::List { longer_than_ms: args.duration("duration-filter").map(|micros| (micros / 1_000) as i64) })
+    },
+};
+
+const DESCRIBE: Spec = Spec {
+    name: "kafka-transactions describe",
+    words: &[TRANSACTIONAL_ID],
+    keys: &[],
+    help: "Prints what the coordinator knows of a transactional.id.",
+    example: "kafka-transactions describe pay",
+    build: |args| print(Query::Describe(given(args.text("transactional-id")))),
+    ..LIST
+};
+
+const DESCRIBE_PRODUCERS: Spec = Spec {
+    name: "kafka-transactions describe-producers",
+    words: &[OF_PARTITION],
+    keys: &[ON_BROKER],
+    help: "Prints the producers that a partition remembers, and where their open transactions start.",
+    example: "kafka-transactions describe-producers orders-0",
+    build: |args| {
+        print(Query::DescribeProducers { partition: given(args.partition("partition")), broker: args.broker("broker") })
+    },
+    ..LIST
+};
+
+const FIND_HANGING: Spec = Spec {
+    name: "kafka-transactions find-hanging",
+    keys: &[
+        optional("topic", Kind::Topic, "this or broker= is needed"),
+        optional("partition", count(0, u16::MAX as i64), "of that topic"),
+        ON_BROKER,
+        optional("max-transaction-timeout", count(0, i32::MAX as i64), "in minutes; 15 when left out"),
+    ],
+    help: "Prints the open transactions that have been idle for longer than the time-out and that no coordinator will end.",
+    example: "kafka-transactions find-hanging topic=orders",
+    build: |args| {
+        print(Query::FindHanging(HangingSearch {
+            topic: args.text("topic"),
+            partition: args.number("partition").map(|index| index as i32),
+            broker: args.broker("broker"),
+            minutes: args.number("max-transaction-timeout"),
+        }))
+    },
+    ..LIST
+};
+
+const ABORT_HANGING: Spec = Spec {
+    name: "kafka-transactions abort",
+    group: Group::Administration,
+    words: &[OF_PARTITION],
+    keys: &[required("start-offset", count(0, i64::MAX), "where the transaction starts"), ANSWER_NAME],
+    help: "Writes an abort marker for a hanging transaction into one partition, without its coordinator.",
+    example: "kafka-transactions abort orders-0 start-offset=3",
+    build: |args| {
+        let (partition, start_offset) = (given(args.partition("partition")), given(args.number("start-offset")));
+        Ok(Command::Txn(TxnCommand::AbortHanging { partition, start_offset, name: answer_name(args)? }))
+    },
+    ..LIST
+};
+
+const FORCE_TERMINATE: Spec = Spec {
+    name: "kafka-transactions force-terminate",
+    words: &[TRANSACTIONAL_ID],
+    keys: &[ANSWER_NAME],
+    help: "forceTerminateTransaction: has the coordinator abort the ongoing transaction and fence its producer.",
+    example: "kafka-transactions force-terminate pay",
+    build: |args| {
+        let transactional_id = given(args.text("transactional-id"));
+        Ok(Command::Txn(TxnCommand::ForceTerminate { transactional_id, name: answer_name(args)? }))
+    },
+    ..ABORT_HANGING
+};
+
+fn print(query: Query) -> Built {
+    Ok(Command::Print(Tool::Transactions(query)))
+}
+
+fn answer_name(args: &mut Args<'_>) -> Result<String, StoryError> {
+    let name = args.text("as").unwrap_or_else(|| "answer".into());
+    request_name(args, name)
+}

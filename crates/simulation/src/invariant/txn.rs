@@ -1,0 +1,113 @@
+//! The promises of transactions. Outcomes are read by a plain walk over the leader's log, not from the indexes that
+//! brokers use. Each promise holds only while the partitions involved, `__transaction_state` included, keep what they
+//! have committed.
+
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::map::Map;
+use replication::log::record_batch::{RecordBatch, TransactionResult};
+
+use super::{Report, contract_is_void};
+use crate::txn::settle::reads_committed;
+use crate::txn::{self, Outcome};
+use crate::world::World;
+
+/// A transactional batch in its leader's log.
+struct Written<'a> {
+    leader: BrokerId,
+    batch: &'a RecordBatch,
+    producer_id: i64,
+    /// By the next marker of its producer.
+    outcome: Outcome,
+}
+
+fn written(world: &World, partition: TopicPartition) -> Vec<Written<'_>> {
+    let (mut next_marker, mut all) = (Map::new(), Vec::new());
+    let leader = world.cluster.acting_leader(partition).filter(|_| !contract_is_void(world, partition));
+    let Some((leader, _)) = leader else { return all };
+    for batch in world.cluster.log(leader, partition).into_iter().flat_map(|log| log.batches().rev()) {
+        let Some(producer) = batch.producer.filter(|_| batch.is_transactional) else { continue };
+        let outcome = next_marker.entry(producer.id).or_insert_with(|| Outcome::Open);
+        match batch.control.map(|marker| marker.result) {
+            Some(TransactionResult::Commit) => *outcome = Outcome::Committed,
+            Some(TransactionResult::Abort) => *outcome = Outcome::Aborted,
+            None => all.push(Written { leader, batch, producer_id: producer.id, outcome: *outcome }),
+        }
+    }
+    all
+}
+
+#[inline(never)]
+pub(super) fn has(world: &World, partition: TopicPartition, outcome: Outcome) -> bool {
+    written(world, partition).iter().any(|written| written.outcome == outcome)
+}
+
+#[inline(never)]
+pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, report: &mut Report) {
+    let Some(ghosts) = &world.ghosts.txn else { return };
+    let readers = world
+        .ghosts
+        .reads
+        .iter()
+        .filter(|((client, of), _)| *of == partition && reads_committed(&world.cluster, *client));
+    for ((client, _), reads) in readers {
+        for Written { leader, batch, outcome, .. } in written(world, partition) {
+            let offset = batch.last_offset();
+            if outcome != Outcome::Committed && !ghosts.has_skipped(*client, partition, batch.base_offset) {
+                let was_read = reads
+                    .iter()
+                    .any(|read| read.epoch == batch.leader_epoch && (read.from..read.next).contains(&offset));
+                report.expect(!was_read, &[leader], &[("offset", offset.0), ("consumer", client.0.into())]);
+            }
+        }
+    }
+}
+
+/// Checked once for each partition of `__transaction_state`. Before `transaction.version` 2 a late marker or record can
+/// land in the producer's next transaction, so nothing is promised there.
+#[inline(never)]
+pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, report: &mut Report) {
+    let (cluster, Some(ghosts)) = (&world.cluster, &world.ghosts.txn) else { return };
+    let is_coordinated_here = |client| {
+        txn::transactional_id(cluster, client).and_then(|id| txn::state_partition(cluster, id)) == Some(state_partition)
+    };
+    let producers: Vec<_> =
+        cluster.slots.keys().filter_map(|node| node.client()).filter(|id| is_coordinated_here(*id)).collect();
+    if producers.is_empty() || !bumps_epochs(world) || contract_is_void(world, state_partition) {
+        return;
+    }
+    let mut outcomes: Map<RecordId, Outcome> = Map::new();
+    for Written { leader, batch, producer_id, outcome } in
+        cluster.partitions().into_iter().flat_map(|id| written(world, id))
+    {
+        let record = batch.records[0].id;
+        let counts = outcome != Outcome::Open
+            && producers.contains(&record.producer)
+            && !ghosts.ended_by_hand.contains(&producer_id);
+        if let Some((first, told)) = ghosts.transaction_of(record).filter(|_| counts) {
+            let expected = *outcomes.entry(first).or_insert_with(|| told.unwrap_or(outcome));
+            report.expect(outcome == expected, &[leader], &[("producer_id", producer_id), ("record", record.n.into())]);
+        }
+    }
+}
+
+#[inline(never)]
+pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &mut Report) {
+    let cluster = &world.cluster;
+    let verifies =
+        |leader| cluster.slot(NodeId::Broker(leader)).is_some_and(|slot| slot.config.broker().transaction_verification);
+    for open in
+        written(world, partition).iter().filter(|written| written.outcome == Outcome::Open && verifies(written.leader))
+    {
+        // A raw request has no transactional.id, and is not verified.
+        let Some(id) = txn::transactional_id(cluster, open.batch.records[0].id.producer) else { continue };
+        let is_intact = txn::state_partition(cluster, id).is_some_and(|state| !contract_is_void(world, state));
+        if is_intact && txn::coordinator(cluster, id).is_some() {
+            let facts = [("producer_id", open.producer_id), ("offset", open.batch.base_offset.0)];
+            report.expect(txn::owing_marker(cluster, open.producer_id, partition).is_some(), &[open.leader], &facts);
+        }
+    }
+}
+
+fn bumps_epochs(world: &World) -> bool {
+    world.cluster.metadata().is_some_and(|image| image.transaction_version() >= 2)
+}

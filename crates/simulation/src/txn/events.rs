@@ -1,0 +1,33 @@
+//! Turns what processes report about transactions into events.
+
+use replication::base::id::NodeId;
+use replication::base::txn::{TxnCause, TxnError, TxnEvent};
+
+use crate::observe::Change;
+
+#[inline(never)]
+pub(crate) fn change(event: &TxnEvent, actor: NodeId) -> Option<Change> {
+    Some(match event.clone() {
+        TxnEvent::FirstRecord(_) | TxnEvent::Ended { .. } => return None,
+        TxnEvent::CallEnded { method, thrown } => Change::TxnCallEnded {
+            producer: actor.client()?,
+            method: method.into(),
+            exception: thrown.map(|thrown| thrown.class().into()),
+            error: thrown.and_then(TxnError::cause).map(|code| code.name().into()),
+        },
+        TxnEvent::StateChanged { transactional_id, state, producer, cause } => Change::TxnStateChanged {
+            broker: actor.broker()?,
+            id: transactional_id,
+            state: state.name().into(),
+            epoch: producer.epoch.into(),
+            timed_out: cause == TxnCause::TimedOut,
+            fenced: cause == TxnCause::Fenced,
+        },
+        TxnEvent::MarkersResumed { transactional_id, state, .. } => {
+            Change::TxnMarkersResumed { broker: actor.broker()?, id: transactional_id, state: state.name().into() }
+        }
+        TxnEvent::NotVerified { transactional_id, partition, error } => {
+            Change::TxnNotVerified { broker: actor.broker()?, id: transactional_id, partition, error }
+        }
+    })
+}

@@ -1,0 +1,199 @@
+//! Reads the state of transactions: what coordinators know, how records ended, and who holds a last stable offset.
+
+pub(crate) mod events;
+pub mod ghost;
+pub(crate) mod settle;
+
+use std::sync::Arc;
+
+use replication::base::config::ProcessConfig;
+use replication::base::coordinator::CoordinatorType;
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::time::SimTime;
+use replication::broker::Broker;
+use replication::client::producer::txn::TxnSession;
+use replication::log::log::Log;
+use replication::log::record_batch::{RecordBatch, TransactionResult};
+use replication::log::txn_metadata::TxnMetadata;
+use replication::node::Node;
+
+use crate::cluster::Cluster;
+
+/// A `transactional.id` as its coordinator has it.
+#[derive(Clone, Copy, Debug)]
+pub struct Described<'a> {
+    pub transactional_id: &'a Arc<str>,
+    pub coordinator: BrokerId,
+    /// Of `__transaction_state`.
+    pub state_partition: TopicPartition,
+    pub metadata: &'a TxnMetadata,
+    /// A leader has refused a marker for its epoch, and this coordinator sends no more.
+    pub markers_cancelled: bool,
+}
+
+/// How the transaction of a batch stands in one log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Outcome {
+    Open,
+    Committed,
+    Aborted,
+}
+
+impl Outcome {
+    pub fn name(self) -> &'static str {
+        match self {
+            Outcome::Open => "open",
+            Outcome::Committed => "committed",
+            Outcome::Aborted => "aborted",
+        }
+    }
+}
+
+/// The transaction at which a replica's last stable offset stands.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Holder {
+    pub first_offset: Offset,
+    pub producer_id: i64,
+    pub client: Option<ClientId>,
+    pub transactional_id: Option<Arc<str>>,
+    pub hold: Hold,
+}
+
+/// What a transaction waits for before read_committed may pass it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Hold {
+    /// For its producer to end it, or for the coordinator's first check after this time.
+    Open { times_out: SimTime },
+    /// It is decided, and the marker has not reached this log.
+    MarkerPending(TransactionResult),
+    /// For the high watermark to pass its marker.
+    MarkerUnreplicated,
+    /// For a broker to lead and load its partition of `__transaction_state`.
+    NoCoordinator,
+    /// For an operator: no coordinator will send a marker.
+    Hanging,
+}
+
+fn broker(cluster: &Cluster, id: BrokerId) -> Option<&Broker> {
+    match cluster.node(NodeId::Broker(id))? {
+        Node::Broker(broker) => Some(broker),
+        _ => None,
+    }
+}
+
+/// Of a running transactional producer.
+pub fn session(cluster: &Cluster, client: ClientId) -> Option<&TxnSession> {
+    match cluster.node(NodeId::Client(client))? {
+        Node::Producer(producer) => producer.txn(),
+        _ => None,
+    }
+}
+
+/// Of a producer, running or not.
+pub fn transactional_id(cluster: &Cluster, client: ClientId) -> Option<&str> {
+    match &cluster.slot(NodeId::Client(client))?.config.process {
+        ProcessConfig::Producer(config) => config.transactional_id.as_deref(),
+        _ => None,
+    }
+}
+
+/// The partition of an internal topic to which a key belongs, once the topic exists.
+pub fn internal_partition(cluster: &Cluster, kind: CoordinatorType, key: &str) -> Option<TopicPartition> {
+    let (_, any) = cluster.brokers().next()?;
+    cluster.partition_named(kind.topic(), kind.partition_for(key, any.config.broker()))
+}
+
+pub fn state_partition(cluster: &Cluster, transactional_id: &str) -> Option<TopicPartition> {
+    internal_partition(cluster, CoordinatorType::Transaction, transactional_id)
+}
+
+/// The broker that leads the id's partition and has loaded it.
+pub fn coordinator(cluster: &Cluster, transactional_id: &str) -> Option<BrokerId> {
+    let partition = state_partition(cluster, transactional_id)?;
+    let (leader, _) = cluster.acting_leader(partition)?;
+    broker(cluster, leader)?.coordinators.as_ref()?.led.get(&partition)?.is_loaded.then_some(leader)
+}
+
+/// Every id that a present coordinator knows, by broker.
+pub fn list(cluster: &Cluster) -> Vec<Described<'_>> {
+    let mut all = Vec::new();
+    for (coordinator, _) in cluster.brokers() {
+        let txn = broker(cluster, coordinator).and_then(|broker| broker.txn.as_ref());
+        for (key, entry) in txn.into_iter().flat_map(|txn| &txn.entries) {
+            if cluster.acting_leader(key.partition).is_some_and(|(leader, _)| leader == coordinator) {
+                all.push(Described {
+                    transactional_id: &key.id,
+                    coordinator,
+                    state_partition: key.partition,
+                    metadata: &entry.metadata,
+                    markers_cancelled: entry.markers_cancelled,
+                });
+            }
+        }
+    }
+    all
+}
+
+pub fn describe<'a>(cluster: &'a Cluster, transactional_id: &str) -> Option<Described<'a>> {
+    list(cluster).into_iter().find(|known| &**known.transactional_id == transactional_id)
+}
+
+/// The transaction of this producer id, if a coordinator still owes the partition a marker for it.
+pub fn owing_marker(cluster: &Cluster, producer_id: i64, partition: TopicPartition) -> Option<Described<'_>> {
+    let owes = |metadata: &TxnMetadata| metadata.producer.id == producer_id && metadata.partitions.contains(&partition);
+    list(cluster).into_iter().find(|known| owes(known.metadata))
+}
+
+/// `None` for markers, and for batches outside transactions.
+#[inline(never)]
+pub fn outcome(log: &Log, batch: &RecordBatch) -> Option<Outcome> {
+    let producer = batch.producer.filter(|_| batch.is_transactional && batch.control.is_none())?;
+    let open_from = log.producers.producers().get(&producer.id).and_then(|entry| entry.current_txn_first_offset);
+    if open_from.is_some_and(|first| first <= batch.base_offset) {
+        return Some(Outcome::Open);
+    }
+    let aborted = log.aborted.collect(batch.base_offset, batch.next_offset());
+    Some(if aborted.iter().any(|txn| txn.producer_id == producer.id) { Outcome::Aborted } else { Outcome::Committed })
+}
+
+/// Whether a read_committed consumer hands this batch to its application, once the last stable offset has passed it.
+pub fn is_delivered(log: &Log, batch: &RecordBatch) -> bool {
+    batch.control.is_none() && outcome(log, batch) != Some(Outcome::Aborted)
+}
+
+#[inline(never)]
+pub fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<Holder> {
+    let (log, high_watermark) = (cluster.log(broker, partition)?, cluster.replica(broker, partition)?.high_watermark);
+    let first_offset = log.producers.first_unstable_offset(high_watermark)?;
+    let producer_id = log.producers.first_unstable_producer(high_watermark)?;
+    let known = owing_marker(cluster, producer_id, partition);
+    let sender = log.batch_at(first_offset).map(|batch| batch.records[0].id.producer);
+    let client = sender.filter(|client| cluster.slot(NodeId::Client(*client)).is_some());
+    let id = known.map(|known| &**known.transactional_id).or_else(|| transactional_id(cluster, client?));
+    let is_open_in = |log: &Log| {
+        log.producers
+            .producers()
+            .get(&producer_id)
+            .is_some_and(|entry| entry.current_txn_first_offset == Some(first_offset))
+    };
+    // A follower may only lack the marker that its leader has.
+    let leaders_log = cluster.acting_leader(partition).and_then(|(leader, _)| cluster.log(leader, partition));
+    let owed = known
+        .filter(|known| !known.markers_cancelled)
+        .map(|known| (known.metadata.prepared(), known.metadata.deadline()));
+    let hold = match owed {
+        _ if !is_open_in(log) || !leaders_log.is_none_or(is_open_in) => Hold::MarkerUnreplicated,
+        Some((Some(result), _)) => Hold::MarkerPending(result),
+        Some((_, Some(times_out))) => Hold::Open { times_out },
+        _ if lacks_coordinator(cluster, id) => Hold::NoCoordinator,
+        _ => Hold::Hanging,
+    };
+    Some(Holder { first_offset, producer_id, client, transactional_id: id.map(Arc::from), hold })
+}
+
+/// Offsets in a transaction do not tell their producer; without an id, any producer's coordinator may be the one.
+fn lacks_coordinator(cluster: &Cluster, id: Option<&str>) -> bool {
+    let mut ids = cluster.slots.keys().filter_map(|node| transactional_id(cluster, node.client()?));
+    ids.any(|other| id.is_none_or(|id| id == other) && coordinator(cluster, other).is_none())
+}

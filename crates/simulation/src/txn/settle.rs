@@ -1,0 +1,45 @@
+//! What transactions add to `settle`. An open transaction is at rest; a blocked call is not, nor is a marker that
+//! could be written.
+
+use replication::base::config::{Isolation, ProcessConfig};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+
+use crate::cluster::Cluster;
+use crate::settle::NotSettled;
+
+#[inline(never)]
+pub(crate) fn under_way(cluster: &Cluster, open: &mut Vec<NotSettled>) {
+    let running = cluster.slots.iter().filter(|(_, slot)| !slot.paused).filter_map(|(node, _)| node.client());
+    let busy = running.filter(|client| super::session(cluster, *client).is_some_and(|session| session.is_busy()));
+    open.extend(busy.map(NotSettled::RequestOpen));
+    let takes_writes = |partition: &TopicPartition| {
+        let leading = cluster.acting_leader(*partition).and_then(|(leader, _)| cluster.leading(leader, *partition));
+        leading.is_some_and(|leading| !leading.under_min_isr)
+    };
+    for known in super::list(cluster) {
+        if known.metadata.prepared().is_some() && !known.markers_cancelled {
+            let completion = known.metadata.partitions.is_empty().then_some(known.state_partition);
+            let to_write = known.metadata.partitions.iter().copied().chain(completion);
+            open.extend(to_write.filter(takes_writes).map(NotSettled::TransactionEnds));
+        }
+    }
+}
+
+/// Whether a consumer has read all that its isolation level allows, although the high watermark is further on.
+#[inline(never)]
+pub(crate) fn is_at_last_stable_offset(
+    cluster: &Cluster,
+    consumer: ClientId,
+    leader: BrokerId,
+    partition: TopicPartition,
+    next: Offset,
+) -> bool {
+    reads_committed(cluster, consumer)
+        && super::holder(cluster, leader, partition).is_some_and(|holder| holder.first_offset <= next)
+}
+
+pub(crate) fn reads_committed(cluster: &Cluster, consumer: ClientId) -> bool {
+    let config = cluster.slot(NodeId::Client(consumer)).map(|slot| &slot.config.process);
+    matches!(config, Some(ProcessConfig::Consumer(config)) if config.isolation == Isolation::ReadCommitted)
+}

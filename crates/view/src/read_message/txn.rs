@@ -1,0 +1,51 @@
+//! The fields of the messages to and from a transaction coordinator.
+
+use replication::base::id::ProducerIdAndEpoch;
+use replication::log::record_batch::TransactionResult;
+use replication::message::producer_id::InitProducerIdRequest;
+use replication::message::{Request, Response};
+
+use super::Fields;
+
+impl Fields<'_> {
+    fn producer_and_epoch(&mut self, producer: Option<ProducerIdAndEpoch>) {
+        self.add("producerId", producer.map_or(-1, |producer| producer.id));
+        self.add("producerEpoch", producer.map_or(-1, |producer| producer.epoch));
+    }
+
+    #[inline(never)]
+    pub(super) fn of_txn_request(&mut self, request: &Request) {
+        let mut head = |transactional_id: &str, producer| {
+            self.add("transactionalId", transactional_id);
+            self.producer_and_epoch(producer);
+        };
+        match request {
+            Request::InitProducerId(InitProducerIdRequest { transaction: Some(init) }) => {
+                head(&init.transactional_id, init.current);
+                self.add("transactionTimeoutMs", init.timeout.0);
+            }
+            Request::AddPartitionsToTxn(add) => {
+                head(&add.transactional_id, Some(add.producer));
+                self.add("verifyOnly", add.verify_only);
+                add.partitions.iter().for_each(|partition| self.partition(*partition));
+            }
+            Request::AddOffsetsToTxn(add) => {
+                head(&add.transactional_id, Some(add.producer));
+                self.add("groupId", &add.group);
+            }
+            Request::EndTxn(end) => {
+                head(&end.transactional_id, Some(end.producer));
+                self.add("committed", end.result == TransactionResult::Commit);
+            }
+            _ => {}
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn of_txn_response(&mut self, response: &Response) {
+        self.add("errorCode", response.first_error().name());
+        if let Response::EndTxn(ended) = response {
+            self.producer_and_epoch(ended.producer);
+        }
+    }
+}

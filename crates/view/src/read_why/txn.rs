@@ -1,0 +1,237 @@
+//! What holds a last stable offset, and what a transactional producer or its request waits for.
+
+use replication::base::coordinator::CoordinatorType;
+use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::timer::Timer;
+use replication::base::txn::{TxnError, TxnEvent, TxnTimer};
+use replication::broker::Broker;
+use replication::broker::delayed::Requester;
+use replication::client::network::Asked;
+use replication::client::producer::txn::{SessionState, TxnSession};
+use replication::client::producer::{Asked as ProducerAsked, Producer};
+use replication::log::record_batch::TransactionResult;
+use replication::message::{Connection, Purpose};
+use simulation::names::Label;
+use simulation::txn::{self, Described, Hold};
+
+use super::client::{Lines, client_connection};
+use super::{Asking, Chain, branch, one};
+use crate::name::numbers;
+use crate::txn_fact::TxnFact;
+use crate::why::Because;
+
+fn fact(fact: TxnFact) -> Chain {
+    one(Because::Transaction { fact })
+}
+
+fn then(first: TxnFact, rest: Chain) -> Chain {
+    [fact(first), rest].concat()
+}
+
+/// Why a leader refused a Produce before it tried to append.
+#[inline(never)]
+pub(super) fn not_verified(event: &TxnEvent, id: TopicPartition) -> Option<Chain> {
+    match event {
+        TxnEvent::NotVerified { partition, error, .. } if *partition == id => {
+            Some(fact(TxnFact::NotVerified { error: error.name().into() }))
+        }
+        _ => None,
+    }
+}
+
+impl Asking<'_> {
+    #[inline(never)]
+    pub(super) fn last_stable_offset(self, id: TopicPartition) -> Option<Chain> {
+        let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
+        let replica = self.broker(leader)?.0.partitions.get(&id)?;
+        let last_stable_offset = replica.last_stable_offset(self.cluster.log(leader, id)?).0;
+        Some(then(
+            TxnFact::LastStableOffset { last_stable_offset, high_watermark: replica.high_watermark.0 },
+            self.stable_offset_held(id, leader),
+        ))
+    }
+
+    /// What the coordinator has on record, then whichever of the two has the next move.
+    #[inline(never)]
+    pub(super) fn transaction(self, client: ClientId) -> Option<Chain> {
+        let id = txn::transactional_id(self.cluster, client)?;
+        let Some(known) = txn::describe(self.cluster, id) else {
+            return self.coordinator_obstacle(CoordinatorType::Transaction, id).or_else(|| self.producer_waits(client));
+        };
+        let is_stuck = txn::session(self.cluster, client).is_some_and(|it| it.is_busy() || it.state.error().is_some());
+        let rest = match (known.metadata.deadline(), known.metadata.partitions.iter().next()) {
+            (Some(deadline), _) if !is_stuck => fact(TxnFact::Ongoing { times_out_in: self.ahead(deadline) }),
+            (None, Some(lacking)) => self.marker_waits(known, *lacking),
+            _ => self.producer_waits(client)?,
+        };
+        let (state, epoch) = (known.metadata.state.name().into(), known.metadata.producer.epoch.into());
+        Some(then(
+            TxnFact::AtCoordinator { transactional_id: id.into(), coordinator: known.coordinator.0, state, epoch },
+            rest,
+        ))
+    }
+
+    /// From the transaction at a replica's last stable offset to what will end it.
+    #[inline(never)]
+    pub(super) fn stable_offset_held(self, id: TopicPartition, broker: BrokerId) -> Chain {
+        let Some(holder) = txn::holder(self.cluster, broker, id) else { return Chain::new() };
+        let (first_offset, producer_id) = (holder.first_offset.0, holder.producer_id);
+        let transactional_id = holder.transactional_id.as_deref();
+        let rest = match holder.hold {
+            Hold::Open { times_out } => {
+                let obstacle = holder.client.and_then(|client| self.process_obstacle(NodeId::Client(client)));
+                Some(
+                    [
+                        obstacle.map(one).unwrap_or_default(),
+                        fact(TxnFact::Ongoing { times_out_in: self.ahead(times_out) }),
+                    ]
+                    .concat(),
+                )
+            }
+            Hold::MarkerPending(_) => {
+                txn::owing_marker(self.cluster, producer_id, id).map(|known| self.marker_waits(known, id))
+            }
+            Hold::MarkerUnreplicated => Some(then(TxnFact::MarkerNotReplicated, self.high_watermark(id, None))),
+            Hold::NoCoordinator => {
+                transactional_id.and_then(|key| self.coordinator_obstacle(CoordinatorType::Transaction, key))
+            }
+            Hold::Hanging => Some(fact(TxnFact::Hangs {
+                topic: id.topic.label(self.cluster),
+                partition: id.partition,
+                first_offset,
+            })),
+        };
+        then(
+            TxnFact::Holds { first_offset, producer_id, transactional_id: transactional_id.map(String::from) },
+            rest.unwrap_or_default(),
+        )
+    }
+
+    fn marker_waits(self, known: Described<'_>, id: TopicPartition) -> Chain {
+        let under_way = || {
+            let (broker, _) = self.broker(known.coordinator)?;
+            let leader = self.leader(id)?;
+            let sent = broker.txn.as_ref()?.sent_markers.get(&leader)?;
+            Some(self.request(broker.to_broker(leader, Purpose::TxnMarkers), sent.correlation))
+        };
+        let commits = known.metadata.prepared() == Some(TransactionResult::Commit);
+        let pending = TxnFact::MarkerPending { coordinator: known.coordinator.0, partition: self.name(id), commits };
+        then(pending, self.write_obstacle(id).or_else(under_way).unwrap_or_default())
+    }
+
+    /// Why a partition takes no acks=all write.
+    fn write_obstacle(self, id: TopicPartition) -> Option<Chain> {
+        let Some(leader) = self.leader(id) else { return Some(self.no_leader(id)) };
+        let isr = self.cluster.leading(leader, id).filter(|leading| leading.under_min_isr)?.isr;
+        let min_insync_replicas = self.image.effective_min_insync_replicas(id);
+        let head =
+            one(Because::NotEnoughReplicas { partition: self.name(id), isr: numbers(&isr), min_insync_replicas });
+        let missing = self.image.partitions.get(&id)?.replicas.iter().filter(|replica| !isr.contains(replica));
+        Some(branch(head, missing.map(|replica| self.membership(id, *replica)).collect()))
+    }
+
+    /// Why no coordinator can record anything for this key.
+    fn coordinator_obstacle(self, kind: CoordinatorType, key: &str) -> Option<Chain> {
+        let Some(id) = txn::internal_partition(self.cluster, kind, key) else {
+            let config = self.cluster.brokers().next()?.1.config.broker();
+            let replication_factor = match kind {
+                CoordinatorType::Group => config.offsets_topic_replication_factor,
+                CoordinatorType::Transaction => config.transaction_log_replication_factor,
+            };
+            let brokers = self.image.brokers.len() as u32;
+            return Some(fact(TxnFact::NoInternalTopic { topic: kind.topic().into(), replication_factor, brokers }));
+        };
+        Some(then(TxnFact::CoordinatedIn { key: key.into(), partition: self.name(id) }, self.write_obstacle(id)?))
+    }
+
+    /// `records` is what the producer's records wait for, if it has any.
+    #[inline(never)]
+    pub(super) fn transaction_waits(
+        self,
+        client: ClientId,
+        process: &Producer,
+        records: Option<Chain>,
+    ) -> Option<Chain> {
+        let (session, node) = (process.txn()?, NodeId::Client(client));
+        let producer = self.node(node);
+        let rest = if session.awaits_coordinator() || records.is_none() {
+            self.coordinator_request(client, process, session)
+        } else {
+            records.clone()?
+        };
+        if let Some(call) = session.blocked_in() {
+            let ends_in = self.timer(node, Timer::Txn(TxnTimer::MaxBlock))?;
+            return Some(then(TxnFact::CallBlocks { producer, method: call.method().into(), ends_in }, rest));
+        }
+        if let Some(code) = session.state.error().and_then(TxnError::cause) {
+            let is_fatal = matches!(session.state, SessionState::FatalError(_));
+            return Some(fact(TxnFact::InError { producer, error: code.name().into(), is_fatal }));
+        }
+        match session.to_repeat() {
+            Some(call) => Some(then(TxnFact::MustRepeat { producer, method: call.method().into() }, rest)),
+            None => records.map(|_| rest),
+        }
+    }
+
+    fn coordinator_request(self, client: ClientId, process: &Producer, session: &TxnSession) -> Chain {
+        let (node, (kind, key)) = (NodeId::Client(client), session.addressee());
+        let earlier_markers = || {
+            let known = txn::describe(self.cluster, &session.transactional_id)
+                .filter(|known| known.metadata.prepared().is_some())?;
+            Some(self.marker_waits(known, *known.metadata.partitions.iter().next()?))
+        };
+        let in_flight = || {
+            process.client().connections().iter().find_map(|(broker, connection)| {
+                let request =
+                    connection.in_flight.iter().find(|sent| sent.asked == Asked::Application(ProducerAsked::Txn))?;
+                Some(self.request(client_connection(client, *broker), request.correlation))
+            })
+        };
+        let backs_off = || {
+            let ends_in = self.timer(node, Timer::Txn(TxnTimer::RequestRetry))?;
+            Some(one(Because::TriesAgain { node: self.node(node), setting: "retry.backoff.ms".into(), ends_in }))
+        };
+        let found = self.coordinator_obstacle(kind, key).or_else(in_flight).or_else(earlier_markers).or_else(backs_off);
+        found.unwrap_or_else(|| self.metadata_request(&Lines::of(client, process.client())))
+    }
+
+    /// A request that a broker holds for a verification, or for a write to `__transaction_state`.
+    #[inline(never)]
+    pub(super) fn held_for_transaction(self, broker: &Broker, is_it: &dyn Fn(&Requester) -> bool) -> Option<Chain> {
+        let state = broker.txn.as_ref()?;
+        if let Some(held) = state.unverified.values().find(|held| is_it(&held.requester)) {
+            let asked = held
+                .sent
+                .map(|(to, correlation)| self.request(broker.to_broker(to, Purpose::TxnVerification), correlation));
+            let waits = TxnFact::AwaitsVerification {
+                broker: broker.id.0,
+                transactional_id: held.transactional_id.to_string(),
+            };
+            return Some(then(waits, asked.unwrap_or_default()));
+        }
+        let write = state.writes.values().find(|write| write.asked.as_ref().is_some_and(|(by, _)| is_it(by)))?;
+        let (id, state) = (write.key.partition, write.metadata.state.name().into());
+        let waits = TxnFact::StateNotReplicated { coordinator: broker.id.0, state, partition: self.name(id) };
+        Some(then(waits, self.high_watermark_of(id, broker.id, None)))
+    }
+
+    /// Until a broker gives up a request for markers or for a verification.
+    #[inline(never)]
+    pub(super) fn txn_request_ends_in(self, connection: Connection, correlation: CorrelationId) -> Option<i64> {
+        let (to, (broker, _)) = (connection.to.broker()?, self.broker(connection.from.broker()?)?);
+        let verification =
+            broker.txn.as_ref()?.unverified.iter().find(|(_, held)| held.sent == Some((to, correlation)));
+        let timer = verification.map_or(TxnTimer::MarkerTimeout(to), |(key, _)| TxnTimer::Verification(*key));
+        self.timer(connection.from, Timer::Txn(timer))
+    }
+
+    /// An offset that a consumer went past without giving it to its application.
+    #[inline(never)]
+    pub(super) fn left_out(self, client: ClientId, id: TopicPartition, offset: i64) -> Option<Chain> {
+        let batch = self.cluster.log(self.leader(id)?, id)?.batch_at(Offset(offset))?;
+        let (consumer, is_marker) = (self.node(NodeId::Client(client)), batch.control.is_some());
+        (is_marker || self.ghosts.has_skipped(client, id, batch.base_offset))
+            .then(|| fact(TxnFact::LeftOut { consumer, offset, is_marker }))
+    }
+}

@@ -1,0 +1,81 @@
+//! The facts about transactions in the answer to a "why?". Times are in µs.
+
+use serde::Serialize;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum TxnFact {
+    LastStableOffset {
+        last_stable_offset: i64,
+        high_watermark: i64,
+    },
+    AtCoordinator {
+        transactional_id: String,
+        coordinator: i32,
+        state: String,
+        epoch: i32,
+    },
+    /// The transaction at the last stable offset.
+    Holds {
+        first_offset: i64,
+        producer_id: i64,
+        transactional_id: Option<String>,
+    },
+    Ongoing {
+        times_out_in: i64,
+    },
+    MarkerPending {
+        coordinator: i32,
+        partition: String,
+        commits: bool,
+    },
+    MarkerNotReplicated,
+    Hangs {
+        topic: String,
+        partition: i32,
+        first_offset: i64,
+    },
+    /// A marker, or a record of an aborted transaction.
+    LeftOut {
+        consumer: String,
+        offset: i64,
+        is_marker: bool,
+    },
+    CallBlocks {
+        producer: String,
+        method: String,
+        ends_in: i64,
+    },
+    MustRepeat {
+        producer: String,
+        method: String,
+    },
+    InError {
+        producer: String,
+        error: String,
+        is_fatal: bool,
+    },
+    /// The leader of this partition coordinates the key.
+    CoordinatedIn {
+        key: String,
+        partition: String,
+    },
+    NoInternalTopic {
+        topic: String,
+        replication_factor: i32,
+        brokers: u32,
+    },
+    AwaitsVerification {
+        broker: i32,
+        transactional_id: String,
+    },
+    NotVerified {
+        error: String,
+    },
+    StateNotReplicated {
+        coordinator: i32,
+        state: String,
+        partition: String,
+    },
+}
