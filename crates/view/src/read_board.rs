@@ -23,7 +23,7 @@ use replication::partition::replica::Replica;
 use replication::partition::{Leader, Partition, Role};
 use replication::quorum::image::MetadataImage;
 use simulation::cluster::{Cluster, Slot};
-use simulation::ghost::{Ghosts, Outcome};
+use simulation::ghost::Ghosts;
 use simulation::network::{Condition, Path};
 
 use crate::board::*;
@@ -345,13 +345,8 @@ impl Reading<'_> {
             };
             if let Some(sender) = ghosts.senders.get(&client) {
                 view.sent = sender.records.len() as u32;
-                for batch in sender.batches.iter() {
-                    match batch.told.map(|told| told.outcome) {
-                        Some(Outcome::Acknowledged { .. }) => view.acknowledged += batch.records,
-                        Some(_) => view.failed += batch.records,
-                        None => {}
-                    }
-                }
+                view.acknowledged = sender.acknowledged;
+                view.failed = sender.told - sender.acknowledged;
             }
             view.waiting = view.sent.saturating_sub(view.acknowledged + view.failed + view.in_flight);
             views.push(view);

@@ -4,6 +4,7 @@
 import type { Moment, Timeline } from '../engine/timeline';
 import type { ActMark, Caption, Mark } from '../engine/view';
 import { isInternal } from './partition_name';
+import { firstWhere } from './sorted';
 
 /** Moments that are shown as one. */
 export interface Group {
@@ -35,8 +36,19 @@ const TRIES: ReadonlySet<string> = new Set([...FAILS, 'produce-sent']);
 /** … and is over when it has worked, or nobody tries any more. */
 const ENDS: ReadonlySet<string> = new Set(['acknowledged', 'refused', 'leader-changed']);
 
+/** The last result for each time line. A long run takes tens of milliseconds to group. */
+const cached = new WeakMap<Timeline, { key: string; groups: readonly Group[] }>();
+
 /** Groups of moments up to a place, and the captions, in the order of the run. `open` is the row that is open on the board. */
-export function groupsOf(timeline: Timeline, end: Mark, open: string | null = null): Group[] {
+export function groupsOf(timeline: Timeline, end: Mark, open: string | null = null): readonly Group[] {
+  const key = `${firstFrom(timeline.moments, end.position + 1)} ${hasManyRows(timeline) ? open : null}`;
+  const known = cached.get(timeline);
+  const groups = known?.key === key ? known.groups : grouped(timeline, end, open);
+  cached.set(timeline, { key, groups });
+  return groups;
+}
+
+function grouped(timeline: Timeline, end: Mark, open: string | null): Group[] {
   const grouping = new Grouping();
   const focus = new Focus(timeline, open);
   let step: Moment[] = [];
@@ -133,7 +145,7 @@ class Focus {
       const reached = reachedBy(this.#timeline, this.#byHand[this.#act] as ActMark);
       this.#acted = this.#open === null || reached === null ? this.#open : new Set([...this.#open, reached]);
     }
-    const acted = this.#byHand[this.#act];
+    const acted = this.#act < 0 ? undefined : this.#byHand[this.#act];
     const isSinceCaption = acted !== undefined && acted.position >= (captions[this.#caption]?.position ?? 0);
     return isSinceCaption ? this.#acted : this.#rows;
   }
@@ -189,11 +201,5 @@ function reachedBy({ moments }: Timeline, act: ActMark): string | null {
 
 /** The index of the first mark at or after a position. The marks are sorted. */
 export function firstFrom(marks: readonly { position: number }[], position: number): number {
-  let [low, high] = [0, marks.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((marks[middle] as { position: number }).position < position) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return firstWhere(marks, (mark) => mark.position >= position);
 }

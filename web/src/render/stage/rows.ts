@@ -77,7 +77,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   const of = { partition: partition.name, broker: replica.broker };
   const thing: Thing = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
-  const sizes = `--indent:${scene.indent}px;--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
+  const sizes = `--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = ({ offset, tone, state, doomed, said, nature, word }: PanelScene['records'][number]) => {
     const thing: Thing = { kind: 'record', ...of, offset };
     return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${at(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
@@ -88,7 +88,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
     <span class="unseen">${scene.said}</span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
-      <span class="st-role" ?data-warns=${scene.warns}><b>${scene.role}</b>${scene.marks}</span>
+      <span class="st-role" ?data-warns=${scene.warns} .style=${`--indent:${scene.indent}px`}><b>${scene.role}</b>${scene.marks}</span>
       ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" .style=${at(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth)}>${offset}</span>`)}
       ${replica.role === 'leader' ? html`<span class="st-next" .style=${at(grid.x(replica.logEndOffset))}></span>` : nothing}
       ${scene.stable === null ? nothing : html`<span class="st-stable" .style=${at(scene.stable)}></span>`}

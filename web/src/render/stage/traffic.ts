@@ -15,6 +15,7 @@ import { remaining } from '../../scene/timer';
 import { stageText as text } from '../../text/stage';
 import { shapeNode } from '../nodes';
 import { box, type Drawing, means } from './parts';
+import { recycled } from './recycled';
 
 const byKey = ({ key }: { key: string }) => key;
 
@@ -41,7 +42,7 @@ export function arrow(
 }
 
 export function motion({ movers, waits, layout }: StageScene, drawing: Drawing): TemplateResult {
-  return html`${repeat(waits, byKey, (one) => ring(one, drawing))}${repeat(movers, byKey, (one) => mover(one, layout, drawing))}`;
+  return html`${recycled(waits, (one) => ring(one, drawing))}${recycled(movers, (one) => mover(one, layout, drawing))}`;
 }
 
 function mover(scene: MoverScene, layout: StageLayout, { frame, stops }: Drawing): TemplateResult {

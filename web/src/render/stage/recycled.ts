@@ -1,0 +1,26 @@
+// Like Lit's `repeat`, but a new item takes over the node of one that has gone. After a seek all messages and parked requests are
+// new, and changing a node costs far less than making and styling one.
+
+import { Directive, directive } from 'lit/directive.js';
+import { repeat } from 'lit/directives/repeat.js';
+
+interface Keyed {
+  key: string;
+}
+
+export const recycled = directive(
+  class extends Directive {
+    /** The number of each item's node. */
+    #nodes = new Map<string, number>();
+    #made = 0;
+
+    render(items: readonly Keyed[], template: (item: Keyed) => unknown) {
+      const before = this.#nodes;
+      const keys = new Set(items.map(({ key }) => key));
+      const spare = [...before.keys()].filter((key) => !keys.has(key));
+      this.#nodes = new Map();
+      for (const key of keys) this.#nodes.set(key, before.get(key) ?? before.get(spare.shift() ?? key) ?? this.#made++);
+      return repeat(items, ({ key }) => this.#nodes.get(key), template);
+    }
+  },
+) as <Item extends Keyed>(items: readonly Item[], template: (item: Item) => unknown) => unknown;
