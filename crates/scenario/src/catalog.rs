@@ -85,6 +85,13 @@ stories! {
         "all_crashed_then_the_last_known_leader_leads",
         "power_loss_of_the_last_replica",
         "unclean_election_loses_committed_records",
+        "the_active_controller_crashes",
+        "an_isolated_controller_steps_down",
+        "brokers_go_on_without_a_majority_of_controllers",
+        "every_controller_and_broker_restarts",
+        "a_controller_returns_with_a_longer_log",
+        "combined_nodes_lose_two_of_three",
+        "a_topic_whose_creation_timed_out_exists",
     }
     // Each switches one of its rules off.
     Some("What if Kafka did not …?") => {

@@ -1,6 +1,7 @@
 //! Checks every invariant along a whole run: what each step touched, and everything at the end.
 
 use replication::base::id::NodeId;
+use replication::base::raft::METADATA_PARTITION;
 use replication::base::set::Set;
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
@@ -50,10 +51,14 @@ pub fn found_text(cluster: &Cluster, finding: &Finding) -> String {
         finding.brokers.iter().map(|broker| node_name(cluster, NodeId::Broker(*broker))).collect();
     let facts: Vec<String> = finding.facts.iter().map(|(name, value)| format!("{name}={value}")).collect();
     format!(
-        "{} does not hold for {} ({}): {}",
+        "{} does not hold for {}{}: {}",
         finding.invariant,
         partition_name(cluster, finding.partition),
-        brokers.join(", "),
+        if finding.partition == METADATA_PARTITION && brokers.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", brokers.join(", "))
+        },
         facts.join(" ")
     )
 }

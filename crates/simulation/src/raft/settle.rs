@@ -14,7 +14,7 @@ pub(crate) fn unsettled(cluster: &Cluster, open: &mut Vec<NotSettled>) {
         open.push(NotSettled::NoActiveController);
     }
     let active = cluster.working_controller();
-    for (node, _) in cluster.slots.iter().filter(|(node, slot)| node.client().is_none() && !slot.paused) {
+    for (node, _) in cluster.slots.iter().filter(|(_, slot)| !slot.paused) {
         open.extend(pending_work(cluster, *node, active).map(|what| NotSettled::QuorumMember(*node, what)));
     }
 }
@@ -31,6 +31,9 @@ impl Cluster {
 
 fn pending_work(cluster: &Cluster, node: NodeId, active: Option<ControllerId>) -> Option<&'static str> {
     let reaches_active = |purpose| active.is_some_and(|id| cluster.can_talk(node, NodeId::Controller(id), purpose));
+    if let Node::Admin(admin) = cluster.node(node)? {
+        return admin.open_requests().next().map(|_| "waits for an answer");
+    }
     if let Node::Broker(broker) = cluster.node(node)? {
         let is_forwarding = broker.quorum.as_ref()?.channel.is_forwarding();
         return (is_forwarding && reaches_active(Purpose::Forwarding)).then_some("is forwarding a request");
