@@ -123,7 +123,11 @@ async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
     let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     let mut recording = Recording::parse(&text).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
     let again = real_kafka::record::record(&kafka, &name_of(&story), &story_text(&story)?).await?;
-    let comparison = compare(&recording, &again);
+    // Two real runs elect different controllers, and only the engine can follow either by role.
+    let comparison = match again.header.properties.contains_key(lab::quorum::KRAFT_VERSION) {
+        true => with_engine(&again, None).map_err(|unsupported| LabError(unsupported.0))?,
+        false => compare(&recording, &again),
+    };
     for difference in &comparison.differences {
         outln!("  under load: {difference}");
     }

@@ -267,6 +267,8 @@ pub enum Purpose {
     AlterPartition,
     Metadata,
     Forwarding,
+    TxnMarkers,
+    TxnVerification,
 }
 
 /// Messages that travel from one process to another, whichever of the two opened the connection; also back, if both ways.
@@ -310,6 +312,8 @@ impl fmt::Display for Link {
             Some(Purpose::AlterPartition) => f.write_str(":alter-partition"),
             Some(Purpose::Metadata) => f.write_str(":metadata"),
             Some(Purpose::Forwarding) => f.write_str(":forwarding"),
+            Some(Purpose::TxnMarkers) => f.write_str(":txn-markers"),
+            Some(Purpose::TxnVerification) => f.write_str(":txn-verification"),
             None => Ok(()),
         }
     }

@@ -2,6 +2,8 @@
 //!
 //! What is left out is listed in `time_dependent`, and counted.
 
+mod quorum;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
@@ -10,10 +12,12 @@ use serde_json::{Value, json};
 
 use crate::act::Act;
 use crate::expecting::{Checked, Expect};
+use crate::internal_log::{OFFSETS_TOPIC, commits};
 use crate::record_order::{in_sets, without_order_of_joining, without_repeats, without_second_fencing};
 use crate::recording::{Line, Look, Partition, Played, Recording};
 use crate::replay::{Unsupported, replay};
 use crate::time_dependent::TimeDependent;
+use crate::tool_tables::{masked, prints_tables};
 use crate::tool_text::comparable;
 
 /// One field that differs.
@@ -83,6 +87,7 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
         proposed: Default::default(),
         point: String::new(),
         first_look: true,
+        quorum_epochs: [0; 2],
         result: Comparison {
             story: kafka.header.story.clone(),
             compared: BTreeMap::new(),
@@ -126,6 +131,8 @@ struct Comparing {
     proposed: [BTreeMap<String, Value>; 2],
     point: String,
     first_look: bool,
+    /// At the last look, on both sides.
+    quorum_epochs: [i32; 2],
     result: Comparison,
 }
 
@@ -169,7 +176,7 @@ impl Comparing {
                 let ours = ours.result.as_str().map(without_topic_id);
                 self.named("describe", "text", &json!(without_topic_id(text)), &json!(ours));
             }
-            (Act::Tool(_), result) => self.tool(result, &ours.result),
+            (_, result) if result.get("printed").is_some() => self.tool(result, &ours.result),
             (_, Value::Object(_)) => {
                 for name in names(&[&kafka.result, &ours.result]) {
                     if name == "timestamp" {
@@ -199,9 +206,13 @@ impl Comparing {
 
     /// What a tool printed, line by line.
     fn tool(&mut self, kafka: &Value, ours: &Value) {
-        self.named("tool: command", "command", &kafka["command"], &ours["command"]);
+        let [command, our_command] = [kafka, ours].map(|result| result["command"].as_str().unwrap_or_default());
+        let masked = |command: &str| match prints_tables(command) {
+            true => json!(masked(&[command.into()], &mut Vec::new())),
+            false => json!(command),
+        };
+        self.named("tool: command", "command", &masked(command), &masked(our_command));
         self.named("tool: exit status", "exit status", &kafka["exit"], &ours["exit"]);
-        let command = kafka["command"].as_str().unwrap_or_default();
         let [kafka, ours] = [kafka, ours].map(|result| {
             let lines = result["printed"].as_array().into_iter().flatten();
             let lines: Vec<String> = lines.filter_map(|line| Some(line.as_str()?.to_string())).collect();
@@ -245,6 +256,18 @@ impl Comparing {
         }
         for (broker, logs) in &kafka.renamed_logs {
             self.named("renamed logs", broker, &json!(logs), &json!(ours.renamed_logs.get(broker)));
+        }
+        match (&kafka.quorum, &ours.quorum) {
+            (Some(kafka), Some(ours)) => self.quorum(kafka, ours),
+            (None, None) => {}
+            (kafka, ours) => self.field("quorum", &json!(kafka), &json!(ours)),
+        }
+        for (subject, facts) in &kafka.facts {
+            for (name, value) in facts {
+                let (counted, ours) =
+                    (format!("fact: {name}"), ours.facts.get(subject).and_then(|facts| facts.get(name)));
+                self.named(&counted, &format!("{subject}, {counted}"), &json!(value), &json!(ours));
+            }
         }
         self.leave_out(TimeDependent::FreeFetches);
         let changes = [(&kafka.changes, 0), (&ours.changes, 1)].map(|(changes, side)| {
@@ -325,6 +348,16 @@ impl Comparing {
             };
             let of = |field: &str| format!("{name} on b{broker}, {field}");
             self.named("process state", &of("state"), &json!(kafka.state), &json!(ours.state));
+            if name.starts_with(OFFSETS_TOPIC) {
+                self.leave_out(TimeDependent::OffsetsLog);
+                self.named(
+                    "offset commits",
+                    &of("offset commits"),
+                    &json!(commits(&kafka.log)),
+                    &json!(commits(&ours.log)),
+                );
+                continue;
+            }
             self.named("log", &of("log"), &json!(kafka.log), &json!(ours.log));
             self.named("log end offset", &of("log end offset"), &json!(kafka.leo), &json!(ours.leo));
             self.named("leader epochs", &of("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));

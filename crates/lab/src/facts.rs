@@ -13,6 +13,8 @@ pub type Facts = BTreeMap<String, BTreeMap<String, String>>;
 pub const QUIET_MS: u32 = 1_500;
 /// A call or a rebalance that takes longer than this many ms is stuck, and is recorded as it is.
 pub const BUSY_MS: u32 = 15_000;
+/// How long facts are waited for: longer than a member's default session and a transaction's default time-out.
+pub const PATIENCE_MS: u32 = 80_000;
 
 /// Whether a rebalance or a client's call is in progress.
 pub fn is_busy(facts: &Facts) -> bool {

@@ -18,4 +18,5 @@ pub mod recording;
 pub mod replay;
 pub mod time_dependent;
 pub mod tool;
+mod tool_tables;
 mod tool_text;

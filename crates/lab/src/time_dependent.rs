@@ -27,10 +27,17 @@ pub enum TimeDependent {
     LogFolder,
     OrderOfTopics,
     DrawnPlan,
+    ElectionWinner,
+    QuorumEpoch,
+    MetadataOffset,
+    OrderOfVoters,
+    RandomId,
+    ProducerId,
+    OffsetsLog,
 }
 
 impl TimeDependent {
-    pub const ALL: [TimeDependent; 20] = [
+    pub const ALL: [TimeDependent; 27] = [
         TimeDependent::WallTime,
         TimeDependent::HighWatermarkCheckpoint,
         TimeDependent::FreeFetches,
@@ -51,6 +58,13 @@ impl TimeDependent {
         TimeDependent::LogFolder,
         TimeDependent::OrderOfTopics,
         TimeDependent::DrawnPlan,
+        TimeDependent::ElectionWinner,
+        TimeDependent::QuorumEpoch,
+        TimeDependent::MetadataOffset,
+        TimeDependent::OrderOfVoters,
+        TimeDependent::RandomId,
+        TimeDependent::ProducerId,
+        TimeDependent::OffsetsLog,
     ];
 
     /// What is left out.
@@ -72,9 +86,18 @@ impl TimeDependent {
             TimeDependent::PassingMoment => "what a story expects of a moment that passes by itself",
             TimeDependent::WithoutRule => "what a story expects without one of Kafka's rules, and Kafka does not do",
             TimeDependent::Unseen => "what a story expects and nothing shows of a real cluster",
-            TimeDependent::Address => "the address that a tool was given",
+            TimeDependent::Address => "addresses that a tool was given or prints",
             TimeDependent::LogFolder => "the folders of logs in an assignment that a tool prints",
             TimeDependent::OrderOfTopics => "the order of several elected partitions in what a tool prints",
+            TimeDependent::ElectionWinner => "which of two equal controllers wins an election",
+            TimeDependent::QuorumEpoch => "the number of the quorum's epoch, and single votes",
+            TimeDependent::MetadataOffset => "offsets and lags in the metadata log",
+            TimeDependent::OrderOfVoters => "the order of voters and observers in what a tool prints",
+            TimeDependent::RandomId => {
+                "ids of the cluster, of directories and of group members, and the width of columns"
+            }
+            TimeDependent::ProducerId => "producer ids in what a tool prints",
+            TimeDependent::OffsetsLog => "positions, leader epoch caches and membership records in __consumer_offsets",
             TimeDependent::DrawnPlan => "the order of replicas in a plan that a tool proposes",
         }
     }
@@ -120,6 +143,27 @@ impl TimeDependent {
             TimeDependent::Address => "a lab takes ports that are free; the console leaves out where the cluster is",
             TimeDependent::LogFolder => "each lab has a folder of its own; the console shows Kafka's default",
             TimeDependent::OrderOfTopics => "they come out of a Java hash map; the console has them by name",
+            TimeDependent::ElectionWinner => {
+                "election time-outs are random. Voters with the same changes in their logs and the same connections \
+                 swap names in the replay; combined nodes are replayed with up to 32 seeds. The lab lets c1 win the \
+                 first election"
+            }
+            TimeDependent::QuorumEpoch => "a split vote uses up an epoch; whether there was a new election is compared",
+            TimeDependent::MetadataOffset => {
+                "an idle leader appends two no-op records a second; the records that change a broker or a partition \
+                 are compared, and which controller holds or lacks them"
+            }
+            TimeDependent::OrderOfVoters => {
+                "controllers are matched by role, and observers are ordered by their random directory ids"
+            }
+            TimeDependent::RandomId => "the ids are random, and a column is as wide as its longest value",
+            TimeDependent::ProducerId => {
+                "each broker hands them out from a block of its own; producer epochs are compared"
+            }
+            TimeDependent::OffsetsLog => {
+                "automatic commits and heartbeats write there by the clock; on every replica, the distinct commits of \
+                 each partition and the transaction markers are compared in order"
+            }
             TimeDependent::DrawnPlan => "Kafka draws where to begin; which brokers a partition goes to is compared",
         }
     }

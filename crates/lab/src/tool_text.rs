@@ -1,6 +1,7 @@
 //! What a tool printed, without what differs between two clusters by nature: each kind is listed in `time_dependent`.
 
 use crate::time_dependent::TimeDependent;
+use crate::tool_tables::{masked, prints_tables};
 
 /// A tool's lines as they are compared, and what was left out of them.
 pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDependent>) {
@@ -41,7 +42,9 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
         }
         lines.push(line);
     }
-
+    if prints_tables(command) {
+        lines = masked(&lines, &mut left_out);
+    }
     (lines, left_out)
 }
 

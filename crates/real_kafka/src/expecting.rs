@@ -5,6 +5,8 @@
 //! which only a leader answers) and its leader epoch (a Fetch that names one). The engine runs the same story
 //! alongside, to tell a line that fails everywhere from one that fails only on Kafka.
 
+mod quorum;
+
 use std::collections::BTreeMap;
 
 use lab::act::{Act, FIRST_CONTROLLER};
@@ -107,6 +109,8 @@ pub struct Observed<'a> {
     pub answers: &'a BTreeMap<String, u32>,
     pub clients: &'a Clients,
     pub controllers: usize,
+    /// Controllers by role and alias.
+    pub roles: &'a BTreeMap<String, i32>,
     /// Something was done since the last look and the cluster is not at rest: a session is running.
     pub moved: bool,
 }
@@ -163,7 +167,7 @@ pub fn judge(
     let seen: Vec<(&str, &Wanted, Seen)> = condition
         .facts
         .iter()
-        .map(|(spec, wanted)| (spec.name, wanted, observed.see(&condition.subject, spec.name, spec.kind, wanted)))
+        .map(|(spec, wanted)| (spec.name, wanted, observed.see(condition, spec.name, spec.kind, wanted)))
         .collect();
     let met = |wanted: &Wanted, found: &Seen| found.as_ref().is_ok_and(|found| wanted.is_met_by(found));
     let all_met = seen.iter().all(|(_, wanted, found)| found.is_err() || met(wanted, found));
@@ -250,12 +254,15 @@ fn brokers(ids: &[i32]) -> Found {
 }
 
 impl Observed<'_> {
-    fn see(&self, subject: &Subject, name: &str, kind: FactKind, wanted: &Wanted) -> Seen {
+    fn see(&self, condition: &Condition, name: &str, kind: FactKind, wanted: &Wanted) -> Seen {
         let in_session = || match self.moved {
             true => Err((NotChecked::RunningSession, None)),
             false => Ok(()),
         };
-        match subject {
+        if let Some(seen) = self.in_last_look(condition, name, kind) {
+            return in_session().and(seen);
+        }
+        match &condition.subject {
             Subject::Quorum => unseen("the quorum was not asked"),
             Subject::Time => Err((NotChecked::ModelTime, None)),
             _ if matches!(kind, FactKind::Time | FactKind::Label) => Err((NotChecked::ModelTime, None)),
@@ -297,6 +304,18 @@ impl Observed<'_> {
             }
             Subject::Server(_) => unseen("the lab reads no metrics of a broker"),
         }
+    }
+
+    /// A fact of the quorum, or one that the look has under the story's own name for it.
+    fn in_last_look(&self, condition: &Condition, name: &str, kind: FactKind) -> Option<Seen> {
+        let look = newest_look(self.lines)?;
+        let controller = match &condition.subject {
+            Subject::Quorum => return Some(quorum::of_quorum(look.quorum.as_ref()?, name)),
+            Subject::Server(NodeName::Controller(id)) => Some(FIRST_CONTROLLER + id - 1),
+            Subject::Server(NodeName::Role(role)) => self.roles.get(role).copied(),
+            _ => return Some(Ok(lab::facts::found(kind, look.facts.get(&condition.subject_text)?.get(name)?))),
+        };
+        Some(quorum::of_controller(look.quorum.as_ref()?, controller, name))
     }
 
     fn replica(&self, broker: i32, partition: &str, name: &str, wanted: &Wanted) -> Seen {

@@ -183,12 +183,14 @@ impl Lab {
     fn any(&mut self) -> Outcome<i32> {
         let brokers = self.processes.plan.brokers.clone();
         let live = self.processes.live(&brokers);
-        let isolated = |id: &i32| {
-            let of = |end: i32| end == *id;
-            self.isolated.iter().any(|link| {
-                (of(link.from) && link.to >= FIRST_CONTROLLER) || (of(link.to) && link.from >= FIRST_CONTROLLER)
-            })
+        let controllers = &self.processes.plan.controllers;
+        let is_cut = |broker, controller| {
+            self.isolated
+                .iter()
+                .any(|link| [(link.from, link.to), (link.to, link.from)].contains(&(broker, controller)))
         };
+        let isolated =
+            |id: &i32| 2 * controllers.iter().filter(|other| is_cut(*id, **other)).count() >= controllers.len();
         let found = live.iter().find(|id| !isolated(id)).or(live.first());
         found.copied().ok_or_else(|| LabError("no broker lives".into()))
     }

@@ -25,8 +25,6 @@ pub const QUIET_AFTER_HEAL: Duration = Duration::from_millis(1_000);
 pub const QUIET_AFTER_STEP: Duration = Duration::from_millis(150);
 const POLL: Duration = Duration::from_millis(50);
 const PATIENCE: Duration = Duration::from_secs(30);
-/// Longer than a member's default session and a transaction's default time-out.
-const CLIENT_PATIENCE: Duration = Duration::from_secs(80);
 /// Of the Fetches kept with one look.
 const FETCHES: usize = 40;
 
@@ -61,7 +59,7 @@ impl Lab {
     /// Waits until a subject has these facts; false on time-out.
     pub(crate) async fn await_facts(&mut self, subject: &str, wanted: &BTreeMap<String, String>) -> Outcome<bool> {
         let begin = Instant::now();
-        while begin.elapsed() < CLIENT_PATIENCE {
+        while begin.elapsed().as_millis() < facts::PATIENCE_MS.into() {
             let found = self.snapshot().await?.1.remove(subject).unwrap_or_default();
             if wanted.iter().all(|(name, value)| facts::is_met(value, found.get(name).map_or("none", String::as_str))) {
                 return Ok(true);

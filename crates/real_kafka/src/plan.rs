@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 
 use lab::act::FIRST_CONTROLLER;
 use lab::quorum::{KRAFT_VERSION, PROCESS_ROLES};
+use replication::base::config::Setting;
 
 pub const ELR_VERSION: &str = "eligible.leader.replicas.version";
 pub const TRANSACTION_VERSION: &str = "transaction.version";
@@ -42,4 +43,11 @@ impl Plan {
     pub fn raft_node(&self, process: i32) -> i32 {
         self.controllers.iter().copied().find(|controller| self.process(*controller) == process).unwrap_or(process)
     }
+}
+
+/// The settings whose value differs from Kafka's default.
+pub fn changed_settings(settings: &[Setting], value: impl Fn(&str) -> Option<String>) -> BTreeMap<String, String> {
+    let changed =
+        |setting: &Setting| Some((setting.name.into(), value(setting.name).filter(|value| value != setting.default)?));
+    settings.iter().filter_map(changed).collect()
 }

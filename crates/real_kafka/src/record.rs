@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use lab::act::FIRST_CONTROLLER;
 use lab::compare::Comparison;
+use lab::quorum::{KRAFT_VERSION, PROCESS_ROLES};
 use lab::recording::{Again, End, FORMAT, Header, Line, Recording};
 use replication::base::config::{BrokerConfig, ControllerConfig};
 use scenario::language::command::{ClusterLine, Command};
@@ -20,8 +21,8 @@ use crate::driver::Driver;
 use crate::error::{Doing, LabError, Outcome};
 use crate::kafka::{Kafka, VERSION};
 use crate::lab::{Lab, NO_LAG, properties};
-use crate::plan::Plan;
-use crate::support::{left_out, mistakes_in_comments, refusals};
+use crate::plan::{Plan, changed_settings};
+use crate::support::{has_java_clients, left_out, mistakes_in_comments, refusals};
 use crate::tape::Tape;
 
 /// Of a fresh 4.3.1 cluster.
@@ -33,35 +34,26 @@ fn head(text: &str) -> BTreeMap<String, String> {
     words.filter_map(|word| word.split_once('=')).map(|(name, value)| (name.into(), value.into())).collect()
 }
 
-/// What the story's cluster line asks for beyond the lab's own settings.
-fn settings(line: &ClusterLine) -> BTreeMap<String, String> {
-    let (broker, controller) = (&line.broker, &line.controller);
-    let mut changed = BTreeMap::new();
-    for setting in BrokerConfig::SETTINGS {
-        if let Some(value) = broker.get(setting.name).filter(|value| value != setting.default) {
-            changed.insert(setting.name.to_string(), value);
-        }
-    }
-    for setting in ControllerConfig::SETTINGS {
-        if let Some(value) = controller.get(setting.name).filter(|value| value != setting.default) {
-            changed.insert(setting.name.to_string(), value);
-        }
-    }
-    changed
-}
-
 fn plan(line: &ClusterLine, story: &Story, text: &str) -> Outcome<Plan> {
     let mut own = head(text);
     let controllers: i32 = match own.remove("controllers") {
         Some(count) => count.parse().doing("controllers")?,
-        None => 1,
+        None => line.quorum.as_ref().map_or(1, |quorum| quorum.voters.len() as i32),
     };
     let racks = line.brokers.iter().copied().zip(line.racks.clone()).filter(|(_, rack)| !rack.is_empty());
     let mut properties = properties();
     if !story.lines.iter().any(|line| cuts_replication(&line.command)) {
         properties.insert("replica.lag.time.max.ms".into(), NO_LAG.into());
     }
-    properties.extend(settings(line));
+    if let Some(quorum) = &line.quorum {
+        // Kafka's own time-outs: an election on a busy machine must not cost a broker its session.
+        properties.retain(|name, _| !name.starts_with("controller.quorum.") && name != "broker.session.timeout.ms");
+        properties.insert("broker.heartbeat.interval.ms".into(), "500".into());
+        properties.insert(KRAFT_VERSION.into(), u8::from(quorum.dynamic).to_string());
+        properties.extend(quorum.combined.then(|| (PROCESS_ROLES.into(), "broker,controller".into())));
+    }
+    properties.extend(changed_settings(BrokerConfig::SETTINGS, |name| line.broker.get(name)));
+    properties.extend(changed_settings(ControllerConfig::SETTINGS, |name| line.controller.get(name)));
     properties.extend(own);
     Ok(Plan {
         brokers: line.brokers.clone(),
@@ -132,7 +124,7 @@ pub async fn record_watched(kafka: &Kafka, name: &str, text: &str, watch: Option
     if watch.is_some() {
         eprintln!("starting {} …", in_words(&plan));
     }
-    let mut lab = Lab::start(kafka, plan.clone(), false).await?;
+    let mut lab = Lab::start(kafka, plan.clone(), has_java_clients(&story)).await?;
     if watch.is_some() {
         let ms = tape.ms();
         eprintln!("ready after {}.{} s", ms / 1000, ms % 1000 / 100);

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use lab::act::Act;
+use lab::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC};
 use lab::recording::Want;
 use replication::message::Purpose as ModelPurpose;
 use replication::message::Request;
@@ -11,6 +12,9 @@ use scenario::language::command::{AdminRequest, Command, Lab, Line, RawRequest};
 use scenario::language::value::{LinksName, NodeName};
 use scenario::printed::Tool;
 use scenario::story::Story;
+use simulation::raft::Setup;
+
+use crate::driver::java_lines::tool_command;
 
 /// Why the lab cannot run this form of a command that it otherwise runs.
 fn refused_form(command: &Command) -> Option<&'static str> {
@@ -23,6 +27,9 @@ fn refused_form(command: &Command) -> Option<&'static str> {
         }
         Command::Print(Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) => {
             "print: the lab's clients are small ones of its own, not Kafka's console"
+        }
+        Command::Cluster(cluster) if cluster.quorum.as_ref().is_some_and(|quorum| !is_new(quorum)) => {
+            "controller-ids=, active= or quorum-epoch=: a new quorum in the lab is c1 onwards, led by c1"
         }
         Command::HoldRequests(_) => "hold only=requests: the lab holds all that one process sends to another",
         Command::Request { request, .. } => return refusal_of_request(request),
@@ -41,14 +48,18 @@ fn refused_form(command: &Command) -> Option<&'static str> {
     })
 }
 
+fn is_new(quorum: &Setup) -> bool {
+    (quorum.first_leader.0, quorum.first_epoch.0) == (1, 1) && quorum.voters.iter().zip(1..).all(|(id, n)| id.0 == n)
+}
+
 fn refusal_of_request(request: &RawRequest) -> Option<&'static str> {
     Some(match request {
         RawRequest::Produce { timestamp: Some(_), .. } => {
             "request produce timestamp=: the lab's records carry the real time"
         }
         RawRequest::Produce { corrupt: true, .. } => "request produce corrupt=true: the lab's batches are whole",
-        RawRequest::Produce { transactional: true, .. } => {
-            "request produce transactional=true: the lab has no transaction coordinator"
+        RawRequest::Produce { transactional: true, numbered: None, .. } => {
+            "request produce transactional=true: it needs a producer-id"
         }
         RawRequest::Fetch { debugging: true, .. } => {
             "request fetch reader=debugging: brokers let no client read beyond the high watermark"
@@ -76,6 +87,37 @@ fn created_topic(command: &Command) -> Option<&CreatableTopic> {
     }
 }
 
+/// The topic in which a client's coordinator keeps its state.
+fn internal_topic(command: &Command) -> Option<&'static str> {
+    let is_set = |value: Option<String>| value.is_some_and(|value| !value.is_empty());
+    match command {
+        Command::Consumer { config, .. } if is_set(config.get("group.id")) => Some(OFFSETS_TOPIC),
+        Command::Producer { config, .. } if is_set(config.get("transactional.id")) => Some(TRANSACTIONS_TOPIC),
+        _ => None,
+    }
+}
+
+/// A story with groups or transactions runs on Kafka's Java clients.
+pub(crate) fn has_java_clients(story: &Story) -> bool {
+    story.lines.iter().any(|line| internal_topic(&line.command).is_some() || tool_command(&line.command).is_some())
+}
+
+fn refused_for_clients(command: &Command, are_java_clients: bool) -> Option<&'static str> {
+    let any_client = |names: &[NodeName]| names.iter().any(|name| matches!(name, NodeName::Client(_)));
+    Some(match command {
+        Command::Pause(names) | Command::Resume(names) if any_client(names) => "the lab does not pause clients",
+        Command::Crash(names) | Command::Stop(names) | Command::Start(names)
+            if any_client(names) && !are_java_clients =>
+        {
+            "without a group or a transaction, the lab's clients run until the story ends"
+        }
+        Command::Commit { .. } if are_java_clients => {
+            "commit without group.id: a Java consumer has no store of its own"
+        }
+        _ => return None,
+    })
+}
+
 /// Kafka's safety rules cannot be switched off: the lab runs such a story with all of them, and says so.
 pub(crate) fn is_left_out(line: &Line) -> bool {
     line.lab == Lab::Skips
@@ -89,6 +131,7 @@ pub fn left_out(story: &Story) -> Vec<String> {
 /// Every line of a story that the lab cannot do, with the reason.
 pub fn refusals(story: &Story) -> Vec<String> {
     let mut partitions: BTreeMap<&str, usize> = BTreeMap::new();
+    let are_java_clients = has_java_clients(story);
     let mut refused = Vec::new();
     for line in &story.lines {
         if let Some(CreatableTopic { name, placement: Placement::Assignment(assignment), .. }) =
@@ -103,11 +146,15 @@ pub fn refusals(story: &Story) -> Vec<String> {
                     "produce without key: the record goes to a partition by chance; name one with partition=0",
                 )
             }
-            _ => None,
+            command => internal_topic(command).filter(|topic| !partitions.contains_key(topic)).map(|_| {
+                "Kafka places __consumer_offsets and __transaction_state by chance; create them first, with assignment="
+            }),
         };
         let refusal = match line.lab {
             Lab::Refuses(why) => Some(why),
-            Lab::Runs | Lab::Skips => refused_form(&line.command).or(by_chance),
+            Lab::Runs | Lab::Skips => {
+                refused_form(&line.command).or(by_chance).or(refused_for_clients(&line.command, are_java_clients))
+            }
         };
         if let Some(why) = refusal {
             refused.push(format!("line {}, {}: {why}", line.at.0, line.text));

@@ -63,6 +63,7 @@ fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
         let observed = Observed {
             lines,
             answers: &BTreeMap::new(),
+            roles: &BTreeMap::new(),
             clients: &Clients::default(),
             controllers: recording.header.controllers.len(),
             moved: since_look.filter(|line| moves(line)).count() > 0,

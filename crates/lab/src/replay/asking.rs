@@ -9,7 +9,7 @@ use replication::base::time::Millis;
 use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch};
 use replication::message::application::{Answer, Command};
 use replication::message::delete_records::DeleteRecordsRequest;
-use replication::message::fetch::{FetchPartition, FetchRequest, FetchedPartition, Reader};
+use replication::message::fetch::{FetchPartition, FetchRequest, Reader};
 use replication::message::fetch_session::FetchMetadata;
 use replication::message::list_offsets::{ListOffsetsPartition, ListOffsetsRequest, OffsetSpec};
 use replication::message::offset_for_leader_epoch::{EpochQuestion, OffsetForLeaderEpochRequest};
@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use simulation::act::{Act as Choice, ClientKind, Operation};
 
 use super::{Outcome, Replay, Unsupported};
-use crate::act::{Act, Numbered};
+use crate::act::{Act, FIRST_CONTROLLER, Numbered};
 use crate::recording::Entry;
 use crate::tool;
 
@@ -107,7 +107,7 @@ impl Replay {
     /// What the controller is asked.
     fn administer(&mut self, act: &Act) -> Outcome<Value> {
         let request = tool::request(act).ok_or_else(|| Unsupported(act.name()))?;
-        let Some(response) = self.ask(self.controller, request.clone()) else {
+        let Some(response) = self.ask(self.node(FIRST_CONTROLLER), request.clone()) else {
             return Ok(disconnected());
         };
         self.learn_partitions(&request);
@@ -139,16 +139,18 @@ impl Replay {
 
     /// Names the partitions that a request has created.
     pub(super) fn learn_partitions(&mut self, request: &Request) {
-        let Some(topic) = tool::grown_topic(request) else {
-            return;
-        };
-        self.settle();
-        let mut n = 0;
-        while let Some(id) =
-            self.cluster().partition_named(topic, n).filter(|id| self.cluster().registration(*id).is_some())
-        {
-            self.partitions.insert(format!("{topic}-{n}"), id);
-            n += 1;
+        if tool::grown_topic(request).is_some() {
+            self.settle();
+            self.name_partitions();
+        }
+    }
+
+    pub(super) fn name_partitions(&mut self) {
+        let Some(image) = self.runner.history.world().cluster.metadata() else { return };
+        for id in image.partitions.keys() {
+            let topic = &image.topics[&id.topic];
+            self.partitions.insert(format!("{topic}-{}", id.partition), *id);
+            self.declared.topics.insert(topic.to_string(), id.partition + 1);
         }
     }
 
@@ -162,7 +164,7 @@ impl Replay {
     pub(super) fn send(&mut self, client: ClientId, to: NodeId, request: Request) -> u32 {
         self.next_tag += 1;
         let command = Command::Request { to, request: Box::new(request), tag: self.next_tag };
-        let step = self.world.act(&Choice::Operate(Operation::Command { client, command }));
+        let step = self.runner.history.advance(&Choice::Operate(Operation::Command { client, command }));
         self.note(&step.completed);
         self.next_tag
     }
@@ -210,6 +212,7 @@ impl Replay {
             producer: numbered
                 .map(|numbered| ProducerIdAndEpoch { id: numbered.producer_id, epoch: numbered.producer_epoch }),
             base_sequence: numbered.map_or(NO_SEQUENCE, |numbered| numbered.sequence),
+            is_transactional: numbered.is_some_and(|numbered| numbered.transactional),
             ..RecordBatch::of(records)
         }
     }
@@ -256,7 +259,7 @@ impl Replay {
             return Ok(disconnected());
         };
         let part = &fetch.partitions[0];
-        let records: Vec<Entry> = entries(part).into_iter().filter(|entry| entry.0 >= *offset).collect();
+        let records: Vec<Entry> = self.fetched_entries(part).into_iter().filter(|entry| entry.0 >= *offset).collect();
         let mut json = json!({
             "error": part.error.name(),
             "hw": part.high_watermark.0,
@@ -323,16 +326,4 @@ fn produced(answer: Option<Answer>) -> Value {
         json["current_leader"] = json!([hint.leader.map_or(-1, |id| id.0), hint.leader_epoch.0]);
     }
     json
-}
-
-/// The records of a response, in the recording's format.
-pub(super) fn entries(part: &FetchedPartition) -> Vec<Entry> {
-    part.records.iter().flat_map(|batch| batch_entries(batch)).collect()
-}
-
-pub(super) fn batch_entries(batch: &RecordBatch) -> Vec<Entry> {
-    let (base, epoch) = (batch.base_offset.0, batch.leader_epoch.0);
-    let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().map(String::from);
-    let entry = |(n, record): (usize, &Record)| (base + n as i64, epoch, text(&record.key), text(&record.value));
-    batch.records.iter().enumerate().map(entry).collect()
 }

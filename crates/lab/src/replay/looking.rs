@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use simulation::names::renamed_logs;
 
 use super::Replay;
-use super::asking::batch_entries;
 use super::metadata::{changes, ids};
+use crate::act::FIRST_CONTROLLER;
 use crate::recording::{Partition, Replica};
 
 impl Replay {
@@ -48,15 +48,20 @@ impl Replay {
         })
     }
 
+    pub(super) fn process_state(&self, node: NodeId) -> &'static str {
+        let slot = &self.cluster().slots[&node];
+        match (&slot.process, slot.paused) {
+            (None, _) => "down",
+            (Some(_), true) => "paused",
+            (Some(_), false) => "up",
+        }
+    }
+
     fn replica(&self, broker: i32, partition: TopicPartition) -> Replica {
         let broker = BrokerId(broker);
         let cluster = self.cluster();
         let slot = &cluster.slots[&NodeId::Broker(broker)];
-        let state = match (&slot.process, slot.paused) {
-            (None, _) => "down",
-            (Some(_), true) => "paused",
-            (Some(_), false) => "up",
-        };
+        let state = self.process_state(NodeId::Broker(broker));
         let log = cluster.log(broker, partition);
         // The files of a broker that is down hold what it will find when it starts, deleted records included.
         let on_disk = log.filter(|_| state == "down").cloned().map(|mut log| {
@@ -76,7 +81,7 @@ impl Replay {
             log: log
                 .into_iter()
                 .flat_map(|log| log.batches())
-                .flat_map(|batch| batch_entries(batch))
+                .flat_map(|batch| self.entries(batch))
                 .filter(|entry| entry.0 >= start)
                 .collect(),
             leo: log.map_or(0, |log| log.log_end_offset().0),
@@ -92,7 +97,10 @@ impl Replay {
 
     /// Records of the metadata log since the last call that concern a partition or a broker.
     pub(super) fn new_changes(&mut self) -> Vec<Value> {
-        let log = self.cluster().slots[&self.controller].disk.metadata_log.clone();
+        let log = match &self.cluster().quorum {
+            Some(quorum) => quorum.committed.records(0, i64::MAX),
+            None => self.cluster().slots[&self.node(FIRST_CONTROLLER)].disk.metadata_log.to_vec(),
+        };
         let names: BTreeMap<TopicPartition, &str> =
             self.partitions.iter().map(|(name, id)| (*id, name.as_str())).collect();
         let found = changes(log.iter().map(AsRef::as_ref), &names, self.seen);

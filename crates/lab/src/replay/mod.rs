@@ -4,18 +4,22 @@
 //! engine's own timers, so their occurrence and order are compared too. Where the lab waited for a condition or for the
 //! cluster to settle, so does the engine.
 //!
-//! Differs: several controllers are one here, because the engine has one; a crash of one of several changes nothing.
+//! A story that gets several controllers only from a `# Lab:` comment has one here; a crash of one of them changes nothing.
 
 mod asking;
+mod entries;
 mod fetch_session;
 mod looking;
 mod metadata;
 mod printing;
+mod quorum;
 mod setup;
 mod stepping;
+mod story_lines;
 
 use std::collections::BTreeMap;
 
+use replication::base::config::ControllerConfig;
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::base::rule::Rule;
 use replication::base::time::{Millis, SimTime};
@@ -23,13 +27,18 @@ use replication::message::alter_partition::ProposedIsr;
 use replication::message::application::{Answer, Completion};
 use replication::message::fetch_session::SessionId;
 use replication::message::{Envelope, Purpose as ModelPurpose};
+use scenario::language::declared::Declared;
+use scenario::runner::Runner;
 use serde_json::Value;
 use simulation::act::{Act as Choice, Links, Operation};
 use simulation::cluster::Cluster;
 use simulation::event::Happening;
-use simulation::world::World;
+use simulation::raft::DiskFault;
 
 use crate::act::{Act, FIRST_CONTROLLER, Link, Purpose};
+use crate::facts::{self, Facts};
+use crate::internal_log::without_idle_changes;
+use crate::quorum::Controller;
 use crate::recording::{Header, Line, Look, Played, Recording, Wait, Want, has_facts};
 
 /// How long nothing may move before the cluster counts as at rest: longer than the longest wait for another attempt to connect.
@@ -38,6 +47,8 @@ const QUIET: Millis = Millis(600);
 const POLL: Millis = Millis(30);
 /// How long the lab waits for anything.
 const PATIENCE: Millis = Millis(40_000);
+/// Seeds tried for elections among combined nodes.
+const SEEDS: u64 = 32;
 
 /// Something the engine cannot be given.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -48,10 +59,15 @@ type Outcome<T> = Result<T, Unsupported>;
 /// A run in progress.
 #[derive(Debug)]
 pub struct Replay {
-    world: World,
-    controller: NodeId,
-    /// Several controllers were recorded.
-    quorum: bool,
+    runner: Runner,
+    /// The names that story lines can refer to.
+    declared: Declared,
+    /// The engine's controller for each recorded one.
+    controllers: BTreeMap<i32, ControllerId>,
+    controller_config: ControllerConfig,
+    /// The controllers at Kafka's last look.
+    last_on_kafka: BTreeMap<i32, Controller>,
+    needs_another_seed: bool,
     /// Partitions by name.
     partitions: BTreeMap<String, TopicPartition>,
     next_tag: u32,
@@ -76,7 +92,17 @@ pub struct Replay {
 
 /// Plays a recording; without one of Kafka's rules, if so asked.
 pub fn replay(recording: &Recording, without: Option<Rule>) -> Outcome<Recording> {
-    let mut replay = Replay::new(&recording.header, without)?;
+    for seed in 1..=SEEDS {
+        let mut replay = Replay::new(&recording.header, without, seed)?;
+        let replayed = play(&mut replay, recording);
+        if !replay.needs_another_seed {
+            return replayed;
+        }
+    }
+    Err(Unsupported(format!("none of {SEEDS} seeds elects the controllers that Kafka elected")))
+}
+
+fn play(replay: &mut Replay, recording: &Recording) -> Outcome<Recording> {
     let mut lines = Vec::new();
     for line in &recording.lines {
         lines.push(match line {
@@ -95,11 +121,14 @@ pub fn replay(recording: &Recording, without: Option<Rule>) -> Outcome<Recording
 }
 
 impl Replay {
-    fn new(header: &Header, without: Option<Rule>) -> Outcome<Self> {
+    fn new(header: &Header, without: Option<Rule>, seed: u64) -> Outcome<Self> {
         let mut replay = Replay {
-            world: World::new(1),
-            controller: NodeId::Controller(ControllerId(FIRST_CONTROLLER)),
-            quorum: header.controllers.len() > 1,
+            runner: Runner::new(seed),
+            declared: Declared::default(),
+            controllers: BTreeMap::new(),
+            controller_config: ControllerConfig::default(),
+            last_on_kafka: BTreeMap::new(),
+            needs_another_seed: false,
             partitions: BTreeMap::new(),
             next_tag: 0,
             answers: BTreeMap::new(),
@@ -122,14 +151,11 @@ impl Replay {
     }
 
     fn cluster(&self) -> &Cluster {
-        &self.world.cluster
+        &self.runner.history.world().cluster
     }
 
     fn node(&self, id: i32) -> NodeId {
-        match id >= FIRST_CONTROLLER {
-            true => self.controller,
-            false => NodeId::Broker(BrokerId(id)),
-        }
+        self.controllers.get(&id).map_or(NodeId::Broker(BrokerId(id)), |id| NodeId::Controller(*id))
     }
 
     /// The engine's links; of several controllers one stands for all.
@@ -153,9 +179,15 @@ impl Replay {
     fn act(&mut self, n: u32, act: &Act) -> Outcome<Value> {
         match act {
             Act::Crash { node } | Act::Stop { node } | Act::Start { node }
-                if *node >= FIRST_CONTROLLER && self.quorum => {}
+                if *node >= FIRST_CONTROLLER && self.controllers.len() > 1 && self.cluster().quorum.is_none() => {}
             Act::Crash { node } => self.operate(Operation::Crash(self.node(*node)))?,
-            Act::LoseDisk { node } => self.operate(Operation::LoseDisk(BrokerId(*node)))?,
+            Act::LoseDisk { node } => self.operate(match self.controllers.get(node) {
+                Some(&id) => Operation::ControllerDisk { id, fault: DiskFault::Lost },
+                None => Operation::LoseDisk(BrokerId(*node)),
+            })?,
+            Act::AddController { node } => self.add_controller(*node, ControllerId(*node))?,
+            Act::ChangeVoter { node, add } => return self.change_voter(*node, *add),
+            Act::Line { text } => return self.story_line(text),
             Act::Stop { node } => self.stop(*node)?,
             Act::Start { node } => self.start(*node)?,
             Act::Pause { node } => self.operate(Operation::Pause(self.node(*node)))?,
@@ -186,7 +218,7 @@ impl Replay {
     }
 
     fn operate(&mut self, operation: Operation) -> Outcome<()> {
-        let step = self.world.act(&Choice::Operate(operation));
+        let step = self.runner.history.advance(&Choice::Operate(operation));
         self.note(&step.completed);
         match step.happening {
             Happening::Ineffective(why) => Err(Unsupported(format!("{why:?}"))),
@@ -194,10 +226,16 @@ impl Replay {
         }
     }
 
+    fn add_controller(&mut self, recorded: i32, id: ControllerId) -> Outcome<()> {
+        self.controllers.insert(recorded, id);
+        self.operate(Operation::AddController { id, config: self.controller_config.clone() })
+    }
+
     fn stop(&mut self, node: i32) -> Outcome<()> {
         let node = self.node(node);
         self.operate(Operation::Stop(node))?;
-        self.until(|replay| replay.cluster().slots[&node].process.is_none());
+        let process = [Some(node), self.cluster().other_half(node)];
+        self.until(|replay| process.iter().flatten().all(|node| replay.cluster().slots[node].process.is_none()));
         Ok(())
     }
 
@@ -205,13 +243,13 @@ impl Replay {
     fn start(&mut self, id: i32) -> Outcome<()> {
         let node = self.node(id);
         self.operate(Operation::Start(node))?;
-        if id >= FIRST_CONTROLLER {
-            return Ok(());
-        }
-        let incarnation = self.cluster().slots[&node].incarnation;
+        let cluster = self.cluster();
+        let broker = node.broker().or_else(|| cluster.other_half(node)?.broker());
+        let Some(broker) = broker.filter(|_| cluster.quorum.is_none() || cluster.has_majority()) else { return Ok(()) };
+        let incarnation = cluster.slots[&NodeId::Broker(broker)].incarnation;
         self.until(|replay| {
             let image = replay.cluster().metadata();
-            let registration = image.and_then(|image| image.brokers.get(&BrokerId(id)));
+            let registration = image.and_then(|image| image.brokers.get(&broker));
             registration.is_some_and(|registration| registration.incarnation.0 == incarnation && !registration.fenced)
         });
         Ok(())
@@ -233,7 +271,10 @@ impl Replay {
             }
             Want::Fenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(true)),
             Want::Unfenced { broker } => self.until(|replay| replay.is_fenced(*broker) == Some(false)),
-            Want::Quorum { .. } | Want::Facts { .. } => return Err(Unsupported(format!("{want:?}"))),
+            Want::Quorum { active } => self.await_quorum(*active),
+            Want::Facts { subject, facts } => {
+                self.within(Millis(facts::PATIENCE_MS.into()), |replay| replay.has_facts(subject, facts))
+            }
             Want::Held { link } => {
                 let links = self.links(&[*link]);
                 self.until(|replay| links.iter().any(|link| replay.held(*link).is_some()))
@@ -255,8 +296,12 @@ impl Replay {
     }
 
     /// Runs until a condition holds; false on time-out.
-    fn until(&mut self, mut is_so: impl FnMut(&Self) -> bool) -> bool {
-        let end = self.cluster().now + PATIENCE;
+    fn until(&mut self, is_so: impl FnMut(&Self) -> bool) -> bool {
+        self.within(PATIENCE, is_so)
+    }
+
+    fn within(&mut self, patience: Millis, mut is_so: impl FnMut(&Self) -> bool) -> bool {
+        let end = self.cluster().now + patience;
         loop {
             if is_so(self) {
                 return true;
@@ -270,10 +315,10 @@ impl Replay {
     /// One step, if it is due by `end`.
     fn advance(&mut self, end: SimTime) -> bool {
         if self.cluster().next_due_at().is_none_or(|at| at > end) {
-            self.world.cluster.now = self.world.cluster.now.max(end);
+            self.runner.history.advance(&Choice::Wait(end));
             return false;
         }
-        let step = self.world.act(&Choice::Due);
+        let step = self.runner.history.advance(&Choice::Due);
         if let Happening::Disconnected { told, .. } = step.happening
             && matches!(told, NodeId::Client(_))
         {
@@ -294,30 +339,38 @@ impl Replay {
 
     /// Runs until nothing that is compared has moved for a while.
     fn settle(&mut self) {
-        let mut last = self.snapshot();
-        let mut since = self.cluster().now;
-        let end = since + PATIENCE;
-        while self.cluster().now < end {
-            let until = self.cluster().now + Millis(20);
-            while self.advance(until) {}
-            let now = self.snapshot();
-            if now != last {
-                (last, since) = (now, self.cluster().now);
-            } else if self.cluster().now >= since + QUIET {
+        self.settle_with(&Facts::new());
+    }
+
+    /// Also waits for the groups, transactions and clients that `watched` has facts of.
+    fn settle_with(&mut self, watched: &Facts) {
+        let quiet = if watched.is_empty() { QUIET } else { Millis(facts::QUIET_MS.into()) };
+        let state = |replay: &Self| (without_idle_changes(&replay.snapshot()), replay.facts_like(watched));
+        let begin = self.cluster().now;
+        let (mut last, mut since) = (state(self), begin);
+        while self.cluster().now < begin + PATIENCE {
+            self.run_for(Millis(20));
+            let (current, now) = (state(self), self.cluster().now);
+            let is_busy = facts::is_busy(&current.1) && now < begin + Millis(facts::BUSY_MS.into());
+            if current != last {
+                (last, since) = (current, now);
+            } else if now >= since + quiet && !is_busy {
                 return;
             }
         }
     }
 
     fn look(&mut self, kafka: &Look) -> Look {
-        self.settle();
+        self.settle_with(&kafka.facts);
+        self.name_partitions();
+        self.last_on_kafka = kafka.quorum.iter().flat_map(|quorum| quorum.on.clone()).collect();
         Look {
             n: kafka.n,
             line: kafka.line,
             partitions: self.snapshot(),
             renamed_logs: self.renamed_logs(),
-            quorum: None,
-            facts: Default::default(),
+            quorum: self.read_quorum(),
+            facts: self.facts_like(&kafka.facts),
             changes: self.new_changes(),
             proposals: self.new_proposals(),
             fetches: Vec::new(),
@@ -333,5 +386,7 @@ fn purpose(purpose: Purpose) -> ModelPurpose {
         Purpose::AlterPartition => ModelPurpose::AlterPartition,
         Purpose::Metadata => ModelPurpose::Metadata,
         Purpose::Forwarding => ModelPurpose::Forwarding,
+        Purpose::TxnMarkers => ModelPurpose::TxnMarkers,
+        Purpose::TxnVerification => ModelPurpose::TxnVerification,
     }
 }

@@ -6,7 +6,7 @@ use scenario::printed::{Printout, admin, look, reassignment};
 use serde_json::{Value, json};
 
 use super::{Outcome, Replay, Unsupported};
-use crate::act::Tool;
+use crate::act::{FIRST_CONTROLLER, Tool};
 use crate::tool::Invocation;
 use crate::tool_text::exit;
 
@@ -18,9 +18,20 @@ impl Replay {
             Some(Invocation::Change { request, additional }) => self.changing_tool(&request, additional),
             None => None,
         };
-        let printout = printout.ok_or_else(|| Unsupported(format!("{tool:?}")))?;
-        let printed: Vec<&str> = printout.output.lines().collect();
-        Ok(json!({"command": printout.command, "printed": printed, "exit": exit(&printed)}))
+        printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("{tool:?}")))
+    }
+
+    pub(super) fn change_voter(&mut self, node: i32, add: bool) -> Outcome<Value> {
+        let printout = self.voter_request(node, add).and_then(|request| self.changing_tool(&request, true));
+        printout.map(|printout| self.tool_result(printout)).ok_or_else(|| Unsupported(format!("voter {node}")))
+    }
+
+    pub(super) fn tool_result(&self, Printout { mut command, mut output, .. }: Printout) -> Value {
+        if command.starts_with("kafka-metadata-quorum") {
+            (command, output) = (self.with_recorded_ids(&command), self.with_recorded_ids(&output));
+        }
+        let printed: Vec<&str> = output.lines().collect();
+        json!({"command": command, "printed": printed, "exit": exit(&printed)})
     }
 
     fn changing_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {
@@ -33,7 +44,7 @@ impl Replay {
             }
         }
         let client = self.client();
-        let tag = self.send(client, self.controller, request.clone());
+        let tag = self.send(client, self.node(FIRST_CONTROLLER), request.clone());
         self.run_until_answered(tag, API_TIMEOUT);
         let answer = self.answers.remove(&tag);
         self.learn_partitions(request);

@@ -1,37 +1,62 @@
 //! Builds the engine's cluster as the recorded one was, from its header.
 
 use replication::base::config::{BrokerConfig, ControllerConfig};
+use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, ControllerId};
 use simulation::act::Operation;
+use simulation::raft::Setup;
 
 use super::{Outcome, Replay, Unsupported};
 use crate::act::FIRST_CONTROLLER;
+use crate::quorum::{KRAFT_VERSION, PROCESS_ROLES};
 use crate::recording::Header;
 
 /// Properties of real processes that no rule of replication depends on.
-const NOT_MODELLED: [&str; 11] = [
+const NOT_MODELLED: &[&str] = &[
     "auto.create.topics.enable",
-    "controller.quorum.election.backoff.max.ms",
-    "controller.quorum.election.timeout.ms",
-    "controller.quorum.fetch.timeout.ms",
     "log.cleaner.dedupe.buffer.size",
     "num.io.threads",
     "num.network.threads",
     "num.replica.fetchers",
-    "offsets.topic.replication.factor",
     "share.coordinator.state.topic.replication.factor",
-    "transaction.state.log.replication.factor",
 ];
 
 pub fn cluster(replay: &mut Replay, header: &Header) -> Outcome<()> {
     let (controller, broker) = configs(header)?;
-    replay.operate(Operation::AddController { id: ControllerId(FIRST_CONTROLLER), config: controller })?;
+    replay.controller_config = controller;
+    controllers(replay, header)?;
+    replay.declared.suppose("cluster");
+    if let Some(declared) = &mut replay.declared.cluster {
+        declared.broker = broker.clone();
+    }
     for &id in &header.brokers {
         let config = BrokerConfig { rack: header.racks.get(&id).cloned(), ..broker.clone() };
         let id = BrokerId(id);
         replay.operate(Operation::AddBroker { id, config })?;
     }
+    if replay.cluster().quorum.is_some() {
+        replay.until(|replay| header.brokers.iter().all(|id| replay.is_fenced(*id) == Some(false)));
+    }
     Ok(())
+}
+
+fn controllers(replay: &mut Replay, header: &Header) -> Outcome<()> {
+    let Some(version) = header.properties.get(KRAFT_VERSION) else {
+        let only = ControllerId(FIRST_CONTROLLER);
+        replay.controllers = header.controllers.iter().map(|id| (*id, only)).collect();
+        return replay.add_controller(FIRST_CONTROLLER, only);
+    };
+    // A combined controller has the id of its broker.
+    let combined = header.properties.contains_key(PROCESS_ROLES);
+    let ours = |id: &i32| ControllerId(if combined { id - FIRST_CONTROLLER + 1 } else { *id });
+    replay.operate(Operation::FormatQuorum(Box::new(Setup {
+        voters: header.controllers.iter().map(ours).collect(),
+        first_leader: ours(&FIRST_CONTROLLER),
+        first_epoch: LeaderEpoch(1),
+        dynamic: version != "0",
+        combined,
+    })))?;
+    header.controllers.iter().try_for_each(|id| replay.add_controller(*id, ours(id)))
 }
 
 fn configs(header: &Header) -> Outcome<(ControllerConfig, BrokerConfig)> {
@@ -39,7 +64,7 @@ fn configs(header: &Header) -> Outcome<(ControllerConfig, BrokerConfig)> {
     let mut broker = BrokerConfig::default();
     for (name, value) in &header.properties {
         let taken = broker.set(name, value).is_ok() | controller.set(name, value).is_ok();
-        if !taken && !NOT_MODELLED.contains(&name.as_str()) {
+        if !taken && name != KRAFT_VERSION && name != PROCESS_ROLES && !NOT_MODELLED.contains(&name.as_str()) {
             return Err(Unsupported(format!("{name}={value}")));
         }
     }

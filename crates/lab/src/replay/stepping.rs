@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use simulation::act::{Direction, Links, Operation};
 use simulation::network::Content;
 
-use super::asking::entries;
 use super::{Outcome, Replay, Unsupported};
 use crate::act::Link;
 
@@ -49,7 +48,7 @@ impl Replay {
         for (name, id) in &self.partitions {
             let asked = asked_of(&asked, *id);
             if !asked.is_null() {
-                let answered = answered.as_ref().map_or(Value::Null, |answer| answered_of(answer, *id));
+                let answered = answered.as_ref().map_or(Value::Null, |answer| answered_of(self, answer, *id));
                 dialogue.insert(name.clone(), json!({"req": asked, "resp": answered}));
             }
         }
@@ -60,7 +59,7 @@ impl Replay {
     pub(super) fn held(&self, link: Links) -> Option<Envelope> {
         let now = self.cluster().now;
         let mut answers = None;
-        for candidate in self.world.cluster.network.links() {
+        for candidate in self.cluster().network.links() {
             let connection = candidate.connection;
             let ends = (connection.from, connection.to);
             let direction = match () {
@@ -88,7 +87,7 @@ impl Replay {
     /// Notes what a step sent: the answer of a Fetch let through, and proposals.
     pub(super) fn note_sent(&mut self, step: u64) {
         let mut sent = Vec::new();
-        for link in self.world.cluster.network.links() {
+        for link in self.cluster().network.links() {
             for lane in [&link.requests, &link.responses] {
                 for parcel in lane.parcels.iter().rev().take_while(|parcel| parcel.because == step) {
                     if let Content::Message(envelope) = &parcel.content {
@@ -130,7 +129,7 @@ fn asked_of(asked: &[FetchPartition], partition: TopicPartition) -> Value {
     })
 }
 
-fn answered_of(envelope: &Envelope, partition: TopicPartition) -> Value {
+fn answered_of(replay: &Replay, envelope: &Envelope, partition: TopicPartition) -> Value {
     let Body::Response(Response::Fetch(fetch)) = &envelope.body else {
         return Value::Null;
     };
@@ -141,7 +140,7 @@ fn answered_of(envelope: &Envelope, partition: TopicPartition) -> Value {
         "error": part.error.name(),
         "hw": part.high_watermark.0,
         "log_start": part.log_start_offset.0,
-        "records": entries(part),
+        "records": replay.fetched_entries(part),
     });
     if let Some(end) = part.diverging_epoch {
         answer["diverging"] = json!([end.epoch.0, end.end_offset.0]);

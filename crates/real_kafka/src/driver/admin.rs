@@ -23,7 +23,8 @@ impl Driver<'_> {
             return self.look_if_stable().await;
         };
         // It is the tool, not the controller, that refuses a second reassignment without --additional.
-        if is_printed || !admin.additional {
+        // Only the tool waits for as long as a broker tries to forward a request.
+        if is_printed || !admin.additional || !self.lab.has_majority() {
             self.act(Act::Tool(LabTool::Ask { act: Box::new(act.clone()) })).await?;
         } else {
             self.answers.extend(admin.name.clone().map(|name| (name, self.tape.number() + 1)));
@@ -53,8 +54,7 @@ impl Driver<'_> {
     }
 
     pub(super) async fn print(&mut self, tool: &Tool, line: &str) -> Outcome<()> {
-        let controllers = self.lab.processes.plan.controllers.clone();
-        let has_controller = !self.lab.processes.live(&controllers).is_empty();
+        let has_controller = self.lab.has_majority();
         match tool {
             // Its output was recorded when the tool sent the request.
             Tool::Answer(_) => Ok(()),

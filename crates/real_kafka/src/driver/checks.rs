@@ -38,6 +38,7 @@ impl Driver<'_> {
             answers: &self.answers,
             clients: &self.clients,
             controllers: self.lab.processes.plan.controllers.len(),
+            roles: &self.roles,
             moved,
         };
         let expect = judge(line, condition, &observed, &self.engine, self.tape.number());

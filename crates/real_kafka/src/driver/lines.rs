@@ -66,6 +66,9 @@ impl Driver<'_> {
     }
 
     async fn command(&mut self, line: &StoryLine) -> Outcome<()> {
+        if self.has_java_clients && self.java_line(line).await? {
+            return Ok(());
+        }
         let command = &line.command;
         if !matches!(command, Command::Produce(_) | Command::Say { .. } | Command::Focus(_) | Command::Label(_)) {
             self.send_batches().await?;
@@ -147,6 +150,11 @@ impl Driver<'_> {
                 Ok(())
             }
             Command::Print(tool) => self.print(tool, &line.text).await,
+            // The timers of Java clients and their coordinators are not shortened, so this time really passes.
+            Command::Run(time) if self.has_java_clients => {
+                self.wait(Want::Time { for_ms: u32::try_from(time / 1000).unwrap_or(u32::MAX) }).await?;
+                self.look_if_stable().await
+            }
             Command::Run(time) => match *time >= SESSION {
                 true => self.settle().await,
                 false => self.look_if_stable().await,
@@ -154,7 +162,8 @@ impl Driver<'_> {
             Command::RunUntil { condition, .. } => self.run_until(condition).await,
             Command::Settle { .. } => self.settle().await,
             // The cluster was started from this line.
-            Command::Cluster(_) => Ok(()),
+            Command::Cluster(_) => self.await_election().await,
+            Command::Quorum(command) => self.quorum_command(command).await,
             // These do nothing to a cluster.
             Command::Begin
             | Command::Say { .. }
@@ -171,7 +180,6 @@ impl Driver<'_> {
             | Command::Txn(_)
             | Command::PowerLoss(_)
             | Command::Retention { .. }
-            | Command::Quorum(_)
             | Command::AddBroker { .. }
             | Command::Given
             | Command::Restore { .. }

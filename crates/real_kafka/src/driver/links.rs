@@ -9,9 +9,12 @@ use crate::error::{LabError, Outcome};
 
 impl Driver<'_> {
     pub(super) fn around(&self, node: i32) -> Vec<Link> {
-        let others = self.lab.processes.nodes().into_iter().filter(|other| *other != node);
-        let both = |to| Link { from: node, to, purpose: None, both_ways: true };
-        others.map(both).collect()
+        let plan = &self.lab.processes.plan;
+        // A combined node is cut off as a whole.
+        let (own, others): (Vec<i32>, Vec<i32>) =
+            self.lab.processes.nodes().iter().partition(|id| plan.process(**id) == plan.process(node));
+        let link = |from, to| Link { from, to, purpose: None, both_ways: true };
+        own.into_iter().flat_map(|from| others.iter().map(move |to| link(from, *to))).collect()
     }
 
     pub(super) fn links(&self, name: &LinksName) -> Outcome<Vec<Link>> {
@@ -29,14 +32,13 @@ impl Driver<'_> {
             Some(ModelPurpose::AlterPartition) => Some(Purpose::AlterPartition),
             Some(ModelPurpose::Metadata) => Some(Purpose::Metadata),
             Some(ModelPurpose::Forwarding) => Some(Purpose::Forwarding),
-            Some(ModelPurpose::TxnMarkers | ModelPurpose::TxnVerification) => {
-                return Err(LabError("the gate does not tell the connections of transactions apart".into()));
-            }
+            Some(ModelPurpose::TxnMarkers) => Some(Purpose::TxnMarkers),
+            Some(ModelPurpose::TxnVerification) => Some(Purpose::TxnVerification),
             Some(ModelPurpose::Client | ModelPurpose::Coordinator) => {
                 return Err(LabError("the gate knows no connections of clients".into()));
             }
         };
-        let expand = |id: i32| match id >= FIRST_CONTROLLER {
+        let expand = |id: i32| match id >= FIRST_CONTROLLER && !self.lab.processes.plan.has_quorum() {
             true => self.lab.processes.plan.controllers.clone(),
             false => vec![id],
         };

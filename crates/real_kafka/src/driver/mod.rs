@@ -8,10 +8,13 @@
 mod admin;
 mod checks;
 mod consuming;
+pub(crate) mod java_lines;
+mod java_waits;
 mod lines;
 mod links;
 mod processes;
 mod producing;
+mod quorum;
 mod requests;
 mod waiting;
 
@@ -20,6 +23,7 @@ use std::time::{Duration, Instant};
 
 use lab::act::{Act, Link, Tool as LabTool};
 use lab::recording::{Line, Played, Wait, Want};
+use scenario::language::command::Command;
 use scenario::story::Story;
 use serde_json::Value;
 
@@ -27,6 +31,7 @@ use crate::clients::Clients;
 use crate::error::Outcome;
 use crate::expecting::Engine;
 use crate::lab::Lab;
+use crate::support::has_java_clients;
 use crate::tape::Tape;
 
 /// A wait that ends this fast found its condition already true.
@@ -40,6 +45,9 @@ pub struct Driver<'a> {
     pub lab: &'a mut Lab,
     pub tape: &'a mut Tape,
     clients: Clients,
+    has_java_clients: bool,
+    /// The processes that the story crashes, by name.
+    crashing: BTreeSet<String>,
     engine: Engine,
     /// Raw requests by the story's names: their act's number.
     answers: BTreeMap<String, u32>,
@@ -54,6 +62,10 @@ pub struct Driver<'a> {
     healed: bool,
     /// A process was started since the cluster was last at rest.
     started: bool,
+    /// Something was done to a process or a link since the quorum was last stable.
+    may_elect: bool,
+    /// Controllers by role and alias.
+    roles: BTreeMap<String, i32>,
     /// The current line.
     line: u32,
     /// Requests that the story prints. Kafka's own tool sends them, so that its output can be compared.
@@ -62,7 +74,13 @@ pub struct Driver<'a> {
 
 impl<'a> Driver<'a> {
     pub fn new(lab: &'a mut Lab, tape: &'a mut Tape, story: &Story) -> Self {
+        let crashing = story.lines.iter().flat_map(|line| match &line.command {
+            Command::Crash(names) => &names[..],
+            _ => &[],
+        });
         Driver {
+            has_java_clients: has_java_clients(story),
+            crashing: crashing.map(ToString::to_string).collect(),
             lab,
             tape,
             engine: Engine::new(story),
@@ -74,6 +92,8 @@ impl<'a> Driver<'a> {
             stepped: false,
             healed: false,
             started: false,
+            may_elect: true,
+            roles: BTreeMap::new(),
             line: 0,
             printed: BTreeSet::new(),
         }
@@ -89,21 +109,30 @@ impl<'a> Driver<'a> {
             _ => matches!(act, Act::Describe { .. } | Act::Fetch { .. } | Act::ListOffsets { .. }),
         };
         self.moved |= !looks;
+        self.may_elect |= !looks && (result.is_null() || matches!(act, Act::ChangeVoter { .. }));
         self.healed |= matches!(act, Act::Heal { .. });
         self.started |= matches!(act, Act::Start { .. });
-        let ms = self.tape.ms();
-        self.tape.write(Line::Act(Played { n, line: self.line, act, result: result.clone(), ms }));
+        self.record_act(n, act, result.clone());
         Ok(result)
+    }
+
+    fn record_act(&mut self, n: u32, act: Act, result: Value) {
+        let ms = self.tape.ms();
+        self.tape.write(Line::Act(Played { n, line: self.line, act, result, ms }));
     }
 
     async fn wait(&mut self, want: Want) -> Outcome<()> {
         let begun = Instant::now();
         let came = self.lab.wait(&want).await?;
         self.started &= want != Want::Rest;
-        let (n, ms) = (self.tape.next_number(), self.tape.ms());
         // What was so already is no news.
         self.moved |= begun.elapsed() > AT_ONCE;
-        self.tape.write(Line::Wait(Wait { n, line: self.line, want, came, ms }));
+        self.record_wait(want, came);
         Ok(())
+    }
+
+    fn record_wait(&mut self, want: Want, came: bool) {
+        let (n, ms) = (self.tape.next_number(), self.tape.ms());
+        self.tape.write(Line::Wait(Wait { n, line: self.line, want, came, ms }));
     }
 }

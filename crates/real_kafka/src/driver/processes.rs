@@ -14,21 +14,28 @@ use crate::request::partition_of;
 const APART_MS: u32 = 1_000;
 
 impl Driver<'_> {
-    /// A process by its name. With several controllers c1 is the one that leads them.
+    /// A process by its name. In a story without a quorum, c1 is whichever controller is active.
     pub(super) fn node(&self, name: &NodeName) -> Outcome<i32> {
         match name {
             NodeName::Broker(id) => Ok(*id),
-            NodeName::Controller(_) => Ok(FIRST_CONTROLLER),
-            NodeName::Client(name) | NodeName::Role(name) => {
-                Err(LabError(format!("{name} is no process of the cluster")))
+            NodeName::Controller(id) => Ok(FIRST_CONTROLLER + id - 1),
+            NodeName::Role(role) => {
+                self.roles.get(role).copied().ok_or_else(|| LabError(format!("no controller is {role} now")))
             }
+            NodeName::Client(name) => Err(LabError(format!("{name} is no process of the cluster"))),
         }
     }
 
     pub(super) async fn on_nodes(&mut self, names: &[NodeName], make: impl Fn(i32) -> Act) -> Outcome<()> {
         for name in names {
+            if let NodeName::Client(name) = name {
+                self.on_client(name, &make(0)).await?;
+                continue;
+            }
             let mut node = self.node(name)?;
-            if node >= FIRST_CONTROLLER && self.lab.processes.plan.controllers.len() > 1 {
+            let plan = &self.lab.processes.plan;
+            let has_broker = plan.process(node) < FIRST_CONTROLLER;
+            if !has_broker && plan.controllers.len() > 1 && !plan.has_quorum() {
                 node = match make(node) {
                     Act::Crash { .. } | Act::Stop { .. } => self.lab.await_quorum().await?.unwrap_or(node),
                     _ => {
@@ -43,7 +50,7 @@ impl Driver<'_> {
                 self.wait(Want::Time { for_ms: APART_MS }).await?;
             }
             // Whether the one before has joined its ISRs by now would be a race.
-            if self.started && matches!(act, Act::Start { .. }) {
+            if self.started && has_broker && matches!(act, Act::Start { .. }) {
                 self.wait(Want::Rest).await?;
             }
             self.act(act).await?;

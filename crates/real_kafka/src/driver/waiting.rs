@@ -17,6 +17,8 @@ use crate::request::partition_of;
 
 impl Driver<'_> {
     pub(super) async fn run_until(&mut self, condition: &Condition) -> Outcome<()> {
+        self.await_election().await?;
+        self.await_facts(condition).await?;
         match &condition.subject {
             Subject::Partition(partition) => {
                 let facts: BTreeMap<String, Value> =
@@ -68,7 +70,7 @@ impl Driver<'_> {
         };
         let is_past = |epoch: &Value| epoch.as_i64().is_some_and(|epoch| epoch < record.leader_epoch.into());
         let rules = || self.cut.iter().chain(&self.held);
-        let controllers = &self.lab.processes.plan.controllers;
+        let controllers = self.deciding_controllers();
         let hears_nothing =
             controllers.iter().all(|id| rules().any(|link| link.covers(*id, broker, Purpose::Metadata)));
         Ok(!hears_nothing && !facts.get("leader_epoch").is_some_and(is_past))
@@ -86,9 +88,8 @@ impl Driver<'_> {
 
     /// Brokers whose fenced flag has this value and contradicts their availability.
     fn stale_fencing(&mut self, fenced: bool) -> Vec<i32> {
-        // Without a controller nobody is fenced or unfenced.
-        let controllers = self.lab.processes.plan.controllers.clone();
-        if self.lab.processes.live(&controllers).is_empty() {
+        // Without a majority of controllers nobody is fenced or unfenced.
+        if !self.lab.has_majority() {
             return Vec::new();
         }
         let log = self.lab.metadata();
@@ -102,6 +103,7 @@ impl Driver<'_> {
 
     /// Lets the cluster come to rest and looks, unless a session is running: then it will not come to rest.
     pub(super) async fn look_if_stable(&mut self) -> Outcome<()> {
+        self.await_election().await?;
         if !self.sessions_running().is_empty() {
             return Ok(());
         }
@@ -110,6 +112,7 @@ impl Driver<'_> {
 
     /// Waits for sessions and lag times to end, then takes a snapshot.
     pub(super) async fn settle(&mut self) -> Outcome<()> {
+        self.await_election().await?;
         self.send_batches().await?;
         for broker in self.sessions_running() {
             self.wait(Want::Fenced { broker }).await?;
@@ -118,13 +121,14 @@ impl Driver<'_> {
             self.wait(Want::Unfenced { broker }).await?;
         }
         self.lag_ends().await?;
+        self.await_members().await?;
         self.look(QUIET).await
     }
 
     pub(super) fn is_cut_off(&self, broker: i32) -> bool {
         let rules = || self.cut.iter().chain(&self.held);
         let lost = |controller: &i32| rules().any(|link| link.covers(broker, *controller, Purpose::Heartbeat));
-        self.lab.processes.plan.controllers.iter().all(lost)
+        self.deciding_controllers().iter().all(lost)
     }
 
     /// A follower that is behind and cannot fetch leaves the ISR after its lag time, or its leader asks for that.
@@ -143,10 +147,10 @@ impl Driver<'_> {
             };
             let behind = |id: &i32| partition.on.get(id).is_some_and(|replica| replica.leo < end);
             let isr: Vec<i32> = partition.isr.iter().copied().filter(|id| !behind(id)).collect();
-            if isr.len() == partition.isr.len() || self.is_cut_off(leader) {
+            if isr.len() == partition.isr.len() || self.is_cut_off(leader) || !self.lab.has_majority() {
                 continue;
             }
-            let controllers = self.lab.processes.plan.controllers.clone();
+            let controllers = self.deciding_controllers();
             let held = |link: &Link| controllers.iter().any(|id| link.covers(leader, *id, Purpose::AlterPartition));
             match self.held.iter().any(held) {
                 true => self.wait(Want::Proposed { broker: leader }).await?,
@@ -168,6 +172,8 @@ impl Driver<'_> {
         if !self.moved {
             return Ok(());
         }
+        self.await_election().await?;
+        self.await_auto_commit().await?;
         let quiet = match () {
             () if self.healed => QUIET_AFTER_HEAL,
             () if self.stepped => QUIET_AFTER_STEP.min(quiet),

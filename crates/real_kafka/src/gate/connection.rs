@@ -260,7 +260,11 @@ fn sender(client: &str) -> i32 {
 
 fn purpose(api: Option<ApiKey>, to: i32) -> Purpose {
     if to < FIRST_CONTROLLER {
-        return Purpose::Fetch;
+        return match api {
+            Some(ApiKey::WriteTxnMarkers) => Purpose::TxnMarkers,
+            Some(ApiKey::AddPartitionsToTxn) => Purpose::TxnVerification,
+            _ => Purpose::Fetch,
+        };
     }
     match api {
         Some(

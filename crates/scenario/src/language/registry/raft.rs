@@ -128,7 +128,7 @@ const ADD_CONTROLLER: Spec = Spec {
     help: "Starts one more controller with an empty disk. It is an observer until `add-voter`. Needs kraft.version=1.",
     example: "add-controller c4",
     menu: &[(MenuOf::Controller, "Start another controller")],
-    lab: Lab::Refuses("the lab sets up all its controllers at the start"),
+    lab: Lab::Runs,
     build: add_controller,
 };
 

@@ -1,0 +1,125 @@
+//! Replays a quorum by role.
+//!
+//! Which of two equal voters wins an election is chance. When Kafka elected one and the engine the other, the two swap names
+//! for the rest of the replay, so that "the active controller" is the same on both sides. Voters are equal if Kafka's last look
+//! found the same changes in their logs and they reach the same nodes. Any other winner is a difference.
+//!
+//! A combined controller cannot swap its name, because its broker has replicas. Then the replay starts again with another seed.
+
+use std::collections::BTreeMap;
+
+use regex_lite::{Captures, Regex};
+use replication::base::id::{ControllerId, NodeId};
+use replication::base::raft::Voter;
+use replication::log::metadata_record::MetadataRecord;
+use replication::message::{Purpose, Request};
+
+use super::Replay;
+use super::metadata::changes;
+use crate::quorum::{Controller, Quorum};
+
+impl Replay {
+    /// Runs until the quorum is stable; true if its active controller is then Kafka's.
+    pub(super) fn await_quorum(&mut self, on_kafka: Option<i32>) -> bool {
+        if !self.until(Self::is_quorum_stable) {
+            return false;
+        }
+        if let Some((kafka, ours)) = on_kafka.zip(self.active())
+            && kafka != ours
+            && self.are_equal(kafka, ours)
+        {
+            if self.cluster().other_half(self.node(ours)).is_some() {
+                self.needs_another_seed = true;
+            } else {
+                self.controllers.extend([(kafka, self.controllers[&ours]), (ours, self.controllers[&kafka])]);
+            }
+        }
+        self.active() == on_kafka
+    }
+
+    /// With a majority, everybody who can reach the leader has a record of its epoch. Without one, nobody leads.
+    fn is_quorum_stable(&self) -> bool {
+        let cluster = self.cluster();
+        let leaders = cluster.controllers().filter(|id| cluster.raft_role(*id) == Some("leader")).count();
+        let Some(leader) = cluster.working_controller().map(NodeId::Controller) else {
+            return leaders == 0 && !cluster.has_majority();
+        };
+        let last_epoch = |node| cluster.raft_disk(node).map(|disk| disk.log.end().epoch);
+        let mut followers = self.reached_by(leader).filter(|node| cluster.raft(*node).is_some());
+        leaders == 1 && followers.all(|node| last_epoch(node) == last_epoch(leader))
+    }
+
+    fn reached_by(&self, node: NodeId) -> impl Iterator<Item = NodeId> {
+        let cluster = self.cluster();
+        cluster.slots.keys().copied().filter(move |other| cluster.can_talk(node, *other, Purpose::Metadata))
+    }
+
+    fn are_equal(&self, one: i32, other: i32) -> bool {
+        let log = |id| self.last_on_kafka.get(&id).map(|of| (of.behind, &of.uncommitted));
+        let is_voter = |id| self.cluster().voters().contains(&self.controllers[&id]);
+        log(one) == log(other)
+            && is_voter(one) == is_voter(other)
+            && self.reached_by(self.node(one)).eq(self.reached_by(self.node(other)))
+    }
+
+    /// The number that the recording has for one of the engine's controllers.
+    fn recorded_id(&self, id: ControllerId) -> Option<i32> {
+        self.controllers.iter().find(|(_, ours)| **ours == id).map(|(recorded, _)| *recorded)
+    }
+
+    fn active(&self) -> Option<i32> {
+        self.recorded_id(self.cluster().active_controller()?)
+    }
+
+    /// What kafka-metadata-quorum printed, with the recording's numbers for separate controllers. An offset of the same value
+    /// changes too, but offsets are not compared.
+    pub(super) fn with_recorded_ids(&self, text: &str) -> String {
+        let rename = |found: &Captures<'_>| {
+            let recorded = found[0].parse().ok().and_then(|id| self.recorded_id(ControllerId(id)));
+            recorded.map_or(found[0].to_string(), |id| id.to_string())
+        };
+        Regex::new(r"\b10\d\b").expect("a valid pattern").replace_all(text, rename).into_owned()
+    }
+
+    pub(super) fn voter_request(&self, node: i32, add: bool) -> Option<Request> {
+        let (cluster, id) = (self.cluster(), *self.controllers.get(&node)?);
+        let on_disk = Voter { id, directory: Some(cluster.slot(self.node(node))?.disk.directory) };
+        let listed = cluster.voter_keys().iter().copied().find(|voter| voter.id == id);
+        Some(if add { Request::AddRaftVoter(on_disk) } else { Request::RemoveRaftVoter(listed.unwrap_or(on_disk)) })
+    }
+
+    pub(super) fn read_quorum(&self) -> Option<Quorum> {
+        let cluster = self.cluster();
+        let (epoch, _) = cluster.quorum.as_ref()?.leaders.last()?;
+        Some(Quorum {
+            active: self.active(),
+            epoch: epoch.0,
+            voters: sorted(cluster.voters().into_iter().filter_map(|id| self.recorded_id(id))),
+            topics: sorted(cluster.metadata()?.topics.values().map(ToString::to_string)),
+            on: self.controllers.keys().filter_map(|id| Some((*id, self.read_controller(self.node(*id))?))).collect(),
+        })
+    }
+
+    fn read_controller(&self, node: NodeId) -> Option<Controller> {
+        let (own, committed) = (&self.cluster().raft_disk(node)?.log, &self.cluster().quorum.as_ref()?.committed);
+        let shared = own.common_end(committed);
+        let [uncommitted, lacking] = [own, committed]
+            .map(|log| changes(log.records(0, i64::MAX).iter().map(AsRef::as_ref), &BTreeMap::new(), shared as usize));
+        let topics = own.records(shared, i64::MAX).into_iter().filter_map(|record| match &*record {
+            MetadataRecord::Topic { name, .. } => Some(name.to_string()),
+            _ => None,
+        });
+        Some(Controller {
+            state: self.process_state(node).into(),
+            behind: !lacking.is_empty(),
+            uncommitted: uncommitted.iter().filter_map(|change| change["rec"].as_str().map(String::from)).collect(),
+            uncommitted_topics: sorted(topics),
+        })
+    }
+}
+
+fn sorted<T: Ord>(items: impl Iterator<Item = T>) -> Vec<T> {
+    let mut items = Vec::from_iter(items);
+    items.sort();
+    items
+}

@@ -1,0 +1,66 @@
+//! Runs the story lines that Kafka's Java clients and tools were given, and reads the engine's facts by their names.
+
+use std::collections::BTreeMap;
+
+use replication::base::time::Millis;
+use replication::client::admin::API_TIMEOUT;
+use scenario::language::command::Command;
+use scenario::language::condition::{Condition, Subject, Wanted};
+use scenario::language::txn::TxnCommand;
+use scenario::printed::Tool;
+use scenario::reading::unmet;
+use serde_json::Value;
+
+use super::{Outcome, Replay, Unsupported};
+use crate::facts::{Facts, is_met};
+
+/// The lab waits for a call to return before it goes on. This is enough for one that is not stuck.
+const CALL: Millis = Millis(500);
+
+impl Replay {
+    pub(super) fn story_line(&mut self, text: &str) -> Outcome<Value> {
+        let unsupported = |error| Unsupported(format!("{text}: {error}"));
+        let Some(line) = scenario::language::line(1, text, &mut self.declared).map_err(unsupported)? else {
+            return Ok(Value::Null);
+        };
+        self.runner.line(&line, false).map_err(unsupported)?;
+        let tool = match line.command {
+            Command::Print(tool) => tool,
+            Command::Txn(TxnCommand::AbortHanging { name, .. } | TxnCommand::ForceTerminate { name, .. }) => {
+                Tool::Answer(name)
+            }
+            _ => {
+                self.run_for(CALL);
+                return Ok(Value::Null);
+            }
+        };
+        let end = self.cluster().now + API_TIMEOUT;
+        while !self.runner.print(&tool).done && self.cluster().now <= end {
+            self.run_for(CALL);
+        }
+        let printout = self.runner.print(&tool);
+        Ok(self.tool_result(printout))
+    }
+
+    fn fact(&self, subject: &str, name: &str) -> Option<String> {
+        let parsed = Subject::read(subject, (1, 1), &self.declared).ok()?;
+        let spec = parsed.facts().iter().find(|spec| spec.name == name)?;
+        // No value lies in an empty range, so `unmet` reports the one it finds.
+        let condition =
+            Condition { subject: parsed, subject_text: subject.into(), facts: vec![(spec, Wanted::Numbers(1, 0))] };
+        let found = unmet(&condition, &self.runner.history, &self.runner.memory).pop()?;
+        Some(found.split_once('=')?.1.into())
+    }
+
+    /// The engine's values of the facts that Kafka's look has.
+    pub(super) fn facts_like(&self, kafka: &Facts) -> Facts {
+        let of_subject = |(subject, facts): (&String, &BTreeMap<String, String>)| {
+            (subject.clone(), facts.keys().filter_map(|name| Some((name.clone(), self.fact(subject, name)?))).collect())
+        };
+        kafka.iter().map(of_subject).collect()
+    }
+
+    pub(super) fn has_facts(&self, subject: &str, wanted: &BTreeMap<String, String>) -> bool {
+        wanted.iter().all(|(name, value)| self.fact(subject, name).is_some_and(|found| is_met(value, &found)))
+    }
+}

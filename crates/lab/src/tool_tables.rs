@@ -1,0 +1,110 @@
+//! Masks what differs between any two clusters in the output of kafka-metadata-quorum, kafka-consumer-groups and
+//! kafka-transactions. Values that mean "none", such as -1, are never masked.
+
+use regex_lite::{Captures, Regex};
+
+use crate::time_dependent::TimeDependent::{
+    self, Address, MetadataOffset, OrderOfVoters, ProducerId, QuorumEpoch, RandomId, WallTime,
+};
+
+const MASK: &str = "…";
+const NONE: [&str; 4] = ["-1", "-", "None", "AAAAAAAAAAAAAAAAAAAAAA"];
+
+/// Columns of a table, and labels of `describe --status`.
+fn masked_field(name: &str) -> Option<TimeDependent> {
+    Some(match name {
+        "ClusterId" | "DirectoryId" | "CONSUMER-ID" => RandomId,
+        "LeaderEpoch" => QuorumEpoch,
+        "HighWatermark" | "MaxFollowerLag" | "LogEndOffset" | "Lag" => MetadataOffset,
+        "ProducerId" => ProducerId,
+        "MaxFollowerLagTimeMs" | "CurrentTransactionStartTimeMs" | "TransactionDurationMs" | "Duration(min)" => {
+            WallTime
+        }
+        _ if name.ends_with("Timestamp") => WallTime,
+        _ => return None,
+    })
+}
+
+/// What follows the first group is masked, in running text and in command lines.
+const PATTERNS: [(&str, TimeDependent); 3] = [
+    (r#"(directory[ -]id |directoryId=|"directoryId": ")[\w-]{22}"#, RandomId),
+    (r"(//|\s)[\w.-]+:\d{4,5}\b", Address),
+    (r"(--command-config )\S+", Address),
+];
+
+pub fn prints_tables(command: &str) -> bool {
+    ["kafka-metadata-quorum", "kafka-consumer-groups", "kafka-transactions"]
+        .iter()
+        .any(|tool| command.starts_with(tool))
+}
+
+/// Cells are joined by one blank, because a column is as wide as its masked values were.
+pub fn masked(printed: &[String], left_out: &mut Vec<TimeDependent>) -> Vec<String> {
+    let patterns = PATTERNS.map(|(pattern, kind)| (Regex::new(pattern).expect("a valid pattern"), kind));
+    let mut columns: Vec<Option<TimeDependent>> = Vec::new();
+    let mut lines = Vec::new();
+    for line in printed {
+        let mut line = line.replace(" ms ago", "");
+        for (pattern, kind) in &patterns {
+            let mask = |found: &Captures<'_>| {
+                left_out.push(*kind);
+                format!("{}{MASK}", &found[1])
+            };
+            line = pattern.replace_all(&line, mask).into_owned();
+        }
+        let mut cells: Vec<&str> = line.split_whitespace().collect();
+        if cells.is_empty() || cells.iter().any(|cell| masked_field(cell).is_some()) {
+            columns = cells.iter().map(|cell| masked_field(cell)).collect();
+        } else {
+            let labelled = cells[0].strip_suffix(':').map(|label| vec![None, masked_field(label)]);
+            for (cell, kind) in cells.iter_mut().zip(labelled.as_ref().unwrap_or(&columns)) {
+                if kind.is_some() && !NONE.contains(cell) {
+                    left_out.extend(kind);
+                    *cell = MASK;
+                }
+            }
+        }
+        lines.push(with_sorted_replicas(cells.join(" "), left_out));
+    }
+    // The header and the leader come first.
+    if lines.len() > 2 && lines[0].starts_with("NodeId ") {
+        left_out.push(OrderOfVoters);
+        lines[2..].sort();
+    }
+    lines
+}
+
+/// Sorts a list such as `CurrentVoters: [{"id": 2}, {"id": 1}]`.
+fn with_sorted_replicas(line: String, left_out: &mut Vec<TimeDependent>) -> String {
+    let Some((label, list)) = line.strip_suffix("}]").and_then(|line| line.split_once("[{")) else { return line };
+    let mut replicas: Vec<&str> = list.split("}, {").collect();
+    replicas.sort_unstable();
+    left_out.push(OrderOfVoters);
+    format!("{label}[{{{}}}]", replicas.join("}, {"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check(printed: &[&str], expected: &[&str]) {
+        assert_eq!(masked(&Vec::from_iter(printed.iter().map(ToString::to_string)), &mut Vec::new()), expected);
+    }
+
+    #[test]
+    fn a_voter_that_never_fetched_stays_recognisable() {
+        check(
+            &["NodeId\tLogEndOffset\tStatus", "101\t57\tLeader", "102\t57\tFollower", "100\t-1\tFollower"],
+            &["NodeId LogEndOffset Status", "101 … Leader", "100 -1 Follower", "102 … Follower"],
+        );
+        check(&["LeaderId:   101", "HighWatermark:   57"], &["LeaderId: 101", "HighWatermark: …"]);
+    }
+
+    #[test]
+    fn a_group_s_offsets_and_lag_are_not_masked() {
+        check(
+            &["CURRENT-OFFSET  LAG  CONSUMER-ID  CLIENT-ID", "3  1  a-5f3a  a", "3  1  -  -"],
+            &["CURRENT-OFFSET LAG CONSUMER-ID CLIENT-ID", "3 1 … a", "3 1 - -"],
+        );
+    }
+}

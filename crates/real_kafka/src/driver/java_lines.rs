@@ -1,0 +1,163 @@
+//! The lines of a story with groups or transactions that go to Kafka's Java clients and tools. All clients of such a story
+//! are Java clients. Each line is recorded as it is written, and the engine is later given the same text.
+
+use std::collections::BTreeMap;
+
+use lab::act::Act;
+use replication::base::config::{ConsumerConfig, ProducerConfig};
+use replication::message::application::StartPosition;
+use replication::message::txn::TxnCall;
+use scenario::language::command::{Command, Line};
+use scenario::language::txn::TxnCommand;
+use scenario::printed::Tool;
+use serde_json::{Value, json};
+
+use super::Driver;
+use crate::error::{LabError, Outcome};
+use crate::java_clients::JavaClient;
+use crate::plan::changed_settings;
+
+impl Driver<'_> {
+    /// Runs the line if it is for a client or one of their tools, and says whether it was.
+    pub(super) async fn java_line(&mut self, line: &Line) -> Outcome<bool> {
+        let mut result = Value::Null;
+        match &line.command {
+            command if tool_command(command).is_some() => {
+                self.look_if_stable().await?;
+                result = self.lab.run_command(&tool_command(command).unwrap_or_default()).await?;
+            }
+            Command::Producer { name, config } => self.add_producer(name, config).await?,
+            Command::Consumer { name, config } => self.add_consumer(name, config).await?,
+            Command::Produce(produce) => {
+                if produce.from.new {
+                    self.add_producer(&produce.from.name, &produce.config).await?;
+                }
+                let records =
+                    produce.records.texts().map(|(key, value)| json!([produce.topic, produce.partition, key, value]));
+                self.lab
+                    .call_client(&produce.from.name, json!({"do": "send", "records": Vec::from_iter(records)}))
+                    .await?;
+            }
+            Command::Consume { partition, by, from } => {
+                if by.new {
+                    self.add_consumer(&by.name, &ConsumerConfig::default()).await?;
+                }
+                let from = match from {
+                    StartPosition::Offset(offset) => json!(offset.0),
+                    StartPosition::Earliest => json!("earliest"),
+                    StartPosition::Latest => json!("latest"),
+                    StartPosition::Saved => json!("saved"),
+                };
+                self.call_at_each_start(
+                    &by.name,
+                    json!({"do": "assign", "partition": partition.to_string(), "from": from}),
+                )
+                .await?;
+            }
+            Command::Txn(TxnCommand::Call { producer, call }) => {
+                let method = match call {
+                    TxnCall::Init => "init",
+                    TxnCall::Begin => "begin",
+                    TxnCall::Commit => "commit",
+                    TxnCall::Abort => "abort",
+                    TxnCall::SendOffsets(_) => unreachable!("a story sends offsets by naming a consumer"),
+                };
+                self.lab.call_client(producer, json!({"do": method})).await?;
+            }
+            Command::Txn(TxnCommand::Offsets { producer, consumer }) => self.send_offsets(producer, consumer).await?,
+            Command::Txn(TxnCommand::Copy { producer, consumer, to }) => self.copy(producer, consumer, to).await?,
+            _ => return Ok(false),
+        }
+        self.moved |= !matches!(line.command, Command::Print(_));
+        self.record_line(line.text.clone(), result);
+        Ok(true)
+    }
+
+    /// Does to a client what `act` does to a node.
+    pub(super) async fn on_client(&mut self, name: &str, act: &Act) -> Outcome<()> {
+        match act {
+            Act::Start { .. } => self.lab.start_client(name).await?,
+            Act::Crash { .. } => self.lab.end_client(name).await?,
+            Act::Stop { .. } => {
+                self.lab.call_client(name, json!({"do": "close"})).await?;
+                self.lab.end_client(name).await?;
+            }
+            _ => return Err(LabError(format!("the lab cannot {} a client", act.name()))),
+        }
+        self.moved = true;
+        self.record_line(format!("{} {name}", act.name()), Value::Null);
+        Ok(())
+    }
+
+    fn record_line(&mut self, text: String, result: Value) {
+        let n = self.tape.next_number();
+        self.record_act(n, Act::Line { text }, result);
+    }
+
+    async fn add_producer(&mut self, name: &str, config: &ProducerConfig) -> Outcome<()> {
+        self.add_client(name, "producer", changed_settings(ProducerConfig::SETTINGS, |name| config.get(name))).await
+    }
+
+    async fn add_consumer(&mut self, name: &str, config: &ConsumerConfig) -> Outcome<()> {
+        self.add_client(name, "consumer", changed_settings(ConsumerConfig::SETTINGS, |name| config.get(name))).await
+    }
+
+    async fn add_client(&mut self, name: &str, kind: &'static str, config: BTreeMap<String, String>) -> Outcome<()> {
+        let start_calls = Vec::from_iter(config.contains_key("transactional.id").then(|| json!({"do": "init"})));
+        let will_crash = self.crashing.contains(name);
+        self.lab
+            .java_clients
+            .insert(name.into(), JavaClient { kind, config, will_crash, start_calls, ..Default::default() });
+        self.lab.start_client(name).await
+    }
+
+    async fn call_at_each_start(&mut self, name: &str, call: Value) -> Outcome<()> {
+        self.lab.java_client(name)?.start_calls.push(call.clone());
+        self.lab.call_client(name, call).await
+    }
+
+    fn group_of(&mut self, consumer: &str) -> Outcome<String> {
+        let group = self.lab.java_client(consumer)?.config.get("group.id").cloned();
+        group.ok_or_else(|| LabError(format!("{consumer} has no group.id")))
+    }
+
+    async fn send_offsets(&mut self, producer: &str, consumer: &str) -> Outcome<()> {
+        let status = self.lab.client_status(consumer).await?;
+        let call = json!({
+            "do": "offsets",
+            "offsets": status["positions"],
+            "group": self.group_of(consumer)?,
+            "member": status["member"],
+            "epoch": status["facts"]["epoch"],
+        });
+        self.lab.call_client(producer, call).await
+    }
+
+    /// Begins a transaction with what the consumer has read beyond its group's committed offsets, and adds its positions.
+    async fn copy(&mut self, producer: &str, consumer: &str, to: &str) -> Outcome<()> {
+        let (group, status) = (self.group_of(consumer)?, self.lab.client_status(consumer).await?);
+        let (group, (_, facts)) = (self.lab.group_subject(&group), self.lab.snapshot().await?);
+        let targets = self.lab.metadata().partitions.keys().filter(|(topic, _)| topic == to).count().max(1) as i32;
+        let copied = |record: &Value| {
+            let (partition, offset) = (record[0].as_str()?, record[1].as_i64()?);
+            let saved: i64 = facts.get(&format!("{group}.{partition}"))?["saved"].parse().ok()?;
+            let target = lab::tool::named(partition)?.partition % targets;
+            let is_new = (saved..status["positions"][partition].as_i64()?).contains(&offset);
+            is_new.then(|| ((partition.to_string(), offset), json!([to, target, record[2], record[3]])))
+        };
+        // A record that was read twice is sent once.
+        let records = BTreeMap::from_iter(status["records"].as_array().into_iter().flatten().filter_map(copied));
+        self.lab.call_client(producer, json!({"do": "begin"})).await?;
+        self.lab.call_client(producer, json!({"do": "send", "records": Vec::from_iter(records.values())})).await?;
+        self.send_offsets(producer, consumer).await
+    }
+}
+
+/// The command line of kafka-consumer-groups or kafka-transactions that a line stands for.
+pub(crate) fn tool_command(command: &Command) -> Option<String> {
+    match command {
+        Command::Print(tool @ Tool::Transactions(_)) => tool.looking_command(),
+        Command::Txn(command) => command.command_line(),
+        _ => None,
+    }
+}

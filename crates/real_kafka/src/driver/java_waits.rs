@@ -1,0 +1,69 @@
+//! Waits for Java clients. Unlike the lab's own clients they act by themselves, on their own timers.
+
+use std::collections::BTreeMap;
+
+use lab::recording::Want;
+use scenario::language::condition::{Condition, Subject};
+
+use super::Driver;
+use crate::error::Outcome;
+
+/// Kafka's default. A story that sets a longer interval does not want to wait for the commit.
+const AUTO_COMMIT_MS: u32 = 5_000;
+
+impl Driver<'_> {
+    /// Waits for those facts of a condition that a look records by name.
+    pub(super) async fn await_facts(&mut self, condition: &Condition) -> Outcome<()> {
+        let is_recorded = |name: &str| match condition.subject {
+            Subject::Partition(_) => name == "last-stable-offset",
+            Subject::Position { .. } => name == "position",
+            Subject::Producer(_) => !["error", "producer-id"].contains(&name),
+            _ => false,
+        };
+        let recorded = condition.facts.iter().filter(|(spec, _)| is_recorded(spec.name));
+        let facts = BTreeMap::from_iter(recorded.map(|(spec, wanted)| (spec.name.into(), wanted.to_string())));
+        if facts.is_empty() || !self.has_java_clients {
+            return Ok(());
+        }
+        self.wait(Want::Facts { subject: condition.subject_text.clone(), facts }).await?;
+        self.moved = true;
+        Ok(())
+    }
+
+    /// Waits until every polling subscriber has joined its group, and the sessions of crashed ones have ended.
+    pub(super) async fn await_members(&mut self) -> Outcome<()> {
+        // A member that does not poll may or may not have left by now.
+        let mut least_and_most: BTreeMap<String, (u32, u32)> = BTreeMap::new();
+        for client in self.lab.java_clients.values() {
+            let is_subscribed = client.start_calls.last().is_some_and(|call| call["do"] == "subscribe");
+            if let Some(group) = client.config.get("group.id").filter(|_| is_subscribed) {
+                let (least, most) = least_and_most.entry(self.lab.group_subject(group)).or_default();
+                *least += u32::from(client.is_running && client.is_polling);
+                *most += u32::from(client.is_running);
+            }
+        }
+        for (subject, (least, most)) in least_and_most {
+            // No coordinator may know a group whose members are all gone.
+            if least > 0 || self.lab.snapshot().await?.1.contains_key(&subject) {
+                self.wait(Want::Facts { subject, facts: [("members".into(), format!("{least}..{most}"))].into() })
+                    .await?;
+                self.moved = true;
+            }
+        }
+        Ok(())
+    }
+
+    /// Lets the next automatic commit happen, so that a look does not depend on when it is taken.
+    pub(super) async fn await_auto_commit(&mut self) -> Outcome<()> {
+        let configs = self.lab.java_clients.values().filter(|client| client.is_running).map(|client| &client.config);
+        // Only settings that differ from their defaults are listed.
+        let intervals =
+            configs.filter(|config| config.contains_key("group.id") && !config.contains_key("enable.auto.commit")).map(
+                |config| config.get("auto.commit.interval.ms").and_then(|ms| ms.parse().ok()).unwrap_or(AUTO_COMMIT_MS),
+            );
+        match intervals.filter(|ms| *ms <= AUTO_COMMIT_MS).max() {
+            Some(for_ms) => self.wait(Want::Time { for_ms }).await,
+            None => Ok(()),
+        }
+    }
+}

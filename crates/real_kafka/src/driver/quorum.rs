@@ -1,0 +1,47 @@
+//! The story lines of a quorum: controllers by role and alias, elections, voters.
+
+use lab::act::{Act, FIRST_CONTROLLER};
+use lab::recording::Want;
+use scenario::language::raft::QuorumCommand;
+
+use super::Driver;
+use crate::error::Outcome;
+
+impl Driver<'_> {
+    pub(super) async fn quorum_command(&mut self, command: &QuorumCommand) -> Outcome<()> {
+        let act = match command {
+            QuorumCommand::Alias { name, of } => {
+                self.roles.insert(name.clone(), self.node(of)?);
+                return Ok(());
+            }
+            QuorumCommand::AddController { id, .. } => Act::AddController { node: FIRST_CONTROLLER + id.0 - 1 },
+            QuorumCommand::ChangeVoter { controller, add, .. } => {
+                Act::ChangeVoter { node: self.node(controller)?, add: *add }
+            }
+        };
+        self.act(act).await?;
+        self.look_if_stable().await
+    }
+
+    /// After anything that may have started an election, waits for its end and records who won.
+    pub(super) async fn await_election(&mut self) -> Outcome<()> {
+        if !self.lab.processes.plan.has_quorum() || !std::mem::take(&mut self.may_elect) {
+            return Ok(());
+        }
+        let active = self.lab.await_quorum().await?;
+        self.record_wait(Want::Quorum { active }, true);
+        self.roles.remove("active");
+        self.roles.extend(active.map(|id| ("active".into(), id)));
+        let quorum = &self.lab.quorum;
+        let standbys = quorum.voters.iter().filter(|id| **id != quorum.leader);
+        self.roles.extend((1..).zip(standbys).map(|(n, id)| (format!("standby{n}"), *id)));
+        let longest = quorum.voters.iter().rev().max_by_key(|id| self.lab.metadata_records(**id).len());
+        self.roles.extend(longest.map(|id| ("longest-log".into(), *id)));
+        Ok(())
+    }
+
+    /// The controllers that a broker's requests may have to reach.
+    pub(super) fn deciding_controllers(&self) -> Vec<i32> {
+        self.roles.get("active").map_or_else(|| self.lab.processes.plan.controllers.clone(), |active| vec![*active])
+    }
+}
