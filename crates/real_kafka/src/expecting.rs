@@ -264,6 +264,7 @@ impl Observed<'_> {
         }
         match &condition.subject {
             Subject::Quorum => unseen("the quorum was not asked"),
+            Subject::Consumer(_) | Subject::Group(_) | Subject::GroupOffset { .. } => unseen("the group was not asked"),
             Subject::Time => Err((NotChecked::ModelTime, None)),
             _ if matches!(kind, FactKind::Time | FactKind::Label) => Err((NotChecked::ModelTime, None)),
             Subject::Answer(request) => self.answer(request, name),

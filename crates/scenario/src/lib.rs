@@ -7,6 +7,7 @@
 pub mod catalog;
 pub mod checking;
 pub mod effort;
+mod group_facts;
 pub mod language;
 pub mod printed;
 mod raft_facts;

@@ -11,7 +11,6 @@ use replication::client::producer::transaction_manager::TransactionManager;
 use replication::log::metadata_record::LeaderRecoveryState;
 use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch, TransactionResult, increment_sequence};
 use replication::message::Response;
-use replication::message::admin::NamedPartition;
 use replication::message::application::Answer;
 use replication::node::Node;
 use simulation::cluster::Cluster;
@@ -21,6 +20,7 @@ use simulation::lens::Role;
 pub use simulation::names::{node_name, partition_name, role, send_error};
 use simulation::world::World;
 
+use crate::group_facts;
 use crate::language::condition::{Condition, FactKind, Found, Subject, Wanted};
 use crate::language::value::{NodeName, PartitionName};
 use crate::printed::Printout;
@@ -122,6 +122,9 @@ fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History,
             })
         }
         Subject::Quorum => raft_facts::of_quorum(cluster, name),
+        Subject::Consumer(consumer) => cluster.client_named(consumer).and_then(|id| consumer_fact(world, id, name)),
+        Subject::Group(group) => group_facts::of_group(cluster, group, name),
+        Subject::GroupOffset { group, partition } => group_facts::of_offset(cluster, group, partition, name),
         Subject::Time => Some(time_fact(condition, cluster, memory)),
     };
     found.unwrap_or(Found::Nothing)
@@ -309,20 +312,27 @@ fn numbering_fact(cluster: &Cluster, id: ClientId, name: &str) -> Option<Found> 
     Some(producer.map_or(Found::Nothing, |producer| Found::Number(of(producer))))
 }
 
+fn consumer_fact(world: &World, id: ClientId, name: &str) -> Option<Found> {
+    let consumer = world.cluster.consumer(id);
+    match name {
+        "received" => Some(Found::Number(world.ghosts.received.get(&id).map_or(0, |records| *records as i64))),
+        "assigned" => Some(Found::list(&Vec::from_iter(consumer?.assigned().keys().map(ToString::to_string)))),
+        _ => group_facts::of_member(consumer?.group()?, name),
+    }
+}
+
 fn position_fact(world: &World, id: ClientId, partition: &PartitionName, name: &str) -> Option<Found> {
-    let Node::Consumer(consumer) = world.cluster.node(NodeId::Client(id))? else {
-        return None;
-    };
-    let named = NamedPartition { topic: partition.topic.as_str().into(), partition: partition.partition };
+    let ProcessConfig::Consumer(config) = &world.cluster.slot(NodeId::Client(id))?.config.process else { return None };
+    if let ("saved", Some(group)) = (name, &config.group_id) {
+        return group_facts::of_offset(&world.cluster, group, partition, name);
+    }
+    let (consumer, named) = (world.cluster.consumer(id)?, partition.named());
     let assigned = consumer.assigned().get(&named)?;
     let position = assigned.position().map(|position| position.offset);
     match name {
         "position" => position.map(offset),
         "saved" => consumer.saved().get(&named).map(|saved| offset(saved.offset)),
-        _ => match &world.cluster.slot(NodeId::Client(id))?.config.process {
-            ProcessConfig::Consumer(config) => consumer.records_lag(&named, config.isolation).map(Found::Number),
-            _ => None,
-        },
+        _ => consumer.records_lag(&named, config.isolation).map(Found::Number),
     }
 }
 

@@ -9,6 +9,7 @@ mod clients;
 mod connections;
 mod dispatch;
 mod given;
+mod groups;
 mod processes;
 mod raft;
 mod requests;

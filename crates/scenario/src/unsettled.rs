@@ -25,6 +25,9 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::RecordsToSend { client: id, records } => {
             format!("the application of {} has {records} records to send", client(id))
         }
+        NotSettled::MemberBusy(id) => {
+            format!("{} and its group's coordinator are not done with each other", client(id))
+        }
         NotSettled::RequestOpen(id) => format!("a request of {} is under way", client(id)),
         NotSettled::TransactionEnds(partition) => {
             format!("the end of a transaction is not written to {}", of(partition))

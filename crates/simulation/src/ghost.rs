@@ -21,6 +21,7 @@ use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
 use crate::cluster::End;
+use crate::group::ghost::GroupGhosts;
 use crate::packed::PackedList;
 use crate::txn::ghost::TxnGhosts;
 
@@ -48,6 +49,9 @@ pub struct Ghosts {
     pub(crate) raw: Map<(ClientId, CorrelationId), Vec<(TopicPartition, RecordId)>>,
     /// From the first transaction on.
     pub txn: Option<Arc<TxnGhosts>>,
+    /// Records handed to each consumer's application, repeats included.
+    pub received: Map<ClientId, u64>,
+    pub groups: Option<Arc<GroupGhosts>>,
 }
 
 /// The records of one client.

@@ -5,12 +5,13 @@
 
 use replication::base::config::ProcessConfig;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
-use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, TopicPartition};
 use replication::base::metric::Metric;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::broker::fetcher::Fetcher;
 use replication::broker::lifecycle::BrokerState;
+use replication::client::consumer::Consumer;
 use replication::log::disk::Disk;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
@@ -168,6 +169,22 @@ impl Cluster {
     /// The process of this name, if it is up.
     pub fn node(&self, id: NodeId) -> Option<&Node> {
         self.slots.get(&id)?.node()
+    }
+
+    pub fn consumer(&self, id: ClientId) -> Option<&Consumer> {
+        match self.node(NodeId::Client(id))? {
+            Node::Consumer(consumer) => Some(consumer),
+            _ => None,
+        }
+    }
+
+    /// Whether a consumer has a `group.id`, or a broker coordinates a group.
+    pub fn has_groups(&self) -> bool {
+        self.slots.values().any(|slot| match (&slot.config.process, slot.node()) {
+            (ProcessConfig::Consumer(config), _) => config.group_id.is_some(),
+            (_, Some(Node::Broker(broker))) => broker.coordinators.as_ref().is_some_and(|all| !all.groups.is_empty()),
+            _ => false,
+        })
     }
 
     /// A broker's replica as its running process holds it.

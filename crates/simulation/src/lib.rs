@@ -16,6 +16,7 @@ mod fault;
 pub mod feed;
 pub mod ghost;
 mod ghost_rows;
+pub mod group;
 pub mod history;
 pub mod invariant;
 pub mod ledger;

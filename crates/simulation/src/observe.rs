@@ -20,6 +20,8 @@ use replication::base::config::Acks;
 use replication::base::config::ConfigResource;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use replication::base::error_code::ErrorCode;
+use replication::base::group::GroupState;
+use replication::base::group_event::RebalanceCause;
 use replication::base::id::{BrokerId, ClientId, NodeId, ProducerIdAndEpoch, RecordId, TopicId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::set::Set;
@@ -32,6 +34,7 @@ use self::define::events;
 use self::words::{completion_text, condition_text, ids, leader_text, path_text, plural};
 use crate::cluster::Cluster;
 use crate::cluster::End;
+use crate::group::changes::assignment_text;
 use crate::lens::Role;
 use crate::names::{self, Label, committer, print_duration};
 use crate::network::{Condition, Path};
@@ -731,6 +734,105 @@ events! {
         where {
             SAVES_POSITION "saves-position" "ConsumerCoordinator.commitOffsetsAsync"
                 "A consumer saves the next offset that it would read after a restart. That is no property of the record, and nothing to do with the high watermark.";
+        }
+    }
+
+    // Consumer groups.
+    GroupLoaded { broker: BrokerId, group: Arc<str>, members: u32 } => {
+        moment GroupCoordinator("group-coordinator", 7, "new group coordinator");
+        trace Always format!("{broker} coordinates group {group}, members: {members}");
+        page "group-loaded";
+        rule &LOADS_GROUPS;
+        where {
+            LOADS_GROUPS "loads-groups" "CoordinatorLoaderImpl.doLoad, GroupMetadataManager.onLoaded"
+                "The leader of a group's partition of __consumer_offsets is its coordinator. A new one reads members and offsets from that log, and starts every session anew."
+                - CoordinatorLoadsWholeLog;
+        }
+    }
+
+    GroupRebalances { group: Arc<str>, cause: RebalanceCause, member: Option<ClientId> } => {
+        moment Rebalance("rebalance", 7, "rebalance");
+        trace Always format!("group {group}: {}{}", member.map_or(String::new(), |id| id.label(cluster) + " "), cause.name());
+        page "group-rebalances";
+        rule &REBALANCES;
+        where {
+            REBALANCES "rebalances" "GroupMetadataManager.prepareRebalance, consumerGroupHeartbeat"
+                "A group rebalances when its members, their subscriptions or the number of partitions change. A new partition leader or a new coordinator is no reason.";
+        }
+    }
+
+    GroupStateChanged { group: Arc<str>, state: GroupState, epoch: i32 } => {
+        moment Rebalance if !state.is_rebalancing();
+        trace Always format!("group {group} is {} in epoch {epoch}", state.name());
+        page "group-state-changed";
+        rule &REBALANCES;
+    }
+
+    AssignmentChanged { consumer: ClientId, gained: Arc<str>, revoked: Arc<str>, lost: bool } => {
+        moment Rebalance;
+        trace Always format!("{} {}", consumer.label(cluster), assignment_text(gained, revoked, *lost));
+        page "assignment-changed";
+        rule &ONE_OWNER;
+        where {
+            ONE_OWNER "one-owner" "ConsumerCoordinator.onJoinPrepare, CurrentAssignmentBuilder; KIP-848"
+                "A partition goes to another member only after its owner has given it up or was removed. Classic members give up everything in each rebalance; with group.protocol=consumer only what moves."
+                - RevocationComesFirst;
+        }
+    }
+
+    /// The offset is -1 if the group has none.
+    MemberStarts { consumer: ClientId, partition: TopicPartition, offset: Offset } => {
+        moment MemberStarts("member-starts", 4, "committed offset fetched") in partition;
+        trace Always match *offset {
+            Offset::UNKNOWN => format!("{} finds no committed offset of {}", consumer.label(cluster), partition.label(cluster)),
+            _ => format!("{} starts {} at {offset}", consumer.label(cluster), partition.label(cluster)),
+        };
+        page "member-starts";
+        rule &STARTS_AT_COMMITTED;
+        where {
+            STARTS_AT_COMMITTED "starts-at-committed" "ConsumerCoordinator.initWithCommittedOffsetsIfNeeded"
+                "A member begins a partition at the group's committed offset, however far the former owner had read. Without one, auto.offset.reset decides.";
+        }
+    }
+
+    OffsetCommitted { group: Arc<str>, partition: TopicPartition, offset: Offset } => {
+        moment OffsetCommitted("offset-committed", 5, "offset committed") in partition;
+        trace Always format!("group {group} has committed {offset} of {}", partition.label(cluster));
+        page "offset-committed";
+        rule &COMMIT_IS_A_RECORD;
+        where {
+            COMMIT_IS_A_RECORD "commit-is-a-record" "OffsetMetadataManager.commitOffset, CoordinatorRuntime"
+                "A commit is a record in __consumer_offsets. The coordinator takes it from a current member only, and answers when that partition's high watermark has passed it."
+                - CommitWaitsForHighWatermark;
+        }
+    }
+
+    CommitFailed { consumer: ClientId, exception: Arc<str>, error: ErrorCode } => {
+        moment MemberFailed("member-failed", 8, "commit or poll failed");
+        trace Always format!("{} fails to commit: {exception} ({})", consumer.label(cluster), error.name());
+        page "commit-failed";
+        rule &COMMIT_IS_A_RECORD;
+    }
+
+    PollIntervalExceeded { consumer: ClientId, group: Arc<str> } => {
+        moment Rebalance;
+        trace Always format!("{} leaves group {group}: max.poll.interval.ms is over", consumer.label(cluster));
+        page "poll-interval-exceeded";
+        rule &POLLS_IN_TIME;
+        where {
+            POLLS_IN_TIME "polls-in-time" "AbstractCoordinator.handlePollTimeoutExpiry; KIP-62"
+                "Heartbeats show only that the process lives. A member whose application has not polled for max.poll.interval.ms leaves by itself.";
+        }
+    }
+
+    PollFailed { consumer: ClientId, exception: Arc<str> } => {
+        moment MemberFailed;
+        trace Always format!("poll() of {} throws {exception}", consumer.label(cluster));
+        page "poll-failed";
+        rule &POLL_THROWS;
+        where {
+            POLL_THROWS "poll-throws" "KafkaConsumer.poll"
+                "What a consumer cannot mend by retrying or rejoining is thrown to its application.";
         }
     }
 

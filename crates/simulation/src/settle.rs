@@ -30,6 +30,8 @@ pub enum NotSettled {
     },
     /// A raw request waits for its answer, or a producer's request has not arrived.
     RequestOpen(ClientId),
+    /// A consumer and its group's coordinator have not come to agree, or a commit is under way.
+    MemberBusy(ClientId),
     /// A consumer has not read to the high watermark.
     ConsumerBehind {
         client: ClientId,
@@ -123,6 +125,9 @@ pub fn is_settled(world: &World) -> bool {
 }
 
 fn clients(world: &World, open: &mut Vec<NotSettled>) {
+    if world.cluster.has_groups() {
+        crate::group::settle::unsettled(&world.cluster, open);
+    }
     if world.cluster.uses_transactions() {
         txn::settle::under_way(&world.cluster, open);
     }
@@ -255,7 +260,10 @@ fn partition_settled(world: &World, partition: TopicPartition, open: &mut Vec<No
     }
     for ((client, of), reads) in &world.ghosts.reads {
         let next = reads.last().map_or(Offset::ZERO, |read| read.next);
-        let node = world.cluster.node(NodeId::Client(*client));
+        let node = world
+            .cluster
+            .node(NodeId::Client(*client))
+            .filter(|node| matches!(node, Node::Consumer(consumer) if consumer.group().is_none()));
         // It may have been sent on beyond what was deleted.
         let next = next.max(node.and_then(|node| position(node, image, partition)).unwrap_or(next));
         let is_held_by_transaction = || {

@@ -110,6 +110,9 @@ impl Watch for Watching<'_> {
 
     fn after(&mut self, moment: &Moment, id: NodeId, node: &Node, disk: &Disk, input: &Input<'_>, effects: &[Effect]) {
         for effect in effects {
+            if let Effect::Explain(Why::Group(group, event)) = effect {
+                self.ghosts.note_group_event(id, group, event);
+            }
             if let Effect::Send(envelope) = effect
                 && let Body::Request(Request::Produce(_)) | Body::Response(Response::Produce(_) | Response::Fetch(_)) =
                     envelope.body
@@ -459,9 +462,17 @@ impl Watching<'_> {
                 };
                 self.ghosts.tell(moment, records, outcome);
             }
-            Completion::Received { partition, batches, from, next, .. } => {
+            Completion::Received { partition, batches, left_out, from, next } => {
+                let shown = batches.iter().filter(|batch| left_out.binary_search(&batch.base_offset).is_err());
+                let records: i64 = shown.map(|batch| batch.next_offset().0 - batch.base_offset.max(*from).0).sum();
+                *self.ghosts.received.entry(client).or_default() += records as u64;
+                let restarted = self
+                    .ghosts
+                    .groups
+                    .as_mut()
+                    .is_some_and(|groups| Arc::make_mut(groups).restarted.remove(&(client, *partition)));
                 let reads = self.ghosts.reads.entry((client, *partition)).or_default();
-                let told = self.ghosts.assigned.remove(&(client, partition.partition));
+                let told = self.ghosts.assigned.remove(&(client, partition.partition)) || restarted;
                 if let Some(last) = reads.last()
                     && last.next != *from
                     && !told

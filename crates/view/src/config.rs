@@ -115,6 +115,7 @@ pub fn choices(kind: Kind) -> &'static [&'static str] {
         Kind::Bool => &["true", "false"],
         Kind::Acks => &["0", "1", "all"],
         Kind::Isolation => &["read_uncommitted", "read_committed"],
+        Kind::GroupProtocol => &["classic", "consumer"],
         Kind::OffsetReset => &["earliest", "latest", "none"],
         Kind::Millis { .. } | Kind::Int { .. } | Kind::Text => &[],
     }

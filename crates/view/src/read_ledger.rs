@@ -377,7 +377,7 @@ fn texts(history: &History, ids: Set<RecordId>) -> Map<RecordId, Text> {
                     records.for_each(|record| add(record.id, None, &record.key, &record.value));
                 }
             }
-            Command::Txn(_) | Command::Assign { .. } | Command::Save { .. } => {}
+            Command::Txn(_) | Command::Group(_) | Command::Assign { .. } | Command::Save { .. } => {}
         }
     }
     texts

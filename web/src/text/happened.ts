@@ -2,6 +2,7 @@
 
 import type { Event, Happened } from '../engine/view';
 import { errorSentence } from './error_code';
+import { groupEventSentence } from './group_events';
 import { brokers, duration, nodeName, offsets, plural, sentenceCase } from './quantity';
 import { quorumSentence } from './raft';
 import { txnSentence } from './txn_happened';
@@ -115,6 +116,16 @@ export function happenedSentence(event: Event): string {
       return `The controller deleted topic ${event.topic}. Each broker drops its replicas when it hears of that.`;
     case 'position-truncated':
       return `${event.consumer} went back: position ${event.from} → ${event.to}. The new leader does not have the records it had read there.`;
+    case 'group-loaded':
+    case 'group-rebalances':
+    case 'group-state-changed':
+    case 'assignment-changed':
+    case 'member-starts':
+    case 'offset-committed':
+    case 'commit-failed':
+    case 'poll-interval-exceeded':
+    case 'poll-failed':
+      return groupEventSentence(event);
     case 'position-reset':
       return `${event.consumer} jumped: position ${event.from} → ${event.to}. The leader's log does not have its position, so auto.offset.reset decided.`;
     case 'txn-call-ended':

@@ -178,6 +178,7 @@ impl Driver<'_> {
             | Command::Configure { .. }
             | Command::Rate { .. }
             | Command::Txn(_)
+            | Command::Group(_)
             | Command::PowerLoss(_)
             | Command::Retention { .. }
             | Command::AddBroker { .. }

@@ -38,6 +38,7 @@ pub enum Kind {
     Acks,
     Isolation,
     OffsetReset,
+    GroupProtocol,
     /// Free text, e.g. a rack name.
     Text,
 }
@@ -201,6 +202,33 @@ impl Value for AutoOffsetReset {
             AutoOffsetReset::ByDuration(age) => format!("by_duration:{}", iso_duration::print(*age)),
             AutoOffsetReset::None => "none".into(),
         }
+    }
+}
+
+/// How a consumer takes part in its group.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub enum GroupProtocol {
+    Classic,
+    /// KIP-848.
+    Consumer,
+}
+
+impl GroupProtocol {
+    pub fn name(self) -> &'static str {
+        match self {
+            GroupProtocol::Classic => "classic",
+            GroupProtocol::Consumer => "consumer",
+        }
+    }
+}
+
+impl Value for GroupProtocol {
+    fn parse(text: &str, _: Kind) -> Option<Self> {
+        [GroupProtocol::Classic, GroupProtocol::Consumer].into_iter().find(|protocol| protocol.name() == text)
+    }
+
+    fn print(&self) -> String {
+        self.name().into()
     }
 }
 
@@ -399,7 +427,7 @@ settings! {
 }
 
 settings! {
-    /// Configuration of a Java consumer that uses `assign()`.
+    /// Configuration of a Java consumer.
     ConsumerConfig {
         isolation: Isolation = "read_uncommitted" "isolation.level" Kind::Isolation, "Whether reading stops at the high watermark or at the last stable offset.";
         fetch_min_bytes: i32 = "1" "fetch.min.bytes" COUNT_OR_ZERO, "Bytes that answer a parked Fetch early.";
@@ -412,6 +440,22 @@ settings! {
         metadata_max_age: Millis = "300000" "metadata.max.age.ms" MS_OR_ZERO, "Metadata older than this is asked for again.";
         auto_offset_reset: AutoOffsetReset = "latest" "auto.offset.reset" Kind::OffsetReset, "Where reading goes on when the position does not exist: earliest, latest, none, or by_duration:PT1H for the records of the last hour.";
         rack: Option<String> = "" "client.rack" Kind::Text, "Rack of this consumer; a broker may point it to a replica there.";
+        group_id: Option<String> = "" "group.id" Kind::Text,
+            "The group whose members share partitions and committed offsets.";
+        group_protocol: GroupProtocol = "classic" "group.protocol" Kind::GroupProtocol,
+            "classic: a rebalance stops every member. consumer: only the partitions that move (KIP-848).";
+        session_timeout: Millis = "45000" "session.timeout.ms" INT_MS,
+            "A classic member without a heartbeat for this long is removed.";
+        heartbeat_interval: Millis = "3000" "heartbeat.interval.ms" INT_MS,
+            "Time between a classic member's heartbeats.";
+        max_poll_interval: Millis = "300000" "max.poll.interval.ms" INT_MS,
+            "A member whose application does not poll for this long leaves its group.";
+        enable_auto_commit: bool = "true" "enable.auto.commit" Kind::Bool,
+            "With a group.id: whether poll() commits the positions by itself.";
+        auto_commit_interval: Millis = "5000" "auto.commit.interval.ms" INT_MS_OR_ZERO,
+            "Time between such commits.";
+        default_api_timeout: Millis = "60000" "default.api.timeout.ms" INT_MS_OR_ZERO,
+            "How long commitSync() keeps trying.";
         metadata_recovery_rebootstrap_trigger: Millis = "300000" "metadata.recovery.rebootstrap.trigger.ms" MS_OR_ZERO, "Without metadata for this long the client starts again from its bootstrap brokers.";
         connection_setup_timeout: Millis = "10000" "socket.connection.setup.timeout.ms" MS_OR_ZERO, "How long opening a connection may take; doubles up to socket.connection.setup.timeout.max.ms.";
         connection_setup_timeout_max: Millis = "30000" "socket.connection.setup.timeout.max.ms" MS_OR_ZERO, "Longest time that opening a connection may take.";

@@ -170,6 +170,9 @@ impl ErrorCode {
                 "The leader high watermark has not caught up from a recent leader election so the offsets cannot be \
                  guaranteed to be monotonically increasing."
             }
+            ErrorCode::NonEmptyGroup => "The group is not empty.",
+            ErrorCode::GroupIdNotFound => "The group id does not exist.",
+            ErrorCode::UnknownMemberId => "The coordinator is not aware of this member.",
             ErrorCode::TopicDeletionDisabled => "Topic deletion is disabled.",
             ErrorCode::UnknownTopicId => "This server does not host this topic ID.",
             _ => "",

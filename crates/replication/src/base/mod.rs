@@ -4,10 +4,12 @@
 
 pub mod chunks;
 pub mod config;
+pub mod config_conflicts;
 pub mod coordinator;
 pub mod epoch;
 pub mod error_code;
 pub mod group;
+pub mod group_event;
 pub mod id;
 mod iso_duration;
 pub mod map;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 use super::config::Acks;
 use super::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use super::error_code::ErrorCode;
+use super::group_event::GroupEvent;
 use super::id::{BrokerId, CorrelationId, ProducerIdAndEpoch, TopicPartition};
 use super::offset::Offset;
 use super::raft::RaftEvent;
@@ -223,6 +224,8 @@ pub enum Why {
     /// Something happened in the controller quorum.
     Raft(RaftEvent),
     Txn(Box<TxnEvent>),
+    /// Something happened in the group of this name.
+    Group(Arc<str>, Box<GroupEvent>),
 }
 
 /// Why a batch or marker conflicts with the leader's producer state.
@@ -396,4 +399,6 @@ pub enum NotRead {
     NodeNotReady { broker: BrokerId, because: NodeNotReady },
     /// `poll()` threw; the application must say where to go on.
     Failed,
+    /// It waits for its group's committed offset, is giving the partition up, or its application does not poll.
+    Group,
 }

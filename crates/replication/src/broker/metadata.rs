@@ -49,6 +49,7 @@ struct Delta {
     /// Topics whose settings changed.
     topics: Set<TopicId>,
     all_topics: bool,
+    deleted_topics: Vec<Arc<str>>,
 }
 
 impl MetadataLoader {
@@ -123,6 +124,7 @@ impl Broker {
                 delta.partitions.insert(*partition);
             }
             MetadataRecord::RemoveTopic { topic } => {
+                delta.deleted_topics.extend(image.topic_name(*topic).cloned());
                 let of_topic = image.partitions.keys().filter(|partition| partition.topic == *topic);
                 delta.partitions.extend(of_topic.copied());
             }
@@ -186,6 +188,7 @@ impl Broker {
         };
         if is_concerned {
             self.update_coordinators(context);
+            delta.deleted_topics.iter().for_each(|topic| self.delete_group_offsets(context, topic));
         }
     }
 

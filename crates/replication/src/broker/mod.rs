@@ -17,6 +17,7 @@
 //! | `directory.rs` | AssignmentsManager |
 //! | `coordinator/` | CoordinatorRuntime, AutoTopicCreationManager |
 //! | `raft/` | SharedServer, NodeToControllerRequestThread, ForwardingManager |
+//! | `group/` | GroupCoordinatorService, GroupMetadataManager, OffsetMetadataManager |
 //! | `why.rs`, `reach.rs` | none: they serve observers |
 
 pub mod alter_partition;
@@ -31,6 +32,7 @@ mod fetch_context;
 pub mod fetch_session_cache;
 pub mod fetcher;
 mod follow;
+pub mod group;
 mod held_back;
 mod idle_partitions;
 pub mod lifecycle;
@@ -242,6 +244,17 @@ impl Broker {
                 Response::OffsetForLeaderEpoch(self.handle_offset_for_leader_epoch(context, request))
             }
             Request::Metadata(request) => Response::Metadata(self.handle_metadata(request)),
+            Request::JoinGroup(_)
+            | Request::SyncGroup(_)
+            | Request::Heartbeat(_)
+            | Request::LeaveGroup(_)
+            | Request::ConsumerGroupHeartbeat(_)
+            | Request::OffsetCommit(_)
+            | Request::OffsetFetch(_)
+            | Request::DeleteGroups(_) => {
+                let from = delayed::Requester { connection, correlation, lost: false };
+                return self.handle_group_request(context, from, request);
+            }
             Request::FindCoordinator(request) => Response::FindCoordinator(self.find_coordinator(context, request)),
             Request::ApiVersions(_) => Response::ApiVersions(ApiVersionsResponse {
                 transaction_version: self.metadata.image.transaction_version(),

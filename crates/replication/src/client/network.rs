@@ -99,6 +99,23 @@ enum LeastLoaded {
     None,
 }
 
+/// A consumer's second connection to the broker that coordinates its group goes by an id that no broker has. Kafka does the
+/// same with `Integer.MAX_VALUE - id`. Applied twice it gives the broker.
+pub fn coordinator_node(broker: BrokerId) -> BrokerId {
+    BrokerId(!broker.0)
+}
+
+pub fn connection_to(client: ClientId, node: BrokerId) -> Connection {
+    let (to, purpose) =
+        if node.0 < 0 { (coordinator_node(node), Purpose::Coordinator) } else { (node, Purpose::Client) };
+    Connection { from: NodeId::Client(client), to: NodeId::Broker(to), purpose }
+}
+
+fn node_of(connection: Connection) -> Option<BrokerId> {
+    let broker = connection.to.broker()?;
+    Some(if connection.purpose == Purpose::Coordinator { coordinator_node(broker) } else { broker })
+}
+
 impl<A> NetworkClient<A> {
     pub fn new(id: ClientId, metadata: Metadata) -> Self {
         NetworkClient { id, metadata, connections: Map::new(), next_correlation: 0, awaits_metadata: false }
@@ -106,6 +123,10 @@ impl<A> NetworkClient<A> {
 
     pub(crate) fn set_incarnation(&mut self, incarnation: IncarnationId) {
         self.next_correlation += u64::from(incarnation.0 - 1) << 32;
+    }
+
+    pub fn id(&self) -> ClientId {
+        self.id
     }
 
     pub fn connections(&self) -> &Map<BrokerId, BrokerConnection<A>> {
@@ -187,7 +208,8 @@ impl<A> NetworkClient<A> {
     /// Sends a request that is not answered (acks=0): it is complete when it has left.
     pub fn send_unanswered(&mut self, broker: BrokerId, request: Request, out: &mut Outbox) {
         let correlation = self.next_correlation();
-        out.send(NodeId::Client(self.id), NodeId::Broker(broker), Purpose::Client, correlation, request);
+        let Connection { from, to, purpose } = connection_to(self.id, broker);
+        out.send(from, to, purpose, correlation, request);
     }
 
     fn transmit(
@@ -200,7 +222,8 @@ impl<A> NetworkClient<A> {
         out: &mut Outbox,
     ) {
         let correlation = self.next_correlation();
-        out.send(NodeId::Client(self.id), NodeId::Broker(broker), Purpose::Client, correlation, request);
+        let Connection { from, to, purpose } = connection_to(self.id, broker);
+        out.send(from, to, purpose, correlation, request);
         out.set_timer(Timer::RequestTimeout(correlation), timeout);
         self.connection_mut(broker).in_flight.push_back(InFlightRequest { correlation, sent_at: at, asked });
     }
@@ -325,7 +348,7 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Option<Answered<A>> {
-        let (Some(broker), Body::Response(response)) = (envelope.connection.to.broker(), &envelope.body) else {
+        let (Some(broker), Body::Response(response)) = (node_of(envelope.connection), &envelope.body) else {
             return None;
         };
         let connection = self.connections.get_mut(&broker)?;
@@ -371,8 +394,7 @@ impl<A> NetworkClient<A> {
             // Every connection is closed, whatever is in flight on it. Source: NetworkClient.handleRebootstrap.
             Timer::Rebootstrap => {
                 for broker in self.metadata.snapshot().nodes.clone() {
-                    self.disconnect(broker, out);
-                    lost.extend(self.lose(broker, false, at, settings, out));
+                    lost.extend(self.close(broker, at, settings, out));
                 }
                 self.rebootstrap(settings, out);
             }
@@ -384,7 +406,7 @@ impl<A> NetworkClient<A> {
     /// The broker's machine has accepted: ApiVersions is now waited for like any request.
     /// Source: ClusterConnectionStates.checkingApiVersions.
     pub fn connected(&mut self, connection: Connection, settings: &ClientSettings, out: &mut Outbox) {
-        if let Some(connection) = connection.to.broker().and_then(|broker| self.connections.get_mut(&broker))
+        if let Some(connection) = node_of(connection).and_then(|broker| self.connections.get_mut(&broker))
             && connection.state == ConnectionState::Connecting
             && let Some(request) = connection.in_flight.front()
         {
@@ -409,11 +431,19 @@ impl<A> NetworkClient<A> {
     }
 
     fn disconnect(&self, broker: BrokerId, out: &mut Outbox) {
-        out.disconnect(Connection {
-            from: NodeId::Client(self.id),
-            to: NodeId::Broker(broker),
-            purpose: Purpose::Client,
-        });
+        out.disconnect(connection_to(self.id, broker));
+    }
+
+    /// Closes a connection from this side.
+    pub fn close(
+        &mut self,
+        broker: BrokerId,
+        at: SimTime,
+        settings: &ClientSettings,
+        out: &mut Outbox,
+    ) -> Option<Lost<A>> {
+        self.disconnect(broker, out);
+        self.lose(broker, false, at, settings, out)
     }
 
     /// The other side closed the connection, or died. Source: NetworkClient.handleDisconnections.
@@ -424,7 +454,7 @@ impl<A> NetworkClient<A> {
         settings: &ClientSettings,
         out: &mut Outbox,
     ) -> Option<Lost<A>> {
-        self.lose(connection.to.broker()?, false, at, settings, out)
+        self.lose(node_of(connection)?, false, at, settings, out)
     }
 
     /// Source: NetworkClient.processDisconnection, cancelInFlightRequests; ClusterConnectionStates.disconnected.

@@ -28,6 +28,13 @@ impl CoordinatorRecords {
 }
 
 impl RecordBatch {
+    pub fn group_records(&self) -> &[GroupRecord] {
+        match self.coordinator.as_deref() {
+            Some(CoordinatorRecords::Group(records)) => records,
+            _ => &[],
+        }
+    }
+
     pub fn of_coordinator(content: CoordinatorRecords, timestamp: i64) -> Self {
         let records = content.texts().into_iter().map(|(key, value)| Record {
             id: RecordId::CONTROL,

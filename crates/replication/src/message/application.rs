@@ -5,7 +5,8 @@ use std::sync::Arc;
 use super::txn::TxnCall;
 use super::{Request, Response};
 use crate::base::error_code::ErrorCode;
-use crate::base::id::{NodeId, RecordId, TopicPartition};
+use crate::base::group::Topics;
+use crate::base::id::{NamedPartition, NodeId, RecordId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::log::record_batch::{Header, RecordBatch};
@@ -23,6 +24,8 @@ pub enum Command {
     Request { to: NodeId, request: Box<Request>, tag: u32 },
     /// To a producer with a `transactional.id`.
     Txn(TxnCall),
+    /// To a consumer with a `group.id`.
+    Group(GroupCall),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -33,6 +36,22 @@ pub struct RecordToSend {
     pub headers: Vec<Header>,
     /// `None` lets the partitioner choose.
     pub partition: Option<i32>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum GroupCall {
+    Subscribe(Topics),
+    Unsubscribe,
+    /// `commitSync()` or `commitAsync()`: of all positions, of one, or of a given offset.
+    Commit {
+        partition: Option<NamedPartition>,
+        offset: Option<Offset>,
+        sync: bool,
+    },
+    /// Whether the application calls `poll()`.
+    Polling(bool),
+    /// Goes back to the group's offsets, as an application does after it has aborted a transaction.
+    SeekToCommitted,
 }
 
 /// Where a consumer begins to read.

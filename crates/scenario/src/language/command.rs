@@ -15,6 +15,7 @@ use simulation::restore::GivenTopic;
 use simulation::feed::numbered;
 
 use super::condition::Condition;
+use super::group::GroupCommand;
 use super::raft::QuorumCommand;
 use super::txn::TxnCommand;
 use super::value::{At, LinksName, NodeName, PartitionName};
@@ -125,6 +126,7 @@ pub enum Command {
         by: String,
         offset: Option<i64>,
     },
+    Group(GroupCommand),
     Crash(Vec<NodeName>),
     Stop(Vec<NodeName>),
     Start(Vec<NodeName>),

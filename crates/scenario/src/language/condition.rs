@@ -26,6 +26,12 @@ pub enum Subject {
     Server(NodeName),
     Quorum,
     Producer(String),
+    Consumer(String),
+    Group(String),
+    GroupOffset {
+        group: String,
+        partition: PartitionName,
+    },
     Position {
         consumer: String,
         partition: PartitionName,
@@ -242,13 +248,53 @@ static PRODUCER: &[FactSpec] = &[
 ];
 static POSITION: &[FactSpec] = &[
     fact("position", FactKind::Number, "next offset it will read"),
-    fact("saved", FactKind::Number, "offset in its own store"),
+    fact("saved", FactKind::Number, "its group's committed offset; without a group.id the one in its own store"),
     fact(
         "lag",
         FactKind::Number,
         "high watermark of the last answer (with read_committed its last stable offset) minus position",
     ),
 ];
+static CONSUMER: &[FactSpec] = &[
+    fact("assigned", FactKind::Text, "the partitions it reads, sorted: orders-0,orders-1; or none"),
+    fact("received", FactKind::Number, "records given to its application, over all its starts"),
+    fact("epoch", FactKind::Number, "its generation or member epoch; -1 while it is no member"),
+    word_fact(
+        "commit",
+        &[
+            "none",
+            "waiting",
+            "ok",
+            "CommitFailedException",
+            "RebalanceInProgressException",
+            "RetriableCommitFailedException",
+            "TimeoutException",
+            "KafkaException",
+        ],
+        "result of its last `commit`: none, waiting, ok, or the exception",
+    ),
+    fact("error", FactKind::Text, "what poll() throws because of its group, or none"),
+];
+
+static GROUP: &[FactSpec] = &[
+    word_fact(
+        "state",
+        &["Empty", "PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling", "Stable", "none"],
+        "as kafka-consumer-groups prints it; none if no coordinator knows the group",
+    ),
+    word_fact("protocol", &["classic", "consumer"], "classic or consumer"),
+    fact("epoch", FactKind::Number, "its generation or group epoch"),
+    fact("members", FactKind::Number, "how many the coordinator counts"),
+    fact("coordinator", FactKind::Broker, "the running leader of its partition of __consumer_offsets"),
+];
+
+static GROUP_OFFSET: &[FactSpec] = &[
+    fact("saved", FactKind::Number, "the committed offset; -1 if there is none"),
+    fact("pending", FactKind::Number, "the offset that an open transaction has committed; -1 if there is none"),
+    fact("lag", FactKind::Number, "high watermark minus committed offset"),
+    fact("owner", FactKind::Text, "the member to which the coordinator has assigned it, or none"),
+];
+
 static RECORD: &[FactSpec] = &[
     fact("key", FactKind::Text, "its key"),
     fact("value", FactKind::Text, "its value"),
@@ -305,6 +351,9 @@ pub static SUBJECTS: &[(&str, &str, &[FactSpec])] = &[
     ("the controller quorum", "quorum", QUORUM),
     ("a producer", "order-service", PRODUCER),
     ("a consumer's position", "reporting.orders.placed-0", POSITION),
+    ("a consumer", "reporting", CONSUMER),
+    ("a group", "billing, or group:billing if the name is taken", GROUP),
+    ("a group's offset", "billing.orders.placed-0", GROUP_OFFSET),
     ("a record, on the leader or on one broker", "orders.placed-0@42, b2.orders.placed-0@42", RECORD),
     ("the answer to a raw request, or to an administrator", "answer, or its name", ANSWER),
     ("time", "time", TIME),
@@ -318,6 +367,9 @@ impl Subject {
             Subject::Server(_) => SERVER,
             Subject::Quorum => QUORUM,
             Subject::Producer(_) => PRODUCER,
+            Subject::Consumer(_) => CONSUMER,
+            Subject::Group(_) => GROUP,
+            Subject::GroupOffset { .. } => GROUP_OFFSET,
             Subject::Position { .. } => POSITION,
             Subject::Record { .. } => RECORD,
             Subject::Answer(_) => ANSWER,
@@ -325,8 +377,24 @@ impl Subject {
         }
     }
 
-    /// Reads a subject.
+    /// Reads a subject. A group's name is free text, so any other reading comes first.
     pub fn read(text: &str, at: At, declared: &Declared) -> Result<Subject, StoryError> {
+        Subject::read_other_than_group(text, at, declared).or_else(|mut error| {
+            let text = text.strip_prefix("group:").unwrap_or(text);
+            for group in &declared.groups {
+                let rest = text.strip_prefix(group.as_str());
+                match rest.and_then(|rest| rest.strip_prefix('.')).map(|rest| partition(rest, at, declared)) {
+                    Some(Ok(partition)) => return Ok(Subject::GroupOffset { group: group.clone(), partition }),
+                    Some(Err(closer)) => error = closer,
+                    None if rest == Some("") => return Ok(Subject::Group(group.clone())),
+                    None => {}
+                }
+            }
+            Err(error)
+        })
+    }
+
+    fn read_other_than_group(text: &str, at: At, declared: &Declared) -> Result<Subject, StoryError> {
         if text == "quorum" && declared.quorum.is_some() {
             return Ok(Subject::Quorum);
         }
@@ -339,6 +407,9 @@ impl Subject {
         }
         if matches!(declared.clients.get(text), Some(Client::Producer(_))) {
             return Ok(Subject::Producer(text.into()));
+        }
+        if declared.consumer(text, at).is_ok() {
+            return Ok(Subject::Consumer(text.into()));
         }
         if declared.requests.contains(text) {
             return Ok(Subject::Answer(text.into()));
@@ -377,7 +448,8 @@ impl Subject {
 
 fn unknown(text: &str, at: At, declared: &Declared) -> StoryError {
     let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
-    let names = topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().cloned());
+    let names =
+        topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().chain(&declared.groups).cloned());
     let expected = format!("one can ask about {}", choices(names.chain(["time".into()])));
     StoryError::new(Code::UnknownSubject, at, quoted(text), expected)
 }

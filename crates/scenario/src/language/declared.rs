@@ -1,6 +1,6 @@
 //! What a story has declared so far: names are checked against it, line by line, before anything runs.
 
-use replication::base::config::{BrokerConfig, ProducerConfig};
+use replication::base::config::{BrokerConfig, ConsumerConfig, ProducerConfig};
 use replication::base::coordinator::CoordinatorType;
 use replication::base::map::Map;
 use replication::base::set::Set;
@@ -47,6 +47,9 @@ pub struct Declared {
     /// Topics whose name may be given again. Lines can still refer to them, as clients can.
     pub deleted_topics: Set<String>,
     pub clients: Map<String, Client>,
+    /// The consumers among them that have a `group.id`.
+    pub members: Map<String, ConsumerConfig>,
+    pub groups: Set<String>,
     pub labels: Set<String>,
     /// Ids of captions.
     pub captions: Set<String>,
@@ -110,6 +113,10 @@ impl Declared {
                 self.clients.entry(name).or_insert_with(|| Client::Producer(config));
             }
             "consumer" => {
+                if let Some(group) = words.find_map(|word| word.strip_prefix("group.id=")) {
+                    self.declare_group(group);
+                    self.members.entry(name.clone()).or_default();
+                }
                 self.clients.entry(name).or_insert_with(|| Client::Consumer);
             }
             "label" => {
@@ -117,6 +124,11 @@ impl Declared {
             }
             _ => {}
         }
+    }
+
+    pub fn declare_group(&mut self, name: &str) {
+        self.groups.insert(name.into());
+        self.expect_internal_topic(CoordinatorType::Group);
     }
 
     /// Lets later lines name an internal topic that a client will cause to be created. A `topic` line may still come first.

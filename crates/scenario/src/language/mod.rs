@@ -8,6 +8,7 @@ pub mod condition;
 pub mod declared;
 pub mod error;
 pub mod grammar;
+pub mod group;
 pub mod limits;
 mod parse;
 pub mod raft;

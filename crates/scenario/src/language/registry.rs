@@ -9,6 +9,7 @@ mod clients;
 mod cluster;
 mod connections;
 mod given;
+mod groups;
 mod narration;
 mod processes;
 mod raft;
@@ -39,6 +40,7 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         narration::COMMANDS,
         checks::COMMANDS,
         tools::COMMANDS,
+        groups::COMMANDS,
         transactions::COMMANDS,
         raft::COMMANDS,
     ]

@@ -22,6 +22,7 @@ pub enum MenuOf {
     Topic,
     Producer,
     Consumer,
+    Group,
     Cluster,
 }
 
@@ -35,6 +36,7 @@ impl MenuOf {
             MenuOf::Topic => "topic",
             MenuOf::Producer => "producer",
             MenuOf::Consumer => "consumer",
+            MenuOf::Group => "group",
             MenuOf::Cluster => "cluster",
         }
     }

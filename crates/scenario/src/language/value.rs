@@ -5,6 +5,7 @@
 use std::fmt;
 
 use replication::base::config::{Acks, Isolation};
+use replication::base::id::NamedPartition;
 use replication::base::offset::Offset;
 use replication::message::Purpose;
 use replication::message::application::StartPosition;
@@ -61,6 +62,12 @@ impl fmt::Display for NodeName {
             NodeName::Controller(id) => write!(f, "c{id}"),
             NodeName::Client(name) | NodeName::Role(name) => f.write_str(name),
         }
+    }
+}
+
+impl PartitionName {
+    pub fn named(&self) -> NamedPartition {
+        NamedPartition { topic: self.topic.as_str().into(), partition: self.partition }
     }
 }
 
@@ -395,7 +402,7 @@ pub fn partition(text: &str, at: At, declared: &Declared) -> Result<PartitionNam
 }
 
 fn thing(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
-    let known = node(text, declared).is_some() || declared.topics.contains_key(text);
+    let known = node(text, declared).is_some() || declared.topics.contains_key(text) || declared.groups.contains(text);
     if known || partition(text, at, declared).is_ok() {
         return Ok(Value::Text(text.into()));
     }

@@ -58,6 +58,11 @@ pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
     let mut command = String::from("kafka-console-consumer.sh");
     let node = cluster.client_named(name).and_then(|id| cluster.node(NodeId::Client(id)));
     if let Some(Node::Consumer(consumer)) = node
+        && let Some(group) = consumer.group()
+        && let Some(topic) = group.topics.iter().next()
+    {
+        let _ = write!(command, " --topic {topic} --group {}", group.name);
+    } else if let Some(Node::Consumer(consumer)) = node
         && let Some(first) = consumer.assigned().keys().next()
     {
         let _ = write!(command, " --topic {} --partition {}", first.topic, first.partition);

@@ -20,6 +20,7 @@ pub mod console_producer;
 mod delete_records;
 mod forwarding;
 mod generate;
+pub mod groups;
 mod hash_order;
 mod log_dirs;
 mod log_line;
@@ -38,6 +39,7 @@ pub enum Tool {
         all: bool,
     },
     GetOffsets(offsets::Wanted),
+    Groups(groups::GroupsTool),
     ListTopics {
         exclude_internal: bool,
     },
@@ -85,6 +87,7 @@ impl Tool {
             Tool::ListTopics { exclude_internal: false } => "kafka-topics.sh --list".into(),
             Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
             Tool::GetOffsets(wanted) => offsets::command(wanted),
+            Tool::Groups(tool) => tool.command(),
             Tool::DescribeQuorum(report) => report.command(),
             Tool::Transactions(query) => query.command(),
             Tool::LogDirs => "kafka-log-dirs.sh --describe".into(),
@@ -123,6 +126,7 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
         Tool::DescribeConfigs { entities, all } => configs::describe(cluster, entities, *all),
         Tool::ListTopics { exclude_internal } => topics::list(cluster, *exclude_internal),
         Tool::GetOffsets(wanted) => offsets::get_offsets(cluster, wanted),
+        Tool::Groups(tool) => tool.output(cluster),
         Tool::ReassignmentList => reassignment::list(cluster),
         Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),
         Tool::ReassignmentGenerate { topics, brokers } => generate::generate(cluster, topics, brokers),

@@ -162,7 +162,7 @@ pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> String {
 }
 
 /// The leader's answer to a read_uncommitted ListOffsets.
-fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Result<Option<i64>, ErrorCode> {
+pub(super) fn offset(cluster: &Cluster, id: TopicPartition, time: Time) -> Result<Option<i64>, ErrorCode> {
     let registration = cluster.registration(id).ok_or(ErrorCode::UnknownTopicOrPartition)?;
     let leader = registration.leader.ok_or(ErrorCode::LeaderNotAvailable)?;
     let Some(spec) = time.spec() else {

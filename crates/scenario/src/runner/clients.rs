@@ -5,14 +5,18 @@ use std::sync::Arc;
 use replication::base::id::{ClientId, RecordId};
 use replication::base::time::Micros;
 use replication::log::record_batch::Header;
-use replication::message::application::{Command as ClientCommand, RecordToSend};
+use replication::message::application::{Command as ClientCommand, RecordToSend, StartPosition};
 use simulation::act::{ClientKind, Operation};
 use simulation::feed::Feed;
 
 use super::{Outcome, Runner};
-use crate::language::command::{Implicit, Produce};
+use crate::language::command::{Command, Implicit, Produce};
 use crate::language::error::{Code, StoryError};
-use crate::language::value::At;
+use crate::language::group::GroupCommand;
+use crate::language::value::{At, NodeName, PartitionName};
+
+/// Source: SubscriptionState.SUBSCRIPTION_EXCEPTION_MESSAGE.
+pub(super) const SUBSCRIBE_OR_ASSIGN: &str = "Subscription to topics, partitions and pattern are mutually exclusive";
 
 impl Runner {
     pub(super) fn client(&self, name: &str, at: At) -> Result<ClientId, StoryError> {
@@ -36,6 +40,33 @@ impl Runner {
 
     pub(super) fn call(&mut self, client: ClientId, command: ClientCommand, at: At) -> Outcome {
         self.operate(Operation::Command { client, command }, at)
+    }
+
+    pub(super) fn assign(&mut self, id: ClientId, name: &PartitionName, from: StartPosition, at: At) -> Outcome {
+        if self.history.world().cluster.consumer(id).is_some_and(|consumer| consumer.is_subscribed()) {
+            return Err(StoryError::new(Code::NotPossible, at, "consume", SUBSCRIBE_OR_ASSIGN));
+        }
+        self.call(id, ClientCommand::Assign { topic: name.topic.as_str().into(), partition: name.partition, from }, at)
+    }
+
+    /// The application of a restarted consumer repeats its last `subscribe`, or its `consume` lines.
+    pub(super) fn resume_reading(&mut self, process: &NodeName, at: At) -> Outcome {
+        let NodeName::Client(name) = process else { return Ok(()) };
+        let mut assignments = Vec::new();
+        for done in self.done.iter().rev() {
+            match &done.line.command {
+                Command::Consume { partition, by, from } if by.name == *name => {
+                    assignments.push((partition.clone(), *from))
+                }
+                Command::Group(GroupCommand::Unsubscribe { by }) if by == name => break,
+                Command::Group(subscribe @ GroupCommand::Subscribe { by, .. }) if by == name => {
+                    return self.group_command(&subscribe.clone(), at).map(drop);
+                }
+                _ => {}
+            }
+        }
+        let id = self.client(name, at)?;
+        assignments.iter().rev().try_for_each(|(partition, from)| self.assign(id, partition, *from, at))
     }
 
     pub(super) fn produce(&mut self, produce: &Produce, at: At) -> Outcome {

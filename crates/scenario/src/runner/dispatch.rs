@@ -37,12 +37,7 @@ impl Runner {
             Command::Request { name, to, partition, request } => self.request(name, to, partition, request, at),
             Command::Consume { partition, by, from } => {
                 let id = self.client_or_new(by, ClientKind::Consumer(Default::default()), at)?;
-                let command = ClientCommand::Assign {
-                    topic: partition.topic.as_str().into(),
-                    partition: partition.partition,
-                    from: *from,
-                };
-                self.call(id, command, at)
+                self.assign(id, partition, *from, at)
             }
             Command::Commit { partition, by, offset } => {
                 let id = self.client(by, at)?;
@@ -53,6 +48,7 @@ impl Runner {
                 };
                 self.call(id, command, at)
             }
+            Command::Group(command) => return self.group_command(command, at),
             Command::Run(time) => {
                 let until = self.mark().time.saturating_add(*time);
                 self.queue_run_to(until, None)
@@ -100,7 +96,10 @@ impl Runner {
             Command::TraceAll => Ok(()),
             Command::Crash(names) => self.on_nodes(names, at, &Operation::Crash),
             Command::Stop(names) => self.on_nodes(names, at, &Operation::Stop),
-            Command::Start(names) => self.on_nodes(names, at, &Operation::Start),
+            Command::Start(names) => {
+                self.on_nodes(names, at, &Operation::Start)?;
+                names.iter().try_for_each(|name| self.resume_reading(name, at))
+            }
             Command::Pause(names) => self.on_nodes(names, at, &Operation::Pause),
             Command::Resume(names) => self.on_nodes(names, at, &Operation::Resume),
             Command::PowerLoss(names) => self.on_nodes(names, at, &|id| Operation::on_disk(id, DiskFault::PowerLoss)),

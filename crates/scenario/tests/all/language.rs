@@ -208,7 +208,7 @@ fn commands_parse_with_their_optional_arguments() {
 
 #[test]
 fn every_command_has_an_example_that_parses() {
-    let world = "cluster brokers=3 controllers=3 kraft.version=1\ntopic orders partitions=2\nproducer shop\nproducer payments transactional.id=pay\nconsumer reporting\nsay start Start\n";
+    let world = "cluster brokers=3 controllers=3 kraft.version=1\ntopic orders partitions=2\nproducer shop\nproducer payments transactional.id=pay\nconsumer reporting\nconsumer worker group.id=billing\nsay start Start\n";
     for spec in COMMANDS.iter() {
         assert!(spec.example.starts_with(spec.name), "{}", spec.name);
         let before = if spec.name == "cluster" { "" } else { world };

@@ -33,6 +33,7 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (&Why::PositionReset { partition, from, to }, NodeId::Client(consumer)) => {
             Some(Change::PositionReset { consumer, partition, from, to })
         }
+        (Why::Group(group, event), node) => crate::group::changes::change(node, group, event),
         (&Why::LogRemoved { partition }, NodeId::Broker(broker)) => Some(Change::LogRemoved { broker, partition }),
         // NEW_LEADER_ELECTED is no refusal: the proposal was accepted, and moved the leadership.
         (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {

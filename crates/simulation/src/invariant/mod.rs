@@ -8,6 +8,7 @@ mod acknowledged_is_kept;
 mod acknowledged_is_somewhere;
 mod candidate_completeness;
 mod candidate_high_watermark;
+mod committed_offset_is_kept;
 mod consistent_read;
 mod epoch_cache;
 mod epochs_never_decrease;
@@ -22,6 +23,7 @@ mod leader_completeness;
 mod log_matching;
 mod log_structure;
 mod offset_epoch_identity;
+mod one_member_per_partition;
 mod prefix_reads;
 mod producer_order;
 mod producer_sequence;
@@ -110,6 +112,8 @@ pub const INVARIANTS: &[Invariant] = &[
     transactions::ONLY_COMMITTED_IS_READ,
     transactions::ALL_OR_NOTHING,
     transactions::NOTHING_HANGS,
+    committed_offset_is_kept::INVARIANT,
+    one_member_per_partition::INVARIANT,
 ];
 
 /// An invariant that does not hold.

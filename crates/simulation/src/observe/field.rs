@@ -5,6 +5,8 @@ use std::sync::Arc;
 use replication::base::config::ConfigResource;
 use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
 use replication::base::error_code::ErrorCode;
+use replication::base::group::GroupState;
+use replication::base::group_event::RebalanceCause;
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicId, TopicPartition};
 use replication::base::offset::Offset;
 
@@ -53,6 +55,8 @@ fields! {
     NodeId, ClientId, TopicId, TopicPartition => "string", |id, cluster| Value::Text(Some(id.label(cluster)));
     Arc<str> => "string", |text, _| Value::Text(Some(text.to_string()));
     Option<Arc<str>> => "string | null", |text, _| Value::Text(text.as_deref().map(String::from));
+    Option<ClientId> => "string | null", |id, cluster| Value::Text(id.map(|id| id.label(cluster)));
+    GroupState, RebalanceCause => "string", |word, _| Value::Text(Some(word.name().into()));
     ErrorCode => "string", |error, _| Value::Text(Some(error.name().into()));
     ConfigResource => "string", |resource, _| Value::Text(Some(match resource {
         ConfigResource::Topic(topic) => topic.to_string(),

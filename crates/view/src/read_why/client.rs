@@ -3,8 +3,8 @@
 use replication::base::id::{BrokerId, ClientId, CorrelationId, NodeId};
 use replication::base::timer::Timer;
 use replication::base::why::NodeNotReady;
+pub(super) use replication::client::network::connection_to as client_connection;
 use replication::client::network::{Asked, ConnectionState, NetworkClient};
-use replication::message::{Connection, Purpose};
 
 use super::{Asking, Chain, one};
 use crate::why::Because;
@@ -67,7 +67,7 @@ impl Asking<'_> {
 
     fn reconnects(self, lines: &Lines, broker: BrokerId) -> Chain {
         let client = NodeId::Client(lines.client);
-        let obstacle = self.process_obstacle(NodeId::Broker(broker));
+        let obstacle = self.process_obstacle(client_connection(lines.client, broker).to);
         let again = self.timer(client, Timer::Reconnect(broker)).map(|ends_in| Because::TriesAgain {
             node: self.node(client),
             setting: "reconnect.backoff.ms".to_string(),
@@ -103,8 +103,4 @@ impl Asking<'_> {
     fn to_broker(self, client: ClientId, broker: BrokerId, correlation: CorrelationId) -> Chain {
         self.request(client_connection(client, broker), correlation)
     }
-}
-
-pub(super) fn client_connection(client: ClientId, broker: BrokerId) -> Connection {
-    Connection { from: NodeId::Client(client), to: NodeId::Broker(broker), purpose: Purpose::Client }
 }

@@ -97,7 +97,7 @@ impl<'a> Asking<'a> {
             }
             Some(NotRead::NodeNotReady { broker, because }) => self.not_ready(&lines, broker, because, IN_FLIGHT),
             Some(NotRead::Failed) => one(Because::ReadFailed { consumer: node, partition }),
-            None => Chain::new(),
+            Some(NotRead::Group) | None => Chain::new(),
         }
     }
 

@@ -11,7 +11,10 @@
 mod find;
 mod writes;
 
+use std::sync::Arc;
+
 pub use self::writes::{PendingWrite, WriteId};
+use super::group::GroupShard;
 use super::{Broker, Context};
 use crate::base::coordinator::CoordinatorType;
 use crate::base::epoch::LeaderEpoch;
@@ -30,6 +33,8 @@ const LOAD_TIME: Millis = Millis(5);
 pub struct Coordinators {
     /// The partitions of internal topics that this broker leads.
     pub led: Map<TopicPartition, LedPartition>,
+    /// The groups in those of `__consumer_offsets`.
+    pub groups: Map<TopicPartition, Arc<GroupShard>>,
     /// Oldest first.
     pub writes: Map<WriteId, PendingWrite>,
     next_write: u64,
@@ -125,6 +130,7 @@ impl Broker {
     #[inline(never)]
     pub(super) fn run_coordinators(&mut self, context: &mut Context<'_>, input: Input<'_>) {
         match input {
+            Input::Timer(Timer::GroupDeadline(partition)) => self.expire_group_deadline(context, partition),
             Input::Timer(Timer::CoordinatorLoad(partition)) => self.finish_loading(context, partition),
             Input::Timer(Timer::CoordinatorWrite(key)) => {
                 self.end_write(context, WriteId(key.0), ErrorCode::RequestTimedOut)
@@ -137,19 +143,22 @@ impl Broker {
             }
             _ => {}
         }
+        for partition in Vec::from_iter(self.coordinators_mut().groups.keys().copied()) {
+            self.follow_group_log(context, partition);
+        }
         self.end_replicated_writes(context);
     }
 
     fn load_coordinator(&mut self, context: &mut Context<'_>, kind: CoordinatorType, partition: TopicPartition) {
         match kind {
-            CoordinatorType::Group => {}
+            CoordinatorType::Group => self.load_groups(context, partition),
             CoordinatorType::Transaction => self.load_transactions(context, partition),
         }
     }
 
     fn unload_coordinator(&mut self, context: &mut Context<'_>, kind: CoordinatorType, partition: TopicPartition) {
         match kind {
-            CoordinatorType::Group => {}
+            CoordinatorType::Group => self.unload_groups(context, partition),
             CoordinatorType::Transaction => self.unload_transactions(partition),
         }
     }
@@ -163,7 +172,7 @@ impl Broker {
         error: ErrorCode,
     ) {
         match kind {
-            CoordinatorType::Group => {}
+            CoordinatorType::Group => self.complete_group_write(context, partition, write, error),
             CoordinatorType::Transaction => self.complete_txn_write(context, write, error),
         }
     }

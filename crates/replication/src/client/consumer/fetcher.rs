@@ -69,7 +69,7 @@ impl Consumer {
     /// Source: AbstractFetch.selectReadReplica.
     pub(super) fn target(&self, name: &NamedPartition, partition: &AssignedPartition, at: SimTime) -> Option<BrokerId> {
         match partition.state {
-            FetchState::AwaitReset(_) => self.current_leader(name).leader,
+            FetchState::AwaitReset(_) | FetchState::Initializing => self.current_leader(name).leader,
             FetchState::Fetching(position) => partition
                 .preferred_read_replica(at)
                 .filter(|replica| self.is_online(name, *replica))
@@ -107,7 +107,7 @@ impl Consumer {
         let busy: Set<BrokerId> = self.client.in_flight().filter(|(.., asked)| asked.is_fetch()).map(|f| f.0).collect();
         let mut by_node: Map<BrokerId, Vec<(AskedPartition<Offset>, FetchPosition)>> = Map::new();
         let mut leader_missing = false;
-        for (name, partition) in &self.assigned {
+        for (name, partition) in self.assigned.iter().filter(|(_, partition)| !partition.is_paused) {
             let (FetchState::Fetching(position), Some(id)) = (partition.state, self.id_of(name)) else {
                 continue;
             };
@@ -183,7 +183,7 @@ impl Consumer {
             };
             // A position that moved, or is not usable now, makes the answer stale.
             let position = match partition.state {
-                FetchState::Fetching(position) if position.offset == one.question => position,
+                FetchState::Fetching(position) if position.offset == one.question && !partition.is_paused => position,
                 _ => continue,
             };
             if fetched.error.is_error() {

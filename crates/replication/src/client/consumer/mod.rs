@@ -1,15 +1,18 @@
-//! The Java consumer, used with `assign()`: it pulls records from the leaders and hands them to its application.
+//! The Java consumer: it pulls records from the leaders and hands them to its application.
 //!
 //! One pass: compare positions with new metadata, validate or reset those that need it, then one Fetch to each broker
 //! that has none on its way. The broker answers up to the high watermark; the position moves as records reach the
 //! application, which takes them at once and polls again.
 //!
-//! Simplified: positions are saved in the consumer's own memory, where Kafka's would commit them to its group's
-//! coordinator; they end with the process. `max.poll.records` is not modelled: an answer is handed over whole.
+//! With a `group.id`, its group gives it partitions and keeps its offsets (`group/`). Without one it saves positions in
+//! its own memory, and they end with the process.
+//!
+//! Simplified: `max.poll.records` is not modelled: an answer is handed over whole.
 //!
 //! Source: AbstractFetch, FetchCollector, OffsetFetcher, SubscriptionState; KIP-320, KIP-392.
 
 mod fetcher;
+pub mod group;
 mod offset_fetcher;
 pub mod subscription;
 #[cfg(test)]
@@ -17,12 +20,13 @@ mod tests;
 
 use std::sync::Arc;
 
+use self::group::{GroupAsked, GroupClient};
 use self::subscription::{AskedPartition, AssignedPartition, FetchPosition, FetchState, Question, ResetStrategy};
 use super::metadata::{LeaderAndEpoch, Metadata};
 use super::network::{Lost, NetworkClient};
 use super::settings::ClientSettings;
 use crate::base::config::{ConsumerConfig, Isolation, NodeConfig, ProcessConfig};
-use crate::base::epoch::LeaderEpoch;
+use crate::base::group::CommittedOffset;
 use crate::base::id::{BrokerId, ClientId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
@@ -44,6 +48,7 @@ pub enum Asked {
     Fetch(Vec<AskedPartition<Offset>>),
     ListOffsets(Vec<AskedPartition<ResetStrategy>>),
     Validation(Vec<AskedPartition<FetchPosition>>),
+    Group(GroupAsked),
 }
 
 impl Asked {
@@ -53,13 +58,7 @@ impl Asked {
 }
 
 /// A position in the consumer's own store.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct SavedOffset {
-    /// Next offset to read.
-    pub offset: Offset,
-    /// Leader epoch of the record before, if it was known.
-    pub leader_epoch: Option<LeaderEpoch>,
-}
+pub type SavedOffset = CommittedOffset;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Consumer {
@@ -69,23 +68,24 @@ pub struct Consumer {
     fetch_sessions: Map<BrokerId, FetchSessionHandler>,
     /// The metadata with which positions were compared last.
     validated_version: u32,
+    group: Option<Box<GroupClient>>,
 }
 
 impl Consumer {
     /// Starts the client; it contacts a bootstrap broker when it is assigned something.
-    pub fn start(
-        id: ClientId,
-        bootstrap: Vec<BrokerId>,
-        _at: SimTime,
-        _config: &NodeConfig,
-        _out: &mut Outbox,
-    ) -> Self {
+    pub fn start(id: ClientId, bootstrap: Vec<BrokerId>, at: SimTime, config: &NodeConfig, _out: &mut Outbox) -> Self {
         Consumer {
             client: NetworkClient::new(id, Metadata::new(bootstrap, false)),
             assigned: Map::new(),
             saved: Map::new(),
             fetch_sessions: Map::new(),
             validated_version: 0,
+            group: match &config.process {
+                ProcessConfig::Consumer(config) => {
+                    config.group_id.as_ref().map(|name| GroupClient::new(name, at, config))
+                }
+                _ => None,
+            },
         }
     }
 
@@ -109,6 +109,8 @@ impl Consumer {
                 self.assign(named(topic, *partition), *from, at);
             }
             Input::Command(Command::Save { topic, partition, offset }) => self.save(named(topic, *partition), *offset),
+            Input::Command(Command::Group(call)) if self.group.is_some() => self.member(at, config, out).call(call),
+            Input::Stop if self.group.is_some() => self.member(at, config, out).close(),
             Input::Command(_) | Input::Retention(..) | Input::HeldBack(_) | Input::WriteMetadata(_) => {}
             Input::Stop => {
                 out.exit();
@@ -121,6 +123,9 @@ impl Consumer {
                 }
             }
         }
+        if self.group.is_some() && !self.member(at, config, out).run() {
+            return;
+        }
         if !self.assigned.is_empty() {
             self.poll(at, config, &settings, out);
         }
@@ -132,12 +137,13 @@ impl Consumer {
         let saved = self.saved.get(&name).copied();
         let start = match (from, saved) {
             (StartPosition::Offset(offset), _) => Ok((offset, None)),
+            (StartPosition::Saved, _) if self.group.is_some() => Err(FetchState::Initializing),
             (StartPosition::Saved, Some(saved)) => Ok((saved.offset, saved.leader_epoch)),
-            (StartPosition::Saved | StartPosition::Earliest, _) => Err(ResetStrategy::Earliest),
-            (StartPosition::Latest, _) => Err(ResetStrategy::Latest),
+            (StartPosition::Saved | StartPosition::Earliest, _) => Err(FetchState::AwaitReset(ResetStrategy::Earliest)),
+            (StartPosition::Latest, _) => Err(FetchState::AwaitReset(ResetStrategy::Latest)),
         };
         let partition = match start {
-            Err(spec) => AssignedPartition::new(FetchState::AwaitReset(spec)),
+            Err(state) => AssignedPartition::new(state),
             Ok((offset, offset_epoch)) => {
                 if let (Some(id), Some(epoch)) = (self.id_of(&name), offset_epoch) {
                     self.client.metadata.update_last_seen_epoch_if_newer(id, epoch);
@@ -198,6 +204,7 @@ impl Consumer {
             return;
         };
         match (asked, response) {
+            (Asked::Group(asked), _) => self.member(at, config, out).handle_response(asked, response),
             (Asked::Fetch(asked), Response::Fetch(response)) => {
                 if let Some(session) =
                     envelope.connection.to.broker().and_then(|node| self.fetch_sessions.get_mut(&node))
@@ -217,8 +224,13 @@ impl Consumer {
     }
 
     fn handle_lost_requests(&mut self, lost: Lost<Asked>, at: SimTime, config: &ConsumerConfig, out: &mut Outbox) {
+        if self.group.is_some() {
+            self.member(at, config, out).handle_lost(&lost);
+        }
         for (_, asked) in lost.requests {
             match asked {
+                Asked::Group(_) => {}
+
                 Asked::Fetch(asked) => self.handle_lost_fetch(lost.broker, &asked),
                 Asked::ListOffsets(asked) => {
                     asked.iter().for_each(|one| self.ask_again_later(&one.name, one.id, at, config, out));
@@ -260,6 +272,14 @@ fn reader(config: &ConsumerConfig) -> Reader {
 impl Consumer {
     pub fn assigned(&self) -> &Map<NamedPartition, AssignedPartition> {
         &self.assigned
+    }
+
+    pub fn group(&self) -> Option<&GroupClient> {
+        self.group.as_deref()
+    }
+
+    pub fn is_subscribed(&self) -> bool {
+        self.group().is_some_and(|group| !group.topics.is_empty())
     }
 
     /// The consumer's own store of positions.
@@ -305,6 +325,9 @@ impl Consumer {
         }
         if self.id_of(name).is_none() {
             return Some(NotRead::NotInMetadata);
+        }
+        if partition.is_paused || partition.state == FetchState::Initializing {
+            return Some(NotRead::Group);
         }
         match (partition.state, partition.question) {
             (FetchState::AwaitReset(_), Question::Asked { .. }) => return Some(NotRead::AwaitsReset),

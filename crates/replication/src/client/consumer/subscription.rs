@@ -40,6 +40,8 @@ pub enum FetchState {
     AwaitValidation(FetchPosition),
     /// An exception was reported, and the application has not called seek yet.
     Failed(FetchPosition, ReadError),
+    /// The group's coordinator is asked for the committed offset.
+    Initializing,
 }
 
 /// Where a consumer without a position begins. Source: AutoOffsetResetStrategy.
@@ -95,6 +97,8 @@ pub struct PreferredReadReplica {
 pub struct AssignedPartition {
     pub state: FetchState,
     pub question: Question,
+    /// Not fetched: it is being revoked, or the application does not poll.
+    pub is_paused: bool,
     /// The position that a pending reset gave up; kept only to explain the jump.
     pub reset_from: Option<Offset>,
     /// As of the last Fetch answer, like the two after it; none before the first.
@@ -122,6 +126,7 @@ impl AssignedPartition {
         AssignedPartition {
             state,
             question: Question::NotAsked,
+            is_paused: false,
             reset_from: None,
             high_watermark: None,
             last_stable_offset: None,
@@ -136,7 +141,7 @@ impl AssignedPartition {
             FetchState::Fetching(position)
             | FetchState::AwaitValidation(position)
             | FetchState::Failed(position, _) => Some(position),
-            FetchState::AwaitReset(_) => None,
+            FetchState::AwaitReset(_) | FetchState::Initializing => None,
         }
     }
 

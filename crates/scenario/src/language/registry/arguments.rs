@@ -1,6 +1,7 @@
 //! Arguments that several commands share, and the functions that read them.
 
 use replication::base::config::{ConfigError, Kind as SettingKind, ProducerConfig};
+use replication::base::config_conflicts::Conflict;
 use replication::base::id::BrokerId;
 use replication::client::producer::config_rules::{self, ConfigException};
 use replication::message::Request;
@@ -86,6 +87,12 @@ pub fn resolve_producer(mut config: ProducerConfig, given: &[&str], at: At) -> R
     Ok(Box::new(config))
 }
 
+/// Kafka's refusal of a combination of settings, at the place of the one at fault.
+pub fn conflict(args: &Args<'_>, (name, message): Conflict) -> StoryError {
+    let written = args.extra.iter().find(|(given, ..)| given == name);
+    StoryError::new(Code::ConfigConflict, written.map_or(args.at, |(_, _, at, _)| *at), name, message)
+}
+
 /// Key, value, headers and number of the records a line asks for.
 pub fn records(args: &mut Args<'_>) -> Result<Records, StoryError> {
     let key = args.text("key");
@@ -160,6 +167,7 @@ fn setting_kind(kind: SettingKind) -> String {
         SettingKind::OffsetReset => {
             "expected earliest, latest, none, or by_duration: with a duration such as PT1H".into()
         }
+        SettingKind::GroupProtocol => "expected classic or consumer".into(),
         SettingKind::Text => "expected a text".into(),
     }
 }

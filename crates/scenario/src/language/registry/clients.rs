@@ -1,13 +1,18 @@
 //! Java producers and consumers, and what their applications ask of them.
 
 use replication::base::config::{Acks, ConsumerConfig, ProducerConfig};
+use replication::base::config_conflicts::check_consumer;
 use replication::base::coordinator::CoordinatorType;
 use replication::message::application::StartPosition;
 
-use super::arguments::{OF_PARTITION, RECORD_COUNT, RECORD_FIRST, apply_settings, given, records, resolve_producer};
+use super::arguments::{
+    OF_PARTITION, RECORD_COUNT, RECORD_FIRST, apply_settings, conflict, given, records, resolve_producer,
+};
+use super::groups::no_group_id;
 use crate::language::command::{Command, Group, Implicit, Lab, Produce};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
+use crate::language::group::GroupCommand;
 use crate::language::limits;
 use crate::language::spec::{Args, Built, Extra, MenuOf, Spec, count, optional, required};
 use crate::language::value::{Kind, NodeName, Value};
@@ -69,7 +74,7 @@ const CONSUMER: Spec = Spec {
     words: &[required("name", Kind::NewClient, "")],
     keys: &[],
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
-    help: "Starts a Java consumer without a group; `consume` assigns it partitions.",
+    help: "Starts a Java consumer. `consume` assigns it partitions; with a group.id it can `subscribe` instead.",
     example: "consumer audit isolation.level=read_committed",
     menu: &[(MenuOf::Cluster, "Add a consumer")],
     lab: Lab::Runs,
@@ -78,10 +83,22 @@ const CONSUMER: Spec = Spec {
 
 fn consumer(args: &mut Args<'_>) -> Built {
     let name = given(args.text("name"));
-    let mut config = ConsumerConfig::default();
-    apply_settings(args, |name, text| config.set(name, text))?;
+    let config = configure_consumer(args, &name)?;
     args.declared.clients.insert(name.clone(), Client::Consumer);
     Ok(Command::Consumer { name, config: Box::new(config) })
+}
+
+/// Applies the line's settings, and declares the group that they name.
+pub(super) fn configure_consumer(args: &mut Args<'_>, name: &str) -> Result<ConsumerConfig, StoryError> {
+    let mut config = args.declared.members.get(name).cloned().unwrap_or_default();
+    apply_settings(args, |name, text| config.set(name, text))?;
+    check_consumer(&config, &|name| args.extra.iter().any(|(given, ..)| given == name))
+        .map_err(|found| conflict(args, found))?;
+    if let Some(group) = &config.group_id {
+        args.declared.declare_group(group);
+        args.declared.members.insert(name.into(), config.clone());
+    }
+    Ok(config)
 }
 
 const PRODUCE: Spec = Spec {
@@ -159,7 +176,11 @@ const CONSUME: Spec = Spec {
     group: Group::Clients,
     words: &[OF_PARTITION],
     keys: &[
-        optional("from", Kind::StartPosition, "earliest when left out; saved = from its own store, else the earliest"),
+        optional(
+            "from",
+            Kind::StartPosition,
+            "saved = its group's offset, or its own store, else the earliest; when left out: saved with a group.id, else earliest",
+        ),
         optional("by", Kind::Name, "the consumer; `consumer` when left out, started on first use"),
     ],
     extra: Extra::Nothing,
@@ -188,23 +209,26 @@ fn consume(args: &mut Args<'_>) -> Built {
             }
         },
     };
+    let default =
+        if args.declared.members.contains_key(&by.name) { StartPosition::Saved } else { StartPosition::Earliest };
     Ok(Command::Consume {
         partition: given(args.partition("partition")),
         by,
-        from: args.start_position("from").unwrap_or(StartPosition::Earliest),
+        from: args.start_position("from").unwrap_or(default),
     })
 }
 
 const COMMIT: Spec = Spec {
     name: "commit",
     group: Group::Clients,
-    words: &[OF_PARTITION],
+    words: &[optional("partition", Kind::Partition, "with a group.id: all its partitions when left out")],
     keys: &[
         optional("offset", count(0, i64::MAX), "its position when left out"),
         optional("by", Kind::Consumer, "the consumer; `consumer` when left out"),
+        optional("mode", Kind::Word(&["sync", "async"]), "commitSync(), the default, or commitAsync()"),
     ],
     extra: Extra::Nothing,
-    help: "Saves an offset in the consumer's own store; the brokers hear nothing of it.",
+    help: "Commits to the consumer's group, and returns at once. Without a group.id it saves in the consumer's own store.",
     example: "commit orders-0 by=reporting",
     menu: &[(MenuOf::Consumer, "Save its position")],
     lab: Lab::Runs,
@@ -214,7 +238,20 @@ const COMMIT: Spec = Spec {
 fn commit(args: &mut Args<'_>) -> Built {
     let by = args.text("by").unwrap_or_else(|| "consumer".into());
     args.declared.consumer(&by, args.at)?;
-    Ok(Command::Commit { partition: given(args.partition("partition")), by, offset: args.number("offset") })
+    let (partition, offset, mode) = (args.partition("partition"), args.number("offset"), args.text("mode"));
+    match (args.declared.members.contains_key(&by), partition) {
+        (true, partition) if partition.is_some() || offset.is_none() => {
+            Ok(Command::Group(GroupCommand::Commit { by, partition, offset, sync: mode.as_deref() != Some("async") }))
+        }
+        (false, _) if mode.is_some() => Err(no_group_id(&by, args.at)),
+        (_, Some(partition)) => Ok(Command::Commit { partition, by, offset }),
+        (_, None) => Err(StoryError::new(
+            Code::MissingArgument,
+            args.at,
+            "commit",
+            format!("partition is needed: {}", Kind::Partition.describe()),
+        )),
+    }
 }
 
 /// Converts records per second to an interval in µs.
@@ -275,7 +312,7 @@ const CLOSE: Spec = Spec {
     words: &[required("client", Kind::Name, "a producer or a consumer")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "The application calls close(): a consumer ends at once, a producer when all its records have an answer.",
+    help: "The application calls close(): a consumer ends once it has left its group, a producer when all its records have an answer.",
     example: "close reporting",
     menu: &[],
     lab: Lab::Refuses("the lab's clients run until the story ends"),

@@ -1,9 +1,10 @@
 //! Starting a cluster, and adding brokers to it.
 
 use replication::base::config::{BrokerConfig, ConfigError, ControllerConfig};
+use replication::base::config_conflicts::check_broker;
 use replication::base::id::BrokerId;
 
-use super::arguments::apply_settings;
+use super::arguments::{apply_settings, conflict};
 use super::raft;
 use crate::language::command::{ClusterLine, Command, Group, Lab};
 use crate::language::declared::DeclaredCluster;
@@ -75,6 +76,7 @@ fn cluster(args: &mut Args<'_>) -> Built {
     let has_quorum = args.values.iter().any(|(key, ..)| raft::KEYS.contains(key));
     let quorum = if has_quorum { Some(raft::setup(args, &brokers)?) } else { None };
     args.declared.quorum = quorum.as_ref().map(|setup| Box::new(DeclaredQuorum::of(setup, &controller)));
+    check_broker(&broker).map_err(|found| conflict(args, found))?;
     let num_partitions = controller.num_partitions;
     args.declared.cluster = Some(DeclaredCluster { brokers: brokers.clone(), broker: broker.clone(), num_partitions });
     Ok(Command::Cluster(Box::new(ClusterLine {

@@ -8,6 +8,7 @@ use replication::message::Request;
 use replication::message::admin::AlterConfigsRequest;
 
 use super::arguments::{ANSWER_NAME, apply_settings, ask_controller, given, resolve_producer};
+use super::clients::configure_consumer;
 use crate::language::command::{Command, Group, Lab};
 use crate::language::declared::Client;
 use crate::language::error::{Code, StoryError, choices};
@@ -131,7 +132,15 @@ const CONFIG_CONSUMER: Spec = Spec {
 
 fn config_consumer(args: &mut Args<'_>) -> Built {
     let name = given(args.text("consumer"));
-    apply_settings(args, |name, text| ConsumerConfig::default().set(name, text))?;
+    if let Some((setting, _, at, _)) = args.extra.iter().find(|(setting, ..)| setting.starts_with("group.")) {
+        return Err(StoryError::new(
+            Code::ConfigConflict,
+            *at,
+            setting,
+            "a consumer keeps its group and protocol; add another consumer",
+        ));
+    }
+    configure_consumer(args, &name)?;
     Ok(Command::Configure { process: NodeName::Client(name), settings: given_settings(args)? })
 }
 

@@ -1,0 +1,92 @@
+//! What a group's coordinator and members report to observers.
+
+use std::sync::Arc;
+
+use super::epoch::LeaderEpoch;
+use super::error_code::ErrorCode;
+use super::group::{Assignment, GroupState};
+use super::id::{ClientId, NamedPartition, TopicPartition};
+use super::offset::Offset;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum GroupEvent {
+    /// A new coordinator has read the group from its log.
+    Loaded {
+        members: u32,
+    },
+    Rebalance {
+        cause: RebalanceCause,
+        member: Option<ClientId>,
+    },
+    StateChanged {
+        state: GroupState,
+        epoch: i32,
+    },
+    /// The high watermark has passed a commit that changes the group's offset.
+    OffsetCommitted {
+        partition: TopicPartition,
+        offset: Offset,
+    },
+    /// The coordinator answers a commit with success.
+    CommitAcknowledged(WrittenCommit),
+    /// A consumer reads other partitions from now on. With `lost`, the group had already gone on without it.
+    Assigned {
+        gained: Assignment,
+        revoked: Assignment,
+        lost: bool,
+    },
+    /// A consumer has learnt where to begin; without an offset, `auto.offset.reset` decides.
+    Starts {
+        partition: TopicPartition,
+        offset: Option<Offset>,
+    },
+    CommitFailed(CommitFailure),
+    PollIntervalExceeded,
+    /// `poll()` throws this.
+    PollFailed(Arc<str>),
+}
+
+/// Where a commit stands in `__consumer_offsets`.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct WrittenCommit {
+    pub log: TopicPartition,
+    pub base_offset: Offset,
+    pub leader_epoch: LeaderEpoch,
+    pub partitions: Vec<NamedPartition>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum RebalanceCause {
+    Joined,
+    /// With another subscription, or as a classic leader that wants a new assignment.
+    Rejoined,
+    Left,
+    SessionExpired,
+    /// It did not rejoin, or give up partitions, within its `max.poll.interval.ms`.
+    TooSlow,
+    TopicsChanged,
+    /// A classic group's assignment was not replicated in time.
+    WriteFailed,
+}
+
+impl RebalanceCause {
+    pub fn name(self) -> &'static str {
+        match self {
+            RebalanceCause::Joined => "joined",
+            RebalanceCause::Rejoined => "rejoined",
+            RebalanceCause::Left => "left",
+            RebalanceCause::SessionExpired => "session-expired",
+            RebalanceCause::TooSlow => "too-slow",
+            RebalanceCause::TopicsChanged => "topics-changed",
+            RebalanceCause::WriteFailed => "write-failed",
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct CommitFailure {
+    /// What the application gets, without its package.
+    pub exception: &'static str,
+    /// The last error behind it.
+    pub error: ErrorCode,
+}

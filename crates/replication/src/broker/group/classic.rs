@@ -1,0 +1,307 @@
+//! A group of the classic protocol.
+//!
+//! Any change makes all members join again (PreparingRebalance). Then the generation rises, and one member, the leader,
+//! computes the assignment (CompletingRebalance). The coordinator writes it, and hands it out once it is replicated
+//! (Stable). Only that last step is in the log, so a new coordinator knows nothing of a rebalance that was under way.
+//!
+//! Source: GroupMetadataManager.classicGroupJoin, classicGroupSync, classicGroupHeartbeat, classicGroupLeave.
+
+use super::turn::{Deadline, Deferred, Turn};
+use crate::base::error_code::ErrorCode;
+use crate::base::group::{Assignment, GroupState, MemberId, NO_GENERATION};
+use crate::base::group_event::RebalanceCause;
+use crate::base::map::Map;
+use crate::base::set::Set;
+use crate::base::time::Millis;
+use crate::broker::delayed::Requester;
+use crate::log::group_record::{ClassicMember, ClassicMetadata, GroupEntry};
+use crate::message::Response;
+use crate::message::group::{JoinGroupRequest, JoinGroupResponse, MemberRequest, SyncGroupRequest, SyncGroupResponse};
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct ClassicGroup {
+    pub state: GroupState,
+    pub generation: i32,
+    pub leader: Option<MemberId>,
+    pub members: Map<MemberId, ClassicMember>,
+    /// Unanswered JoinGroup requests while it prepares a rebalance, SyncGroup requests while it completes one.
+    pub parked: Map<MemberId, Requester>,
+    pub initial_delay: Option<InitialDelay>,
+    /// They were given an id and have not joined with it yet.
+    invited: Set<MemberId>,
+    /// They have sent no SyncGroup in this generation.
+    unsynced: Set<MemberId>,
+}
+
+/// A group that was empty waits for more members, and waits again whenever one has come.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct InitialDelay {
+    /// Of the rebalance time-out.
+    remaining: Millis,
+    has_new_member: bool,
+}
+
+impl From<&ClassicMetadata> for ClassicGroup {
+    fn from(stored: &ClassicMetadata) -> Self {
+        ClassicGroup {
+            state: if stored.members.is_empty() { GroupState::Empty } else { GroupState::Stable },
+            generation: stored.generation,
+            leader: stored.leader,
+            members: stored.members.clone(),
+            ..ClassicGroup::default()
+        }
+    }
+}
+
+pub(super) fn join_error(error: ErrorCode, member: Option<MemberId>) -> Response {
+    Response::JoinGroup(Box::new(JoinGroupResponse { error, member, generation: NO_GENERATION, members: Map::new() }))
+}
+
+pub(super) fn sync_error(error: ErrorCode) -> Response {
+    Response::SyncGroup(SyncGroupResponse { error, assignment: Assignment::new() })
+}
+
+impl ClassicGroup {
+    pub(super) fn join(
+        &mut self,
+        turn: &mut Turn<'_>,
+        from: Requester,
+        request: &JoinGroupRequest,
+    ) -> Result<(), ErrorCode> {
+        let Some(id) = request.member else {
+            let client = from.connection.from.client().ok_or(ErrorCode::InvalidRequest)?;
+            let id = MemberId { client, serial: turn.at.0 };
+            if !std::mem::replace(&mut turn.exists, true) {
+                self.write(turn, &Map::new());
+            }
+            self.invited.insert(id);
+            turn.schedule(Deadline::Session(id), request.session_timeout);
+            turn.reply(from, join_error(ErrorCode::MemberIdRequired, Some(id)));
+            return Ok(());
+        };
+        if self.invited.remove(&id) {
+            let (subscription, session_timeout) = (request.subscription.clone(), request.session_timeout);
+            self.members.insert(id, ClassicMember { subscription, session_timeout, assignment: Assignment::new() });
+            self.leader.get_or_insert(id);
+            if let Some(delay) = &mut self.initial_delay {
+                delay.has_new_member = true;
+            }
+            turn.report_rebalance(RebalanceCause::Joined, Some(id));
+        } else {
+            let member = self.members.get_mut(&id).ok_or(ErrorCode::UnknownMemberId)?;
+            let is_changed =
+                std::mem::replace(&mut member.subscription, request.subscription.clone()) != request.subscription;
+            if self.state != GroupState::PreparingRebalance {
+                // A member that only missed its answer gets it again. One that held partitions reports other metadata
+                // than it joined with, so in a stable group that means a rebalance.
+                if self.state == GroupState::CompletingRebalance && !is_changed {
+                    turn.reply(from, self.joined(id));
+                    return Ok(());
+                }
+                turn.report_rebalance(RebalanceCause::Rejoined, Some(id));
+            }
+        }
+        self.prepare_rebalance(turn);
+        self.parked.insert(id, from);
+        self.maybe_complete_join(turn);
+        Ok(())
+    }
+
+    fn joined(&self, id: MemberId) -> Response {
+        let members = self.members.iter().filter(|_| self.leader == Some(id));
+        Response::JoinGroup(Box::new(JoinGroupResponse {
+            error: ErrorCode::None,
+            member: Some(id),
+            generation: self.generation,
+            members: members.map(|(id, member)| (*id, member.subscription.topics.clone())).collect(),
+        }))
+    }
+
+    fn rebalance_timeout(&self) -> Millis {
+        self.members.values().map(|member| member.subscription.rebalance_timeout).max().unwrap_or(Millis(0))
+    }
+
+    fn prepare_rebalance(&mut self, turn: &mut Turn<'_>) {
+        match self.state {
+            GroupState::PreparingRebalance => return,
+            GroupState::Empty => self.delay_join(turn, self.rebalance_timeout()),
+            _ => turn.schedule(Deadline::Join, self.rebalance_timeout()),
+        }
+        self.fail_parked(turn, ErrorCode::RebalanceInProgress);
+        self.unsynced = Set::new();
+        turn.cancel(Deadline::Sync);
+        self.state = GroupState::PreparingRebalance;
+    }
+
+    fn delay_join(&mut self, turn: &mut Turn<'_>, remaining: Millis) {
+        let delay = turn.config.broker().group_initial_rebalance_delay;
+        turn.schedule(Deadline::Join, if self.initial_delay.is_some() { delay.min(remaining) } else { delay });
+        self.initial_delay =
+            Some(InitialDelay { remaining: Millis((remaining.0 - delay.0).max(0)), has_new_member: false });
+    }
+
+    fn maybe_complete_join(&mut self, turn: &mut Turn<'_>) {
+        let have_all_joined = self.parked.len() == self.members.len() && self.invited.is_empty();
+        if self.state == GroupState::PreparingRebalance && self.initial_delay.is_none() && have_all_joined {
+            self.complete_join(turn);
+        }
+    }
+
+    fn complete_join(&mut self, turn: &mut Turn<'_>) {
+        turn.cancel(Deadline::Join);
+        self.initial_delay = None;
+        for id in Vec::from_iter(self.members.keys().copied().filter(|id| !self.parked.contains_key(id))) {
+            self.remove(turn, id, RebalanceCause::TooSlow);
+        }
+        self.generation += 1;
+        if self.members.is_empty() {
+            self.state = GroupState::Empty;
+            return self.write(turn, &Map::new());
+        }
+        self.state = GroupState::CompletingRebalance;
+        self.unsynced = self.members.keys().copied().collect();
+        turn.schedule(Deadline::Sync, self.rebalance_timeout());
+        self.answer_parked(turn, Self::joined);
+    }
+
+    pub(super) fn sync(
+        &mut self,
+        turn: &mut Turn<'_>,
+        from: Requester,
+        request: &SyncGroupRequest,
+    ) -> Result<(), ErrorCode> {
+        let id = request.from.member;
+        self.validate(Some(id), request.from.generation)?;
+        match self.state {
+            GroupState::Stable => turn.reply(from, self.synced(id)),
+            GroupState::CompletingRebalance => {
+                self.parked.insert(id, from);
+                if self.leader == Some(id) {
+                    self.write(turn, &request.assignments);
+                    turn.deferred = Some(Deferred::Assign(self.generation, request.assignments.clone()));
+                }
+            }
+            _ => return Err(ErrorCode::RebalanceInProgress),
+        }
+        self.unsynced.remove(&id);
+        if self.unsynced.is_empty() {
+            turn.cancel(Deadline::Sync);
+        }
+        Ok(())
+    }
+
+    fn synced(&self, id: MemberId) -> Response {
+        Response::SyncGroup(SyncGroupResponse {
+            error: ErrorCode::None,
+            assignment: self.members[&id].assignment.clone(),
+        })
+    }
+
+    fn members_with(&self, assignments: &Map<MemberId, Assignment>) -> Map<MemberId, ClassicMember> {
+        let mut members = self.members.clone();
+        for (id, member) in &mut members {
+            member.assignment = assignments.get(id).cloned().unwrap_or_default();
+        }
+        members
+    }
+
+    fn write(&self, turn: &mut Turn<'_>, assignments: &Map<MemberId, Assignment>) {
+        let metadata = ClassicMetadata {
+            generation: self.generation,
+            leader: self.leader,
+            members: self.members_with(assignments),
+        };
+        turn.entries.push(GroupEntry::Classic(Some(metadata)));
+    }
+
+    /// The write of a generation's assignment has ended. Another rebalance may have begun meanwhile.
+    pub(super) fn assignment_written(
+        &mut self,
+        turn: &mut Turn<'_>,
+        generation: i32,
+        assignments: &Map<MemberId, Assignment>,
+        error: ErrorCode,
+    ) {
+        if (self.state, self.generation) != (GroupState::CompletingRebalance, generation) {
+            return;
+        }
+        if error.is_error() {
+            self.fail_parked(turn, error);
+            turn.report_rebalance(RebalanceCause::WriteFailed, None);
+            return self.prepare_rebalance(turn);
+        }
+        self.members = self.members_with(assignments);
+        self.state = GroupState::Stable;
+        self.answer_parked(turn, Self::synced);
+    }
+
+    fn answer_parked(&mut self, turn: &mut Turn<'_>, response: impl Fn(&Self, MemberId) -> Response) {
+        for (id, requester) in std::mem::take(&mut self.parked) {
+            turn.reply(requester, response(self, id));
+            self.renew_session(turn, id);
+        }
+    }
+
+    pub(super) fn fail_parked(&mut self, turn: &mut Turn<'_>, error: ErrorCode) {
+        self.answer_parked(turn, |group, id| match group.state {
+            GroupState::PreparingRebalance => join_error(error, Some(id)),
+            _ => sync_error(error),
+        });
+    }
+
+    /// Its answer is how the members learn of a rebalance.
+    pub(super) fn heartbeat(&self, turn: &mut Turn<'_>, request: &MemberRequest) -> Result<ErrorCode, ErrorCode> {
+        self.validate(Some(request.member), request.generation)?;
+        self.renew_session(turn, request.member);
+        Ok(if self.state == GroupState::PreparingRebalance { ErrorCode::RebalanceInProgress } else { ErrorCode::None })
+    }
+
+    pub(super) fn renew_session(&self, turn: &mut Turn<'_>, id: MemberId) {
+        turn.schedule(Deadline::Session(id), self.members[&id].session_timeout);
+    }
+
+    pub(super) fn validate(&self, id: Option<MemberId>, generation: i32) -> Result<MemberId, ErrorCode> {
+        let id = id.filter(|id| self.members.contains_key(id)).ok_or(ErrorCode::UnknownMemberId)?;
+        if generation == self.generation { Ok(id) } else { Err(ErrorCode::IllegalGeneration) }
+    }
+
+    pub(super) fn leave(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
+        if self.members.contains_key(&id) {
+            self.remove(turn, id, cause);
+            self.prepare_rebalance(turn);
+        } else if !self.invited.remove(&id) {
+            return ErrorCode::UnknownMemberId;
+        }
+        self.maybe_complete_join(turn);
+        ErrorCode::None
+    }
+
+    fn remove(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) {
+        self.members.remove(&id);
+        self.parked.remove(&id);
+        if self.leader == Some(id) {
+            self.leader = self.members.keys().next().copied();
+        }
+        turn.cancel(Deadline::Session(id));
+        turn.report_rebalance(cause, Some(id));
+    }
+
+    pub(super) fn expire(&mut self, turn: &mut Turn<'_>, deadline: Deadline) {
+        match (deadline, self.initial_delay) {
+            // A member cannot send heartbeats while its request is parked. The answer renews its session.
+            (Deadline::Session(id), _) if !self.parked.contains_key(&id) => {
+                self.leave(turn, id, RebalanceCause::SessionExpired);
+            }
+            (Deadline::Join, Some(delay)) if delay.has_new_member && delay.remaining > Millis(0) => {
+                self.delay_join(turn, delay.remaining)
+            }
+            (Deadline::Join, _) => self.complete_join(turn),
+            (Deadline::Sync, _) => {
+                for id in std::mem::take(&mut self.unsynced) {
+                    self.leave(turn, id, RebalanceCause::TooSlow);
+                }
+            }
+            (Deadline::Session(_) | Deadline::Revocation(_), _) => {}
+        }
+    }
+}

@@ -1,0 +1,333 @@
+//! The group coordinator. This file connects groups to their partition of `__consumer_offsets`: it loads them, appends
+//! what an operation wrote, and answers when the high watermark has passed it.
+//!
+//! The append does not check min ISR. Below it the records are written, the high watermark stands still, and each
+//! request fails after `offsets.commit.timeout.ms`. Those records take effect all the same once the ISR has grown.
+//!
+//! Simplified: each operation is a batch of its own, and offsets do not expire.
+//!
+//! Source: CoordinatorRuntime, CoordinatorLoaderImpl, GroupCoordinatorService.
+
+pub mod classic;
+pub mod consumer;
+mod requests;
+pub mod store;
+#[cfg(test)]
+mod tests;
+pub mod turn;
+mod uniform_assignor;
+
+use std::sync::Arc;
+
+use self::requests::error_response;
+use self::store::{Group, GroupStore, Membership, Replay};
+use self::turn::{Deadline, Deferred, Turn};
+use super::coordinator::WriteId;
+use super::delayed::Requester;
+use super::{Broker, Context};
+use crate::base::config::Acks;
+use crate::base::coordinator::CoordinatorType;
+use crate::base::error_code::ErrorCode;
+use crate::base::group_event::{GroupEvent, WrittenCommit};
+use crate::base::id::{ProducerIdAndEpoch, TopicPartition};
+use crate::base::map::Map;
+use crate::base::rule::Rule;
+use crate::base::time::SimTime;
+use crate::base::timer::Timer;
+use crate::base::why::Why;
+use crate::log::coordinator_record::CoordinatorRecords;
+use crate::log::group_record::{GroupEntry, GroupRecord};
+use crate::log::record_batch::RecordBatch;
+use crate::message::group::TxnOffsetCommitRequest;
+use crate::message::{Request, Response};
+use crate::outbox::Delay;
+
+/// The groups of one partition that this broker leads.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct GroupShard {
+    /// Up to the end of the log: what the coordinator decides by.
+    pub latest: GroupStore,
+    /// Up to the high watermark: what tools are shown.
+    pub committed: GroupStore,
+    waiting: Map<WriteId, Waiting>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+struct Waiting {
+    group: Arc<str>,
+    deferred: Deferred,
+    commit: Option<WrittenCommit>,
+}
+
+impl GroupShard {
+    fn next_deadline(&self) -> Option<(SimTime, Arc<str>, Deadline)> {
+        let all = self
+            .latest
+            .groups
+            .iter()
+            .flat_map(|(name, group)| group.deadlines.iter().map(move |(deadline, at)| (*at, name, *deadline)));
+        all.min().map(|(at, name, deadline)| (at, name.clone(), deadline))
+    }
+}
+
+impl Broker {
+    #[inline(never)]
+    pub(super) fn handle_group_request(&mut self, context: &mut Context<'_>, from: Requester, request: &Request) {
+        let (name, producer) = match request {
+            Request::JoinGroup(request) => (&request.group, None),
+            Request::SyncGroup(request) => (&request.from.group, None),
+            Request::Heartbeat(request) | Request::LeaveGroup(request) => (&request.group, None),
+            Request::ConsumerGroupHeartbeat(request) => (&request.group, None),
+            Request::OffsetCommit(request) => (&request.group, None),
+            Request::TxnOffsetCommit(request) => (&request.commit.group, Some(request.producer)),
+            Request::OffsetFetch(request) => (&request.group, None),
+            Request::DeleteGroups(name) => (name, None),
+            _ => return,
+        };
+        match self.coordinator_for(context, CoordinatorType::Group, name) {
+            Err(error) => from.answer(context, error_response(request.api(), error)),
+            Ok(id) => self.operate_on_group(context, id, name, producer, &|group, turn| {
+                if let Err(error) = group.handle(turn, from, request) {
+                    turn.reply(from, error_response(request.api(), error));
+                }
+            }),
+        }
+    }
+
+    /// For a request whose transaction has been verified.
+    pub(super) fn commit_txn_offsets(
+        &mut self,
+        context: &mut Context<'_>,
+        from: Requester,
+        request: &TxnOffsetCommitRequest,
+    ) {
+        self.handle_group_request(context, from, &Request::TxnOffsetCommit(Box::new(request.clone())));
+    }
+
+    fn shard_mut(&mut self, id: TopicPartition) -> &mut GroupShard {
+        Arc::make_mut(self.coordinators_mut().groups.entry(id).or_default())
+    }
+
+    fn operate_on_group(
+        &mut self,
+        context: &mut Context<'_>,
+        id: TopicPartition,
+        name: &Arc<str>,
+        producer: Option<ProducerIdAndEpoch>,
+        operation: &dyn Fn(&mut Group, &mut Turn<'_>),
+    ) {
+        let known = self.shard_mut(id).latest.groups.remove(name);
+        let (exists, mut group) = (known.is_some(), known.unwrap_or_default());
+        let mut turn = Turn {
+            name,
+            at: context.at,
+            config: context.config,
+            image: &self.metadata.image,
+            out: context.out,
+            deadlines: std::mem::take(&mut group.deadlines),
+            last_rebalance: group.last_rebalance,
+            exists,
+            entries: Vec::new(),
+            deferred: None,
+        };
+        let before = (group.membership.state(), group.membership.epoch());
+        operation(&mut group, &mut turn);
+        let (state, epoch) = (group.membership.state(), group.membership.epoch());
+        if (state, epoch) != before {
+            turn.report(GroupEvent::StateChanged { state, epoch });
+        }
+        let Turn { deadlines, last_rebalance, exists, entries, deferred, .. } = turn;
+        let shard = self.shard_mut(id);
+        if exists {
+            shard.latest.groups.insert(name.clone(), Group { deadlines, last_rebalance, ..group });
+        }
+        match shard.next_deadline() {
+            Some((at, ..)) => context.out.set_timer(Timer::GroupDeadline(id), Delay::Exactly(at.since(context.at))),
+            None => context.out.cancel_timer(Timer::GroupDeadline(id)),
+        }
+        let written = self.append_group_records(context, id, name, entries, producer);
+        let Some(deferred) = deferred else { return };
+        let waiting = Waiting { group: name.clone(), deferred, commit: None };
+        match written {
+            Ok(commit) => self.defer(context, id, Waiting { commit, ..waiting }),
+            Err(error) => self.finish_group_operation(context, id, waiting, error),
+        }
+    }
+
+    /// Returns where the records stand, if they are a commit outside a transaction.
+    fn append_group_records(
+        &mut self,
+        context: &mut Context<'_>,
+        id: TopicPartition,
+        name: &Arc<str>,
+        entries: Vec<GroupEntry>,
+        producer: Option<ProducerIdAndEpoch>,
+    ) -> Result<Option<WrittenCommit>, ErrorCode> {
+        if entries.is_empty() {
+            return Ok(None);
+        }
+        let partitions = Vec::from_iter(entries.iter().filter_map(|entry| match entry {
+            GroupEntry::Offset(partition, Some(_)) if producer.is_none() => Some(partition.clone()),
+            _ => None,
+        }));
+        let records = entries.into_iter().map(|entry| GroupRecord { group: name.clone(), entry }).collect();
+        let batch = RecordBatch::of_coordinator(CoordinatorRecords::Group(records), context.at.as_millis());
+        let batch = RecordBatch { producer, is_transactional: producer.is_some(), ..batch };
+        let end = self.append_as_coordinator(context, id, &batch, Acks::Leader)?;
+        self.follow_group_log(context, id);
+        let (base_offset, leader_epoch) = (end + -(batch.records.len() as i64), self.partitions[&id].leader_epoch);
+        Ok((!partitions.is_empty()).then_some(WrittenCommit { log: id, base_offset, leader_epoch, partitions }))
+    }
+
+    fn defer(&mut self, context: &mut Context<'_>, id: TopicPartition, waiting: Waiting) {
+        let shard = self.shard_mut(id);
+        let end = shard.latest.end;
+        let is_commit = matches!(waiting.deferred, Deferred::Reply(_, Response::OffsetCommit(_)));
+        if shard.committed.end >= end || (is_commit && !context.config.rules.on(Rule::CommitWaitsForHighWatermark)) {
+            return self.finish_group_operation(context, id, waiting, ErrorCode::None);
+        }
+        let write = self.await_replication(context, id, end, context.config.broker().offsets_commit_timeout);
+        self.shard_mut(id).waiting.insert(write, waiting);
+    }
+
+    pub(super) fn complete_group_write(
+        &mut self,
+        context: &mut Context<'_>,
+        id: TopicPartition,
+        write: WriteId,
+        error: ErrorCode,
+    ) {
+        if let Some(waiting) = self.shard_mut(id).waiting.remove(&write) {
+            self.finish_group_operation(context, id, waiting, error);
+        }
+    }
+
+    fn finish_group_operation(
+        &mut self,
+        context: &mut Context<'_>,
+        id: TopicPartition,
+        waiting: Waiting,
+        error: ErrorCode,
+    ) {
+        // Source: CoordinatorOperationExceptionHelper. This coordinator watches the high watermark, not the ISR.
+        let error = match error {
+            ErrorCode::NotEnoughReplicasAfterAppend => ErrorCode::None,
+            ErrorCode::RequestTimedOut | ErrorCode::UnknownTopicOrPartition => ErrorCode::CoordinatorNotAvailable,
+            ErrorCode::NotLeaderOrFollower => ErrorCode::NotCoordinator,
+            ErrorCode::MessageTooLarge => ErrorCode::UnknownServerError,
+            other => other,
+        };
+        match waiting.deferred {
+            Deferred::Reply(to, response) if error.is_error() => {
+                to.answer(context, error_response(response.api(), error))
+            }
+            Deferred::Reply(to, response) => {
+                to.answer(context, response);
+                if let Some(commit) = waiting.commit {
+                    context.out.explain(Why::Group(waiting.group, Box::new(GroupEvent::CommitAcknowledged(commit))));
+                }
+            }
+            Deferred::Assign(generation, assignments) => {
+                self.operate_on_group(context, id, &waiting.group, None, &|group, turn| {
+                    if let Ok(group) = group.classic() {
+                        group.assignment_written(turn, generation, &assignments, error);
+                    }
+                })
+            }
+        }
+    }
+
+    /// Takes in what was appended, transaction markers too, and what the high watermark has passed.
+    pub(super) fn follow_group_log(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        let (Some(log), Some(replica)) = (context.disk.log(id), self.partitions.get(&id)) else { return };
+        let Some(shard) = self.coordinators.as_mut().and_then(|all| all.groups.get_mut(&id)) else { return };
+        if shard.latest.end < log.log_end_offset() {
+            Arc::make_mut(shard).latest.replay(log, log.log_end_offset(), Replay::OffsetsOnly);
+        }
+        if shard.committed.end >= replica.high_watermark {
+            return;
+        }
+        let store = &mut Arc::make_mut(shard).committed;
+        let before = Map::from_iter(store.groups.iter().map(|(name, group)| (name.clone(), group.offsets.clone())));
+        store.replay(log, replica.high_watermark, Replay::All);
+        for (name, group) in &store.groups {
+            for (partition, stored) in &group.offsets {
+                let offset = stored.committed.offset;
+                let old = before.get(name).and_then(|offsets| offsets.get(partition));
+                if old.is_none_or(|old| old.committed.offset != offset)
+                    && let Some(topic) = self.metadata.image.topic_ids.get(&partition.topic)
+                {
+                    let partition = TopicPartition::new(*topic, partition.partition);
+                    context
+                        .out
+                        .explain(Why::Group(name.clone(), Box::new(GroupEvent::OffsetCommitted { partition, offset })));
+                }
+            }
+        }
+    }
+
+    pub(super) fn expire_group_deadline(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        let Some((_, name, deadline)) = self.shard_mut(id).next_deadline() else { return };
+        self.operate_on_group(context, id, &name, None, &|group, turn| {
+            turn.cancel(deadline);
+            match &mut group.membership {
+                Membership::Classic(group) => group.expire(turn, deadline),
+                Membership::Consumer(group) => group.expire(turn, deadline),
+            }
+        });
+    }
+
+    fn operate_on_groups(
+        &mut self,
+        context: &mut Context<'_>,
+        id: TopicPartition,
+        operation: &dyn Fn(&mut Group, &mut Turn<'_>),
+    ) {
+        for name in Vec::from_iter(self.shard_mut(id).latest.groups.keys().cloned()) {
+            self.operate_on_group(context, id, &name, None, operation);
+        }
+    }
+
+    /// Reads to the end of the log: a new leader's high watermark may be below commits that were acknowledged.
+    pub(super) fn load_groups(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        let Some(log) = context.disk.log(id).filter(|log| log.last_batch().is_some()) else { return };
+        let committed = GroupStore::of_log(log, self.partitions[&id].high_watermark);
+        let mut latest = committed.clone();
+        if context.config.rules.on(Rule::CoordinatorLoadsWholeLog) {
+            latest.replay(log, log.log_end_offset(), Replay::All);
+        }
+        latest.end = log.log_end_offset();
+        *self.shard_mut(id) = GroupShard { latest, committed, waiting: Map::new() };
+        self.operate_on_groups(context, id, &|group, turn| {
+            let members = match &group.membership {
+                Membership::Classic(group) => {
+                    group.members.keys().for_each(|member| group.renew_session(turn, *member));
+                    group.members.len()
+                }
+                Membership::Consumer(group) => {
+                    group.start_deadlines(turn);
+                    group.members.len()
+                }
+            };
+            turn.report(GroupEvent::Loaded { members: members as u32 });
+        });
+    }
+
+    pub(super) fn unload_groups(&mut self, context: &mut Context<'_>, id: TopicPartition) {
+        self.operate_on_groups(context, id, &|group, turn| {
+            if let Ok(group) = group.classic() {
+                group.fail_parked(turn, ErrorCode::NotCoordinator);
+            }
+        });
+        self.coordinators_mut().groups.remove(&id);
+        context.out.cancel_timer(Timer::GroupDeadline(id));
+    }
+
+    /// Source: OffsetMetadataManager.onTopicsDeleted.
+    #[inline(never)]
+    pub(super) fn delete_group_offsets(&mut self, context: &mut Context<'_>, topic: &str) {
+        for id in Vec::from_iter(self.coordinators_mut().groups.keys().copied()) {
+            self.operate_on_groups(context, id, &|group, turn| group.delete_offsets(turn, |name| name == topic));
+        }
+    }
+}

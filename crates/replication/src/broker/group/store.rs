@@ -1,0 +1,161 @@
+//! The groups of one partition of `__consumer_offsets`, as its log has them up to some offset.
+//!
+//! Source: GroupCoordinatorShard.replay, replayEndTransactionMarker; OffsetMetadataManager.replay.
+
+use std::sync::Arc;
+
+use super::classic::ClassicGroup;
+use super::consumer::ConsumerGroup;
+use super::turn::{Deadline, Rebalance};
+use crate::base::group::{CommittedOffset, GroupState, MemberId, Topics};
+use crate::base::id::NamedPartition;
+use crate::base::map::Map;
+use crate::base::offset::Offset;
+use crate::base::time::SimTime;
+use crate::log::group_record::{GroupEntry, GroupRecord};
+use crate::log::log::Log;
+use crate::log::record_batch::TransactionResult;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct GroupStore {
+    pub groups: Map<Arc<str>, Group>,
+    /// The log has been replayed below this offset.
+    pub end: Offset,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Group {
+    pub membership: Membership,
+    pub offsets: Map<NamedPartition, StoredOffset>,
+    /// Offsets of open transactions, by producer id.
+    pub pending: Map<i64, Map<NamedPartition, StoredOffset>>,
+    /// In memory only: a new coordinator starts them at their full length.
+    pub deadlines: Map<Deadline, SimTime>,
+    /// Kept only to explain it.
+    pub last_rebalance: Option<Rebalance>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct StoredOffset {
+    pub committed: CommittedOffset,
+    /// Of its record in `__consumer_offsets`.
+    pub record: Offset,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Membership {
+    Classic(ClassicGroup),
+    Consumer(ConsumerGroup),
+}
+
+/// A group that only has offsets is an empty classic one.
+impl Default for Membership {
+    fn default() -> Self {
+        Membership::Classic(ClassicGroup::default())
+    }
+}
+
+impl Membership {
+    pub fn state(&self) -> GroupState {
+        match self {
+            Membership::Classic(group) => group.state,
+            Membership::Consumer(group) => group.state(),
+        }
+    }
+
+    /// The generation, or the group epoch.
+    pub fn epoch(&self) -> i32 {
+        match self {
+            Membership::Classic(group) => group.generation,
+            Membership::Consumer(group) => group.epoch,
+        }
+    }
+
+    pub fn topics_of(&self, member: MemberId) -> Option<&Topics> {
+        Some(match self {
+            Membership::Classic(group) => &group.members.get(&member)?.subscription.topics,
+            Membership::Consumer(group) => &group.members.get(&member)?.subscription.topics,
+        })
+    }
+
+    pub(super) fn tombstones(&self) -> Vec<GroupEntry> {
+        match self {
+            Membership::Classic(_) => vec![GroupEntry::Classic(None)],
+            Membership::Consumer(_) => vec![GroupEntry::TargetEpoch(None), GroupEntry::Epoch(None)],
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Replay {
+    All,
+    /// For a serving coordinator, which has changed the membership in memory before it wrote the records.
+    OffsetsOnly,
+}
+
+impl GroupStore {
+    pub fn of_log(log: &Log, until: Offset) -> Self {
+        let mut store = GroupStore::default();
+        store.replay(log, until, Replay::All);
+        store
+    }
+
+    pub(super) fn replay(&mut self, log: &Log, until: Offset, what: Replay) {
+        for batch in log.batches_from(self.end).take_while(|batch| batch.next_offset() <= until) {
+            let producer = batch.producer.map(|producer| producer.id);
+            if let (Some(producer), Some(marker)) = (producer, batch.control) {
+                self.groups.values_mut().for_each(|group| group.end_transaction(producer, marker.result));
+            }
+            for (record, offset) in batch.group_records().iter().zip(batch.base_offset.0..) {
+                if what == Replay::All || matches!(record.entry, GroupEntry::Offset(..)) {
+                    self.apply(record, Offset(offset), producer);
+                }
+            }
+            self.end = batch.next_offset();
+        }
+    }
+
+    fn apply(&mut self, GroupRecord { group: name, entry }: &GroupRecord, record: Offset, producer: Option<i64>) {
+        if let GroupEntry::Offset(partition, None) = entry {
+            if let Some(group) = self.groups.get_mut(name) {
+                for offsets in group.pending.values_mut().chain([&mut group.offsets]) {
+                    offsets.remove(partition);
+                }
+            }
+            return;
+        }
+        let group = self.groups.entry(name.clone()).or_default();
+        match (entry, &mut group.membership) {
+            (GroupEntry::Offset(partition, Some(committed)), _) => {
+                let offsets = producer.map_or(&mut group.offsets, |id| group.pending.entry(id).or_default());
+                offsets.insert(partition.clone(), StoredOffset { committed: *committed, record });
+            }
+            (GroupEntry::Classic(Some(metadata)), membership) => *membership = Membership::Classic(metadata.into()),
+            // Offsets outlive the tombstone of an empty group that changes its protocol.
+            (GroupEntry::Classic(None) | GroupEntry::Epoch(None), membership) => {
+                *membership = Membership::default();
+                if group.offsets.is_empty() && group.pending.values().all(Map::is_empty) {
+                    self.groups.remove(name);
+                }
+            }
+            (_, Membership::Consumer(consumers)) => consumers.apply(entry),
+            (_, membership) => {
+                let mut consumers = ConsumerGroup::default();
+                consumers.apply(entry);
+                *membership = Membership::Consumer(consumers);
+            }
+        }
+    }
+}
+
+impl Group {
+    /// The later record wins, wherever the marker stands: a plain commit made during the transaction is kept.
+    fn end_transaction(&mut self, producer: i64, result: TransactionResult) {
+        let committed = self.pending.remove(&producer).filter(|_| result == TransactionResult::Commit);
+        for (partition, stored) in committed.into_iter().flatten() {
+            if self.offsets.get(&partition).is_none_or(|known| known.record < stored.record) {
+                self.offsets.insert(partition, stored);
+            }
+        }
+    }
+}

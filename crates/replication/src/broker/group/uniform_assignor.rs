@@ -1,0 +1,116 @@
+//! The default assignor of the consumer protocol: as even as possible over all topics, moving as little as possible.
+//!
+//! Differs: Kafka goes through members and topics in the order of their random ids. With unequal subscriptions the
+//! result here is balanced and sticky too, but found by a simpler search.
+//!
+//! Source: UniformHomogeneousAssignmentBuilder, UniformHeterogeneousAssignmentBuilder.
+
+use crate::base::group::{Assignment, Topics};
+use crate::base::id::NamedPartition;
+use crate::log::group_record::TopicSizes;
+
+/// A member's subscription and its target assignment.
+type Member<'a> = (&'a Topics, Assignment);
+
+/// The new target of each member, in the order given.
+pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &TopicSizes) -> Vec<Assignment> {
+    let all = topics
+        .iter()
+        .flat_map(|(topic, (_, size))| (0..*size).map(|partition| NamedPartition { topic: topic.clone(), partition }));
+    let all: Assignment = all.collect();
+    for (subscribed, target) in &mut members {
+        target.retain(|partition| subscribed.contains(&partition.topic) && all.contains(partition));
+    }
+    let free =
+        Vec::from_iter(all.iter().filter(|one| !members.iter().any(|(_, target)| target.contains(*one))).cloned());
+    if members.iter().all(|(subscribed, _)| *subscribed == members[0].0) {
+        fill_quotas(&mut members, free, all.len());
+    } else {
+        balance(&mut members, free);
+    }
+    members.into_iter().map(|(_, target)| target).collect()
+}
+
+fn fill_quotas(members: &mut [Member<'_>], mut free: Vec<NamedPartition>, partitions: usize) {
+    let count = members.len();
+    let (least, mut extras) = (partitions / count, partitions % count);
+    let mut quotas = Vec::new();
+    for (index, (_, target)) in members.iter_mut().enumerate() {
+        // An extra partition stays with a member that has it; the remaining ones go to the last members.
+        let extra = usize::from(extras > 0 && (target.len() > least || count - index <= extras));
+        extras -= extra;
+        quotas.push(least + extra);
+        let mut held = std::mem::take(target).into_iter();
+        target.extend(held.by_ref().take(least + extra));
+        free.extend(held);
+    }
+    let mut free = free.into_iter();
+    for ((_, target), quota) in members.iter_mut().zip(quotas) {
+        target.extend(free.by_ref().take(quota - target.len()));
+    }
+}
+
+fn balance(members: &mut [Member<'_>], mut free: Vec<NamedPartition>) {
+    loop {
+        for partition in free.drain(..) {
+            if let Some(to) = least_loaded(members, &partition) {
+                members[to].1.insert(partition);
+            }
+        }
+        let movable = members.iter().enumerate().find_map(|(from, (_, target))| {
+            let evens_out = |partition: &&NamedPartition| {
+                least_loaded(members, partition).is_some_and(|to| members[to].1.len() + 1 < target.len())
+            };
+            Some((from, target.iter().rfind(evens_out)?.clone()))
+        });
+        let Some((from, partition)) = movable else { return };
+        members[from].1.remove(&partition);
+        free.push(partition);
+    }
+}
+
+fn least_loaded(members: &[Member<'_>], partition: &NamedPartition) -> Option<usize> {
+    (0..members.len()).filter(|n| members[*n].0.contains(&partition.topic)).min_by_key(|n| members[*n].1.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::id::TopicId;
+
+    /// Topics are letters, and `a0` is a partition. Each member is its subscription and what it has.
+    fn check(sizes: &[(&str, i32)], members: &[(&str, &str)], expected: &[&str]) {
+        let partitions = |text: &str| {
+            Assignment::from_iter(
+                text.split_whitespace()
+                    .map(|one| NamedPartition { topic: one[..1].into(), partition: one[1..].parse().unwrap() }),
+            )
+        };
+        let topics =
+            Vec::from_iter(members.iter().map(|(topics, _)| Topics::from_iter(topics.split(' ').map(Into::into))));
+        let members = topics.iter().zip(members.iter().map(|(_, held)| partitions(held))).collect();
+        let sizes = sizes.iter().map(|&(name, size)| (name.into(), (TopicId(0), size))).collect();
+        assert_eq!(assign(members, &sizes), Vec::from_iter(expected.iter().map(|text| partitions(text))));
+    }
+
+    /// Source: UniformHomogeneousAssignmentBuilderTest.testReassignmentWhenOneMemberAddedAfterInitialAssignmentWithTwoMembersTwoTopics.
+    #[test]
+    fn a_new_member_gets_what_the_others_have_beyond_their_quota() {
+        check(
+            &[("a", 3), ("b", 3)],
+            &[("a b", "a0 a2 b0"), ("a b", "a1 b1 b2"), ("a b", "")],
+            &["a0 a2", "a1 b1", "b0 b2"],
+        );
+    }
+
+    /// Source: UniformHomogeneousAssignmentBuilderTest.testFirstAssignmentTwoMembersTwoTopicsNoMemberRacks.
+    #[test]
+    fn the_last_member_gets_the_extra_partition() {
+        check(&[("a", 2), ("b", 3)], &[("a b", ""), ("a b", "")], &["a0 a1", "b0 b1 b2"]);
+    }
+
+    #[test]
+    fn unequal_subscriptions_are_balanced_within_what_each_reads() {
+        check(&[("a", 2), ("b", 2)], &[("a b", "a0 a1 b0 b1"), ("a", "")], &["b0 b1", "a0 a1"]);
+    }
+}

@@ -1,0 +1,115 @@
+//! A member of the classic protocol: JoinGroup, SyncGroup, Heartbeat, and the assignment if it is the group's leader.
+//!
+//! Source: AbstractCoordinator, ConsumerCoordinator.onLeaderElected, RangeAssignor.
+
+use std::sync::Arc;
+
+use super::{Member, Phase};
+use crate::base::group::{Assignment, MemberId, Topics};
+use crate::base::id::NamedPartition;
+use crate::base::map::Map;
+use crate::base::time::SimTime;
+use crate::message::group::{JoinGroupRequest, MemberRequest, SyncGroupRequest};
+use crate::message::{Api, Request, Response};
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(super) struct ClassicState {
+    pub needs_rejoin: bool,
+    pub last_heard: SimTime,
+    /// Of the leader: everybody's subscription, and the numbers of partitions that it has assigned.
+    members: Map<MemberId, Topics>,
+    sizes: Map<Arc<str>, i32>,
+}
+
+impl Member<'_> {
+    /// The coordinator does not watch a classic group's topics. Its leader does, whenever it gets metadata.
+    pub(super) fn must_rejoin(&self) -> bool {
+        let classic = &self.group.classic;
+        classic.needs_rejoin
+            || classic.sizes.iter().any(|(topic, size)| self.size_of(topic).is_some_and(|now| now != *size))
+    }
+
+    /// `None` until metadata has told of the topic.
+    fn size_of(&self, topic: &str) -> Option<i32> {
+        let metadata = &self.client.metadata;
+        match metadata.snapshot().topics.get(topic) {
+            Some(id) => Some(metadata.snapshot().partition_count(*id)),
+            None => metadata.topic_error(topic).map(|_| 0),
+        }
+    }
+
+    /// When it gives up on a coordinator that answers no heartbeat.
+    pub(super) fn coordinator_silent_at(&self) -> Option<SimTime> {
+        let is_watched = self.is_classic()
+            && self.group.coordinator.is_some()
+            && (self.group.is_member() || self.group.phase == Phase::Syncing);
+        is_watched.then(|| self.group.classic.last_heard + self.config.session_timeout)
+    }
+
+    pub(super) fn identity(&self) -> Option<MemberRequest> {
+        Some(MemberRequest {
+            group: self.group.name.clone(),
+            member: self.group.member?,
+            generation: self.group.generation,
+        })
+    }
+
+    pub(super) fn classic_request(&mut self) -> Option<Request> {
+        match self.group.phase {
+            Phase::Joining if self.group.polls() && !self.awaits(Api::JoinGroup) => {
+                self.group.classic.needs_rejoin = false;
+                Some(Request::JoinGroup(Box::new(JoinGroupRequest {
+                    group: self.group.name.clone(),
+                    member: self.group.member,
+                    session_timeout: self.config.session_timeout,
+                    subscription: self.subscription(),
+                })))
+            }
+            Phase::Syncing if !self.awaits(Api::SyncGroup) => {
+                let topics = self.group.classic.members.values().flatten();
+                self.group.classic.sizes =
+                    topics.map(|topic| Some((topic.clone(), self.size_of(topic)?))).collect::<Option<_>>()?;
+                let assignments = assign_ranges(&self.group.classic.members, &self.group.classic.sizes);
+                Some(Request::SyncGroup(Box::new(SyncGroupRequest { from: self.identity()?, assignments })))
+            }
+            Phase::Stable | Phase::Revoking if self.group.next_heartbeat <= self.at && !self.awaits(Api::Heartbeat) => {
+                self.group.next_heartbeat = self.at + self.config.heartbeat_interval;
+                self.identity().map(Request::Heartbeat)
+            }
+            _ => None,
+        }
+    }
+
+    pub(super) fn handle_classic_response(&mut self, response: &Response) {
+        let group = &mut *self.group;
+        group.classic.last_heard = self.at;
+        match (response, group.phase) {
+            (Response::JoinGroup(joined), Phase::Joining) => {
+                (group.phase, group.member, group.generation) = (Phase::Syncing, joined.member, joined.generation);
+                group.next_heartbeat = self.at + self.config.heartbeat_interval;
+                group.classic.members = joined.members.clone();
+                joined.members.values().flatten().for_each(|topic| self.client.metadata.add_topic(topic, self.at));
+            }
+            (Response::SyncGroup(synced), Phase::Syncing) => {
+                (group.phase, group.target) = (Phase::Stable, Some(synced.assignment.clone()))
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Each topic is cut into consecutive ranges by itself, so the first members get the remainder of every topic.
+fn assign_ranges(members: &Map<MemberId, Topics>, sizes: &Map<Arc<str>, i32>) -> Map<MemberId, Assignment> {
+    let mut assignments: Map<MemberId, Assignment> = Map::new();
+    for (topic, size) in sizes {
+        let subscribers = members.iter().filter(|(_, topics)| topics.contains(topic));
+        let count = subscribers.clone().count() as i32;
+        let start = |index: i32| index * (size / count) + index.min(size % count);
+        for (index, (id, _)) in (0..).zip(subscribers) {
+            let range =
+                (start(index)..start(index + 1)).map(|partition| NamedPartition { topic: topic.clone(), partition });
+            assignments.entry(*id).or_default().extend(range);
+        }
+    }
+    assignments
+}

@@ -1,0 +1,152 @@
+//! Finding the coordinator, talking to it over a connection of its own, and losing it.
+//!
+//! Losing the coordinator ends no membership: the consumer keeps its id, its epoch and its partitions, and reads on.
+//!
+//! Simplified: all requests share one back-off, which has no jitter and grows only for FindCoordinator.
+//!
+//! Source: AbstractCoordinator.ensureCoordinatorReady, markCoordinatorUnknown; CoordinatorRequestManager.
+
+use super::{GroupAsked, Member, Phase};
+use crate::base::coordinator::CoordinatorType;
+use crate::base::error_code::ErrorCode;
+use crate::base::id::BrokerId;
+use crate::base::time::Millis;
+use crate::client::consumer::Asked;
+use crate::client::network::{Lost, coordinator_node};
+use crate::message::coordinator::FindCoordinatorRequest;
+use crate::message::{Api, Request, Response};
+
+/// JoinGroup is parked for up to the rebalance time-out. Source: AbstractCoordinator.JOIN_GROUP_TIMEOUT_LAPSE.
+const JOIN_TIMEOUT_LAPSE: i64 = 5_000;
+
+impl Member<'_> {
+    pub(super) fn awaits(&self, api: Api) -> bool {
+        self.client.in_flight().any(|(.., asked)| matches!(asked, Asked::Group(asked) if asked.api == api))
+    }
+
+    pub(super) fn send_requests(&mut self) {
+        let is_subscribed = !matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed);
+        if !is_subscribed && self.assigned.is_empty() && !self.group.is_busy() {
+            return;
+        }
+        if self.coordinator_silent_at().is_some_and(|at| at <= self.at) {
+            self.forget_coordinator();
+        }
+        self.client.maybe_update_metadata(self.at, &self.settings, self.out);
+        if self.at < self.group.retry_at {
+            return;
+        }
+        let Some(node) = self.group.coordinator.map(coordinator_node) else { return self.look_up_coordinator() };
+        if self.client.ready(node, self.at, &self.settings, self.out).is_err() {
+            return;
+        }
+        if let Some(request) = self.group.farewell.take() {
+            self.send(node, Api::LeaveGroup, request);
+        }
+        let membership = if self.is_classic() { self.classic_request() } else { self.heartbeat_request() };
+        for request in [self.commit_request(), membership, self.offset_fetch_request()].into_iter().flatten() {
+            self.send(node, request.api(), request);
+        }
+    }
+
+    fn send(&mut self, node: BrokerId, api: Api, request: Request) {
+        let mut settings = self.settings;
+        if api == Api::JoinGroup {
+            settings.request_timeout =
+                settings.request_timeout.max(Millis(self.config.max_poll_interval.0 + JOIN_TIMEOUT_LAPSE));
+        }
+        let asked = GroupAsked { api, generation: self.group.generation, commit_count: self.group.commit_count };
+        self.client.send(node, request, Asked::Group(asked), self.at, &settings, self.out);
+    }
+
+    fn look_up_coordinator(&mut self) {
+        if !self.awaits(Api::FindCoordinator)
+            && let Some(broker) = self.client.ready_least_loaded(self.at, &self.settings, self.out)
+        {
+            let request = FindCoordinatorRequest { key_type: CoordinatorType::Group, key: self.group.name.clone() };
+            self.send(broker, Api::FindCoordinator, Request::FindCoordinator(request));
+        }
+    }
+
+    fn found_coordinator(&mut self, coordinator: Option<BrokerId>) {
+        self.group.coordinator = coordinator;
+        if coordinator.is_some() {
+            self.group.failed_lookups = 0;
+            self.group.classic.last_heard = self.at;
+            return;
+        }
+        let backoff = Millis(self.config.retry_backoff.0.saturating_mul(1 << self.group.failed_lookups.min(20)));
+        self.group.retry_at = self.at + backoff.min(self.config.retry_backoff_max);
+        self.group.failed_lookups += 1;
+        self.commit_ended(ErrorCode::CoordinatorNotAvailable);
+    }
+
+    fn back_off(&mut self) {
+        self.group.retry_at = self.at + self.config.retry_backoff;
+    }
+
+    fn forget_coordinator(&mut self) {
+        let Some(former) = self.group.coordinator.take() else { return };
+        self.group.farewell = None;
+        self.back_off();
+        if self.is_classic()
+            && let Some(lost) = self.client.close(coordinator_node(former), self.at, &self.settings, self.out)
+        {
+            self.handle_lost(&lost);
+        }
+    }
+
+    #[inline(never)]
+    pub(in crate::client::consumer) fn handle_lost(&mut self, lost: &Lost<Asked>) {
+        if self.group.coordinator.map(coordinator_node) == Some(lost.broker) {
+            self.forget_coordinator();
+        }
+        for (_, asked) in &lost.requests {
+            if let Asked::Group(asked) = asked {
+                self.handle_error(*asked, ErrorCode::NetworkException);
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(in crate::client::consumer) fn handle_response(&mut self, asked: GroupAsked, response: &Response) {
+        let error = response.first_error();
+        match response {
+            Response::FindCoordinator(found) => self.found_coordinator(found.coordinator),
+            Response::JoinGroup(joined) if error == ErrorCode::MemberIdRequired => self.group.member = joined.member,
+            _ if error.is_error() => self.handle_error(asked, error),
+            Response::OffsetCommit(_) if asked.commit_count == self.group.commit_count => self.commit_ended(error),
+            Response::OffsetFetch(fetched) => self.start_from_committed(&fetched.offsets),
+            // It has left or was fenced since it asked.
+            _ if asked.generation != self.group.generation || asked.api == Api::LeaveGroup => {}
+            Response::ConsumerGroupHeartbeat(response) => self.handle_heartbeat_response(response),
+            _ => self.handle_classic_response(response),
+        }
+    }
+
+    fn handle_error(&mut self, asked: GroupAsked, error: ErrorCode) {
+        let is_current = asked.generation == self.group.generation;
+        match asked.api {
+            Api::OffsetCommit if asked.commit_count == self.group.commit_count => {
+                self.commit_ended(error);
+                // A classic member learns from a commit what its next heartbeat would tell it.
+                let is_news = matches!(
+                    error,
+                    ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration | ErrorCode::RebalanceInProgress
+                );
+                if self.is_classic() && is_current && is_news {
+                    self.handle_membership_error(error);
+                }
+            }
+            Api::JoinGroup | Api::SyncGroup | Api::Heartbeat | Api::ConsumerGroupHeartbeat if is_current => {
+                self.handle_membership_error(error)
+            }
+            _ => {}
+        }
+        match error {
+            ErrorCode::NotCoordinator | ErrorCode::CoordinatorNotAvailable => self.forget_coordinator(),
+            _ if error.is_retriable() || error == ErrorCode::StaleMemberEpoch => self.back_off(),
+            _ => {}
+        }
+    }
+}

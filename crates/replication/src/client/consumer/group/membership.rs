@@ -1,0 +1,163 @@
+//! Joining, leaving and changing partitions in both protocols, and the heartbeat of the consumer protocol.
+//!
+//! Source: ConsumerCoordinator.onJoinPrepare, onJoinComplete; AbstractMembershipManager, AbstractHeartbeatRequestManager.
+
+use super::offsets::CommitKind;
+use super::{Member, Phase};
+use crate::base::error_code::ErrorCode;
+use crate::base::group::{Assignment, MemberId, NO_GENERATION, Topics};
+use crate::base::group_event::GroupEvent;
+use crate::client::consumer::subscription::{AssignedPartition, FetchState};
+use crate::log::group_record::Subscription;
+use crate::message::group::{ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH};
+use crate::message::{Api, Request};
+
+impl Member<'_> {
+    pub(super) fn subscribe(&mut self, topics: &Topics) {
+        topics.iter().for_each(|topic| self.client.metadata.add_topic(topic, self.at));
+        self.group.classic.needs_rejoin |= self.is_classic() && self.group.topics != *topics;
+        self.group.topics = topics.clone();
+        if matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) {
+            self.begin_joining();
+        }
+    }
+
+    /// It does not commit, even with `enable.auto.commit`; `close()` does.
+    pub(super) fn unsubscribe(&mut self) {
+        self.take_up(Assignment::new());
+        self.leave(Phase::Unsubscribed);
+        self.group.topics = Topics::new();
+    }
+
+    fn begin_joining(&mut self) {
+        self.take_up(Assignment::new());
+        self.group.phase = Phase::Joining;
+        if !self.is_classic() {
+            self.group.member.get_or_insert(MemberId { client: self.client.id(), serial: self.at.0 });
+            (self.group.generation, self.group.next_heartbeat) = (JOIN_EPOCH, self.at);
+        }
+    }
+
+    /// Says so once, if it knows whom to tell. Otherwise the coordinator waits for the end of the session.
+    fn leave(&mut self, phase: Phase) {
+        if self.group.coordinator.is_some()
+            && !matches!(self.group.phase, Phase::Unsubscribed | Phase::Fenced | Phase::Failed)
+        {
+            self.group.farewell = match self.is_classic() {
+                true => self.identity().map(Request::LeaveGroup),
+                false => self.heartbeat(LEAVE_EPOCH),
+            };
+        }
+        self.end_membership(phase);
+    }
+
+    /// A classic member needs a new id; with the consumer protocol a process keeps its own.
+    fn end_membership(&mut self, phase: Phase) {
+        (self.group.phase, self.group.generation, self.group.target) = (phase, NO_GENERATION, None);
+        if self.is_classic() {
+            self.group.member = None;
+        }
+    }
+
+    pub(super) fn check_poll_interval(&mut self) {
+        let last_poll = *self.group.last_poll.get_or_insert(self.at);
+        if self.group.is_member() && last_poll + self.config.max_poll_interval <= self.at {
+            self.report(GroupEvent::PollIntervalExceeded);
+            self.leave(Phase::Fenced);
+        }
+    }
+
+    /// The part of a rebalance that needs `poll()`.
+    pub(super) fn rebalance(&mut self) {
+        if self.group.phase == Phase::Fenced {
+            self.begin_joining();
+        }
+        if self.group.phase == Phase::Stable && (self.group.target.is_some() || self.must_rejoin()) {
+            self.group.phase = Phase::Revoking;
+            self.auto_commit(CommitKind::BeforeRevocation);
+        }
+        if self.group.phase != Phase::Revoking || self.group.has_commit(CommitKind::BeforeRevocation) {
+            return;
+        }
+        self.group.phase = Phase::Stable;
+        if self.must_rejoin() {
+            // The range assignor is eager: everybody gives up everything.
+            self.group.target = None;
+            self.begin_joining();
+        } else if let Some(target) = self.group.target.take() {
+            self.take_up(target);
+            self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
+            if !self.is_classic() {
+                self.group.next_heartbeat = self.at;
+            }
+        }
+    }
+
+    /// The position in a partition goes with it. One that comes back begins at the committed offset.
+    fn take_up(&mut self, target: Assignment) {
+        let owned: Assignment = self.assigned.keys().cloned().collect();
+        self.group.error = None;
+        if owned == target {
+            return;
+        }
+        let gained: Assignment = target.difference(&owned).cloned().collect();
+        self.assigned.retain(|name, _| target.contains(name));
+        self.assigned
+            .extend(gained.iter().map(|name| (name.clone(), AssignedPartition::new(FetchState::Initializing))));
+        let lost = matches!(self.group.phase, Phase::Fenced | Phase::Failed);
+        self.report(GroupEvent::Assigned { gained, revoked: owned.difference(&target).cloned().collect(), lost });
+    }
+
+    pub(super) fn subscription(&self) -> Subscription {
+        Subscription { topics: self.group.topics.clone(), rebalance_timeout: self.config.max_poll_interval }
+    }
+
+    fn heartbeat(&self, member_epoch: i32) -> Option<Request> {
+        Some(Request::ConsumerGroupHeartbeat(Box::new(ConsumerGroupHeartbeatRequest {
+            group: self.group.name.clone(),
+            member: self.group.member?,
+            member_epoch,
+            subscription: self.subscription(),
+            owned: self.assigned.keys().cloned().collect(),
+        })))
+    }
+
+    pub(super) fn heartbeat_request(&self) -> Option<Request> {
+        let is_active = self.group.is_member() || self.group.phase == Phase::Joining;
+        let is_due = is_active && self.group.next_heartbeat <= self.at && !self.awaits(Api::ConsumerGroupHeartbeat);
+        is_due.then(|| self.heartbeat(self.group.generation))?
+    }
+
+    pub(super) fn handle_heartbeat_response(&mut self, response: &ConsumerGroupHeartbeatResponse) {
+        let group = &mut *self.group;
+        if group.phase == Phase::Joining {
+            group.phase = Phase::Stable;
+        }
+        group.generation = response.member_epoch;
+        group.next_heartbeat = self.at + response.heartbeat_interval;
+        group.target = self.assigned.keys().ne(&response.assignment).then(|| response.assignment.clone());
+    }
+
+    pub(super) fn handle_membership_error(&mut self, error: ErrorCode) {
+        match error {
+            _ if matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) => {}
+            ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch => self.end_membership(Phase::Fenced),
+            ErrorCode::IllegalGeneration => {
+                let member = self.group.member;
+                self.end_membership(Phase::Fenced);
+                self.group.member = member;
+            }
+            _ if error != ErrorCode::RebalanceInProgress && !error.is_retriable() => {
+                self.end_membership(Phase::Failed);
+                self.take_up(Assignment::new());
+                self.throw(error.exception().rsplit('.').next().unwrap_or_default());
+            }
+            _ if self.group.phase == Phase::Syncing => self.group.phase = Phase::Joining,
+            ErrorCode::RebalanceInProgress => {
+                self.group.classic.needs_rejoin |= self.group.is_member();
+                self.group.classic.last_heard = self.at;
+            }
+            _ => self.group.next_heartbeat = self.at,
+        }
+    }
+}

@@ -1,0 +1,272 @@
+//! The part of a consumer that talks to its group's coordinator.
+//!
+//! Two threads matter. The application's `poll()` rebalances, commits by time and takes records; it runs all the time
+//! unless the story stops it or it waits in `commitSync()`. Heartbeats go on in the background regardless.
+//!
+//! | file | Kafka |
+//! | --- | --- |
+//! | `coordinator.rs` | CoordinatorRequestManager, AbstractCoordinator.lookupCoordinator |
+//! | `membership.rs` | ConsumerCoordinator.onJoinPrepare, AbstractMembershipManager, ConsumerHeartbeatRequestManager |
+//! | `classic.rs` | AbstractCoordinator, RangeAssignor |
+//! | `offsets.rs` | ConsumerCoordinator, CommitRequestManager |
+
+mod classic;
+mod coordinator;
+mod membership;
+mod offsets;
+
+use std::sync::Arc;
+
+use self::offsets::{Commit, CommitKind};
+use super::subscription::{AssignedPartition, FetchState};
+use super::{Asked, Consumer};
+use crate::base::config::{ConsumerConfig, GroupProtocol};
+use crate::base::group::{Assignment, MemberId, NO_GENERATION, Topics};
+use crate::base::group_event::{CommitFailure, GroupEvent};
+use crate::base::id::{BrokerId, NamedPartition};
+use crate::base::map::Map;
+use crate::base::time::{Millis, SimTime};
+use crate::base::timer::Timer;
+use crate::base::why::Why;
+use crate::client::network::NetworkClient;
+use crate::client::settings::ClientSettings;
+use crate::message::application::GroupCall;
+use crate::message::{Api, Request};
+use crate::outbox::{Delay, Outbox};
+
+/// Source: ConsumerUtils.DEFAULT_CLOSE_TIMEOUT_MS.
+const CLOSE_TIMEOUT: Millis = Millis(30_000);
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub enum Phase {
+    #[default]
+    Unsubscribed,
+    Joining,
+    /// Classic: it has a generation and waits for its assignment.
+    Syncing,
+    Stable,
+    /// It commits before its partitions change.
+    Revoking,
+    /// It is no member any more. The next `poll()` drops its partitions and joins again.
+    Fenced,
+    /// The coordinator refused it for good.
+    Failed,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct GroupClient {
+    pub name: Arc<str>,
+    pub topics: Topics,
+    pub coordinator: Option<BrokerId>,
+    pub phase: Phase,
+    pub member: Option<MemberId>,
+    /// Generation or member epoch.
+    pub generation: i32,
+    /// False between `stop-polling` and `resume-polling`.
+    pub polling: bool,
+    /// Since when `poll()` has not been called, for whatever reason.
+    pub last_poll: Option<SimTime>,
+    /// The exception that `poll()` throws.
+    pub error: Option<Arc<str>>,
+    pub next_auto_commit: SimTime,
+    /// How the last commit ended that the application made itself, and the last one of any kind.
+    pub last_manual_commit: Option<Result<(), CommitFailure>>,
+    pub last_commit: Option<Result<(), CommitFailure>>,
+    /// Oldest first; only the first is sent.
+    commits: Vec<Commit>,
+    commit_count: u32,
+    /// An assignment that `poll()` has not taken up yet.
+    target: Option<Assignment>,
+    next_heartbeat: SimTime,
+    /// A request to leave that has not been sent yet.
+    farewell: Option<Request>,
+    close_by: Option<SimTime>,
+    /// Nothing is sent before this time.
+    retry_at: SimTime,
+    failed_lookups: u32,
+    wakes_at: Option<SimTime>,
+    classic: classic::ClassicState,
+}
+
+/// An unanswered request, with what tells whether its answer still applies.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct GroupAsked {
+    api: Api,
+    generation: i32,
+    commit_count: u32,
+}
+
+impl GroupClient {
+    #[inline(never)]
+    pub(super) fn new(name: &str, at: SimTime, config: &ConsumerConfig) -> Box<Self> {
+        Box::new(GroupClient {
+            name: name.into(),
+            generation: NO_GENERATION,
+            polling: true,
+            next_auto_commit: at + config.auto_commit_interval,
+            ..GroupClient::default()
+        })
+    }
+
+    pub fn phase_name(&self) -> &'static str {
+        match self.phase {
+            Phase::Unsubscribed => "unsubscribed",
+            Phase::Joining => "joining",
+            Phase::Syncing => "syncing",
+            Phase::Stable => "stable",
+            Phase::Revoking => "revoking",
+            Phase::Fenced => "fenced",
+            Phase::Failed => "failed",
+        }
+    }
+
+    fn is_member(&self) -> bool {
+        matches!(self.phase, Phase::Stable | Phase::Revoking)
+    }
+
+    fn polls(&self) -> bool {
+        self.polling && self.close_by.is_none() && !self.has_commit(CommitKind::Sync)
+    }
+
+    fn has_commit(&self, kind: CommitKind) -> bool {
+        self.commits.iter().any(|commit| commit.kind == kind)
+    }
+
+    pub fn is_committing(&self) -> bool {
+        !self.commits.is_empty()
+    }
+
+    pub fn awaits_manual_commit(&self) -> bool {
+        self.has_commit(CommitKind::Sync) || self.has_commit(CommitKind::Async)
+    }
+
+    /// Whether it has more to do than heartbeats and commits by time.
+    pub fn is_busy(&self) -> bool {
+        let is_at_rest = matches!(self.phase, Phase::Stable | Phase::Unsubscribed | Phase::Failed);
+        (self.polling && !is_at_rest) || self.is_committing() || self.close_by.is_some() || self.farewell.is_some()
+    }
+}
+
+/// A consumer with a group, while it handles one input.
+pub(super) struct Member<'a> {
+    group: &'a mut GroupClient,
+    client: &'a mut NetworkClient<Asked>,
+    assigned: &'a mut Map<NamedPartition, AssignedPartition>,
+    at: SimTime,
+    config: &'a ConsumerConfig,
+    settings: ClientSettings,
+    out: &'a mut Outbox,
+}
+
+impl Consumer {
+    /// Only for a consumer that has a group.
+    #[inline(never)]
+    pub(super) fn member<'a>(&'a mut self, at: SimTime, config: &'a ConsumerConfig, out: &'a mut Outbox) -> Member<'a> {
+        let group = self.group.as_mut().expect("the caller has checked for a group");
+        Member {
+            group,
+            client: &mut self.client,
+            assigned: &mut self.assigned,
+            at,
+            config,
+            settings: config.into(),
+            out,
+        }
+    }
+}
+
+impl Member<'_> {
+    fn is_classic(&self) -> bool {
+        self.config.group_protocol == GroupProtocol::Classic
+    }
+
+    fn report(&mut self, event: GroupEvent) {
+        self.out.explain(Why::Group(self.group.name.clone(), Box::new(event)));
+    }
+
+    fn throw(&mut self, exception: &str) {
+        if self.group.error.replace(exception.into()).is_none() {
+            self.report(GroupEvent::PollFailed(exception.into()));
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn call(&mut self, call: &GroupCall) {
+        match call {
+            _ if self.group.close_by.is_some() => {}
+            GroupCall::Subscribe(topics) => self.subscribe(topics),
+            GroupCall::Unsubscribe => self.unsubscribe(),
+            GroupCall::Commit { partition, offset, sync } => self.commit_by_hand(partition.as_ref(), *offset, *sync),
+            GroupCall::Polling(on) => self.group.polling = *on,
+            GroupCall::SeekToCommitted => {
+                self.assigned
+                    .values_mut()
+                    .for_each(|partition| *partition = AssignedPartition::new(FetchState::Initializing));
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn close(&mut self) {
+        if self.group.close_by.is_none() {
+            self.group.close_by = Some(self.at + CLOSE_TIMEOUT.min(self.config.request_timeout));
+            self.auto_commit(CommitKind::BeforeRevocation);
+        }
+    }
+
+    /// Does all that is due. Returns whether the process goes on.
+    #[inline(never)]
+    pub(super) fn run(&mut self) -> bool {
+        self.expire_commits();
+        if let Some(close_by) = self.group.close_by {
+            if !self.group.is_committing() {
+                self.unsubscribe();
+            }
+            let is_leaving = self.group.farewell.is_some() || self.awaits(Api::LeaveGroup);
+            if close_by <= self.at || !(self.group.is_committing() || is_leaving) {
+                self.out.exit();
+                return false;
+            }
+        }
+        if self.group.polls() {
+            self.group.last_poll = None;
+            self.rebalance();
+            self.maybe_commit_by_time();
+        } else {
+            self.check_poll_interval();
+        }
+        self.pause_partitions();
+        self.send_requests();
+        self.schedule_wake_up();
+        true
+    }
+
+    fn pause_partitions(&mut self) {
+        let group = &*self.group;
+        let is_revoked =
+            |name| group.phase == Phase::Revoking && group.target.as_ref().is_none_or(|target| !target.contains(name));
+        for (name, partition) in &mut *self.assigned {
+            partition.is_paused = !group.polls() || group.error.is_some() || is_revoked(name);
+        }
+    }
+
+    fn schedule_wake_up(&mut self) {
+        let (group, config) = (&*self.group, self.config);
+        let times = [
+            Some(group.retry_at),
+            group.is_member().then_some(group.next_heartbeat),
+            self.coordinator_silent_at(),
+            (config.enable_auto_commit && !self.assigned.is_empty()).then_some(group.next_auto_commit),
+            group.last_poll.map(|last| last + config.max_poll_interval),
+            group.commits.first().map(|commit| commit.deadline),
+            group.close_by,
+        ];
+        let next = times.into_iter().flatten().filter(|time| *time > self.at).min();
+        if std::mem::replace(&mut self.group.wakes_at, next) != next {
+            match next {
+                Some(next) => self.out.set_timer(Timer::GroupPoll, Delay::Exactly(next.since(self.at))),
+                None => self.out.cancel_timer(Timer::GroupPoll),
+            }
+        }
+    }
+}

@@ -1,0 +1,45 @@
+//! Story lines about consumer groups, parsed.
+
+use super::value::PartitionName;
+pub use crate::printed::groups::Reset;
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum GroupCommand {
+    Subscribe {
+        by: String,
+        topics: Vec<String>,
+    },
+    Unsubscribe {
+        by: String,
+    },
+    /// Without a partition: all its positions.
+    Commit {
+        by: String,
+        partition: Option<PartitionName>,
+        offset: Option<i64>,
+        sync: bool,
+    },
+    Polling {
+        by: String,
+        on: bool,
+    },
+    GivenOffsets {
+        group: String,
+        offsets: Vec<(PartitionName, i64)>,
+    },
+    ResetOffsets(Reset),
+    Delete {
+        group: String,
+    },
+}
+
+impl GroupCommand {
+    /// Of those that stand for a run of kafka-consumer-groups.
+    pub fn command_line(&self) -> Option<String> {
+        match self {
+            GroupCommand::ResetOffsets(reset) => Some(reset.command()),
+            GroupCommand::Delete { group } => Some(format!("kafka-consumer-groups.sh --delete --group {group}")),
+            _ => None,
+        }
+    }
+}

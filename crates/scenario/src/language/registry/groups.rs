@@ -1,0 +1,224 @@
+//! Members of consumer groups, and kafka-consumer-groups.
+
+use super::arguments::given;
+use crate::language::command::{Command, Group, Lab};
+use crate::language::error::{Code, StoryError};
+use crate::language::group::GroupCommand;
+use crate::language::spec::{Arg, Args, Built, Extra, MenuOf, Spec, count, optional, repeated, required};
+use crate::language::value::{At, Kind, Value, partition, quoted};
+use crate::printed::Tool;
+use crate::printed::groups::{GroupsTool, Reset, ResetTo, Show};
+
+pub static COMMANDS: &[Spec] =
+    &[SUBSCRIBE, UNSUBSCRIBE, STOP_POLLING, RESUME_POLLING, GIVEN_OFFSETS, LIST, DESCRIBE, RESET_OFFSETS, DELETE];
+
+const BY: Arg = required("by", Kind::Consumer, "a consumer with a group.id");
+const GROUP: Arg = required("group", Kind::Text, "its group.id");
+
+/// Source: ClassicKafkaConsumer.throwIfGroupIdNotDefined.
+pub(super) fn no_group_id(consumer: &str, at: At) -> StoryError {
+    let message = "To use the group management or offset commit APIs, you must provide a valid group.id in the consumer configuration.";
+    StoryError::new(Code::ConfigConflict, at, consumer, message)
+}
+
+fn member(args: &mut Args<'_>, key: &str) -> Result<String, StoryError> {
+    let Some((Value::Text(name), at)) = args.take(key) else { unreachable!("{key} is required") };
+    if args.declared.members.contains_key(&name) { Ok(name) } else { Err(no_group_id(&name, at)) }
+}
+
+const SUBSCRIBE: Spec = Spec {
+    name: "subscribe",
+    group: Group::Clients,
+    words: &[repeated("topic", Kind::Topic, "")],
+    keys: &[BY],
+    extra: Extra::Nothing,
+    help: "A consumer joins its group and reads the partitions that it is given. It replaces an earlier subscription.",
+    example: "subscribe orders by=worker",
+    menu: &[(MenuOf::Consumer, "Subscribe")],
+    lab: Lab::Runs,
+    build: |args| {
+        let topics = std::iter::from_fn(|| args.text("topic")).collect();
+        Ok(Command::Group(GroupCommand::Subscribe { by: member(args, "by")?, topics }))
+    },
+};
+
+const UNSUBSCRIBE: Spec = Spec {
+    name: "unsubscribe",
+    words: &[],
+    help: "A consumer gives up its partitions and leaves its group, without a commit.",
+    example: "unsubscribe by=worker",
+    menu: &[(MenuOf::Consumer, "Leave its group")],
+    build: |args| Ok(Command::Group(GroupCommand::Unsubscribe { by: member(args, "by")? })),
+    ..SUBSCRIBE
+};
+
+const STOP_POLLING: Spec = Spec {
+    name: "stop-polling",
+    words: &[Arg { name: "consumer", ..BY }],
+    keys: &[],
+    help: "The application is busy and does not call poll(). Heartbeats go on until max.poll.interval.ms is over.",
+    example: "stop-polling worker",
+    menu: &[(MenuOf::Consumer, "Stop calling poll()")],
+    build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: false })),
+    ..SUBSCRIBE
+};
+
+const RESUME_POLLING: Spec = Spec {
+    name: "resume-polling",
+    help: "The application calls poll() again.",
+    example: "resume-polling worker",
+    menu: &[(MenuOf::Consumer, "Call poll() again")],
+    build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: true })),
+    ..STOP_POLLING
+};
+
+const GIVEN_OFFSETS: Spec = Spec {
+    name: "given offsets",
+    group: Group::SetUp,
+    words: &[GROUP, repeated("offset", Kind::Text, "a partition and its committed offset, such as orders-0@2")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Commits offsets for a group that has no members yet, and waits for that. It comes after `restore`.",
+    example: "given offsets billing orders-0@2",
+    menu: &[],
+    lab: Lab::Runs,
+    build: given_offsets,
+};
+
+fn given_offsets(args: &mut Args<'_>) -> Built {
+    let group = given(args.text("group"));
+    if !args.declared.given.is_empty() {
+        return Err(StoryError::new(Code::UnexpectedWord, args.at, "given offsets", "expected restore before it"));
+    }
+    let mut offsets = Vec::new();
+    while let Some((Value::Text(text), at)) = args.take("offset") {
+        let Some((name, Ok(offset @ 0..))) = text.split_once('@').map(|(name, offset)| (name, offset.parse())) else {
+            return Err(StoryError::new(
+                Code::BadValue,
+                at,
+                quoted(&text),
+                "expected a partition and an offset, such as orders-0@2",
+            ));
+        };
+        offsets.push((partition(name, at, args.declared)?, offset));
+    }
+    args.declared.declare_group(&group);
+    Ok(Command::Group(GroupCommand::GivenOffsets { group, offsets }))
+}
+
+const LIST: Spec = Spec {
+    name: "groups list",
+    group: Group::Checking,
+    words: &[],
+    keys: &[
+        optional("state", Kind::Bool, "adds each group's state"),
+        optional("type", Kind::Bool, "adds its protocol"),
+    ],
+    extra: Extra::Nothing,
+    help: "Prints what kafka-consumer-groups --list prints.",
+    example: "groups list state=true",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| {
+        let (state, protocol) = (args.bool("state") == Some(true), args.bool("type") == Some(true));
+        Ok(Command::Print(Tool::Groups(GroupsTool::List { state, protocol })))
+    },
+};
+
+const DESCRIBE: Spec = Spec {
+    name: "groups describe",
+    words: &[optional("group", Kind::Text, "every group when left out")],
+    keys: &[
+        optional("show", Kind::Word(&["offsets", "members", "state"]), "offsets when left out"),
+        optional("verbose", Kind::Bool, "adds epochs and assignments"),
+    ],
+    help: "Prints what kafka-consumer-groups --describe prints.",
+    example: "groups describe billing show=members",
+    menu: &[(MenuOf::Group, "Describe")],
+    build: |args| {
+        let show = match args.text("show").as_deref() {
+            Some("members") => Show::Members,
+            Some("state") => Show::State,
+            _ => Show::Offsets,
+        };
+        let (group, verbose) = (args.text("group"), args.bool("verbose") == Some(true));
+        Ok(Command::Print(Tool::Groups(GroupsTool::Describe { group, show, verbose })))
+    },
+    ..LIST
+};
+
+const RESET_OFFSETS: Spec = Spec {
+    name: "groups reset-offsets",
+    group: Group::Administration,
+    words: &[
+        GROUP,
+        optional("of", Kind::Text, "topics or partitions, with commas between; all that have an offset when left out"),
+    ],
+    keys: &[
+        optional("to", Kind::Text, "earliest, latest, current or an offset"),
+        optional("shift-by", count(i32::MIN as i64, i32::MAX as i64), "instead of to=: so many records on, or back"),
+        optional("by-duration", Kind::Duration, "instead of to=: to the first record that is at most this old"),
+        optional("execute", Kind::Bool, "true commits them and waits for that; a dry run when left out"),
+    ],
+    help: "kafka-consumer-groups --reset-offsets. Kafka refuses it while the group has members.",
+    example: "groups reset-offsets billing orders to=earliest execute=true",
+    menu: &[(MenuOf::Group, "Reset its offsets")],
+    build: reset_offsets,
+    ..LIST
+};
+
+fn reset_offsets(args: &mut Args<'_>) -> Built {
+    let mut scope = Vec::new();
+    if let Some((Value::Text(list), at)) = args.take("of") {
+        for name in list.split(',').map(str::trim) {
+            scope.push(match args.declared.topic(name, at) {
+                Ok(_) => (name.to_string(), None),
+                Err(unknown) if !name.contains('-') => return Err(unknown),
+                Err(_) => partition(name, at, args.declared).map(|name| (name.topic, Some(name.partition)))?,
+            });
+        }
+    }
+    let to = match (args.take("to"), args.number("shift-by"), args.duration("by-duration")) {
+        (Some((Value::Text(text), at)), None, None) => match (text.to_ascii_lowercase().as_str(), text.parse()) {
+            ("earliest", _) => ResetTo::Earliest,
+            ("latest", _) => ResetTo::Latest,
+            ("current", _) => ResetTo::Current,
+            (_, Ok(offset)) => ResetTo::Offset(offset),
+            _ => {
+                return Err(StoryError::new(
+                    Code::BadValue,
+                    at,
+                    quoted(&text),
+                    "expected earliest, latest, current or an offset",
+                ));
+            }
+        },
+        (None, Some(records), None) => ResetTo::ShiftBy(records),
+        (None, None, Some(age)) => ResetTo::Age((age / 1_000) as i64),
+        _ => {
+            return Err(StoryError::new(
+                Code::MissingArgument,
+                args.at,
+                args.command.name,
+                "expected exactly one of to=, shift-by= and by-duration=",
+            ));
+        }
+    };
+    let reset = Reset { group: given(args.text("group")), scope, to, execute: args.bool("execute") == Some(true) };
+    if !reset.execute {
+        return Ok(Command::Print(Tool::Groups(GroupsTool::DryRun(reset))));
+    }
+    args.declared.declare_group(&reset.group);
+    Ok(Command::Group(GroupCommand::ResetOffsets(reset)))
+}
+
+const DELETE: Spec = Spec {
+    name: "groups delete",
+    words: &[GROUP],
+    keys: &[],
+    help: "kafka-consumer-groups --delete: deletes a group that has no members, with its offsets, and waits for that.",
+    example: "groups delete billing",
+    menu: &[(MenuOf::Group, "Delete the group")],
+    build: |args| Ok(Command::Group(GroupCommand::Delete { group: given(args.text("group")) })),
+    ..RESET_OFFSETS
+};

@@ -1,0 +1,136 @@
+//! Calls to members of groups, and the runs of kafka-consumer-groups that change something.
+
+use replication::base::coordinator::CoordinatorType;
+use replication::base::error_code::ErrorCode;
+use replication::base::group::{CommittedOffset, NO_GENERATION};
+use replication::base::id::{ClientId, NamedPartition, NodeId};
+use replication::base::offset::Offset;
+use replication::client::admin::API_TIMEOUT;
+use replication::message::application::{Answer, Command as ClientCommand, GroupCall};
+use replication::message::coordinator::FindCoordinatorRequest;
+use replication::message::group::OffsetCommitRequest;
+use replication::message::{Request, Response};
+
+use super::clients::SUBSCRIBE_OR_ASSIGN;
+use super::waiting::Goal;
+use super::{Outcome, Runner};
+use crate::language::error::{Code, StoryError};
+use crate::language::group::GroupCommand;
+use crate::language::value::{At, PartitionName};
+use crate::printed::groups;
+
+/// Between two attempts of the tool, in µs.
+const RETRY_BACKOFF: u64 = 100_000;
+
+impl Runner {
+    /// Returns what it printed.
+    #[inline(never)]
+    pub(super) fn group_command(&mut self, command: &GroupCommand, at: At) -> Result<Option<String>, StoryError> {
+        let (by, call) = match command {
+            GroupCommand::Subscribe { by, topics } => {
+                self.check_may_subscribe(self.client(by, at)?, at)?;
+                (by, GroupCall::Subscribe(topics.iter().map(|topic| topic.as_str().into()).collect()))
+            }
+            GroupCommand::Unsubscribe { by } => (by, GroupCall::Unsubscribe),
+            GroupCommand::Polling { by, on } => (by, GroupCall::Polling(*on)),
+            GroupCommand::Commit { by, partition, offset, sync } => (
+                by,
+                GroupCall::Commit {
+                    partition: partition.as_ref().map(PartitionName::named),
+                    offset: offset.map(Offset),
+                    sync: *sync,
+                },
+            ),
+            GroupCommand::GivenOffsets { group, offsets } => {
+                let offsets = offsets.iter().map(|(name, offset)| (name.named(), *offset)).collect();
+                let reason = match self.commit_as_tool(group, offsets, at)? {
+                    ErrorCode::None => return Ok(None),
+                    ErrorCode::UnknownMemberId => "the group has members",
+                    _ => "the group's partition of __consumer_offsets takes no commit",
+                };
+                return Err(StoryError::new(Code::NotPossible, at, "given offsets", reason));
+            }
+            GroupCommand::ResetOffsets(reset) => {
+                let (offsets, printed) = reset.plan(&self.history.world().cluster);
+                let error =
+                    if offsets.is_empty() { ErrorCode::None } else { self.commit_as_tool(&reset.group, offsets, at)? };
+                return Ok(Some(if error.is_error() { groups::failed(error, "offsetCommit") } else { printed }));
+            }
+            GroupCommand::Delete { group } => {
+                let error = self.ask_coordinator(group, &Request::DeleteGroups(group.as_str().into()), at)?;
+                return Ok(Some(groups::deleted(group, error)));
+            }
+        };
+        self.call(self.client(by, at)?, ClientCommand::Group(call), at).map(|()| None)
+    }
+
+    fn check_may_subscribe(&self, id: ClientId, at: At) -> Outcome {
+        let cluster = &self.history.world().cluster;
+        let is_subscribed = |id| cluster.consumer(id).is_some_and(|consumer| consumer.is_subscribed());
+        if !is_subscribed(id) && cluster.consumer(id).is_some_and(|consumer| !consumer.assigned().is_empty()) {
+            return Err(StoryError::new(Code::NotPossible, at, "subscribe", SUBSCRIBE_OR_ASSIGN));
+        }
+        let Some((_, name, own)) = cluster.group_consumers().find(|(other, ..)| *other == id) else { return Ok(()) };
+        let members = cluster.group(name).map(|group| group.members).unwrap_or_default();
+        let is_mixed = cluster.group_consumers().any(|(other, group, config)| {
+            let is_member = is_subscribed(other) || members.iter().any(|member| member.id.client == other);
+            group == name && config.group_protocol != own.group_protocol && is_member
+        });
+        if is_mixed {
+            let reason =
+                "Kafka lets members of both protocols share a group, the model does not; let the others leave first";
+            return Err(StoryError::new(Code::NotPossible, at, "subscribe", reason));
+        }
+        Ok(())
+    }
+
+    fn commit_as_tool(
+        &mut self,
+        group: &str,
+        offsets: Vec<(NamedPartition, i64)>,
+        at: At,
+    ) -> Result<ErrorCode, StoryError> {
+        let offsets = offsets
+            .into_iter()
+            .map(|(name, offset)| (name, CommittedOffset { offset: Offset(offset), leader_epoch: None }));
+        let request = OffsetCommitRequest {
+            group: group.into(),
+            member: None,
+            generation: NO_GENERATION,
+            offsets: offsets.collect(),
+        };
+        self.ask_coordinator(group, &Request::OffsetCommit(Box::new(request)), at)
+    }
+
+    /// Finds the coordinator and asks it, again and again for `default.api.timeout.ms`. Source: AdminApiDriver.
+    fn ask_coordinator(&mut self, group: &str, request: &Request, at: At) -> Result<ErrorCode, StoryError> {
+        let deadline = self.mark().time + API_TIMEOUT.micros().0;
+        let find =
+            Request::FindCoordinator(FindCoordinatorRequest { key_type: CoordinatorType::Group, key: group.into() });
+        let brokers = self.history.world().cluster.brokers().filter(|(_, slot)| slot.node().is_some() && !slot.paused);
+        for broker in Vec::from_iter(brokers.map(|(id, _)| NodeId::Broker(id))).into_iter().cycle() {
+            if let Some(Response::FindCoordinator(found)) = self.ask_and_wait(broker, &find, at)?
+                && let Some(coordinator) = found.coordinator
+                && let Some(response) = self.ask_and_wait(NodeId::Broker(coordinator), request, at)?
+                && !response.first_error().is_retriable()
+            {
+                return Ok(response.first_error());
+            }
+            if self.mark().time >= deadline {
+                break;
+            }
+            self.queue_run_to(self.mark().time + RETRY_BACKOFF, None)?;
+            self.work_off_tasks(u64::MAX, at)?;
+        }
+        Ok(ErrorCode::RequestTimedOut)
+    }
+
+    fn ask_and_wait(&mut self, to: NodeId, request: &Request, at: At) -> Result<Option<Response>, StoryError> {
+        let tag = self.ask(None, to, request.clone(), at)?;
+        self.wait(Goal::Answer { tag, to: request.api().name() }, API_TIMEOUT.micros().0, at)?;
+        Ok(match self.history.track().answer(tag, self.history.position()) {
+            Some(Answer::Response(response)) => Some((**response).clone()),
+            _ => None,
+        })
+    }
+}

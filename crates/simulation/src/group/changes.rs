@@ -1,0 +1,43 @@
+//! Turns what coordinators and members report into events of the run.
+
+use std::sync::Arc;
+
+use replication::base::group::Assignment;
+use replication::base::group_event::GroupEvent;
+use replication::base::id::NodeId;
+use replication::base::offset::Offset;
+
+use crate::observe::Change;
+
+#[inline(never)]
+pub(crate) fn change(node: NodeId, group: &Arc<str>, event: &GroupEvent) -> Option<Change> {
+    let group = group.clone();
+    let list = |partitions: &Assignment| Vec::from_iter(partitions.iter().map(ToString::to_string)).join(", ").into();
+    Some(match *event {
+        GroupEvent::Loaded { members } => Change::GroupLoaded { broker: node.broker()?, group, members },
+        GroupEvent::Rebalance { cause, member } => Change::GroupRebalances { group, cause, member },
+        GroupEvent::StateChanged { state, epoch } => Change::GroupStateChanged { group, state, epoch },
+        GroupEvent::OffsetCommitted { partition, offset } => Change::OffsetCommitted { group, partition, offset },
+        GroupEvent::CommitAcknowledged(_) => return None,
+        GroupEvent::Assigned { ref gained, ref revoked, lost } => {
+            Change::AssignmentChanged { consumer: node.client()?, gained: list(gained), revoked: list(revoked), lost }
+        }
+        GroupEvent::Starts { partition, offset } => {
+            Change::MemberStarts { consumer: node.client()?, partition, offset: offset.unwrap_or(Offset::UNKNOWN) }
+        }
+        GroupEvent::CommitFailed(failure) => {
+            Change::CommitFailed { consumer: node.client()?, exception: failure.exception.into(), error: failure.error }
+        }
+        GroupEvent::PollIntervalExceeded => Change::PollIntervalExceeded { consumer: node.client()?, group },
+        GroupEvent::PollFailed(ref exception) => {
+            Change::PollFailed { consumer: node.client()?, exception: exception.clone() }
+        }
+    })
+}
+
+#[inline(never)]
+pub(crate) fn assignment_text(gained: &str, revoked: &str, lost: bool) -> String {
+    let parts = [(if lost { "has lost" } else { "gives up" }, revoked), ("gets", gained)];
+    Vec::from_iter(parts.iter().filter(|(_, list)| !list.is_empty()).map(|(verb, list)| format!("{verb} {list}")))
+        .join(" and ")
+}

@@ -1,0 +1,51 @@
+//! What is remembered of groups besides their state.
+
+use std::sync::Arc;
+
+use replication::base::epoch::LeaderEpoch;
+use replication::base::group_event::GroupEvent;
+use replication::base::id::{ClientId, NamedPartition, NodeId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::offset::Offset;
+use replication::base::set::Set;
+
+use crate::ghost::Ghosts;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct GroupGhosts {
+    /// The newest commit of each group and partition that was answered with success.
+    pub acknowledged: Map<(Arc<str>, NamedPartition), AcknowledgedCommit>,
+    /// Consumers that begin at their group's offset and have read nothing since. That is no jump.
+    pub(crate) restarted: Set<(ClientId, TopicPartition)>,
+}
+
+/// Where its record stands.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct AcknowledgedCommit {
+    pub log: TopicPartition,
+    pub offset: Offset,
+    pub leader_epoch: LeaderEpoch,
+}
+
+impl Ghosts {
+    #[inline(never)]
+    pub(crate) fn note_group_event(&mut self, node: NodeId, group: &Arc<str>, event: &GroupEvent) {
+        let ghosts = Arc::make_mut(self.groups.get_or_insert_default());
+        match event {
+            GroupEvent::CommitAcknowledged(commit) => {
+                for (partition, n) in commit.partitions.iter().zip(0..) {
+                    let record = AcknowledgedCommit {
+                        log: commit.log,
+                        offset: commit.base_offset + n,
+                        leader_epoch: commit.leader_epoch,
+                    };
+                    ghosts.acknowledged.insert((group.clone(), partition.clone()), record);
+                }
+            }
+            GroupEvent::Starts { partition, .. } => {
+                ghosts.restarted.extend(node.client().map(|client| (client, *partition)))
+            }
+            _ => {}
+        }
+    }
+}

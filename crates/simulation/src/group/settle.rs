@@ -1,0 +1,80 @@
+//! Whether the groups are at rest. Heartbeats and the next commit by time do not count; a dead member's session does.
+
+use replication::base::config::{ConsumerConfig, Isolation};
+use replication::base::id::{ClientId, NamedPartition, NodeId};
+use replication::client::consumer::Consumer;
+use replication::client::consumer::group::Phase;
+use replication::client::consumer::subscription::{AssignedPartition, FetchState};
+
+use super::members_of;
+use crate::cluster::Cluster;
+use crate::settle::NotSettled;
+
+#[inline(never)]
+pub(crate) fn unsettled(cluster: &Cluster, open: &mut Vec<NotSettled>) {
+    for (client, name, config) in cluster.group_consumers() {
+        let is_paused = cluster.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused);
+        let consumer = cluster.consumer(client).filter(|_| !is_paused);
+        if can_write(cluster, name) && !agrees_with_coordinator(cluster, client, consumer, name) {
+            open.push(NotSettled::MemberBusy(client));
+        }
+        for (partition, assigned) in consumer.iter().flat_map(|consumer| consumer.assigned()) {
+            open.extend(behind(cluster, client, config, partition, assigned));
+        }
+    }
+}
+
+/// Nobody waits for a coordinator whose partition has no leader or is below min ISR.
+fn can_write(cluster: &Cluster, group: &str) -> bool {
+    let Some(id) = cluster.group_partition(group) else { return true };
+    cluster
+        .group_coordinator(group)
+        .and_then(|leader| cluster.leading(leader, id))
+        .is_some_and(|leading| !leading.under_min_isr)
+}
+
+fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option<&Consumer>, name: &str) -> bool {
+    let membership = cluster.coordinated_group(name).map(|group| &group.membership);
+    let mut listed = membership.map(members_of).unwrap_or_default();
+    listed.retain(|member| member.id.client == client);
+    let Some((consumer, own)) = consumer.zip(consumer.and_then(Consumer::group)) else { return listed.is_empty() };
+    let lacks_position =
+        consumer.assigned().values().any(|one| one.state == FetchState::Initializing && !one.is_paused);
+    match listed.as_slice() {
+        _ if own.is_busy() || lacks_position => false,
+        [] => own.phase != Phase::Stable,
+        [member] => {
+            (own.member, own.generation, own.coordinator)
+                == (Some(member.id), member.epoch, cluster.group_coordinator(name))
+                && membership.is_some_and(|group| {
+                    !group.state().is_rebalancing() && group.topics_of(member.id) == Some(&own.topics)
+                })
+                && (!own.polling || consumer.assigned().keys().eq(&member.assigned))
+        }
+        _ => false,
+    }
+}
+
+fn behind(
+    cluster: &Cluster,
+    client: ClientId,
+    config: &ConsumerConfig,
+    name: &NamedPartition,
+    assigned: &AssignedPartition,
+) -> Option<NotSettled> {
+    let partition = cluster.partition_named(&name.topic, name.partition).filter(|_| !assigned.is_paused)?;
+    let (broker, leader) = cluster.acting_leader(partition)?;
+    let high_watermark = leader.high_watermark;
+    let unstable = cluster.log(broker, partition)?.producers.first_unstable_offset(high_watermark);
+    let end = unstable
+        .filter(|_| config.isolation == Isolation::ReadCommitted)
+        .map_or(high_watermark, |first| first.min(high_watermark));
+    match assigned.state {
+        FetchState::Initializing | FetchState::Failed(..) => None,
+        FetchState::Fetching(at) if at.offset < end => {
+            Some(NotSettled::ConsumerBehind { client, partition, next: at.offset, high_watermark })
+        }
+        FetchState::Fetching(at) if at.offset <= leader.log_end_offset => None,
+        _ => Some(NotSettled::RequestOpen(client)),
+    }
+}

@@ -1,0 +1,57 @@
+//! A coordinator never counts two members as holders of one partition.
+//!
+//! A consumer that the group has removed may go on reading until it finds out. That every partition has exactly one
+//! reader in the end is checked by the fuzzer, once the faults are healed.
+
+use super::{Check, Invariant};
+
+pub const INVARIANT: Invariant = Invariant {
+    code: "I-41",
+    statement: "no two members of a group hold the same partition",
+    source: "CurrentAssignmentBuilder, RangeAssignor; KIP-848",
+    check: Check::State(|world, partition, report| {
+        if world.ghosts.groups.is_some() {
+            group::check(world, partition, report);
+        }
+    }),
+    sometimes: "two members of a group hold partitions",
+    seen: |world, partition| world.ghosts.groups.is_some() && group::seen(world, partition),
+};
+
+mod group {
+    use replication::base::id::{NamedPartition, TopicPartition};
+    use replication::base::set::Set;
+    use replication::broker::group::store::Membership;
+
+    use crate::invariant::Report;
+    use crate::world::World;
+
+    /// For each group of this partition of `__consumer_offsets`: what each member holds.
+    fn holdings(world: &World, id: TopicPartition) -> impl Iterator<Item = Vec<Vec<&NamedPartition>>> {
+        let groups = world.cluster.group_shard(id).into_iter().flat_map(|shard| shard.latest.groups.values());
+        groups.map(|group| match &group.membership {
+            Membership::Classic(group) => {
+                group.members.values().map(|member| member.assignment.iter().collect()).collect()
+            }
+            Membership::Consumer(group) => {
+                let members = group.members.values().map(|member| &member.current);
+                members.map(|current| current.assigned.keys().chain(current.revoking.keys()).collect()).collect()
+            }
+        })
+    }
+
+    #[inline(never)]
+    pub(super) fn check(world: &World, id: TopicPartition, report: &mut Report) {
+        for members in holdings(world, id) {
+            let mut held = Set::new();
+            for partition in members.into_iter().flatten() {
+                report.expect(held.insert(partition), &[], &[("partition", partition.partition.into())]);
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn seen(world: &World, id: TopicPartition) -> bool {
+        holdings(world, id).any(|members| members.iter().filter(|held| !held.is_empty()).count() >= 2)
+    }
+}
