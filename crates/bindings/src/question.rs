@@ -29,6 +29,8 @@ pub fn read(question: &JsValue) -> Option<Question> {
         "transaction" => Question::Transaction { producer: text("producer")? },
         "session" => Question::Session { broker: broker()? },
         "metadata" => Question::Metadata { broker: broker()? },
+        "quorum" => Question::Quorum,
+        "controller" => Question::Controller { node: text("node")? },
         "refusal" => Question::Refusal { position: number("position")? as u64 },
         "last-refusal" => Question::LastRefusal { node: text("node")? },
         _ => return None,

@@ -18,6 +18,7 @@ pub mod txn_fact;
 pub mod metric;
 pub mod name;
 pub mod printed;
+pub mod raft_fact;
 pub mod read_board;
 pub mod read_event;
 pub mod read_lane;

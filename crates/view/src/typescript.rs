@@ -21,6 +21,7 @@ fn declarations() -> String {
         Board,
         ControllerView,
         QuorumView,
+        crate::raft_fact::QuorumFact,
         QuorumMemberView,
         MetadataBatchView,
         MetadataChange,

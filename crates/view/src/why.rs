@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::board::{LinkState, ProcessState};
 use crate::ledger::{LossCause, SettingValue};
+use crate::raft_fact::QuorumFact;
 use crate::txn_fact::TxnFact;
 
 /// What can be asked about.
@@ -46,6 +47,10 @@ pub enum Question {
     Refusal { position: u64 },
     /// Why was the last request of this process refused?
     LastRefusal { node: String },
+    /// Can the controller quorum decide, and if not, why?
+    Quorum,
+    /// What is this member of the quorum doing?
+    Controller { node: String },
 }
 
 /// One link of a chain.
@@ -742,6 +747,9 @@ pub enum Because {
     AsksForMetadata {
         node: String,
         leader: Option<i32>,
+    },
+    Quorum {
+        fact: QuorumFact,
     },
 }
 

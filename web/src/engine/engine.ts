@@ -178,6 +178,8 @@ export type Question =
   | { kind: 'transaction'; producer: string }
   /** Is this broker behind in the metadata? */
   | { kind: 'metadata'; broker: number }
+  | { kind: 'quorum' }
+  | { kind: 'controller'; node: string }
   /** Why was a request refused in the step that led to this position? */
   | { kind: 'refusal'; position: number }
   /** Why was the last request of this process refused? */

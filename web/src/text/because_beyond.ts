@@ -47,6 +47,7 @@ export type Beyond = Exclude<
     | 'on-its-way'
     | 'process-is'
     | 'proposal-pending'
+    | 'quorum'
     | 'session-ends'
     | 'shutdown-waits'
     | 'tries-again'

@@ -94,6 +94,10 @@ export function questionTitle(question: Question, withPartition: boolean): strin
       return `Is broker ${question.broker} fenced, and why?`;
     case 'metadata':
       return `Is broker ${question.broker} behind in the metadata, and why?`;
+    case 'quorum':
+      return 'Can the controllers decide, and why?';
+    case 'controller':
+      return `What is ${nodeName(question.node)} doing, and why?`;
     case 'refusal':
       return 'Why was this refused?';
     case 'last-refusal':

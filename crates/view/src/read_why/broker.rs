@@ -98,6 +98,9 @@ impl Asking<'_> {
         if let Some(obstacle) = self.process_obstacle(node) {
             return one(obstacle);
         }
+        if let Some(lacks) = self.with_quorum().and_then(|asking| asking.lacks_controller(id)) {
+            return lacks;
+        }
         let Some(connection) = self.to_controller(id, Purpose::Heartbeat) else {
             return Chain::new();
         };
@@ -141,6 +144,9 @@ impl Asking<'_> {
     /// When the controller fences an unfenced broker from which no heartbeat can come; `None` when one can.
     pub(super) fn session_end(self, id: BrokerId) -> Option<Because> {
         let unfenced = self.image.brokers.get(&id).is_some_and(|registration| !registration.fenced);
+        if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
+            return (unfenced && self.process_obstacle(NodeId::Broker(id)).is_some()).then_some(obstacle);
+        }
         let (controller, slot) = self.controller()?;
         if !unfenced || !self.is_cut_off(id) || self.process_obstacle(NodeId::Controller(controller.id())).is_some() {
             return None;
@@ -171,6 +177,9 @@ impl Asking<'_> {
         if let Some(obstacle) = self.process_obstacle(node) {
             chain.push(obstacle.into());
             return chain;
+        }
+        if let Some(lacks) = self.with_quorum().and_then(|asking| asking.lacks_controller(id)) {
+            return [chain, lacks].concat();
         }
         let Some(connection) = self.to_controller(id, Purpose::Metadata) else {
             return chain;

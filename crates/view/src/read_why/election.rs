@@ -174,7 +174,7 @@ impl Asking<'_> {
         let Some(controller) = self.controller_node() else {
             return Chain::new();
         };
-        if let Some(obstacle) = self.process_obstacle(controller) {
+        if let Some(obstacle) = self.controller_obstacle() {
             return one(obstacle);
         }
         one(Because::PreferredCheck { broker: broker.0, ends_in: self.timer(controller, Timer::PreferredLeaderCheck) })

@@ -95,6 +95,7 @@ impl Asking<'_> {
         let partition = self.name(id);
         if let Some(obstacle) = self.proposes_in_vain(leader.id) {
             let needs = Because::IsrNeedsController { leader: leader.id.0, partition };
+            chain.retain(|cause| cause.because != obstacle);
             chain.extend([needs, obstacle].map(Into::into));
             return chain;
         }
@@ -125,7 +126,7 @@ impl Asking<'_> {
     fn proposes_in_vain(self, leader: BrokerId) -> Option<Because> {
         let connection = self.to_controller(leader, Purpose::AlterPartition)?;
         let blocked = self.blocked(connection);
-        self.process_obstacle(connection.to).or(blocked)
+        self.controller_obstacle().or(blocked)
     }
 
     /// Where the high watermark comes to when a member has left, and with it every other one that does not move and has left by

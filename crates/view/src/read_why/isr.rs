@@ -181,6 +181,9 @@ impl<'a> Asking<'a> {
         let refused = broker.alter_partition.last_answer.get(&id).filter(|error| !queued && error.is_error());
         let refused = refused.map(|error| error.name().to_string());
         let mut chain = one(Because::ProposalPending { partition: self.name(id), leader: leader.0, refused });
+        if let Some(lacks) = self.with_quorum().filter(|_| queued).and_then(|asking| asking.lacks_controller(leader)) {
+            return [chain, lacks].concat();
+        }
         let connection = Connection {
             from: NodeId::Broker(leader),
             to: NodeId::Controller(broker.controller),

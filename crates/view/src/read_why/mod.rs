@@ -10,6 +10,7 @@ mod election;
 mod following;
 mod isr;
 mod producing;
+mod raft;
 mod reading;
 mod record;
 mod refusal;
@@ -100,6 +101,10 @@ impl<'a> Asking<'a> {
             Question::Consumer { node } => self.consumer_waits(self.client(node)?)?,
             Question::LastStableOffset { partition } => self.last_stable_offset(self.find(partition)?)?,
             Question::Transaction { producer } => self.transaction(self.client(producer)?)?,
+            Question::Quorum => self.with_quorum()?.quorum(),
+            Question::Controller { node } => {
+                self.with_quorum()?.quorum_member(self.cluster.controllers().find(|id| id.to_string() == *node)?)?
+            }
             Question::Session { broker } => self.session(self.known(*broker)?),
             Question::Metadata { broker } => self.metadata(self.known(*broker)?),
             // Answered with the history.
@@ -156,17 +161,27 @@ impl<'a> Asking<'a> {
     }
 
     fn controller(self) -> Option<(&'a Controller, &'a Slot)> {
-        let mut slots = self.cluster.slots.values();
-        slots.find_map(|slot| match slot.node()? {
-            Node::Controller(controller) => Some((controller, slot.as_ref())),
-            _ => None,
-        })
+        let slot = self.cluster.slot(self.controller_node()?)?;
+        let Node::Controller(controller) = slot.node()? else { return None };
+        Some((controller, slot))
     }
 
     /// The node of the controller, whether or not it is up.
     fn controller_node(self) -> Option<NodeId> {
-        let is_controller = |id: &&NodeId| matches!(id, NodeId::Controller(_));
-        self.cluster.slots.keys().find(is_controller).copied()
+        self.cluster.deciding_controller().map(NodeId::Controller)
+    }
+
+    fn with_quorum(self) -> Option<Self> {
+        self.cluster.quorum.is_some().then_some(self)
+    }
+
+    /// What keeps the controller from deciding anything, if something does.
+    fn controller_obstacle(self) -> Option<Because> {
+        if self.cluster.quorum.is_some() {
+            self.quorum_obstacle()
+        } else {
+            self.process_obstacle(self.controller_node()?)
+        }
     }
 
     /// Until a timer of a process runs out.

@@ -142,6 +142,9 @@ impl<'a> Asking<'a> {
             }
             BatchWaits::NoProducerId => {
                 let head = one(Because::NoProducerId { node });
+                if let Some(obstacle) = self.with_quorum().and_then(Self::quorum_obstacle) {
+                    return [head, one(obstacle)].concat();
+                }
                 head.into_iter().chain(self.producer_id_waits(client, producer, &lines)).collect()
             }
             BatchWaits::Muted

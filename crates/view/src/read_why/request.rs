@@ -114,6 +114,9 @@ impl Asking<'_> {
             let gives_up = self.gives_up(connection, correlation);
             return std::iter::once(obstacle).chain(gives_up).map(Into::into).collect();
         }
+        if let Some(waits) = self.with_quorum().and_then(|asking| asking.deferred_answer(connection, correlation)) {
+            return waits;
+        }
         let is_it = |requester: &Requester| requester.connection == connection && requester.correlation == correlation;
         let broker = connection.to.broker().and_then(|id| self.broker(id));
         if let Some((broker, _)) = broker {

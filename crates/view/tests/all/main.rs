@@ -10,3 +10,4 @@ mod travelled;
 mod what_happened;
 mod why;
 mod why_of_losses_and_waits;
+mod why_of_the_quorum;

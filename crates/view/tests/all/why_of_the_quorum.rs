@@ -1,0 +1,70 @@
+//! "Why?" in a cluster with a controller quorum.
+
+use view::raft_fact::QuorumFact;
+use view::seen::Seen;
+use view::showing::Showing;
+use view::why::{Because, Cause, Question};
+
+fn at_the_end(lines: &str) -> Showing {
+    let mut showing =
+        Showing::open(&format!("cluster brokers=3 controllers=3\ntopic t assignment=1,2,3/3,1,2\nbegin\n{lines}"))
+            .unwrap();
+    let end = showing.timeline(0).end.position;
+    showing.board(end, &Seen::default());
+    showing
+}
+
+fn quorum_facts(chain: &[Cause]) -> Vec<QuorumFact> {
+    let mut facts = Vec::new();
+    for cause in chain {
+        if let Because::Quorum { fact } = &cause.because {
+            facts.push(fact.clone());
+        }
+        facts.extend(cause.branches.iter().flat_map(|branch| quorum_facts(&branch.chain)));
+    }
+    facts
+}
+
+#[test]
+fn whatever_waits_for_a_lost_quorum_says_so_once() {
+    // The leader proposes to shrink the ISR between the two.
+    for wait in ["10s", "50s"] {
+        let lines = format!(
+            "crash c2 c3 b3\nrequest produce b1 t-0 value=a acks=1\nproducer shop\nproduce t b partition=0 from=shop\nrun {wait}"
+        );
+        let mut showing = at_the_end(&lines);
+        for question in [
+            Question::Quorum,
+            Question::HighWatermark { partition: "t-0".into(), broker: None },
+            Question::HighWatermark { partition: "t-1".into(), broker: None },
+            Question::Membership { partition: "t-0".into(), broker: 3 },
+            Question::Leadership { partition: "t-1".into() },
+            Question::Session { broker: 1 },
+            Question::Session { broker: 3 },
+            Question::Producer { node: "shop".into() },
+        ] {
+            let chain = showing.why(&question);
+            let facts = quorum_facts(&chain).into_iter();
+            let said =
+                facts.filter(|fact| *fact == QuorumFact::NoMajority { reached: 1, voters: 3, needed: 2 }).count();
+            assert_eq!(said, 1, "{question:?} after {wait}: {chain:?}");
+        }
+    }
+}
+
+#[test]
+fn a_follower_asks_for_pre_votes_when_it_was_said_to() {
+    let facts = quorum_facts(&at_the_end("crash c1\nrun 1s").why(&Question::Controller { node: "c2".into() }));
+    let Some(QuorumFact::TimesOut { ends_in, .. }) = facts.last() else { panic!("{facts:?}") };
+    at_the_end(&format!(
+        "crash c1\nrun 1s\nrun {}us\nexpect c2 role=follower\nrun 1us\nexpect c2 role=prospective",
+        ends_in - 1
+    ));
+}
+
+#[test]
+fn sessions_are_those_of_the_new_active_controller() {
+    let chain = at_the_end("crash c1\nsettle\nstart c1\ncrash b3\nrun 1s").why(&Question::Session { broker: 3 });
+    let last = chain.last().map(|cause| &cause.because);
+    assert!(matches!(last, Some(Because::SessionEnds { ends_in: 7_000_000..=8_000_000, .. })), "{chain:?}");
+}
