@@ -11,8 +11,9 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-use explorer::{Found, MUTATIONS, Plan, fuzz as walk};
+use explorer::{Found, MUTATIONS, Plan, QUORUM_MUTATIONS, fuzz as walk};
 use replication::base::rule::Rule;
+use scenario::language::limits::CONTROLLERS;
 
 /// The folder for stories that reproduce a finding.
 const KEPT: &str = "target/fuzz";
@@ -33,9 +34,13 @@ fn options(words: &[&str]) -> Result<Options, String> {
             "--seeds" => options.seeds = number()?,
             "--from" => options.from = number()?,
             "--minutes" => options.plan.length = number()?.min(50) * 60_000_000,
+            "--controllers" => match number()? {
+                count if (1..=CONTROLLERS as u64).contains(&count) => options.plan.controllers = Some(count),
+                _ => return Err(format!("{word}: expected an integer from 1 to {CONTROLLERS}")),
+            },
             "--without" => options.plan.without = value.split(',').map(rule).collect::<Result<_, _>>()?,
             _ => {
-                return Err(format!("{word}: expected --seeds, --from, --minutes or --without"));
+                return Err(format!("{word}: expected --seeds, --from, --minutes, --controllers or --without"));
             }
         }
     }
@@ -74,7 +79,8 @@ pub fn fuzz(words: &[&str]) -> Result<(), String> {
 pub fn mutations(words: &[&str]) -> Result<(), String> {
     let Options { from, seeds, plan } = options(words)?;
     let mut unnoticed = Vec::new();
-    for mutation in &MUTATIONS {
+    let mutations = if plan.controllers.is_some() { &QUORUM_MUTATIONS[..] } else { &MUTATIONS };
+    for mutation in mutations {
         let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
         let ran = run(from, seeds, &plan, 1);
         let rules = mutation.rules.join(", ");

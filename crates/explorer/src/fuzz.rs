@@ -15,11 +15,13 @@ pub struct Plan {
     pub length: u64,
     /// Rules that are switched off from the beginning.
     pub without: Vec<&'static str>,
+    /// Voters of a controller quorum; `None` for the single controller.
+    pub controllers: Option<u64>,
 }
 
 impl Default for Plan {
     fn default() -> Self {
-        Plan { length: 600_000_000, without: Vec::new() }
+        Plan { length: 600_000_000, without: Vec::new(), controllers: None }
     }
 }
 
@@ -65,7 +67,7 @@ pub fn fuzz(seed: u64, plan: &Plan) -> Outcome {
 }
 
 fn walked(seed: u64, plan: &Plan) -> (Walk, Result<(), StoryError>) {
-    let mut walk = Walk::start(seed, &plan.without, GAMBITS.len());
+    let mut walk = Walk::start(seed, plan, GAMBITS.len());
     while walk.now() < plan.length && walk.world().cluster.steps < STEPS && walk.findings().is_empty() {
         gambit(&mut walk);
     }

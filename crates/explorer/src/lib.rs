@@ -12,8 +12,9 @@ mod dice;
 mod fuzz;
 mod gambit;
 mod mutation;
+mod raft;
 mod rest;
 mod walk;
 
 pub use fuzz::{Found, Outcome, Plan, digests, fuzz};
-pub use mutation::{MUTATIONS, Mutation};
+pub use mutation::{MUTATIONS, Mutation, QUORUM_MUTATIONS};

@@ -18,3 +18,11 @@ pub static MUTATIONS: [Mutation; 9] = [
     Mutation { rules: &["joining-member-holds-high-watermark"] },
     Mutation { rules: &["isr-members-are-current", "proposes-current-incarnation", "fetch-from-current-incarnation"] },
 ];
+
+/// These need a plan with controllers.
+pub static QUORUM_MUTATIONS: [Mutation; 4] = [
+    Mutation { rules: &["one-vote-per-epoch"] },
+    Mutation { rules: &["vote-needs-current-log"] },
+    Mutation { rules: &["commit-needs-majority"] },
+    Mutation { rules: &["only-committed-is-applied"] },
+];

@@ -62,6 +62,9 @@ fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId>
 }
 
 pub(crate) fn start_those_down(walk: &mut Walk) {
+    if walk.quorum.is_some() {
+        crate::raft::revive(walk);
+    }
     for broker in walk.brokers_that(Walk::is_down) {
         walk.run_line(format!("start {broker}"));
     }
@@ -70,6 +73,9 @@ pub(crate) fn start_those_down(walk: &mut Walk) {
 /// The first liveness violation of a settled cluster.
 pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
+    if cluster.quorum.is_some() && cluster.working_controller().is_none() {
+        return Some("no controller is active".into());
+    }
     let down = cluster.brokers().find(|(_, slot)| slot.process.is_none());
     if let Some((broker, _)) = down {
         return Some(format!("{broker} is down though nobody ended it"));

@@ -1,6 +1,6 @@
 //! A random run, built line by line, and the queries from which gambits choose the next line.
 
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Purpose;
 use scenario::language::declared::Declared;
@@ -14,6 +14,8 @@ use simulation::invariant::Finding;
 use simulation::world::World;
 
 use crate::dice::Dice;
+use crate::fuzz::Plan;
+use crate::raft;
 
 /// A wait is split into pieces of at most this length in µs, to notice a consumer that spins.
 const LONGEST_WAIT: u64 = 4_000_000;
@@ -39,6 +41,9 @@ pub(crate) struct Walk {
     partitions: u64,
     brokers: u64,
     sent: u64,
+    pub quorum: Option<raft::Kind>,
+    /// The controller that was in charge when the current gambit began.
+    pub controller: ControllerId,
 }
 
 /// A partition as the controller has it.
@@ -60,7 +65,7 @@ impl Picture {
 
 impl Walk {
     /// Starts a cluster, a topic and clients, all drawn from the seed, and draws a weight for each of the `gambits`.
-    pub fn start(seed: u64, without: &[&str], gambits: usize) -> Walk {
+    pub fn start(seed: u64, plan: &Plan, gambits: usize) -> Walk {
         let mut dice = Dice::new(seed);
         let brokers = dice.pick(&[3, 3, 3, 4, 4, 5]);
         let partitions = dice.pick(&[1, 1, 1, 2, 3]);
@@ -83,11 +88,14 @@ impl Walk {
             partitions,
             brokers,
             sent: 0,
+            quorum: None,
+            controller: ControllerId(1),
             dice,
         };
         walk.runner.history.check_every_step();
-        walk.cluster(lag, session);
-        for rule in without {
+        let quorum = plan.controllers.map_or(String::new(), |controllers| raft::settings(&mut walk, controllers));
+        walk.cluster(lag, session, &quorum);
+        for rule in &plan.without {
             walk.run_line(format!("rule {rule} off"));
         }
         let assignment = walk.assignment(replicas);
@@ -101,7 +109,7 @@ impl Walk {
         walk
     }
 
-    fn cluster(&mut self, lag: u64, session: u64) {
+    fn cluster(&mut self, lag: u64, session: u64, quorum: &str) {
         let (brokers, seed) = (self.brokers, self.dice.seed());
         let elr = self.dice.pick(&[1, 1, 0]);
         let heartbeat = session / 4;
@@ -113,7 +121,7 @@ impl Walk {
         }
         self.run_line(format!(
             "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag} broker.session.timeout.ms={session} \
-             broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{forgets}"
+             broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{forgets}{quorum}"
         ));
     }
 
@@ -258,15 +266,16 @@ impl Walk {
     }
 
     pub fn is_down(&self, broker: BrokerId) -> bool {
-        let slot = self.world().cluster.slot(NodeId::Broker(broker));
-        slot.is_some_and(|slot| slot.process.is_none())
+        scenario::reading::state(&self.world().cluster, NodeId::Broker(broker)) == "down"
     }
 
     /// Whether its metadata from the controller is being held.
     pub fn is_held_up(&self, broker: BrokerId) -> bool {
         let links = self.world().cluster.network.links();
         let mut news = links.filter(|link| {
-            link.connection.from == NodeId::Broker(broker) && link.connection.purpose == Purpose::Metadata
+            link.connection.from == NodeId::Broker(broker)
+                && link.connection.purpose == Purpose::Metadata
+                && link.connection.to == NodeId::Controller(self.controller)
         });
         news.any(|link| {
             link.responses.condition.held && link.responses.let_through < link.responses.parcels.len() as u32

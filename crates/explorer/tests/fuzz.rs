@@ -1,7 +1,7 @@
 //! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
 //! healed. `highwater fuzz` runs more.
 
-use explorer::{MUTATIONS, Plan, fuzz};
+use explorer::{MUTATIONS, Plan, QUORUM_MUTATIONS, fuzz};
 
 /// A range of seeds for each test, so that the test runner's threads share the work.
 fn clean(first: u64, seeds: u64) {
@@ -48,4 +48,19 @@ fn a_walk_notices_a_rule_that_is_missing_and_tells_it_as_a_story() {
     assert!(found.story.contains("rule joins-from-high-watermark off"), "{}", found.story);
     let again = fuzz(seed, &plan).found.expect("the same seed does the same");
     assert_eq!(again, found);
+}
+
+#[test]
+fn a_quorum_keeps_its_invariants_and_needs_each_of_its_rules() {
+    let plan = Plan { controllers: Some(3), length: 120_000_000, ..Plan::default() };
+    for seed in 1..=20 {
+        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+    }
+    for (mutation, invariant) in QUORUM_MUTATIONS.iter().zip(["Q-01", "Q-02", "Q-03", "Q-04"]) {
+        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
+        assert!(
+            (1..=50).filter_map(|seed| fuzz(seed, &plan).found).any(|found| found.what == invariant),
+            "{mutation:?}"
+        );
+    }
 }

@@ -10,7 +10,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
     let picture = walk.picture();
     let replicas = picture.record.replicas.clone();
     let behind = walk.dice.pick(&replicas);
-    walk.run_line(format!("hold c1>{behind}:metadata"));
+    walk.run_line(format!("hold {}>{behind}:metadata", walk.controller));
     if walk.dice.percent(40) {
         walk.produce(picture.partition);
     }
@@ -23,10 +23,10 @@ pub(crate) fn late_news(walk: &mut Walk) {
         match walk.dice.between(0, 3) {
             // The broker stays up but cannot reach the controller.
             0 => {
-                walk.run_line(format!("cut {leader}-c1"));
+                walk.run_line(format!("cut {leader}-{}", walk.controller));
                 let wait = walk.session + 300_000;
                 walk.run(wait);
-                walk.run_line(format!("heal {leader}-c1"));
+                walk.run_line(format!("heal {leader}-{}", walk.controller));
                 if walk.dice.percent(60) {
                     let wait = 500_000 + walk.dice.between(0, walk.lag);
                     walk.run(wait);
@@ -37,7 +37,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         }
         if round == 0 && walk.dice.percent(40) {
             let other = walk.dice.pick(&replicas);
-            walk.run_line(format!("hold c1>{other}:metadata"));
+            walk.run_line(format!("hold {}>{other}:metadata", walk.controller));
         }
         short(walk);
         if walk.dice.percent(70) {
@@ -52,7 +52,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         // Deliver one metadata response or all of them. There may be none to deliver.
         let deed = walk.dice.pick(&["step", "release"]);
         if deed == "release" || walk.is_held_up(behind) {
-            walk.run_line(format!("{deed} c1>{behind}:metadata"));
+            walk.run_line(format!("{deed} {}>{behind}:metadata", walk.controller));
         }
     }
     short(walk);
@@ -84,14 +84,14 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
     };
     walk.run_line(format!("elect preferred {}", picture.name()));
     short(walk);
-    walk.run_line(format!("cut {preferred}-c1"));
+    walk.run_line(format!("cut {preferred}-{}", walk.controller));
     let at_most = walk.session + 2_000_000;
     walk.run_to(at_most, |walk, world| walk.leader_in(world, partition) != Some(preferred));
-    walk.run_line(format!("hold c1>{behind}:metadata"));
-    walk.run_line(format!("heal {preferred}-c1"));
+    walk.run_line(format!("hold {}>{behind}:metadata", walk.controller));
+    walk.run_line(format!("heal {preferred}-{}", walk.controller));
     walk.run_to(1_500_000, |walk, world| walk.isr_in(world, partition).contains(&preferred));
     if let Some(between) = walk.picture_of(partition).leader() {
-        walk.run_line(format!("hold c1>{between}:metadata"));
+        walk.run_line(format!("hold {}>{between}:metadata", walk.controller));
         walk.run_line(format!("elect preferred {}", picture.name()));
         // With a short lag time, replicas that do not follow the new leader leave its ISR.
         walk.run_to(1_200_000, |walk, world| !walk.isr_in(world, partition).contains(&between));
@@ -102,7 +102,7 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
         walk.run(wait);
     }
     if walk.is_held_up(behind) && walk.dice.percent(85) {
-        walk.run_line(format!("step c1>{behind}:metadata"));
+        walk.run_line(format!("step {}>{behind}:metadata", walk.controller));
         short(walk);
     }
     if walk.is_up(preferred) && walk.dice.percent(70) {
@@ -228,10 +228,10 @@ pub(crate) fn isolated_leader(walk: &mut Walk) {
     };
     match walk.dice.between(0, 3) {
         0 => walk.run_line(format!("isolate {leader}")),
-        1 => walk.run_line(format!("cut {leader}-c1")),
+        1 => walk.run_line(format!("cut {leader}-{}", walk.controller)),
         2 => walk.run_line(format!("pause {leader}")),
         _ => {
-            walk.run_line(format!("cut {leader}>c1"));
+            walk.run_line(format!("cut {leader}>{}", walk.controller));
             walk.run_line(format!("cut {follower}-{leader}"));
         }
     }

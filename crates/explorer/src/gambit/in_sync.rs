@@ -12,7 +12,7 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
     };
     walk.run_line(format!("hold {follower}>{leader}:fetch"));
     if walk.dice.percent(30) {
-        walk.run_line(format!("hold {leader}>c1:alter-partition"));
+        walk.run_line(format!("hold {leader}>{}:alter-partition", walk.controller));
     }
     if walk.dice.percent(70) {
         let early = walk.dice.between(100_000, walk.lag + 100_000);
@@ -26,10 +26,10 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
         walk.pause();
     }
     for link in [
-        format!("c1>{leader}:alter-partition"),
-        format!("c1>{leader}:metadata"),
+        format!("{}>{leader}:alter-partition", walk.controller),
+        format!("{}>{leader}:metadata", walk.controller),
         format!("{leader}>{follower}:fetch"),
-        format!("{leader}>c1:alter-partition"),
+        format!("{leader}>{}:alter-partition", walk.controller),
     ] {
         if walk.dice.percent(35) {
             walk.run_line(format!("hold {link}"));
@@ -75,7 +75,7 @@ pub(crate) fn restart_in_the_middle(walk: &mut Walk) {
         walk.run(wait);
     }
     if walk.dice.percent(70) {
-        walk.run_line(format!("hold {leader}>c1:alter-partition"));
+        walk.run_line(format!("hold {leader}>{}:alter-partition", walk.controller));
     }
     walk.run_line(format!("release {follower}>{leader}:fetch"));
     let wait = walk.dice.between(10_000, 1_500_000);
@@ -97,7 +97,7 @@ pub(crate) fn restart_in_the_middle(walk: &mut Walk) {
     }
     let wait = walk.session + 1_000_000;
     walk.run(wait);
-    walk.run_line(format!("release {leader}>c1:alter-partition"));
+    walk.run_line(format!("release {leader}>{}:alter-partition", walk.controller));
     short(walk);
     if walk.dice.percent(50) {
         walk.produce(picture.partition);

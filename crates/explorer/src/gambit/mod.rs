@@ -9,11 +9,13 @@ mod upkeep;
 
 use replication::base::id::BrokerId;
 
+use crate::raft;
 use crate::rest::start_those_down;
 use crate::walk::Walk;
 use election::{everybody_down, fork, isolated_leader, late_news, new_leader_in_trouble, old_epochs};
 use in_sync::{lagging_follower, restart_in_the_middle};
-use moves::{any_link, elect, end, everyday};
+use moves::{any_link, elect, end};
+pub(crate) use moves::{everyday, short};
 use unsure::{long_silence, lost_answer};
 use upkeep::{deletion, move_away_and_back, move_of_replicas};
 
@@ -41,6 +43,10 @@ pub(crate) static GAMBITS: [Gambit; 16] = [
 
 /// Plays the next one.
 pub(crate) fn gambit(walk: &mut Walk) {
+    if walk.quorum.is_some() && walk.dice.percent(50) {
+        raft::gambit(walk);
+    }
+    walk.controller = walk.world().cluster.deciding_controller().unwrap_or(walk.controller);
     // One in eight is anything at all, whatever the seed's weights.
     let chosen = if walk.dice.percent(12) || walk.weights.iter().sum::<u64>() == 0 {
         walk.dice.between(0, GAMBITS.len() as u64 - 1) as usize
@@ -72,6 +78,9 @@ fn calm(walk: &mut Walk) {
 
 /// The controller is down for a while, and life goes on without it.
 fn controller_outage(walk: &mut Walk) {
+    if walk.quorum.is_some() {
+        return raft::gambit(walk);
+    }
     let way = walk.dice.pick(&["crash", "stop"]);
     walk.run_line(format!("{way} c1"));
     everyday(walk);
@@ -81,7 +90,7 @@ fn controller_outage(walk: &mut Walk) {
 }
 
 /// A single random operation.
-fn one_thing(walk: &mut Walk) {
+pub(crate) fn one_thing(walk: &mut Walk) {
     let picture = walk.picture();
     match walk.dice.between(0, 9) {
         0 => {

@@ -67,7 +67,7 @@ pub fn end(walk: &mut Walk, broker: BrokerId) {
 
 pub fn any_link(walk: &mut Walk, picture: &Picture) -> String {
     let mut ends: Vec<String> = picture.record.replicas.iter().map(ToString::to_string).collect();
-    ends.extend(["c1", "careful", "hasty"].map(String::from));
+    ends.extend([walk.controller.to_string(), "careful".into(), "hasty".into()]);
     let from = walk.dice.between(0, ends.len() as u64 - 1) as usize;
     let mut to = walk.dice.between(0, ends.len() as u64 - 2) as usize;
     to += usize::from(to >= from);

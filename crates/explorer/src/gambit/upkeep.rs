@@ -21,10 +21,10 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
         walk.run_line(format!("hold {newcomer}>{leader}:fetch"));
     }
     if walk.dice.percent(20) {
-        walk.run_line(format!("hold {leader}>c1:alter-partition"));
+        walk.run_line(format!("hold {leader}>{}:alter-partition", walk.controller));
     }
     if walk.dice.percent(20) {
-        walk.run_line(format!("hold c1>{leader}:metadata"));
+        walk.run_line(format!("hold {}>{leader}:metadata", walk.controller));
     }
     reassign(walk, &picture, &target);
     short(walk);
