@@ -12,9 +12,6 @@ use crate::error::{LabError, Outcome};
 use crate::observe::QUIET_AFTER_STEP;
 use crate::support::is_left_out;
 
-/// Longer than Kafka's default session, in µs of the story.
-const SESSION: u64 = 9_000_000;
-
 impl Driver<'_> {
     /// Runs a story that `support` has accepted, including the acts written in its comments.
     pub async fn run(&mut self, story: &Story, text: &str) -> Outcome<()> {
@@ -150,15 +147,7 @@ impl Driver<'_> {
                 Ok(())
             }
             Command::Print(tool) => self.print(tool, &line.text).await,
-            // The timers of Java clients and their coordinators are not shortened, so this time really passes.
-            Command::Run(time) if self.has_java_clients => {
-                self.wait(Want::Time { for_ms: u32::try_from(time / 1000).unwrap_or(u32::MAX) }).await?;
-                self.look_if_stable().await
-            }
-            Command::Run(time) => match *time >= SESSION {
-                true => self.settle().await,
-                false => self.look_if_stable().await,
-            },
+            Command::Run(time) => self.run_for(u32::try_from(time / 1000).unwrap_or(u32::MAX)).await,
             Command::RunUntil { condition, .. } => self.run_until(condition).await,
             Command::Settle { .. } => self.settle().await,
             // The cluster was started from this line.

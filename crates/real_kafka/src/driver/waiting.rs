@@ -15,7 +15,24 @@ use crate::lab::{NO_LAG, QUIET};
 use crate::observe::{QUIET_AFTER_HEAL, QUIET_AFTER_STEP};
 use crate::request::partition_of;
 
+/// Kafka's default.
+const SESSION_MS: u32 = 9_000;
+/// When a tool has timed out, a broker goes on trying to forward its last request for up to 30 s.
+const FORWARDING_MS: u32 = 35_000;
+
 impl Driver<'_> {
+    /// Real time passes only where timers run that the lab can neither shorten nor see the end of.
+    pub(super) async fn run_for(&mut self, for_ms: u32) -> Outcome<()> {
+        if self.has_java_clients {
+            self.wait(Want::Time { for_ms }).await?;
+        } else if self.lab.processes.plan.has_quorum() && !self.lab.has_majority() {
+            self.wait(Want::Time { for_ms: for_ms.min(FORWARDING_MS) }).await?;
+        } else if for_ms >= SESSION_MS {
+            return self.settle().await;
+        }
+        self.look_if_stable().await
+    }
+
     pub(super) async fn run_until(&mut self, condition: &Condition) -> Outcome<()> {
         self.await_election().await?;
         self.await_facts(condition).await?;
