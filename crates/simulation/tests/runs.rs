@@ -3,17 +3,18 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use replication::base::config::Acks;
+use replication::base::config::{Acks, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::rule::Rule;
 use replication::base::time::{Micros, Millis, SimTime};
 use replication::log::record_batch::{EndTransactionMarker, Record, RecordBatch, TransactionResult};
 use replication::message::Request;
-use replication::message::application::Command;
+use replication::message::application::{Command, RecordToSend};
 use replication::message::produce::ProduceRequest;
 use replication::message::transaction::{WritableTxnMarker, WriteTxnMarkersRequest};
-use simulation::act::{Act, Links, Operation};
+use replication::message::txn::TxnCall;
+use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::chooser::by_seed;
 use simulation::diff::diff;
 use simulation::history::History;
@@ -147,7 +148,7 @@ fn acting_in_the_past_drops_what_came_after_and_a_clone_keeps_it() {
 
 #[test]
 fn comparing_what_an_input_can_reach_finds_every_change() {
-    for run in [rough_run, divergent_run, lossy_run, refused_run, numbered_run] {
+    for run in [rough_run, divergent_run, lossy_run, refused_run, numbered_run, transactional_run] {
         let mut history = run(seed_of(3)).history;
         let (mut before, end) = (history.world_at(0), history.end());
         let mut replay = history.replay_from(0);
@@ -288,6 +289,27 @@ fn numbered_run(shape: Shape) -> Workload {
     run.operate(Operation::Start(leader));
     run.produce_for(Micros(5_000_000));
     run.run_for(Micros(60_000_000));
+    run
+}
+
+/// A transactional producer commits while its partition's leader crashes.
+fn transactional_run(shape: Shape) -> Workload {
+    let mut run = Workload::start(Shape { partitions: 1, ..shape });
+    let producer = ClientId(run.history.world().cluster.clients.len() as u16);
+    for n in 1..=3 {
+        let (node, name) = (NodeId::Broker(BrokerId(n)), "transaction.state.log.num.partitions".into());
+        run.operate(Operation::Configure { node, name, value: "1".into() });
+    }
+    let config = ProducerConfig { transactional_id: Some("pay".into()), ..ProducerConfig::default() };
+    run.operate(Operation::AddClient { name: "pay".into(), kind: ClientKind::Producer(config) });
+    let record =
+        RecordToSend { id: RecordId { producer, n: 0 }, key: None, value: None, headers: Vec::new(), partition: None };
+    run.command(producer, Command::Txn(TxnCall::Begin));
+    run.command(producer, Command::Send { topic: TOPIC.into(), records: vec![record] });
+    run.run_for(SECOND);
+    run.operate(Operation::Crash(leader_of_the_first(&run).1));
+    run.command(producer, Command::Txn(TxnCall::Commit));
+    run.run_for(Micros(15_000_000));
     run
 }
 

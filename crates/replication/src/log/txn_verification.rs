@@ -66,3 +66,49 @@ impl ProducerStateManager {
         }
     }
 }
+
+/// Source: ProducerStateManagerTest, UnifiedLogTest.
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::log::record_batch::{EndTransactionMarker, TransactionResult};
+
+    const ID: i64 = 1;
+    const GUARD: u64 = 7;
+
+    fn start(state: &mut ProducerStateManager, epoch: i16, lowest_sequence: i32, bumps_epoch: bool) -> (i16, i32) {
+        let entry = state.start_verification(ID, Verification { guard: GUARD, epoch, lowest_sequence, bumps_epoch });
+        (entry.epoch, entry.lowest_sequence)
+    }
+
+    #[test]
+    fn the_lowest_sequence_of_the_newest_epoch_is_kept() {
+        let state = &mut ProducerStateManager::default();
+        assert_eq!(start(state, 0, 1, false), (0, 1));
+        assert_eq!(start(state, 0, 0, false), (0, 0));
+        assert_eq!(start(state, 1, 2, false), (1, 2));
+        assert_eq!(start(state, 0, 0, false), (1, 2));
+        assert_eq!(state.check_first_sequence(ID, 3), Err(ErrorCode::OutOfOrderSequenceNumber));
+    }
+
+    #[test]
+    fn under_version_2_an_unknown_producer_begins_at_sequence_0() {
+        for (bumps_epoch, expected) in [(true, Err(ErrorCode::OutOfOrderSequenceNumber)), (false, Ok(()))] {
+            let state = &mut ProducerStateManager::default();
+            start(state, 0, 5, bumps_epoch);
+            assert_eq!(state.check_first_sequence(ID, 5), expected);
+        }
+    }
+
+    #[test]
+    fn a_marker_invalidates_the_guard_unless_it_ends_the_transaction_before() {
+        let producer = ProducerIdAndEpoch { id: ID, epoch: 3 };
+        for (bumps_epoch, expected) in [(false, Err(ErrorCode::InvalidTxnState)), (true, Ok(()))] {
+            let state = &mut ProducerStateManager::default();
+            start(state, 3, 0, bumps_epoch);
+            let marker = EndTransactionMarker { result: TransactionResult::Abort, coordinator_epoch: 0 };
+            state.appended(&RecordBatch::end_transaction(producer, marker, 0));
+            assert_eq!(state.check_guard(producer, Some(GUARD)), expected);
+        }
+    }
+}

@@ -123,6 +123,17 @@ fn the_earliest_of_open_and_uncommitted_transactions_counts() {
     assert_eq!(first_unstable(&mut log, 113), None);
 }
 
+/// Source: ProducerStateManagerTest.testLastStableOffsetCompletedTxn.
+#[test]
+fn of_three_transactions_the_earliest_open_one_holds_whichever_ends_first() {
+    let mut log = Log::starting_at(Offset(992_342));
+    append_all(&mut log, [transactional(1, 0, 0, 25), transactional(2, 0, 0, 32), transactional(3, 0, 0, 15)]);
+    for (producer, unstable) in [(1, Some(992_342 + 25)), (3, Some(992_342 + 25)), (2, None)] {
+        let offset = append_by(&mut log, marker(producer, 0, Commit, 0), MARKER).unwrap();
+        assert_eq!(first_unstable(&mut log, offset + 1), unstable);
+    }
+}
+
 #[test]
 fn the_index_names_what_was_aborted() {
     let mut log = Log::default();

@@ -5,15 +5,21 @@
 
 use std::sync::Arc;
 
-use replication::base::id::{ClientId, NodeId};
-use replication::message::application::Command;
+use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::client::producer::txn::SessionState;
+use replication::log::record_batch::Record;
+use replication::message::application::{Command, RecordToSend};
 use replication::message::group::OffsetCommitRequest;
 use replication::message::txn::TxnCall;
+use replication::node::Node;
 use simulation::cluster::Cluster;
+use simulation::txn;
 use simulation::world::World;
 
 use super::{Outcome, Runner};
 use crate::language::error::{Code, StoryError};
+use crate::language::limits;
 use crate::language::txn::TxnCommand;
 use crate::language::value::At;
 use crate::printed::Printout;
@@ -55,10 +61,74 @@ impl Runner {
     }
 }
 
-fn positions(_: &Cluster, _: ClientId) -> Result<Arc<OffsetCommitRequest>, &'static str> {
-    Err("the consumer needs a group.id")
+fn positions(cluster: &Cluster, consumer: ClientId) -> Result<Arc<OffsetCommitRequest>, &'static str> {
+    let Some(Node::Consumer(consumer)) = cluster.node(NodeId::Client(consumer)) else {
+        return Err("the consumer is down");
+    };
+    consumer.offsets_to_commit().map(Arc::new).ok_or("the consumer needs a group.id")
 }
 
-fn copy_calls(_: &World, _: ClientId, _: ClientId, _: &str) -> Result<[Command; 3], &'static str> {
-    Err("the consumer needs a group.id")
+/// The calls of one round of read-process-write, or why the application cannot begin one now.
+pub fn copy_calls(
+    world: &World,
+    producer: ClientId,
+    consumer: ClientId,
+    to: &str,
+) -> Result<[Command; 3], &'static str> {
+    let cluster = &world.cluster;
+    let session = txn::session(cluster, producer).ok_or("the producer is down")?;
+    let is_paused = cluster.slot(NodeId::Client(producer)).is_some_and(|slot| slot.paused);
+    if session.state != SessionState::Ready || session.is_busy() || session.to_repeat().is_some() || is_paused {
+        return Err(
+            "the producer is not ready: end its transaction, or let time pass until its last call has returned",
+        );
+    }
+    let offsets = positions(cluster, consumer)?;
+    let group = cluster.group(&offsets.group).filter(|group| group.coordinator.is_some() && !group.loading);
+    let group = group.ok_or("the group has no coordinator that could tell its committed offsets")?;
+    let target = cluster.partition_named(to, 0).ok_or("the topic does not exist")?.topic;
+    let partitions = cluster.partitions().iter().filter(|id| id.topic == target).count() as i32;
+    let mut records = Vec::new();
+    for (source, position) in &offsets.offsets {
+        let from = group.offsets.get(source).map_or(Offset::ZERO, |committed| committed.offset);
+        if group.pending.contains_key(source) || position.offset < from {
+            return Err("the group's offsets are in another transaction, or ahead of this consumer; let time pass");
+        }
+        let id = cluster.partition_named(&source.topic, source.partition);
+        for Record { key, value, headers, .. } in
+            id.map_or_else(Vec::new, |id| given(world, consumer, id, from..position.offset))
+        {
+            let id = RecordId { producer, n: cluster.sent_by(producer) + records.len() as u32 };
+            records.push(RecordToSend { id, key, value, headers, partition: Some(source.partition % partitions) });
+        }
+    }
+    if u64::from(cluster.sent_by(producer)) + records.len() as u64 > limits::RECORDS {
+        return Err("the producer would send more records than a story may");
+    }
+    Ok([
+        Command::Txn(TxnCall::Begin),
+        Command::Send { topic: to.into(), records },
+        Command::Txn(TxnCall::SendOffsets(offsets)),
+    ])
+}
+
+/// The records at these offsets that a consumer has handed to its application.
+fn given(
+    world: &World,
+    consumer: ClientId,
+    partition: TopicPartition,
+    offsets: std::ops::Range<Offset>,
+) -> Vec<Record> {
+    let Some(reads) = world.ghosts.reads.get(&(consumer, partition)) else { return Vec::new() };
+    let logs = world.cluster.logs(partition);
+    let record = |offset: Offset| {
+        let read = reads.iter().rfind(|read| (read.from..read.next).contains(&offset))?;
+        let batch =
+            logs.iter().filter_map(|(_, log)| log.batch_at(offset)).find(|batch| batch.leader_epoch == read.epoch)?;
+        let is_left_out = batch.control.is_some() || world.ghosts.has_skipped(consumer, partition, batch.base_offset);
+        batch.records.get((offset.0 - batch.base_offset.0) as usize).filter(|_| !is_left_out).cloned()
+    };
+    // A position can be set far beyond anything that was read.
+    let end = reads.iter().map(|read| read.next).max().unwrap_or(Offset::ZERO).min(offsets.end);
+    (offsets.start.0..end.0).map(Offset).filter_map(record).collect()
 }

@@ -52,7 +52,7 @@ impl Unverified {
 }
 
 /// Old producers do not expect a coordinator's errors from Produce, so they get one that they retry.
-pub(super) fn produce_error(error: ErrorCode, bumps_epoch: bool) -> ErrorCode {
+fn produce_error(error: ErrorCode, bumps_epoch: bool) -> ErrorCode {
     match error {
         ErrorCode::NetworkException
         | ErrorCode::CoordinatorLoadInProgress
@@ -232,6 +232,7 @@ impl Broker {
                 self.handle_produce(context, held.requester, produce, &refused);
             }
             (_, Some((_, error))) => held.requester.answer(context, offset_commit_error(*error)),
+            (Request::TxnOffsetCommit(offsets), None) => self.commit_txn_offsets(context, held.requester, offsets),
             _ => {}
         }
     }
@@ -250,5 +251,21 @@ impl Broker {
             producers.check_guard(producer, guard)?;
         }
         if part.sequence == NO_SEQUENCE { Ok(()) } else { producers.check_first_sequence(producer.id, part.sequence) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::ErrorCode::*;
+    use super::produce_error;
+
+    /// Source: ReplicaManagerTest.testVerificationErrorConversionsTV1, testVerificationErrorConversionsTV2.
+    #[test]
+    fn a_coordinator_out_of_reach_is_reported_as_too_few_replicas() {
+        let by_version = |error| [false, true].map(|bumps_epoch| produce_error(error, bumps_epoch));
+        for error in [NotCoordinator, CoordinatorNotAvailable, CoordinatorLoadInProgress, NetworkException] {
+            assert_eq!(by_version(error), [NotEnoughReplicas; 2]);
+        }
+        assert_eq!(by_version(ConcurrentTransactions), [NotEnoughReplicas, ConcurrentTransactions]);
     }
 }

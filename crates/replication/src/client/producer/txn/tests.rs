@@ -1,1 +1,232 @@
+//! A transactional producer against a scripted broker. Source: TransactionManagerTest, SenderTest, KafkaProducerTest.
 
+use super::*;
+use crate::base::error_code::ErrorCode::{
+    ConcurrentTransactions, InvalidProducerEpoch, InvalidTxnState, NotEnoughReplicas, OutOfOrderSequenceNumber,
+    ProducerFenced, TransactionAbortable,
+};
+use crate::base::id::ProducerIdAndEpoch;
+use crate::base::offset::Offset;
+use crate::client::stand::{Stand, cluster, partition};
+use crate::message::application::{Completion, SendOutcome};
+use crate::message::coordinator::FindCoordinatorResponse;
+use crate::message::produce::{ProduceResponse, ProducedPartition};
+use crate::message::producer_id::InitProducerIdResponse;
+use crate::message::txn::{AddPartitionsToTxnResponse, EndTxnResponse};
+use crate::message::{Api, Request};
+
+const OK: ErrorCode = ErrorCode::None;
+const FIRST: ProducerIdAndEpoch = ProducerIdAndEpoch { id: 13_131, epoch: 1 };
+const SECOND: ProducerIdAndEpoch = ProducerIdAndEpoch { epoch: 2, ..FIRST };
+const SPOILT: SessionState = SessionState::AbortableError(TxnError::Broker(TransactionAbortable));
+
+struct Script {
+    stand: Stand<Producer>,
+    /// What the coordinator hands out next.
+    producer: ProducerIdAndEpoch,
+}
+
+impl Script {
+    /// A producer that has begun a transaction and sent one record to `t-0`; a `leader` of 0 is none.
+    fn sending(version: i16, leader: i32, settings: &[(&str, &str)]) -> Self {
+        let own = [("enable.idempotence", "true"), ("transactional.id", "foobar"), ("linger.ms", "0")];
+        let mut script = Script { stand: Stand::producer(&[&own, settings].concat()), producer: FIRST };
+        (script.stand.cluster, script.stand.transaction_version) = (Some(cluster(&[(leader, 0)])), version);
+        script.answer(Api::FindCoordinator, OK);
+        script.answer(Api::InitProducerId, OK);
+        script.producer = SECOND;
+        script.call(TxnCall::Begin);
+        script.stand.send(0, &["a"]);
+        script
+    }
+
+    fn call(&mut self, call: TxnCall) -> Option<TxnError> {
+        self.stand.input(Input::Command(&Command::Txn(call)));
+        self.session().last_thrown
+    }
+
+    fn session(&self) -> &TxnSession {
+        self.stand.client.txn().unwrap()
+    }
+
+    fn asked(&self) -> Vec<Api> {
+        self.stand.requests.iter().map(|request| request.body.api()).collect()
+    }
+
+    /// Answers the oldest request, which must be of this API.
+    #[track_caller]
+    fn answer(&mut self, api: Api, error: ErrorCode) {
+        assert_eq!(self.asked().first(), Some(&api));
+        let (producer, partition, zero) = (Some(self.producer), partition(0), Offset::ZERO);
+        let response = match api {
+            Api::FindCoordinator => {
+                Response::FindCoordinator(FindCoordinatorResponse { error, coordinator: Some(BrokerId(2)) })
+            }
+            Api::InitProducerId => Response::InitProducerId(InitProducerIdResponse { error, producer }),
+            Api::AddPartitionsToTxn => {
+                Response::AddPartitionsToTxn(AddPartitionsToTxnResponse { partitions: vec![(partition, error)] })
+            }
+            Api::EndTxn => Response::EndTxn(EndTxnResponse {
+                error,
+                producer: producer.filter(|_| self.stand.transaction_version == 2),
+            }),
+            _ => Response::Produce(ProduceResponse {
+                partitions: vec![ProducedPartition {
+                    partition,
+                    error,
+                    base_offset: zero,
+                    log_start_offset: zero,
+                    current_leader: None,
+                }],
+            }),
+        };
+        let request = self.stand.requests.remove(0);
+        self.stand.answer(&request, response);
+    }
+
+    fn numbering_in_flight(&self) -> (Option<ProducerIdAndEpoch>, i32) {
+        let Body::Request(Request::Produce(produce)) = &self.stand.requests[0].body else { panic!("no Produce") };
+        (produce.batches[0].1.producer, produce.batches[0].1.base_sequence)
+    }
+
+    fn last_failure(&self) -> Option<SendError> {
+        match self.stand.completed.last()? {
+            Completion::Sent { outcome: SendOutcome::Failed { error, .. }, .. } => Some(*error),
+            _ => None,
+        }
+    }
+
+    #[track_caller]
+    fn abort_succeeds(&mut self) {
+        self.call(TxnCall::Abort);
+        self.answer(Api::EndTxn, OK);
+        assert_eq!((self.session().state, self.session().last_thrown), (SessionState::Ready, None));
+    }
+}
+
+#[test]
+fn version_2_takes_four_requests_and_goes_on_with_the_id_and_epoch_of_the_last_answer() {
+    for next in [SECOND, ProducerIdAndEpoch { id: FIRST.id + 1, epoch: 0 }] {
+        let mut script = Script::sending(2, 1, &[]);
+        assert!(script.session().partitions.contains(&partition(0)));
+        script.call(TxnCall::Commit);
+        assert_eq!(script.asked(), [Api::Produce], "EndTxn waits for the batch");
+        script.answer(Api::Produce, OK);
+        script.producer = next;
+        script.answer(Api::EndTxn, OK);
+        assert_eq!(script.asked(), []);
+        script.call(TxnCall::Begin);
+        script.stand.send(0, &["b"]);
+        assert_eq!(script.numbering_in_flight(), (Some(next), 0));
+    }
+}
+
+#[test]
+fn under_version_1_an_abort_after_a_failed_record_asks_for_a_new_epoch() {
+    let mut script = Script::sending(1, 1, &[]);
+    script.answer(Api::AddPartitionsToTxn, OK);
+    script.answer(Api::Produce, InvalidProducerEpoch);
+    assert_eq!(script.session().state.name(), "abortable-error");
+    script.call(TxnCall::Abort);
+    script.answer(Api::EndTxn, OK);
+    script.answer(Api::InitProducerId, OK);
+    assert_eq!((script.session().state, script.session().is_busy()), (SessionState::Ready, false));
+}
+
+#[test]
+fn a_fenced_producer_stays_fenced() {
+    let mut script = Script::sending(1, 1, &[]);
+    script.answer(Api::AddPartitionsToTxn, ProducerFenced);
+    assert_eq!(script.last_failure(), Some(SendError::Broker(ProducerFenced)));
+    for call in [TxnCall::Begin, TxnCall::Commit, TxnCall::Abort] {
+        assert_eq!(script.call(call), Some(TxnError::Broker(ProducerFenced)));
+    }
+}
+
+#[test]
+fn the_first_partition_is_added_again_after_20_ms() {
+    let mut script = Script::sending(1, 1, &[]);
+    script.answer(Api::AddPartitionsToTxn, ConcurrentTransactions);
+    script.stand.advance(19);
+    assert_eq!(script.asked(), []);
+    script.stand.advance(1);
+    assert_eq!(script.asked(), [Api::AddPartitionsToTxn]);
+}
+
+#[test]
+fn an_expired_batch_spoils_the_transaction_and_its_commit_is_never_sent() {
+    for commits in [false, true] {
+        let mut script = Script::sending(2, 0, &[("delivery.timeout.ms", "3000")]);
+        if commits {
+            script.call(TxnCall::Commit);
+        }
+        script.stand.advance(3_000);
+        assert_eq!(script.last_failure(), Some(SendError::Timeout { ever_sent: false }));
+        assert_eq!((script.session().state, script.asked()), (SPOILT, vec![]));
+        assert_eq!(script.session().last_thrown, SPOILT.error().filter(|_| commits));
+        script.abort_succeeds();
+    }
+}
+
+#[test]
+fn an_unresolved_sequence_is_not_fatal() {
+    let mut script = Script::sending(2, 1, &[("delivery.timeout.ms", "1500")]);
+    script.stand.advance(1_450);
+    script.stand.send(0, &["b"]);
+    script.answer(Api::Produce, NotEnoughReplicas);
+    script.stand.advance(50);
+    assert_eq!(script.session().state, SPOILT);
+    script.answer(Api::Produce, OutOfOrderSequenceNumber);
+    script.abort_succeeds();
+}
+
+#[test]
+fn after_the_last_retry_only_an_abort_is_allowed() {
+    let mut script = Script::sending(2, 1, &[("retries", "1")]);
+    script.answer(Api::Produce, NotEnoughReplicas);
+    script.stand.advance(200);
+    script.answer(Api::Produce, NotEnoughReplicas);
+    assert_eq!(script.last_failure(), Some(SendError::Broker(NotEnoughReplicas)));
+    script.stand.send(0, &["b"]);
+    assert_eq!(script.last_failure(), Some(SendError::Broker(TransactionAbortable)));
+    assert_eq!(script.call(TxnCall::Commit), Some(TxnError::Wrapped(TransactionAbortable)));
+}
+
+#[test]
+fn invalid_txn_state_from_a_leader_is_abortable_and_the_next_batch_closes_the_gap() {
+    let mut script = Script::sending(2, 1, &[]);
+    script.stand.send(0, &["b"]);
+    script.answer(Api::Produce, InvalidTxnState);
+    assert_eq!((script.session().state, script.last_failure()), (SPOILT, Some(SendError::Broker(InvalidTxnState))));
+    script.answer(Api::Produce, OutOfOrderSequenceNumber);
+    script.stand.advance(200);
+    assert_eq!(script.numbering_in_flight(), (Some(FIRST), 0));
+    script.answer(Api::Produce, OK);
+    script.abort_succeeds();
+}
+
+#[test]
+fn an_abortable_error_is_fatal_during_an_abort() {
+    let mut script = Script::sending(2, 1, &[]);
+    script.answer(Api::Produce, OK);
+    script.call(TxnCall::Commit);
+    script.answer(Api::EndTxn, TransactionAbortable);
+    assert_eq!(script.session().state, SPOILT);
+    script.call(TxnCall::Abort);
+    script.answer(Api::EndTxn, TransactionAbortable);
+    assert_eq!(script.session().state, SessionState::FatalError(TxnError::Wrapped(TransactionAbortable)));
+}
+
+#[test]
+fn a_commit_that_timed_out_must_be_called_again() {
+    let mut script = Script::sending(2, 1, &[("max.block.ms", "1000")]);
+    script.answer(Api::Produce, OK);
+    script.call(TxnCall::Commit);
+    script.stand.advance(1_000);
+    assert_eq!(script.session().last_thrown, Some(TxnError::Timeout));
+    script.answer(Api::EndTxn, OK);
+    assert_eq!([TxnCall::Begin, TxnCall::Abort].map(|call| script.call(call)), [Some(TxnError::IllegalState); 2]);
+    script.stand.send(0, &["b"]);
+    assert_eq!(script.last_failure(), Some(SendError::NotInTransaction));
+    assert_eq!((script.call(TxnCall::Commit), script.asked()), (None, vec![]));
+}

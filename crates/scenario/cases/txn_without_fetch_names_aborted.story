@@ -1,0 +1,18 @@
+# Without the list of aborted transactions their records are read.
+# Source: KIP-98, KIP-890.
+cluster brokers=3 transaction.state.log.num.partitions=1
+topic __transaction_state assignment=2,3,1 min.insync.replicas=2
+topic t assignment=1,2,3 min.insync.replicas=2
+producer p transactional.id=pay
+settle
+rule fetch-names-aborted off
+consumer careful isolation.level=read_committed
+consume t-0 by=careful
+transaction begin p
+produce t a from=p
+settle
+transaction abort p
+settle
+produce t z
+settle
+expect finding I-50

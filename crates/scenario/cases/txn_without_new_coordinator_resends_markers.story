@@ -1,0 +1,22 @@
+# A coordinator that takes the markers for written leaves a transaction hanging.
+# Source: KIP-98, KIP-890.
+cluster brokers=3 transaction.state.log.num.partitions=1
+topic __transaction_state assignment=2,3,1 min.insync.replicas=2
+topic t assignment=1,2,3 min.insync.replicas=2
+producer p transactional.id=pay
+settle
+rule new-coordinator-resends-markers off
+transaction begin p
+produce t a from=p
+settle
+hold b2>b1:txn-markers
+transaction commit p
+run until p transaction=ready
+expect p transaction-state=PrepareCommit exception=none
+expect t-0 last-stable-offset=0
+crash b2
+settle
+expect p coordinator=3 transaction-state=CompleteCommit
+produce t z
+settle
+expect finding I-52
