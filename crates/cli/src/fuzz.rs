@@ -11,7 +11,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-use explorer::{Found, MUTATIONS, Plan, QUORUM_MUTATIONS, fuzz as walk};
+use explorer::{Found, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz as walk};
 use replication::base::rule::Rule;
 use scenario::language::limits::CONTROLLERS;
 
@@ -28,6 +28,10 @@ fn options(words: &[&str]) -> Result<Options, String> {
     let mut options = Options { from: 1, seeds: 200, plan: Plan::default() };
     let mut words = words.iter();
     while let Some(word) = words.next() {
+        if *word == "--transactions" {
+            options.plan.transactions = true;
+            continue;
+        }
         let value = words.next().ok_or(format!("{word} needs a value"))?;
         let number = || value.parse::<u64>().map_err(|_| format!("{word}: {value} is not a whole number"));
         match *word {
@@ -40,7 +44,9 @@ fn options(words: &[&str]) -> Result<Options, String> {
             },
             "--without" => options.plan.without = value.split(',').map(rule).collect::<Result<_, _>>()?,
             _ => {
-                return Err(format!("{word}: expected --seeds, --from, --minutes, --controllers or --without"));
+                return Err(format!(
+                    "{word}: expected --seeds, --from, --minutes, --controllers, --transactions or --without"
+                ));
             }
         }
     }
@@ -79,7 +85,13 @@ pub fn fuzz(words: &[&str]) -> Result<(), String> {
 pub fn mutations(words: &[&str]) -> Result<(), String> {
     let Options { from, seeds, plan } = options(words)?;
     let mut unnoticed = Vec::new();
-    let mutations = if plan.controllers.is_some() { &QUORUM_MUTATIONS[..] } else { &MUTATIONS };
+    let mutations = if plan.transactions {
+        &TRANSACTION_MUTATIONS[..]
+    } else if plan.controllers.is_some() {
+        &QUORUM_MUTATIONS[..]
+    } else {
+        &MUTATIONS
+    };
     for mutation in mutations {
         let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
         let ran = run(from, seeds, &plan, 1);

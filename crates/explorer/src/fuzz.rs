@@ -17,11 +17,13 @@ pub struct Plan {
     pub without: Vec<&'static str>,
     /// Voters of a controller quorum; `None` for the single controller.
     pub controllers: Option<u64>,
+    /// Whether transactional producers take part.
+    pub transactions: bool,
 }
 
 impl Default for Plan {
     fn default() -> Self {
-        Plan { length: 600_000_000, without: Vec::new(), controllers: None }
+        Plan { length: 600_000_000, without: Vec::new(), controllers: None, transactions: false }
     }
 }
 

@@ -14,7 +14,8 @@ mod gambit;
 mod mutation;
 mod raft;
 mod rest;
+mod txn;
 mod walk;
 
 pub use fuzz::{Found, Outcome, Plan, digests, fuzz};
-pub use mutation::{MUTATIONS, Mutation, QUORUM_MUTATIONS};
+pub use mutation::{MUTATIONS, Mutation, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS};

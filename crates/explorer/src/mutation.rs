@@ -26,3 +26,13 @@ pub static QUORUM_MUTATIONS: [Mutation; 4] = [
     Mutation { rules: &["commit-needs-majority"] },
     Mutation { rules: &["only-committed-is-applied"] },
 ];
+
+/// These need a plan with transactions.
+pub static TRANSACTION_MUTATIONS: [Mutation; 6] = [
+    Mutation { rules: &["read-committed-stops-at-open"] },
+    Mutation { rules: &["fetch-names-aborted"] },
+    Mutation { rules: &["coordinator-fences-old-epochs"] },
+    Mutation { rules: &["transaction-state-is-replicated-first"] },
+    Mutation { rules: &["new-coordinator-resends-markers"] },
+    Mutation { rules: &["leader-asks-transaction-coordinator"] },
+];

@@ -10,10 +10,14 @@ use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::error::StoryError;
 use simulation::world::World;
 
+use crate::txn;
 use crate::walk::Walk;
 
 /// Ends all harm and waits.
 pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
+    if walk.transactions.is_some() {
+        txn::abandon(walk);
+    }
     walk.run_line("release all".into());
     walk.heal_all();
     for broker in walk.brokers() {
@@ -50,6 +54,7 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
             walk.run_to(300_000_000, |walk, world| walk.leader_in(world, picture.partition).is_some());
         }
     }
+    txn::await_timeouts(walk);
     walk.try_line("settle max=5min".into())
 }
 
@@ -94,5 +99,5 @@ pub(crate) fn verdict(world: &World) -> Option<String> {
             return Some(format!("partition {} has no leader though {able} could lead it", partition.partition));
         }
     }
-    None
+    txn::verdict(world)
 }

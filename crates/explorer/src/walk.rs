@@ -16,6 +16,7 @@ use simulation::world::World;
 use crate::dice::Dice;
 use crate::fuzz::Plan;
 use crate::raft;
+use crate::txn;
 
 /// A wait is split into pieces of at most this length in µs, to notice a consumer that spins.
 const LONGEST_WAIT: u64 = 4_000_000;
@@ -42,6 +43,7 @@ pub(crate) struct Walk {
     brokers: u64,
     sent: u64,
     pub quorum: Option<raft::Kind>,
+    pub transactions: Option<txn::Kind>,
     /// The controller that was in charge when the current gambit began.
     pub controller: ControllerId,
 }
@@ -89,12 +91,16 @@ impl Walk {
             brokers,
             sent: 0,
             quorum: None,
+            transactions: None,
             controller: ControllerId(1),
             dice,
         };
         walk.runner.history.check_every_step();
-        let quorum = plan.controllers.map_or(String::new(), |controllers| raft::settings(&mut walk, controllers));
-        walk.cluster(lag, session, &quorum);
+        let mut settings = plan.controllers.map_or(String::new(), |controllers| raft::settings(&mut walk, controllers));
+        if plan.transactions {
+            txn::add_settings(&mut walk, &mut settings);
+        }
+        walk.cluster(lag, session, &settings);
         for rule in &plan.without {
             walk.run_line(format!("rule {rule} off"));
         }
@@ -104,12 +110,15 @@ impl Walk {
             "topic t assignment={assignment} min.insync.replicas={min_isr} unclean.leader.election.enable={unclean}"
         ));
         walk.clients();
+        if plan.transactions {
+            txn::set_up(&mut walk);
+        }
         walk.run_line("settle".into());
         walk.run_line("begin".into());
         walk
     }
 
-    fn cluster(&mut self, lag: u64, session: u64, quorum: &str) {
+    fn cluster(&mut self, lag: u64, session: u64, settings: &str) {
         let (brokers, seed) = (self.brokers, self.dice.seed());
         let elr = self.dice.pick(&[1, 1, 0]);
         let heartbeat = session / 4;
@@ -121,7 +130,7 @@ impl Walk {
         }
         self.run_line(format!(
             "cluster brokers={brokers} seed={seed} replica.lag.time.max.ms={lag} broker.session.timeout.ms={session} \
-             broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{forgets}{quorum}"
+             broker.heartbeat.interval.ms={heartbeat} replica.fetch.backoff.ms=200 eligible.leader.replicas.version={elr}{forgets}{settings}"
         ));
     }
 
@@ -234,6 +243,9 @@ impl Walk {
 
     /// A few records, more often with acks=all.
     pub fn produce(&mut self, partition: u64) {
+        if self.transactions.is_some() && self.dice.percent(50) {
+            txn::go_on(self);
+        }
         let from = self.dice.pick(&["careful", "careful", "careful", "hasty"]);
         let acks = if from == "hasty" { " acks=1" } else { "" };
         let count = self.dice.pick(&[1, 1, 1, 2, 3]);

@@ -1,7 +1,7 @@
 //! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
 //! healed. `highwater fuzz` runs more.
 
-use explorer::{MUTATIONS, Plan, QUORUM_MUTATIONS, fuzz};
+use explorer::{MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
 /// A range of seeds for each test, so that the test runner's threads share the work.
 fn clean(first: u64, seeds: u64) {
@@ -60,6 +60,21 @@ fn a_quorum_keeps_its_invariants_and_needs_each_of_its_rules() {
         let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
         assert!(
             (1..=50).filter_map(|seed| fuzz(seed, &plan).found).any(|found| found.what == invariant),
+            "{mutation:?}"
+        );
+    }
+}
+
+#[test]
+fn transactions_keep_their_invariants_and_need_each_of_their_rules() {
+    let plan = Plan { transactions: true, length: 120_000_000, ..Plan::default() };
+    for seed in 1..=20 {
+        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+    }
+    for (mutation, invariant) in TRANSACTION_MUTATIONS.iter().zip(["I-50", "I-50", "I-51", "I-51", "I-52", "I-52"]) {
+        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
+        assert!(
+            (1..=100).filter_map(|seed| fuzz(seed, &plan).found).any(|found| found.what == invariant),
             "{mutation:?}"
         );
     }

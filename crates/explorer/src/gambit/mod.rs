@@ -3,7 +3,7 @@
 
 mod election;
 mod in_sync;
-mod moves;
+pub(crate) mod moves;
 mod unsure;
 mod upkeep;
 
@@ -11,6 +11,7 @@ use replication::base::id::BrokerId;
 
 use crate::raft;
 use crate::rest::start_those_down;
+use crate::txn;
 use crate::walk::Walk;
 use election::{everybody_down, fork, isolated_leader, late_news, new_leader_in_trouble, old_epochs};
 use in_sync::{lagging_follower, restart_in_the_middle};
@@ -43,6 +44,9 @@ pub(crate) static GAMBITS: [Gambit; 16] = [
 
 /// Plays the next one.
 pub(crate) fn gambit(walk: &mut Walk) {
+    if walk.transactions.is_some() && walk.dice.percent(40) {
+        txn::gambit(walk);
+    }
     if walk.quorum.is_some() && walk.dice.percent(50) {
         raft::gambit(walk);
     }

@@ -1,0 +1,59 @@
+//! Exactly-once from `source` to `sink`: two members of one group, each with a transactional producer of its own.
+
+use scenario::runner::txn::copy_calls;
+use simulation::cluster::Cluster;
+use simulation::txn;
+
+use crate::walk::Walk;
+
+const GROUP: &str = "copiers";
+/// Producer and consumer of each application.
+const APPLICATIONS: [(&str, &str); 2] = [("pay", "pay-reader"), ("ship", "ship-reader")];
+
+pub(super) fn set_up(walk: &mut Walk) {
+    walk.run_line("topic source assignment=1,2,3 min.insync.replicas=2".into());
+    walk.run_line("topic sink assignment=2,3,1 min.insync.replicas=2".into());
+    let protocol = walk.dice.pick(&["classic session.timeout.ms=6000 heartbeat.interval.ms=2000", "consumer"]);
+    for (_, consumer) in APPLICATIONS {
+        walk.run_line(format!(
+            "consumer {consumer} group.id={GROUP} group.protocol={protocol} enable.auto.commit=false \
+             auto.offset.reset=earliest isolation.level=read_committed fetch.max.wait.ms=5000"
+        ));
+        walk.run_line(format!("subscribe source by={consumer}"));
+    }
+}
+
+/// Begins the producer's next transaction as a copy, if its consumer has anything to offer. Now and then the consumer
+/// is replaced in the middle of it.
+pub(super) fn begin(walk: &mut Walk, producer: &str) -> bool {
+    walk.run_line(format!("produce source s{} from=careful", walk.world().cluster.steps));
+    let Some((_, consumer)) = APPLICATIONS.into_iter().find(|(name, _)| *name == producer) else { return false };
+    let world = walk.world();
+    let clients = world.cluster.client_named(producer).zip(world.cluster.client_named(consumer));
+    if clients.is_none_or(|(producer, consumer)| copy_calls(world, producer, consumer, "sink").is_err()) {
+        return false;
+    }
+    walk.run_line(format!("transaction copy {producer} of={consumer} to=sink"));
+    if walk.dice.percent(15) {
+        walk.run_line(format!("crash {consumer}"));
+        walk.run_line(format!("start {consumer}"));
+    }
+    true
+}
+
+/// `sink` holds exactly the records below the group's committed offset, in their order.
+pub(super) fn verdict(cluster: &Cluster) -> Option<String> {
+    let keys = |topic| {
+        let partition = cluster.partition_named(topic, 0)?;
+        let log = cluster.log(cluster.acting_leader(partition)?.0, partition)?;
+        let records =
+            log.batches().filter(|batch| txn::is_delivered(log, batch)).flat_map(|batch| batch.records.iter());
+        Some(Vec::from_iter(records.map(|record| &record.key)))
+    };
+    let (source, sink) = (keys("source")?, keys("sink")?);
+    let committed = cluster.group(GROUP)?.offsets.values().next().map_or(0, |committed| committed.offset.0);
+    // Before version 2 a late marker can end a part of the next transaction.
+    let is_promised = cluster.metadata()?.transaction_version() >= 2;
+    (is_promised && source.get(..committed as usize) != Some(&sink))
+        .then(|| format!("the {} records of sink are not the {committed} that the group has committed", sink.len()))
+}

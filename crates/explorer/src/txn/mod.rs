@@ -1,0 +1,137 @@
+//! Transactions in a walk.
+//!
+//! Three applications write to the topics `t` and `u`; two of them share a `transactional.id`. They move on whenever a
+//! gambit produces, so every fault plan meets transactions. In some walks they also copy a topic exactly once.
+
+mod copy;
+mod gambit;
+
+use replication::base::id::NodeId;
+use replication::client::producer::txn::{SessionState, TxnSession};
+use replication::message::txn::TxnCall;
+use simulation::invariant::contract_is_void;
+use simulation::txn;
+use simulation::world::World;
+
+pub(crate) use self::gambit::gambit;
+use crate::walk::Walk;
+
+/// Name and `transactional.id`.
+const PRODUCERS: [(&str, &str); 3] = [("pay", "pay"), ("ship", "ship"), ("rival", "pay")];
+const LONGEST_TIMEOUT_MS: u64 = 20_000;
+const CHECK_INTERVAL_MS: u64 = 3_000;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Kind {
+    Writing,
+    Copying,
+}
+
+/// Draws the kind of the walk, and adds what it needs to the settings of the cluster line.
+pub(crate) fn add_settings(walk: &mut Walk, settings: &mut String) {
+    walk.transactions = Some(walk.dice.pick(&[Kind::Writing, Kind::Writing, Kind::Copying]));
+    *settings +=
+        &format!(" transaction.version={} transaction.state.log.num.partitions=1", walk.dice.pick(&[2, 2, 2, 1]));
+    *settings += &format!(" transaction.abort.timed.out.transaction.cleanup.interval.ms={CHECK_INTERVAL_MS}");
+    if !settings.contains("offsets.topic.num.partitions") {
+        *settings += " offsets.topic.num.partitions=1";
+    }
+}
+
+pub(crate) fn set_up(walk: &mut Walk) {
+    for topic in ["__transaction_state", "u"] {
+        let replicas = walk.dice.pick(&["1,2,3", "2,3,1", "3,1,2", "3,2,1"]);
+        walk.run_line(format!("topic {topic} assignment={replicas} min.insync.replicas=2"));
+    }
+    for (name, id) in PRODUCERS {
+        let timeout = walk.dice.pick(&[4_000, LONGEST_TIMEOUT_MS, LONGEST_TIMEOUT_MS]);
+        let (patience, batch) = (walk.dice.pick(&[3_000, 20_000]), walk.dice.pick(&[1, 16_384]));
+        walk.run_line(format!(
+            "producer {name} transactional.id={id} transaction.timeout.ms={timeout} max.block.ms={patience} \
+             delivery.timeout.ms={patience} request.timeout.ms=2000 retry.backoff.ms=500 batch.size={batch}"
+        ));
+    }
+    walk.run_line("crash rival".into());
+    walk.run_line("config consumer reader isolation.level=read_committed".into());
+    if walk.transactions == Some(Kind::Copying) {
+        copy::set_up(walk);
+    }
+}
+
+fn session<'a>(world: &'a World, name: &str) -> Option<&'a TxnSession> {
+    txn::session(&world.cluster, world.cluster.client_named(name)?)
+}
+
+/// One application takes its next steps.
+pub(crate) fn go_on(walk: &mut Walk) {
+    let name = walk.dice.pick(&["pay", "ship"]);
+    if write(walk, name) && walk.dice.percent(50) {
+        end(walk, name);
+    }
+}
+
+/// Deals with errors as Kafka's documentation asks. Returns the state if the application is free to go on.
+fn recover(walk: &mut Walk, name: &str) -> Option<SessionState> {
+    let Some(session) = session(walk.world(), name) else {
+        walk.run_line(format!("start {name}"));
+        return None;
+    };
+    let line = match (session.to_repeat(), session.state) {
+        _ if session.is_busy() => return None,
+        (_, SessionState::FatalError(_)) => "crash",
+        (Some(TxnCall::Init), _) => "transaction init",
+        (Some(TxnCall::Commit), _) => "transaction commit",
+        (Some(_), _) | (None, SessionState::AbortableError(_)) => "transaction abort",
+        (None, state) => return Some(state),
+    };
+    walk.run_line(format!("{line} {name}"));
+    recover(walk, name)
+}
+
+/// Sends records in a transaction, if the application can.
+fn write(walk: &mut Walk, name: &str) -> bool {
+    let Some(state) = recover(walk, name) else { return false };
+    if state == SessionState::Ready && !(walk.transactions == Some(Kind::Copying) && copy::begin(walk, name)) {
+        walk.run_line(format!("transaction begin {name}"));
+    }
+    let (partition, count) = (walk.picture().partition, walk.dice.between(1, 2));
+    walk.run_line(format!("produce t x count={count} partition={partition} from={name}"));
+    if walk.dice.percent(60) {
+        walk.run_line(format!("produce u x from={name}"));
+    }
+    true
+}
+
+fn end(walk: &mut Walk, name: &str) {
+    let result = walk.dice.pick(&["commit", "commit", "abort"]);
+    walk.run_line(format!("transaction {result} {name}"));
+}
+
+/// The applications vanish, whatever they were doing.
+pub(crate) fn abandon(walk: &mut Walk) {
+    for (name, _) in PRODUCERS {
+        let cluster = &walk.world().cluster;
+        if cluster.client_named(name).is_some_and(|id| cluster.node(NodeId::Client(id)).is_some()) {
+            walk.run_line(format!("crash {name}"));
+        }
+    }
+}
+
+/// Gives the coordinator of a healed cluster the time to abort what was abandoned.
+pub(crate) fn await_timeouts(walk: &mut Walk) {
+    if txn::list(&walk.world().cluster).iter().any(|known| known.metadata.deadline().is_some()) {
+        walk.run((LONGEST_TIMEOUT_MS + 2 * CHECK_INTERVAL_MS) * 1_000);
+    }
+}
+
+/// If no partition lost anything, every transaction has ended and every record was copied once.
+pub(crate) fn verdict(world: &World) -> Option<String> {
+    let cluster = &world.cluster;
+    if cluster.partitions().into_iter().any(|id| contract_is_void(world, id) || cluster.acting_leader(id).is_none()) {
+        return None;
+    }
+    let unfinished = txn::list(cluster).into_iter().find(|known| !known.metadata.partitions.is_empty());
+    let stuck = unfinished
+        .map(|known| format!("the transaction of {} stays {}", known.transactional_id, known.metadata.state.name()));
+    stuck.or_else(|| copy::verdict(cluster))
+}
