@@ -8,9 +8,12 @@
 //! Differs: Kafka uses hash maps in most of these places; the order by key is what makes a run repeatable.
 
 use std::borrow::Borrow;
+use std::cmp::Ordering;
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
+use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::vec;
 
 /// See the file's head.
@@ -18,11 +21,40 @@ use std::vec;
 pub struct Map<K, V> {
     /// In strictly rising order of the keys.
     entries: Vec<(K, V)>,
+    last_found: Hint,
+}
+
+/// Where a search starts. A step looks up the same partition dozens of times, and so finds it with one comparison. No result
+/// depends on it, and it takes no part in equality and hashes.
+struct Hint(AtomicUsize);
+
+impl Hint {
+    const fn new() -> Self {
+        Hint(AtomicUsize::new(0))
+    }
+}
+
+impl Clone for Hint {
+    fn clone(&self) -> Self {
+        Hint::new()
+    }
+}
+
+impl PartialEq for Hint {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for Hint {}
+
+impl Hash for Hint {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl<K: Ord, V> Map<K, V> {
     pub const fn new() -> Self {
-        Map { entries: Vec::new() }
+        Map { entries: Vec::new(), last_found: Hint::new() }
     }
 
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
@@ -86,7 +118,7 @@ impl<K: Ord, V> Map<K, V> {
     /// Takes out the entries from this key on.
     pub fn split_off(&mut self, from: &K) -> Self {
         let begin = self.entries.partition_point(|(key, _)| key < from);
-        Map { entries: self.entries.split_off(begin) }
+        Map { entries: self.entries.split_off(begin), last_found: Hint::new() }
     }
 
     /// Where the key is, or where it would be.
@@ -94,7 +126,20 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key))
+        let (mut low, mut high) = (0, self.entries.len());
+        let mut probe = self.last_found.0.load(Relaxed).min(high.saturating_sub(1));
+        while low < high {
+            match self.entries[probe].0.borrow().cmp(key) {
+                Ordering::Less => low = probe + 1,
+                Ordering::Greater => high = probe,
+                Ordering::Equal => {
+                    self.last_found.0.store(probe, Relaxed);
+                    return Ok(probe);
+                }
+            }
+            probe = (low + high) / 2;
+        }
+        Err(low)
     }
 }
 
@@ -170,7 +215,7 @@ impl<'a, K, V> Entry<'a, K, V> {
 
 impl<K, V> Default for Map<K, V> {
     fn default() -> Self {
-        Map { entries: Vec::new() }
+        Map { entries: Vec::new(), last_found: Hint::new() }
     }
 }
 

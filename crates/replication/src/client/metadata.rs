@@ -426,7 +426,8 @@ impl Snapshot {
     /// Partitions of a topic, leaderless ones included; `None` while the topic is not known.
     pub fn partition_count(&self, topic: TopicId) -> i32 {
         // An imported topic may have gaps in its numbers.
-        self.partitions_of(topic).next_back().map_or(0, |(last, _)| last.partition + 1)
+        let last = self.partitions.range(..=TopicPartition::new(topic, i32::MAX)).next_back();
+        last.filter(|(last, _)| last.topic == topic).map_or(0, |(last, _)| last.partition + 1)
     }
 
     pub fn partitions_of(

@@ -158,8 +158,10 @@ impl Log {
 
     /// Batches from the one that contains `offset` on.
     pub fn batches_from(&self, offset: Offset) -> impl Iterator<Item = &Arc<RecordBatch>> {
-        let first = self.chunks.partition_point(|chunk| chunk.last().is_some_and(|batch| batch.last_offset() < offset));
-        self.chunks[first..].iter().flat_map(|chunk| chunk.iter()).skip_while(move |batch| batch.last_offset() < offset)
+        let is_before = |batch: &Arc<RecordBatch>| batch.last_offset() < offset;
+        let chunks = &self.chunks[count_before(&self.chunks, |chunk| chunk.last().is_some_and(is_before))..];
+        let (first, later) = chunks.split_first().map_or((&[][..], chunks), |(first, later)| (first, later));
+        first[count_before(first, is_before)..].iter().chain(later.iter().flat_map(|chunk| chunk.iter()))
     }
 
     /// The batch that holds this offset.
@@ -320,6 +322,15 @@ impl Log {
     /// Forces everything to disk. Source: UnifiedLog.flush.
     pub fn flush(&mut self) {
         self.recovery_point = self.log_end_offset;
+    }
+}
+
+/// `partition_point` that tries the last two items first, because most reads are at the end of a log.
+fn count_before<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> usize {
+    match items {
+        [.., last] if is_before(last) => items.len(),
+        [.., previous, _] if is_before(previous) => items.len() - 1,
+        _ => items.partition_point(is_before),
     }
 }
 

@@ -85,7 +85,6 @@ impl RecordAccumulator {
     /// Adds the record to the last batch of its partition, or opens a new one; the bytes by which the queue grew.
     /// Source: RecordAccumulator.append.
     pub fn append(&mut self, partition: TopicPartition, record: Record, at: SimTime, config: &ProducerConfig) -> i64 {
-        self.appended_to.insert(partition);
         let size = record.size_in_bytes();
         let batches = &mut self.queues.entry(partition).or_default().batches;
         let record = match batches.back_mut() {
@@ -98,6 +97,7 @@ impl RecordAccumulator {
             },
             None => record,
         };
+        self.appended_to.insert(partition);
         let capacity = i64::from(config.batch_size).max(BATCH_OVERHEAD + size);
         let mut batch = ProducerBatch::new(self.next_batch, partition, capacity, at);
         self.next_batch += 1;
