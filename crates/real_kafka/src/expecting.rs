@@ -263,8 +263,10 @@ impl Observed<'_> {
             return in_session().and(seen);
         }
         match &condition.subject {
-            Subject::Quorum => unseen("the quorum was not asked"),
-            Subject::Consumer(_) | Subject::Group(_) | Subject::GroupOffset { .. } => unseen("the group was not asked"),
+            Subject::Quorum => unseen("the lab has not read the quorum yet"),
+            Subject::Consumer(_) | Subject::Group(_) | Subject::GroupOffset { .. } => {
+                unseen("neither a coordinator nor a running consumer reports it")
+            }
             Subject::Time => Err((NotChecked::ModelTime, None)),
             _ if matches!(kind, FactKind::Time | FactKind::Label) => Err((NotChecked::ModelTime, None)),
             Subject::Answer(request) => self.answer(request, name),

@@ -31,7 +31,9 @@ impl Replay {
             (command, output) = (self.with_recorded_ids(&command), self.with_recorded_ids(&output));
         }
         let printed: Vec<&str> = output.lines().collect();
-        json!({"command": command, "printed": printed, "exit": exit(&printed)})
+        // kafka-consumer-groups reports errors and still exits with 0.
+        let exit = if command.starts_with("kafka-consumer-groups") { 0 } else { exit(&printed) };
+        json!({"command": command, "printed": printed, "exit": exit})
     }
 
     fn changing_tool(&mut self, request: &Request, additional: bool) -> Option<Printout> {

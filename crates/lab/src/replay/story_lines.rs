@@ -7,7 +7,7 @@ use replication::client::admin::API_TIMEOUT;
 use scenario::language::command::Command;
 use scenario::language::condition::{Condition, Subject, Wanted};
 use scenario::language::txn::TxnCommand;
-use scenario::printed::Tool;
+use scenario::printed::{Printout, Tool};
 use scenario::reading::unmet;
 use serde_json::Value;
 
@@ -28,6 +28,14 @@ impl Replay {
             Command::Print(tool) => tool,
             Command::Txn(TxnCommand::AbortHanging { name, .. } | TxnCommand::ForceTerminate { name, .. }) => {
                 Tool::Answer(name)
+            }
+            Command::Group(command) if command.command_line().is_some() => {
+                let output = self.runner.done.last().and_then(|done| done.printed.clone()).unwrap_or_default();
+                return Ok(self.tool_result(Printout {
+                    command: command.command_line().unwrap_or_default(),
+                    output,
+                    done: true,
+                }));
             }
             _ => {
                 self.run_for(CALL);

@@ -8,6 +8,7 @@ use replication::base::config::{ConsumerConfig, ProducerConfig};
 use replication::message::application::StartPosition;
 use replication::message::txn::TxnCall;
 use scenario::language::command::{Command, Line};
+use scenario::language::group::GroupCommand;
 use scenario::language::txn::TxnCommand;
 use scenario::printed::Tool;
 use serde_json::{Value, json};
@@ -66,11 +67,36 @@ impl Driver<'_> {
             }
             Command::Txn(TxnCommand::Offsets { producer, consumer }) => self.send_offsets(producer, consumer).await?,
             Command::Txn(TxnCommand::Copy { producer, consumer, to }) => self.copy(producer, consumer, to).await?,
+            Command::Group(command) => self.member_call(command).await?,
             _ => return Ok(false),
         }
         self.moved |= !matches!(line.command, Command::Print(_));
         self.record_line(line.text.clone(), result);
         Ok(true)
+    }
+
+    async fn member_call(&mut self, command: &GroupCommand) -> Outcome<()> {
+        match command {
+            GroupCommand::Subscribe { by, topics } => {
+                self.call_at_each_start(by, json!({"do": "subscribe", "topics": topics})).await
+            }
+            GroupCommand::Unsubscribe { by } => self.call_at_each_start(by, json!({"do": "unsubscribe"})).await,
+            GroupCommand::Polling { by, on } => {
+                self.lab.java_client(by)?.is_polling = *on;
+                self.lab.call_client(by, json!({"do": "polling", "on": on})).await
+            }
+            GroupCommand::Commit { by, partition, offset, sync } => {
+                let positions = self.lab.client_status(by).await?["positions"].take();
+                let offsets = partition
+                    .as_ref()
+                    .map(ToString::to_string)
+                    .map(|name| BTreeMap::from_iter(offset.or(positions[&name].as_i64()).map(|offset| (name, offset))));
+                self.lab.call_client(by, json!({"do": "commit", "offsets": offsets, "sync": sync})).await
+            }
+            GroupCommand::GivenOffsets { .. } | GroupCommand::ResetOffsets(_) | GroupCommand::Delete { .. } => {
+                Err(LabError("this is no call of a consumer".into()))
+            }
+        }
     }
 
     /// Does to a client what `act` does to a node.
@@ -156,7 +182,8 @@ impl Driver<'_> {
 /// The command line of kafka-consumer-groups or kafka-transactions that a line stands for.
 pub(crate) fn tool_command(command: &Command) -> Option<String> {
     match command {
-        Command::Print(tool @ Tool::Transactions(_)) => tool.looking_command(),
+        Command::Print(tool @ (Tool::Groups(_) | Tool::Transactions(_))) => tool.looking_command(),
+        Command::Group(command) => command.command_line(),
         Command::Txn(command) => command.command_line(),
         _ => None,
     }

@@ -18,6 +18,7 @@ impl Driver<'_> {
             Subject::Partition(_) => name == "last-stable-offset",
             Subject::Position { .. } => name == "position",
             Subject::Producer(_) => !["error", "producer-id"].contains(&name),
+            Subject::Consumer(_) | Subject::Group(_) | Subject::GroupOffset { .. } => name != "pending",
             _ => false,
         };
         let recorded = condition.facts.iter().filter(|(spec, _)| is_recorded(spec.name));

@@ -315,7 +315,7 @@ const CLOSE: Spec = Spec {
     help: "The application calls close(): a consumer ends once it has left its group, a producer when all its records have an answer.",
     example: "close reporting",
     menu: &[],
-    lab: Lab::Refuses("the lab's clients run until the story ends"),
+    lab: Lab::Runs,
     build: close,
 };
 

@@ -81,7 +81,7 @@ const GIVEN_OFFSETS: Spec = Spec {
     help: "Commits offsets for a group that has no members yet, and waits for that. It comes after `restore`.",
     example: "given offsets billing orders-0@2",
     menu: &[],
-    lab: Lab::Runs,
+    lab: Lab::Refuses("the lab commits offsets only through a consumer or `groups reset-offsets`"),
     build: given_offsets,
 };
 
