@@ -246,7 +246,7 @@ pub struct RecordView {
     pub headers: Vec<HeaderView>,
     /// ms since the story's begin.
     pub timestamp: i64,
-    /// Who sent it, and which of its records it was.
+    /// Who sent it, and which of its records it was. Empty for markers and coordinators' records.
     pub producer: String,
     pub n: u32,
     /// It is below the high watermark that this replica knows; none when its process is down.

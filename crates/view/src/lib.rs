@@ -11,6 +11,7 @@ pub mod config;
 pub mod event;
 pub mod event_rule;
 pub mod health;
+mod internal;
 pub mod lane;
 pub mod ledger;
 pub mod txn_fact;

@@ -3,15 +3,21 @@
 //! What a replica says of itself comes from its own process; leader, ISR and ELR of a partition from the controller's record;
 //! log contents from the disk, which is there also while the process is not.
 
+mod closed;
+mod group;
+mod raft;
+mod txn;
+
 use replication::base::config::{Acks, Isolation, ProcessConfig};
 use replication::base::epoch::LeaderEpoch;
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::{Millis, SimTime};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
 use replication::broker::lifecycle::BrokerState;
 use replication::client::consumer::Consumer;
+use replication::log::coordinator_record::CoordinatorRecords;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::log::record_batch::RecordBatch;
@@ -26,8 +32,10 @@ use simulation::cluster::{Cluster, Slot};
 use simulation::ghost::Ghosts;
 use simulation::network::{Condition, Path};
 
+pub use self::closed::remove_closed_clients;
 use crate::board::*;
 use crate::health;
+use crate::internal;
 use crate::name::{self, numbers};
 use crate::read_message::messages;
 use crate::seen::{Seen, Shown, ShownPartition};
@@ -36,10 +44,10 @@ use crate::time::Clock;
 /// The board at the cluster's present step: as much of it as is asked for.
 pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> Board {
     let image = cluster.metadata();
-    let mut shown = image.map(|image| Shown::choose(image, seen)).unwrap_or_default();
+    let mut shown = image.map(|image| Shown::choose(image, seen, &internal::unused(cluster))).unwrap_or_default();
     let topics = std::mem::take(&mut shown.topics);
     let reading = Reading { cluster, image, clock, seen, shown };
-    Board {
+    let mut board = Board {
         position: cluster.steps,
         time: clock.time(cluster.now),
         controllers: reading.controllers(),
@@ -53,9 +61,13 @@ pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> B
         parked: reading.parked(),
         links: reading.links(),
         rules_off: cluster.rules.off().map(|rule| rule.name().to_string()).collect(),
-        quorum: None,
+        quorum: cluster.quorum.as_ref().map(|quorum| raft::quorum(cluster, quorum)),
         groups: None,
+    };
+    if cluster.has_groups() {
+        group::add_groups(cluster, &mut board);
     }
+    board
 }
 
 struct Reading<'a> {
@@ -76,10 +88,19 @@ impl Reading<'_> {
             .map(|(id, slot)| ControllerView {
                 node: name::node(self.cluster, *id),
                 state: process_state(slot, ProcessState::Running),
-                active: slot.node().is_some(),
-                metadata_offset: slot.disk.metadata_log.len() as i64,
+                active: self.is_active_controller(*id),
+                metadata_offset: slot
+                    .disk
+                    .raft
+                    .as_ref()
+                    .map_or(slot.disk.metadata_log.len() as i64, |disk| disk.log.end_offset()),
             })
             .collect()
+    }
+
+    fn is_active_controller(&self, node: NodeId) -> bool {
+        let runs = node.controller().is_some() && self.cluster.node(node).is_some();
+        runs && (self.cluster.quorum.is_none() || self.cluster.active_controller() == node.controller())
     }
 
     fn broker(&self, id: BrokerId, slot: &Slot) -> BrokerView {
@@ -107,7 +128,8 @@ impl Reading<'_> {
             fenced,
             broker_epoch: registration.map_or(-1, |registration| registration.broker_epoch.0),
             metadata_offset: applied,
-            metadata_behind: newest - applied,
+            // An idle quorum keeps appending records that change nothing.
+            metadata_behind: if applied < self.cluster.metadata_changed_at() { newest - applied } else { 0 },
             leads: leads.filter(|(_, record)| record.leader == Some(id)).count() as u32,
             slow_disk: slot.slow_disk.0 as i64,
             last_heartbeat: session.map(|(last_heartbeat, _)| self.clock.time(last_heartbeat)),
@@ -118,14 +140,10 @@ impl Reading<'_> {
     /// When the active controller last heard of a broker, and how long that holds.
     fn session(&self, id: BrokerId) -> Option<(SimTime, Millis)> {
         let epoch = self.image?.brokers.get(&id)?.broker_epoch;
-        let slots = self.cluster.slots.values();
-        let (controller, config) =
-            slots.filter_map(|slot| Some((slot.node()?, &slot.config))).find_map(|(node, config)| match node {
-                Node::Controller(controller) => Some((controller, config)),
-                _ => None,
-            })?;
+        let (_, slot) = self.cluster.slots.iter().find(|(node, _)| self.is_active_controller(**node))?;
+        let Node::Controller(controller) = slot.node()? else { return None };
         let last_contact = controller.sessions().last_contact(id, epoch)?;
-        Some((last_contact, config.controller().session_timeout))
+        Some((last_contact, slot.config.controller().session_timeout))
     }
 
     fn partitions(&self) -> Vec<PartitionView> {
@@ -227,7 +245,9 @@ impl Reading<'_> {
                 .filter(|_| known.is_some_and(|replica| replica.log_end_offset < end))
                 .map(|at| self.clock.time(at)),
             lag_ends: known.and_then(|replica| self.lag_ends(id, record, replica)),
-            holder: None,
+            holder: held
+                .filter(|held| held.as_leader().is_some() && held.last_stable_offset(log) < held.high_watermark)
+                .and_then(|_| txn::holder(self.cluster, broker, id)),
         }
     }
 
@@ -286,7 +306,7 @@ impl Reading<'_> {
         };
         log.batches_from(from)
             .flat_map(of_batch)
-            .map(|(batch, n)| self.record(&batch, n))
+            .map(|(batch, n)| self.record(log, &batch, n))
             .filter(|record| record.offset >= from.0)
             .map(|record| RecordView {
                 committed: held.map(|held| record.offset < held.high_watermark.0),
@@ -297,15 +317,18 @@ impl Reading<'_> {
             .collect()
     }
 
-    fn record(&self, batch: &RecordBatch, n: usize) -> RecordView {
+    fn record(&self, log: &Log, batch: &RecordBatch, n: usize) -> RecordView {
         let record = &batch.records[n];
         RecordView {
             offset: batch.base_offset.0 + n as i64,
             committed: None,
             flushed: false,
             diverges: false,
-            nature: None,
-            gist: None,
+            nature: (batch.is_transactional || batch.control.is_some()).then(|| txn::nature(log, batch)).flatten(),
+            gist: batch.coordinator.as_deref().map(|content| match content {
+                CoordinatorRecords::Group(records) => group::gist(&records[n]),
+                CoordinatorRecords::Transaction(_, metadata) => txn::gist(metadata.state),
+            }),
             epoch: batch.leader_epoch.0,
             key: record.key.as_ref().map(ToString::to_string),
             value: record.value.as_ref().map(ToString::to_string),
@@ -315,7 +338,11 @@ impl Reading<'_> {
                 .map(|header| HeaderView { key: header.key.to_string(), value: header.value.to_string() })
                 .collect(),
             timestamp: record.timestamp - self.clock.begin.as_millis(),
-            producer: name::node(self.cluster, NodeId::Client(record.id.producer)),
+            producer: if record.id == RecordId::CONTROL {
+                String::new()
+            } else {
+                name::node(self.cluster, NodeId::Client(record.id.producer))
+            },
             n: record.id.n,
         }
     }
@@ -323,10 +350,10 @@ impl Reading<'_> {
     fn producers(&self, ghosts: &Ghosts) -> Vec<ProducerView> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
-            let (Some(client), Some(Node::Producer(producer)), ProcessConfig::Producer(config)) =
-                (id.client(), slot.node(), &slot.config.process)
-            else {
-                continue;
+            let (Some(client), ProcessConfig::Producer(config)) = (id.client(), &slot.config.process) else { continue };
+            let producer = match slot.node() {
+                Some(Node::Producer(producer)) => Some(producer),
+                _ => None,
             };
             let mut view = ProducerView {
                 node: name::node(self.cluster, *id),
@@ -335,10 +362,11 @@ impl Reading<'_> {
                 acknowledged: 0,
                 failed: 0,
                 waiting: 0,
-                state: None,
-                transaction: None,
+                state: client_state(slot),
+                transaction: config.transactional_id.as_deref().map(|id| txn::transaction(self.cluster, client, id)),
                 in_flight: producer
-                    .in_flight()
+                    .into_iter()
+                    .flat_map(|producer| producer.in_flight())
                     .flat_map(|(_, _, batches)| batches)
                     .map(|batch| batch.records().len() as u32)
                     .sum(),
@@ -357,11 +385,14 @@ impl Reading<'_> {
     fn consumers(&self) -> Vec<ConsumerView> {
         let mut views = Vec::new();
         for (id, slot) in &self.cluster.slots {
-            let (Some(Node::Consumer(consumer)), ProcessConfig::Consumer(config)) = (slot.node(), &slot.config.process)
-            else {
-                continue;
+            let ProcessConfig::Consumer(config) = &slot.config.process else { continue };
+            let consumer = match slot.node() {
+                Some(Node::Consumer(consumer)) => Some(consumer),
+                _ => None,
             };
-            let partitions = consumer.assigned().iter().map(|(partition, assigned)| ConsumerPositionView {
+            let assigned =
+                consumer.into_iter().flat_map(|consumer| consumer.assigned().iter().map(move |one| (consumer, one)));
+            let partitions = assigned.map(|(consumer, (partition, assigned))| ConsumerPositionView {
                 partition: format!("{}-{}", partition.topic, partition.partition),
                 position: assigned.position().map(|position| position.offset.0),
                 saved: consumer.saved().get(partition).map(|saved| saved.offset.0),
@@ -375,7 +406,7 @@ impl Reading<'_> {
                     Isolation::ReadCommitted => "read_committed".into(),
                 },
                 partitions: partitions.collect(),
-                state: None,
+                state: client_state(slot),
             });
         }
         views
@@ -501,6 +532,10 @@ pub fn process_state(slot: &Slot, running: ProcessState) -> ProcessState {
         (Some(_), true) => ProcessState::Paused,
         (Some(_), false) => running,
     }
+}
+
+fn client_state(slot: &Slot) -> Option<ProcessState> {
+    Some(process_state(slot, ProcessState::Running)).filter(|state| *state != ProcessState::Running)
 }
 
 fn standing(record: &PartitionRegistration, held: Option<&Partition>, broker: BrokerId) -> Standing {

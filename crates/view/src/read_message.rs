@@ -1,5 +1,7 @@
 //! Messages on their way, decoded.
 
+mod group_heartbeat;
+mod raft;
 mod txn;
 
 use replication::base::config::Acks;
@@ -10,7 +12,7 @@ use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::record_batch::TransactionResult;
 use replication::message::fetch::Reader;
-use replication::message::{Body, Envelope, Purpose, Request, Response};
+use replication::message::{Api, Body, Envelope, Purpose, Request, Response};
 use replication::quorum::image::MetadataImage;
 use simulation::act::Direction;
 use simulation::cluster::Cluster;
@@ -122,7 +124,7 @@ fn kind(envelope: &Envelope) -> MessageKind {
             Request::AlterPartition(_) => MessageKind::AlterPartition,
             Request::BrokerHeartbeat(_) => MessageKind::Heartbeat,
             Request::BrokerRegistration(_) => MessageKind::Registration,
-            Request::MetadataFetch(_) => MessageKind::MetadataFetch,
+            Request::RaftFetch(_) | Request::MetadataFetch(_) => MessageKind::MetadataFetch,
             Request::Metadata(_) => MessageKind::Metadata,
             _ => MessageKind::Other,
         },
@@ -133,7 +135,7 @@ fn kind(envelope: &Envelope) -> MessageKind {
             Response::AlterPartition(_) => MessageKind::AlterPartitionAnswer,
             Response::BrokerHeartbeat(_) => MessageKind::HeartbeatAnswer,
             Response::BrokerRegistration(_) => MessageKind::RegistrationAnswer,
-            Response::MetadataFetch(_) => MessageKind::MetadataFetchAnswer,
+            Response::RaftFetch(_) | Response::MetadataFetch(_) => MessageKind::MetadataFetchAnswer,
             Response::Metadata(_) => MessageKind::MetadataAnswer,
             _ => MessageKind::OtherAnswer,
         },
@@ -270,6 +272,10 @@ pub fn error_name(error: ErrorCode) -> Option<String> {
 /// Whether it is routine: no records, no change and no error.
 fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
     match kind(envelope) {
+        _ if envelope.body.api() == Api::RaftFetch => raft::is_idle_fetch(cluster, envelope),
+        _ if matches!(envelope.body.api(), Api::Heartbeat | Api::ConsumerGroupHeartbeat) => {
+            group_heartbeat::is_idle(cluster, envelope)
+        }
         MessageKind::Heartbeat
         | MessageKind::HeartbeatAnswer
         | MessageKind::MetadataFetch
@@ -424,6 +430,9 @@ impl Fields<'_> {
                 self.add("brokerId", registration.broker.0);
                 self.add("previousBrokerEpoch", registration.previous_broker_epoch.0);
             }
+            Request::Vote(_) | Request::BeginQuorumEpoch(_) | Request::EndQuorumEpoch(_) | Request::RaftFetch(_) => {
+                self.of_raft_request(request)
+            }
             Request::MetadataFetch(fetch) => self.add("fetchOffset", fetch.fetch_offset),
             Request::Metadata(metadata) => match &metadata.topics {
                 Some(topics) => self.add("topics", topics.join(", ")),
@@ -537,6 +546,10 @@ impl Fields<'_> {
                 self.add("errorCode", registration.error.name());
                 self.add("brokerEpoch", registration.broker_epoch.0);
             }
+            Response::Vote(_)
+            | Response::BeginQuorumEpoch(_)
+            | Response::EndQuorumEpoch(_)
+            | Response::RaftFetch(_) => self.of_raft_response(response),
             Response::MetadataFetch(fetch) => {
                 self.add("baseOffset", fetch.base_offset);
                 self.add("records", fetch.records.len());

@@ -5,6 +5,7 @@ use scenario::runner::Mark as StoryMark;
 use scenario::session::Session;
 use simulation::track::MomentKind;
 
+use crate::internal::{self, Places};
 use crate::name;
 use crate::time::Clock;
 use crate::timeline::{ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart};
@@ -18,7 +19,7 @@ pub fn moment_kinds() -> Vec<MomentKindView> {
 }
 
 /// The run from a position on, or from the story's begin, to where it has been played to.
-pub fn timeline(session: &mut Session, from: u64, clock: Clock) -> TimelinePart {
+pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &mut Places) -> TimelinePart {
     let begin = session.begin();
     let from = from.max(begin.position);
     let history = session.history_mut();
@@ -27,11 +28,18 @@ pub fn timeline(session: &mut Session, from: u64, clock: Clock) -> TimelinePart 
     let image = last.metadata();
     let track = session.history().track();
     let named = |id: &_| name::partition(image, *id);
+    *places = Places::without(track.partitions(), &internal::unused(&last));
     TimelinePart {
         begin: mark(begin, clock),
         end: mark(end, clock),
-        partitions: track.partitions().iter().map(named).collect(),
-        moments: moments(session, from, clock),
+        partitions: track
+            .partitions()
+            .iter()
+            .zip(0..)
+            .filter(|(_, place)| places.on_page(*place).is_some())
+            .map(|(id, _)| named(id))
+            .collect(),
+        moments: moments(session, from, clock, places),
         captions: session
             .captions()
             .iter()
@@ -53,18 +61,21 @@ pub fn timeline(session: &mut Session, from: u64, clock: Clock) -> TimelinePart 
                 time: mark(act.from, clock).time,
                 line: act.line.text.clone(),
                 by_hand: act.by_hand,
+                printed: act.printed.clone(),
             })
             .collect(),
         findings: findings(session, from, image, clock),
     }
 }
 
-fn moments(session: &Session, from: u64, clock: Clock) -> Vec<i64> {
+fn moments(session: &Session, from: u64, clock: Clock, places: &Places) -> Vec<i64> {
     let moments = session.history().track().moments_from(from);
     moments
-        .flat_map(|moment| {
-            [moment.position as i64, clock.time(moment.at), moment.kind as i64, moment.place.map_or(-1, i64::from)]
+        .filter_map(|moment| {
+            let place = moment.place.map_or(Some(-1), |place| places.on_page(place.into()).map(i64::from))?;
+            Some([moment.position as i64, clock.time(moment.at), moment.kind as i64, place])
         })
+        .flatten()
         .collect()
 }
 

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use replication::base::config::TopicConfig;
 use replication::base::id::TopicPartition;
+use replication::base::set::Set;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::quorum::image::MetadataImage;
 
@@ -82,16 +83,19 @@ impl<'a> Shown<'a> {
         Shown { everything: true, ..Shown::default() }
     }
 
-    pub fn choose(image: &'a MetadataImage, seen: &Seen) -> Shown<'a> {
+    /// A small board leaves out the `unused` partitions; a large one has them, folded into their topic.
+    pub fn choose(image: &'a MetadataImage, seen: &Seen, unused: &Set<TopicPartition>) -> Shown<'a> {
         let open: Vec<TopicPartition> = seen.open.iter().filter_map(|name| name::find_partition(image, name)).collect();
         let mut shown = Shown { partition_count: image.partitions.len() as u32, ..Shown::default() };
-        if image.partitions.len() <= seen.whole {
+        if image.partitions.len() - unused.len() <= seen.whole {
             shown.partitions = image
                 .partitions
                 .iter()
+                .filter(|(id, _)| !unused.contains(*id))
                 .zip(0..)
                 .map(|((id, record), row)| ShownPartition { id: *id, record, row: Some(row), open: open.contains(id) })
                 .collect();
+            shown.partition_count = shown.partitions.len() as u32;
             return shown;
         }
         let mut rows = 0;

@@ -20,11 +20,12 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 use crate::board::Board;
 use crate::config::{ConfigView, set_in};
 use crate::event::{Event, Happened};
+use crate::internal::Places;
 use crate::lane::{Columns, Lanes};
 use crate::ledger::Ledger;
 use crate::metric::{MetricView, metrics};
 use crate::printed::{Printed, Watched};
-use crate::read_board::board;
+use crate::read_board::{board, remove_closed_clients};
 use crate::read_event::{events, finding_event};
 use crate::read_lane::lanes;
 use crate::read_ledger::{Carried, ledger};
@@ -55,6 +56,8 @@ pub struct Showing {
     /// What was looked up for answers.
     past: Past,
     watched: Watched,
+    /// As of the last time line that was asked for.
+    places: Places,
 }
 
 /// The stories that come with the engine, in the order in which to offer them.
@@ -108,6 +111,7 @@ impl Showing {
             read: Map::new(),
             past: Past::default(),
             watched: Watched::default(),
+            places: Places::default(),
         })
     }
 
@@ -127,12 +131,19 @@ impl Showing {
 
     /// The time line from a position on.
     pub fn timeline(&mut self, from: u64) -> TimelinePart {
-        timeline(&mut self.session, from, self.clock)
+        timeline(&mut self.session, from, self.clock, &mut self.places)
     }
 
     /// The lanes of some partitions, each by its place in the time line, for the columns that somebody draws.
     pub fn lanes(&self, columns: &Columns, full: &[u32], others: &[u32]) -> Lanes {
-        lanes(self.session.history().track(), columns, full, others, self.clock)
+        let [full, others] =
+            [full, others].map(|places| Vec::from_iter(places.iter().map(|place| self.places.in_track(*place))));
+        let mut all = lanes(self.session.history().track(), columns, &full, &others, self.clock);
+        let of_clients = all.clients.iter_mut().filter_map(|mark| mark.partition.as_mut());
+        for place in all.lanes.iter_mut().map(|lane| &mut lane.partition).chain(of_clients) {
+            *place = self.places.on_page(*place).unwrap_or(*place);
+        }
+        all
     }
 
     /// What happens next by itself at the position looked at last: the earliest of each kind, the next one first.
@@ -144,7 +155,9 @@ impl Showing {
     pub fn board(&mut self, position: u64, seen: &Seen) -> Board {
         self.session.history_mut().seek(position);
         let world = self.session.history().world();
-        board(&world.cluster, &world.ghosts, self.clock, seen)
+        let mut board = board(&world.cluster, &world.ghosts, self.clock, seen);
+        remove_closed_clients(&mut board, self.session.history());
+        board
     }
 
     /// The last position whose time is not after `time`.

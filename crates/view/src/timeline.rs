@@ -102,4 +102,8 @@ pub struct ActMark {
     pub line: String,
     /// Done by the person at the page, not by the story.
     pub by_hand: bool,
+    /// What its tool printed, if the line waited for that.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub printed: Option<String>,
 }

@@ -42,6 +42,8 @@ dynamic: boolean,
  */
 members: Array<QuorumMemberView>, };
 
+export type QuorumFact = { "kind": "active", node: string, epoch: number, reached: number, voters: number, needed: number, } | { "kind": "no-majority", reached: number, voters: number, needed: number, } | { "kind": "electing" } | { "kind": "follows", node: string, leader: string, epoch: number, isVoter: boolean, } | { "kind": "leads", node: string, epoch: number, isActive: boolean, } | { "kind": "asks-for-votes", node: string, epoch: number, preVote: boolean, granted: number, refused: number, needed: number, } | { "kind": "resigned", node: string, epoch: number, } | { "kind": "knows-no-leader", node: string, } | { "kind": "on-another-disk", node: string, } | { "kind": "uncommitted", node: string, records: number, } | { "kind": "times-out", node: string, role: string, endsIn: number, } | { "kind": "answer-waits", node: string, api: string, offset: number, highWatermark: number, } | { "kind": "knows-old-leader", node: string, leader: string, };
+
 export type QuorumMemberView = { node: string, 
 /**
  * The broker that runs in the same process.
@@ -162,11 +164,7 @@ export type HolderView = { producerId: number, node: string | null,
 /**
  * No coordinator will ever end it.
  */
-hanging: boolean, 
-/**
- * When its coordinator may abort it.
- */
-until: number | null, };
+hanging: boolean, };
 
 export type RecordNature = "open" | "committed" | "aborted" | "commit-marker" | "abort-marker";
 
@@ -334,7 +332,7 @@ export type RecordView = { offset: number, epoch: number, key: string | null, va
  */
 timestamp: number, 
 /**
- * Who sent it, and which of its records it was.
+ * Who sent it, and which of its records it was. Empty for markers and coordinators' records.
  */
 producer: string, n: number, 
 /**
@@ -519,7 +517,11 @@ export type LedgerCounts = { sent: number, waiting: number, uncommitted: number,
 /**
  * Lost although the producer reported success (with acks=0: sent).
  */
-lostThoughPromised: number, duplicated: number, };
+lostThoughPromised: number, duplicated: number, 
+/**
+ * In the leader's log, and part of an aborted transaction.
+ */
+aborted: number, };
 
 export type LedgerRow = { producer: string, 
 /**
@@ -538,6 +540,10 @@ acks: string, sentAt: number,
  * Produce requests that carried it.
  */
 attempts: number, told: Told, fate: Fate, 
+/**
+ * `open`, `committed` or `aborted`, by the markers in the leader's log; none outside transactions.
+ */
+transaction: string | null, 
 /**
  * Where it lies, or lay, in the log of a leader; several when it was appended again.
  */
@@ -715,7 +721,7 @@ branches: Array<Branch>, };
 
 export type Branch = { chain: Array<Cause>, };
 
-export type Because = { "kind": "record-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-there", partition: string, offset: number, logEndOffset: number, } | { "kind": "record-deleted", partition: string, offset: number, logStartOffset: number, } | { "kind": "record-not-stable", consumer: string, offset: number, lastStableOffset: number, } | { "kind": "record-undecided", partition: string, offset: number, } | { "kind": "record-not-readable", consumer: string, offset: number, highWatermark: number, } | { "kind": "record-readable", consumer: string, offset: number, highWatermark: number, position: number | null, } | { "kind": "not-told-yet", producer: string, acks: string, sentAgo: number, } | { "kind": "told-failed", producer: string, error: string, everSent: boolean, after: number, } | { "kind": "stored-by", broker: number, partition: string, offset: number, epoch: number, ago: number, again: number, } | { "kind": "lost-from", broker: number, cause: LostBy, ago: number, } | { "kind": "lost", cause: LossCause, 
+export type Because = { "kind": "transaction", fact: TxnFact, } | { "kind": "record-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-committed", partition: string, offset: number, highWatermark: number, } | { "kind": "record-not-there", partition: string, offset: number, logEndOffset: number, } | { "kind": "record-deleted", partition: string, offset: number, logStartOffset: number, } | { "kind": "record-not-stable", consumer: string, offset: number, lastStableOffset: number, } | { "kind": "record-undecided", partition: string, offset: number, } | { "kind": "record-not-readable", consumer: string, offset: number, highWatermark: number, } | { "kind": "record-readable", consumer: string, offset: number, highWatermark: number, position: number | null, } | { "kind": "not-told-yet", producer: string, acks: string, sentAgo: number, } | { "kind": "told-failed", producer: string, error: string, everSent: boolean, after: number, } | { "kind": "stored-by", broker: number, partition: string, offset: number, epoch: number, ago: number, again: number, } | { "kind": "lost-from", broker: number, cause: LostBy, ago: number, } | { "kind": "lost", cause: LossCause, 
 /**
  * A high watermark had passed it before.
  */
@@ -779,7 +785,7 @@ underMinIsr: boolean, } | { "kind": "may-lag", broker: number, limit: number, en
 /**
  * There are more refusals than were searched: so many of the newest.
  */
-amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, };
+amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, } | { "kind": "quorum", fact: QuorumFact, };
 
 export type Position = { broker: number, 
 /**
@@ -788,6 +794,8 @@ export type Position = { broker: number,
 logEndOffset: number, };
 
 export type ProducerFaultView = { "kind": "old-epoch", known: number, } | { "kind": "new-epoch-begins-at-zero", known: number, } | { "kind": "not-next", expected: number, } | { "kind": "transaction-open", since: number, } | { "kind": "old-coordinator-epoch", known: number, };
+
+export type TxnFact = { "kind": "last-stable-offset", lastStableOffset: number, highWatermark: number, } | { "kind": "at-coordinator", transactionalId: string, coordinator: number, state: string, epoch: number, } | { "kind": "holds", firstOffset: number, producerId: number, transactionalId: string | null, } | { "kind": "ongoing", timesOutIn: number, } | { "kind": "marker-pending", coordinator: number, partition: string, commits: boolean, } | { "kind": "marker-not-replicated" } | { "kind": "hangs", topic: string, partition: number, firstOffset: number, } | { "kind": "left-out", consumer: string, offset: number, isMarker: boolean, } | { "kind": "call-blocks", producer: string, method: string, endsIn: number, } | { "kind": "must-repeat", producer: string, method: string, } | { "kind": "in-error", producer: string, error: string, isFatal: boolean, } | { "kind": "coordinated-in", key: string, partition: string, } | { "kind": "no-internal-topic", topic: string, replicationFactor: number, brokers: number, } | { "kind": "awaits-verification", broker: number, transactionalId: string, } | { "kind": "not-verified", error: string, } | { "kind": "state-not-replicated", coordinator: number, state: string, partition: string, };
 
 export type LostBy = "truncation" | "power-loss" | "disk-loss";
 
@@ -902,7 +910,11 @@ export type ActMark = { position: number, time: number, line: string,
 /**
  * Done by the person at the page, not by the story.
  */
-byHand: boolean, };
+byHand: boolean, 
+/**
+ * What its tool printed, if the line waited for that.
+ */
+printed?: string, };
 
 export type CommandListing = { 
 /**
@@ -1082,11 +1094,34 @@ caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from
 | { "kind": "partitions-added", topic: string, first: number, count: number, }
 | { "kind": "topic-deleted", topic: string, }
 | { "kind": "config-changed", resource: string, name: string, value: string | null, }
+| { "kind": "quorum-role-changed", controller: string, role: string, epoch: number, }
+| { "kind": "vote-answered", voter: string, candidate: string, epoch: number, pre_vote: boolean, verdict: string, }
+| { "kind": "controller-activated", controller: string, epoch: number, }
+| { "kind": "metadata-appended", controller: string, from: number, to: number, as_leader: boolean, }
+| { "kind": "metadata-committed", controller: string, to: number, }
+| { "kind": "metadata-truncated", node: string, from: number, to: number, }
+| { "kind": "voters-changed", controller: string, voter: string, added: boolean, }
+| { "kind": "controller-found", broker: number, controller: string, }
+| { "kind": "not-controller", controller: string, asker: string, }
+| { "kind": "raft-halted", node: string, }
 | { "kind": "position-truncated", consumer: string, partition: string, from: number, to: number, }
 | { "kind": "position-reset", consumer: string, partition: string, from: number, to: number, }
+| { "kind": "group-loaded", broker: number, group: string, members: number, }
+| { "kind": "group-rebalances", group: string, cause: string, member: string | null, }
+| { "kind": "group-state-changed", group: string, state: string, epoch: number, }
+| { "kind": "assignment-changed", consumer: string, gained: string, revoked: string, lost: boolean, }
+| { "kind": "member-starts", consumer: string, partition: string, offset: number, }
+| { "kind": "offset-committed", group: string, partition: string, offset: number, }
+| { "kind": "commit-failed", consumer: string, exception: string, error: string, }
+| { "kind": "poll-interval-exceeded", consumer: string, group: string, }
+| { "kind": "poll-failed", consumer: string, exception: string, }
 | { "kind": "process-started", node: string, }
 | { "kind": "process-paused", node: string, }
-| { "kind": "process-resumed", node: string, };
+| { "kind": "process-resumed", node: string, }
+| { "kind": "txn-call-ended", producer: string, method: string, exception: string | null, error: string | null, }
+| { "kind": "txn-state-changed", broker: number, id: string, state: string, epoch: number, timed_out: boolean, fenced: boolean, }
+| { "kind": "txn-markers-resumed", broker: number, id: string, state: string, }
+| { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, };
 
 export const momentLabels: Record<string, string> = {
   "appended": "appended",
@@ -1120,9 +1155,26 @@ export const momentLabels: Record<string, string> = {
   "topic-created": "topic created",
   "topic-deleted": "topic deleted",
   "config-changed": "config changed",
+  "quorum-role-changed": "role in the quorum changed",
+  "vote-answered": "vote answered",
+  "controller-activated": "controller became active",
+  "metadata-appended": "metadata appended",
+  "metadata-committed": "metadata committed",
+  "metadata-truncated": "metadata log truncated",
+  "voters-changed": "voters changed",
+  "controller-found": "controller found",
+  "not-controller": "not the controller",
+  "raft-halted": "process halted",
   "producer-epoch-bumped": "producer's epoch raised",
   "position-jumped": "consumer's position jumped",
   "consumer-saved": "position saved",
+  "group-coordinator": "new group coordinator",
+  "rebalance": "rebalance",
+  "member-starts": "committed offset fetched",
+  "offset-committed": "offset committed",
+  "member-failed": "commit or poll failed",
+  "transaction-failed": "transactional call failed",
+  "transaction": "transaction",
   "acknowledged": "acknowledged",
   "refused": "failed",
   "consumer-read": "records read",

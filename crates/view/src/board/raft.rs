@@ -64,7 +64,7 @@ pub struct MetadataBatchView {
     pub diverges: bool,
 }
 
-/// What a batch is mainly about.
+/// What a batch is mainly about. Of several, the one that stands first here counts.
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(test, derive(ts_rs::TS))]

@@ -45,6 +45,4 @@ pub struct HolderView {
     pub node: Option<String>,
     /// No coordinator will ever end it.
     pub hanging: bool,
-    /// When its coordinator may abort it.
-    pub until: Option<i64>,
 }

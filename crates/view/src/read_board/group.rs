@@ -1,0 +1,92 @@
+//! Groups, read off their coordinators and their members.
+
+use replication::base::id::{ClientId, NodeId};
+use replication::base::set::Set;
+use replication::client::consumer::Consumer;
+use replication::log::group_record::{GroupEntry, GroupRecord};
+use replication::message::admin::NamedPartition;
+use replication::node::Node;
+use simulation::cluster::Cluster;
+use simulation::group::GroupSummary;
+
+use crate::board::{Board, GroupOffsetView, GroupView, MemberView};
+use crate::name;
+
+/// Adds the groups, and gives each member its group's offsets as its saved ones.
+#[inline(never)]
+pub(super) fn add_groups(cluster: &Cluster, board: &mut Board) {
+    let groups: Vec<_> = cluster.groups().iter().map(|summary| group(cluster, summary)).collect();
+    for consumer in &mut board.consumers {
+        let Some(group) = groups.iter().find(|group| group.members.iter().any(|member| member.node == consumer.node))
+        else {
+            continue;
+        };
+        for read in &mut consumer.partitions {
+            read.saved = group.offsets.iter().find(|of| of.partition == read.partition).and_then(|of| of.saved);
+        }
+    }
+    board.groups = (!groups.is_empty()).then_some(groups);
+}
+
+fn consumer(cluster: &Cluster, client: ClientId) -> Option<&Consumer> {
+    match cluster.node(NodeId::Client(client))? {
+        Node::Consumer(consumer) => Some(consumer),
+        _ => None,
+    }
+}
+
+fn group(cluster: &Cluster, summary: &GroupSummary) -> GroupView {
+    let owned = summary.members.iter().flat_map(|member| &member.assigned);
+    let running = summary.consumers.iter().filter_map(|client| consumer(cluster, *client));
+    let read = running.flat_map(|consumer| consumer.assigned().keys());
+    let partitions: Set<_> =
+        summary.offsets.keys().chain(summary.pending.keys()).chain(owned).chain(read).cloned().collect();
+    let offsets: Vec<_> = partitions.iter().map(|partition| offset(cluster, summary, partition)).collect();
+    GroupView {
+        name: summary.name.to_string(),
+        protocol: summary.protocol.name(),
+        state: summary.state.map(|state| state.name()),
+        epoch: summary.epoch,
+        stored_in: summary.partition.map(|id| name::partition(cluster.metadata(), id)),
+        coordinator: summary.coordinator.map(|broker| broker.0),
+        loading: summary.loading,
+        members: summary.consumers.iter().map(|client| member(cluster, summary, *client)).collect(),
+        lag: offsets.iter().filter_map(|of| of.lag).reduce(i64::saturating_add),
+        offsets,
+    }
+}
+
+/// A consumer that was restarted is listed twice until its old session ends.
+fn member(cluster: &Cluster, summary: &GroupSummary, client: ClientId) -> MemberView {
+    let listed = || summary.members.iter().filter(|member| member.id.client == client);
+    MemberView {
+        node: name::node(cluster, NodeId::Client(client)),
+        listed: listed().next().is_some(),
+        owns: listed().flat_map(|member| &member.assigned).map(ToString::to_string).collect(),
+        polling: consumer(cluster, client).and_then(Consumer::group).is_some_and(|group| group.polling),
+    }
+}
+
+fn offset(cluster: &Cluster, summary: &GroupSummary, partition: &NamedPartition) -> GroupOffsetView {
+    let saved = summary.offsets.get(partition).map(|committed| committed.offset.0);
+    let lag = || {
+        let id = cluster.partition_named(&partition.topic, partition.partition)?;
+        let (leader, _) = cluster.acting_leader(id)?;
+        Some(cluster.replica(leader, id)?.high_watermark.0 - saved?)
+    };
+    GroupOffsetView {
+        partition: partition.to_string(),
+        saved,
+        pending: summary.pending.get(partition).map(|sent| sent.offset.0),
+        lag: lag(),
+    }
+}
+
+#[inline(never)]
+pub(super) fn gist(record: &GroupRecord) -> String {
+    match &record.entry {
+        GroupEntry::Offset(_, Some(committed)) => format!("at {}", committed.offset),
+        GroupEntry::Offset(_, None) => "delete".into(),
+        _ => "group".into(),
+    }
+}

@@ -1,0 +1,107 @@
+//! The quorum, read off its members' processes and disks.
+
+use replication::base::id::{BrokerId, ControllerId, NodeId, TopicId};
+use replication::base::raft::majority;
+use replication::log::metadata_record::{MetadataRecord, PartitionChange};
+use replication::log::raft::{RaftBatch, RaftLog};
+use replication::quorum::raft::Role;
+use simulation::cluster::Cluster;
+use simulation::raft::Quorum;
+
+use crate::board::{MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView};
+use crate::name;
+
+/// As many as the widest stage shows.
+const NEWEST_BATCHES: usize = 6;
+
+#[inline(never)]
+pub(super) fn quorum(cluster: &Cluster, quorum: &Quorum) -> QuorumView {
+    let voters = cluster.voter_keys().len();
+    QuorumView {
+        state: cluster.quorum_state(),
+        voters: voters as u32,
+        majority: majority(voters) as u32,
+        dynamic: quorum.setup.dynamic,
+        members: cluster.controllers().filter_map(|id| member(cluster, &quorum.committed, id)).collect(),
+    }
+}
+
+fn member(cluster: &Cluster, committed: &RaftLog, id: ControllerId) -> Option<QuorumMemberView> {
+    let node = NodeId::Controller(id);
+    let named = |id| name::node(cluster, NodeId::Controller(id));
+    let (disk, client) = (cluster.raft_disk(node)?, cluster.raft(node));
+    let role = client.map(|client| &client.role);
+    let high_watermark = client.map(|client| client.high_watermark).filter(|known| *known > 0);
+    let common = disk.log.common_end(committed);
+    let up_to_idle = disk.log.batches_from(0).take_while(|batch| batch.base_offset < disk.log.idle_from);
+    let changes: Vec<_> = up_to_idle.filter(|batch| !batch.is_idle()).collect();
+    let batches = changes.iter().zip(0..).skip(changes.len().saturating_sub(NEWEST_BATCHES)).map(|(batch, index)| {
+        let (change, subject) = main_change(cluster, batch);
+        MetadataBatchView {
+            index,
+            offset: batch.base_offset,
+            records: batch.records.len() as u32,
+            epoch: batch.epoch.0,
+            change,
+            subject,
+            committed: high_watermark.map(|known| batch.end_offset() <= known),
+            diverges: batch.base_offset >= common && common < committed.end_offset(),
+        }
+    });
+    Some(QuorumMemberView {
+        node: named(id),
+        broker: cluster.other_half(node).map(|_| id.0),
+        is_voter: cluster.voters().contains(&id),
+        role: cluster.raft_role(id),
+        epoch: disk.election.epoch.0,
+        follows: disk.election.leader.filter(|_| matches!(role, Some(Role::Follower { .. }))).map(named),
+        voted_for: disk.election.voted_for.map(|voter| named(voter.id)),
+        votes: match role {
+            Some(Role::Prospective(votes) | Role::Candidate(votes)) => votes.granted.len() as u32,
+            _ => 0,
+        },
+        high_watermark,
+        uncommitted: (disk.log.end_offset() - common) as u32,
+        batches: batches.collect(),
+    })
+}
+
+/// A fencing comes with the elections that follow from it, a topic with its partitions: the cause names the batch.
+fn main_change(cluster: &Cluster, batch: &RaftBatch) -> (MetadataChange, String) {
+    let changes = batch.records.iter().filter_map(|record| change(cluster, record));
+    changes.min_by_key(|(change, _)| *change as u8).unwrap_or((MetadataChange::Config, String::new()))
+}
+
+fn change(cluster: &Cluster, record: &MetadataRecord) -> Option<(MetadataChange, String)> {
+    use MetadataChange::*;
+    let named = |id: &BrokerId| name::node(cluster, NodeId::Broker(*id));
+    let label = |id: TopicId| {
+        cluster.metadata().and_then(|image| image.topic_label(id)).map(ToString::to_string).unwrap_or_default()
+    };
+    let list = |ids: &mut dyn Iterator<Item = i32>| Vec::from_iter(ids.map(|id| id.to_string())).join(",");
+    Some(match record {
+        MetadataRecord::LeaderChange { leader } => (Elected, name::node(cluster, NodeId::Controller(*leader))),
+        MetadataRecord::Voters { voters } => (Voters, list(&mut voters.iter().map(|voter| voter.id.0))),
+        MetadataRecord::RegisterBroker { broker, .. } => (Registered, named(broker)),
+        MetadataRecord::UnregisterBroker { broker, .. } => (Unregistered, named(broker)),
+        MetadataRecord::BrokerRegistrationChange { broker, fenced, .. } => {
+            (fenced.map_or(Stopping, |fenced| if fenced { Fenced } else { Unfenced }), named(broker))
+        }
+        MetadataRecord::Topic { name, .. } => (Topic, name.to_string()),
+        MetadataRecord::RemoveTopic { topic } => (Deleted, label(*topic)),
+        MetadataRecord::PartitionChange { change: PartitionChange { leader: Some(leader), .. }, .. } => {
+            (Leader, leader.as_ref().map_or("none".into(), named))
+        }
+        MetadataRecord::PartitionChange { change: PartitionChange { isr: Some(isr), .. }, .. } => {
+            (Isr, list(&mut isr.iter().map(|id| id.0)))
+        }
+        MetadataRecord::Partition { partition, .. } | MetadataRecord::PartitionChange { partition, .. } => {
+            (Replicas, label(partition.topic))
+        }
+        MetadataRecord::ProducerIds { broker, .. } => (ProducerIds, named(broker)),
+        MetadataRecord::Config { .. }
+        | MetadataRecord::ClearElr { .. }
+        | MetadataRecord::FeatureLevel { .. }
+        | MetadataRecord::NoOp => return None,
+    })
+}

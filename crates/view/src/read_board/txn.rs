@@ -1,0 +1,66 @@
+//! Transactions, read off producers, coordinators and logs.
+
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::txn::TxnState;
+use replication::log::log::Log;
+use replication::log::record_batch::{RecordBatch, TransactionResult};
+use simulation::cluster::Cluster;
+use simulation::txn::{self, Hold, Outcome};
+
+use crate::board::{CoordinatedView, HolderView, RecordNature, TransactionView};
+use crate::name;
+
+#[inline(never)]
+pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> TransactionView {
+    let session = txn::session(cluster, client);
+    let named = |id: &TopicPartition| name::partition(cluster.metadata(), *id);
+    TransactionView {
+        id: id.into(),
+        state: session.map(|session| session.state.name()),
+        exception: session.and_then(|session| Some(session.last_thrown?.class().to_string())),
+        coordinated: txn::describe(cluster, id).map(|known| CoordinatedView {
+            broker: known.coordinator.0,
+            stored_in: named(&known.state_partition),
+            state: known.metadata.state.name(),
+            producer_id: known.metadata.producer.id,
+            producer_epoch: known.metadata.producer.epoch.into(),
+            partitions: known.metadata.partitions.iter().map(named).collect(),
+        }),
+    }
+}
+
+#[inline(never)]
+pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<HolderView> {
+    let holder = txn::holder(cluster, broker, partition)?;
+    // A story that sends raw requests also writes the markers itself: it has no producer to name, and needs no coordinator.
+    let producer = holder.client.filter(|client| txn::transactional_id(cluster, *client).is_some());
+    Some(HolderView {
+        producer_id: holder.producer_id,
+        node: producer.map(|client| name::node(cluster, NodeId::Client(client))),
+        hanging: holder.hold == Hold::Hanging && cluster.uses_transactions(),
+    })
+}
+
+#[inline(never)]
+pub(super) fn nature(log: &Log, batch: &RecordBatch) -> Option<RecordNature> {
+    Some(match batch.control.map(|marker| marker.result) {
+        Some(TransactionResult::Commit) => RecordNature::CommitMarker,
+        Some(TransactionResult::Abort) => RecordNature::AbortMarker,
+        None => match txn::outcome(log, batch)? {
+            Outcome::Open => RecordNature::Open,
+            Outcome::Committed => RecordNature::Committed,
+            Outcome::Aborted => RecordNature::Aborted,
+        },
+    })
+}
+
+#[inline(never)]
+pub(super) fn gist(state: TxnState) -> String {
+    String::from(match state {
+        TxnState::Empty => "empty",
+        TxnState::Ongoing => "open",
+        TxnState::PrepareCommit => "commit",
+        TxnState::PrepareAbort => "abort",
+        TxnState::CompleteCommit | TxnState::CompleteAbort => "done",
+    })
+}

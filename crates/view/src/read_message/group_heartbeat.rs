@@ -1,0 +1,18 @@
+//! Which heartbeats of a group's members are routine.
+
+use replication::message::{Body, Envelope, Request, Response};
+use replication::node::Node;
+use simulation::cluster::Cluster;
+
+/// A heartbeat matters if it joins or leaves; its answer, if it is an error or changes what the member reads.
+#[inline(never)]
+pub(super) fn is_idle(cluster: &Cluster, envelope: &Envelope) -> bool {
+    match (&envelope.body, cluster.node(envelope.receiver())) {
+        (Body::Response(response), _) if response.first_error().is_error() => false,
+        (Body::Request(Request::ConsumerGroupHeartbeat(heartbeat)), _) => heartbeat.member_epoch > 0,
+        (Body::Response(Response::ConsumerGroupHeartbeat(answer)), Some(Node::Consumer(member))) => {
+            member.assigned().keys().eq(answer.assignment.iter())
+        }
+        _ => true,
+    }
+}
