@@ -474,6 +474,9 @@ impl Bench {
                 format!("config {of} {name}={}", value.as_deref().unwrap_or("-"))
             }
             MetadataRecord::ClearElr { topic } => format!("clear-elr {}", topic.as_deref().unwrap_or("*")),
+            MetadataRecord::NoOp | MetadataRecord::LeaderChange { .. } | MetadataRecord::Voters { .. } => {
+                format!("{record:?}")
+            }
             MetadataRecord::FeatureLevel { name, level } => format!("feature {name}={level}"),
         }
     }

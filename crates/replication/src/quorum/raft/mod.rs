@@ -13,10 +13,14 @@
 //!
 //! Source: KafkaRaftClient, QuorumState; KIP-595, KIP-853, KIP-996.
 
+#[cfg(test)]
+mod bench;
 mod election;
 mod follower;
 mod leader;
 mod peers;
+#[cfg(test)]
+mod vectors;
 mod voter_change;
 
 use std::sync::{Arc, LazyLock};
