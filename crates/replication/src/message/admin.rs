@@ -1,6 +1,6 @@
 //! What administrators ask of the controller: topics, partitions, elections, configs, to forget a broker.
 //!
-//! Differs: an admin client asks the controller itself here; in Kafka any broker forwards to it.
+//! Differs: the default single controller is asked directly. In Kafka, and here with a quorum, a broker forwards the request.
 
 use std::sync::Arc;
 

@@ -137,6 +137,9 @@ pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
 
 /// A tool's output at the history's current position. `tag` resolves a request's name.
 pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u32>) -> Printout {
+    if let Tool::DescribeQuorum(report) = tool {
+        return raft::describe_after_election(history.world(), *report);
+    }
     if let Some(printout) = look(&history.world().cluster, tool) {
         return printout;
     }

@@ -11,12 +11,15 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, ControllerId, DirectoryId, NodeId};
 use replication::base::raft::Voter;
 use replication::base::time::{Millis, SimTime};
+use replication::client::admin::API_TIMEOUT;
 use replication::message::Request;
 use replication::message::application::Answer;
 use replication::quorum::raft::Progress;
+use simulation::act::Act;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 use simulation::lens::image_of;
+use simulation::world::World;
 
 use super::admin::{cancelled_call, execution_failure, timed_out_call};
 use super::topics::uuid_text;
@@ -75,6 +78,16 @@ impl Replica {
     fn current(node: NodeId, directory: Option<DirectoryId>, end_offset: i64, now: SimTime) -> Self {
         Replica { node, directory, end_offset, last_fetch: Some(now), last_caught_up: Some(now) }
     }
+}
+
+/// The tool waits for an election that is under way. That is played on a copy, so the run does not move.
+#[inline(never)]
+pub(super) fn describe_after_election(world: &World, report: Report) -> Printout {
+    let (mut ahead, deadline) = (world.clone(), world.cluster.now + API_TIMEOUT);
+    while ahead.cluster.quorum_state() == "electing" && ahead.cluster.next_due_at().is_some_and(|due| due < deadline) {
+        ahead.act(&Act::Due);
+    }
+    Printout::of(report.command(), describe(&ahead.cluster, report))
 }
 
 #[inline(never)]

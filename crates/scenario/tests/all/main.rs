@@ -12,6 +12,7 @@ mod long_runs;
 mod manual;
 mod not_modelled;
 mod printed;
+mod quorum;
 mod rate;
 mod rules;
 mod session;

@@ -141,6 +141,15 @@ impl Report {
         if after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.deleted_at.is_some()) {
             return;
         }
+        // Nor about any partition, once lost disks have taken committed metadata.
+        if after
+            .cluster
+            .quorum
+            .as_ref()
+            .is_some_and(|quorum| quorum.has_amnesiac_voter && quorum.rewritten_from.is_some())
+        {
+            return;
+        }
         self.partition = Some(partition);
         for invariant in INVARIANTS {
             self.invariant = invariant.code;
@@ -179,17 +188,19 @@ impl Finding {
 
 /// Checks what differs between two worlds a step apart, apart from what reads whole logs.
 pub fn check_touched(before: &World, after: &World) -> Vec<Finding> {
-    check(glance::touched(before, after), after, false)
+    check(glance::touched(before, after), after, false, true)
 }
 
 /// Checks what differs between two worlds a step apart, whole logs as well: for short runs in which something is to be found.
 pub fn check_closely(before: &World, after: &World) -> Vec<Finding> {
-    check(glance::touched(before, after), after, true)
+    check(glance::touched(before, after), after, true, true)
 }
 
 /// As `check_touched`, of a step that a run took, with what is kept of the world before it.
 pub fn check_step(before: &mut Glances, step: &Step, after: &World) -> Vec<Finding> {
-    check(before.go_on(step, after), after, false)
+    // What a broker applies too early shows at the next step of a controller.
+    let with_quorum = step.actor().is_none_or(|actor| actor.controller().is_some());
+    check(before.go_on(step, after), after, false, with_quorum)
 }
 
 /// Checks everything that holds of one world.
@@ -204,9 +215,9 @@ pub fn check_all(world: &World) -> Vec<Finding> {
     report.findings
 }
 
-fn check(touched: Vec<(TopicPartition, Glance)>, after: &World, whole_logs: bool) -> Vec<Finding> {
+fn check(touched: Vec<(TopicPartition, Glance)>, after: &World, whole_logs: bool, with_quorum: bool) -> Vec<Finding> {
     let mut report = Report::default();
-    if after.cluster.quorum.is_some() {
+    if with_quorum && after.cluster.quorum.is_some() {
         raft::check(&after.cluster, &mut report);
     }
     for (partition, before) in &touched {

@@ -68,3 +68,12 @@ fn sessions_are_those_of_the_new_active_controller() {
     let last = chain.last().map(|cause| &cause.because);
     assert!(matches!(last, Some(Because::SessionEnds { ends_in: 7_000_000..=8_000_000, .. })), "{chain:?}");
 }
+
+#[test]
+fn a_cluster_that_lost_all_its_metadata_can_still_be_shown() {
+    let mut showing =
+        at_the_end("produce t a\nsettle\nlose-disk c1 c2 c3\nstart c1 c2 c3\nrun 10s\nexpect quorum topics=none");
+    assert!(matches!(quorum_facts(&showing.why(&Question::Quorum))[0], QuorumFact::Active { .. }));
+    let end = showing.timeline(0).end.position;
+    assert!(!showing.happened(end, 1_000).is_empty());
+}

@@ -2,6 +2,7 @@
 //! they leave out.
 
 use super::*;
+use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::timer::Timer;

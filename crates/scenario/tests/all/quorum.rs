@@ -1,0 +1,61 @@
+//! What the stories in `cases/quorum_*` cannot say: mistakes, and what holds over many seeds.
+
+use scenario::catalog::find;
+use scenario::checking::findings;
+use scenario::language::error::{Code, StoryError};
+use scenario::runner::{Runner, run};
+use scenario::story::Story;
+use simulation::invariant::{Check, INVARIANTS, Seen};
+
+fn play(text: &str) -> Result<Runner, StoryError> {
+    run(&Story::parse(text)?)
+}
+
+#[test]
+fn a_mistake_says_what_would_be_right() {
+    for (rest, code, advice) in [
+        ("controllers=10", Code::OutOfBounds, "from 1 to 9"),
+        ("kraft.version=1", Code::MissingArgument, "controllers="),
+        ("controllers=3 controller-ids=7,8", Code::OutOfBounds, "one id for each"),
+        ("controllers=5 process.roles=broker,controller", Code::OutOfBounds, "3 brokers"),
+        ("controllers=3 active=4", Code::UnknownNode, "1, 2"),
+        ("controllers=3\ncrash c4", Code::UnknownNode, "c1, c2"),
+        ("controllers=3\ncrash activ", Code::UnknownNode, "did you mean active"),
+        ("controllers=3\nCrash Active\nstart active", Code::UnknownNode, "no controller has this role now"),
+        ("controllers=3\nalias standby1 c1", Code::NameTaken, "name of its own"),
+        ("controllers=3\nadd-voter b1", Code::BadValue, "a controller"),
+        ("controllers=3\nadd-controller", Code::NotPossible, "kraft.version=1"),
+        ("\nlose-disk c1", Code::NotPossible, "controllers="),
+    ] {
+        let error = play(&format!("cluster brokers=3 {rest}")).map(drop).expect_err(rest);
+        assert!(error.code == code && error.expected.contains(advice), "{rest}: {error}");
+    }
+}
+
+#[test]
+fn without_a_quorum_its_words_are_free_for_clients() {
+    play("cluster brokers=1\nproducer active\nproducer quorum\nexpect quorum sent=0\ncut active-b1").unwrap();
+}
+
+/// Observed on 4.3.1: of six kills, five raised the epoch by 1 and one by 2.
+#[test]
+fn most_failovers_take_one_election_and_some_take_two() {
+    let is_split = |seed: &u32| {
+        let runner = play(&format!(
+            "cluster brokers=1 controllers=3 seed={seed}\ncrash active\nsettle\nexpect quorum epoch=2..3"
+        ))
+        .unwrap();
+        runner.history.world().cluster.quorum.as_ref().unwrap().leaders[1].0.0 == 3
+    };
+    let splits = (1..=60).filter(is_split).count();
+    assert!((1..=20).contains(&splits), "{splits} of 60");
+}
+
+#[test]
+fn no_invariant_of_the_quorum_holds_vacuously() {
+    let mut seen = Seen::default();
+    findings(&mut play(find("a_controller_returns_with_a_longer_log").unwrap().text).unwrap().history, &mut seen);
+    for invariant in INVARIANTS.iter().filter(|invariant| matches!(invariant.check, Check::Quorum(_))) {
+        assert!(!seen.missing().contains(&invariant.sometimes), "{}", invariant.sometimes);
+    }
+}
