@@ -110,6 +110,10 @@ export interface Session {
   print(line: string, inFull?: boolean): Printed[];
   /** Runs one story line at a position and drops everything after it. Returns the new end, or throws a `StoryError`. */
   act(position: number, line: string): Mark;
+  /** Like `act`, but on a copy that the caller plays slice by slice. */
+  startAct(position: number, line: string): PartlyOpen;
+  /** Adopts and frees what `startAct` returned for this position. Returns the new end. */
+  finishAct(position: number, act: PartlyOpen): Mark;
   /** Drops everything after a position. Returns the new end. */
   undoTo(position: number): Mark;
   /** Plays on beyond the end by at most so much model time (µs), and a bounded number of steps. */

@@ -142,6 +142,14 @@ export class RecordedSession implements Session {
     throw needsEngine();
   }
 
+  startAct(): never {
+    throw needsEngine();
+  }
+
+  finishAct(): never {
+    throw needsEngine();
+  }
+
   undoTo(): never {
     throw needsEngine();
   }

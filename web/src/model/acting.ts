@@ -10,17 +10,23 @@ import type { Arrival, Futures } from './futures';
 import type { Draft } from './intent';
 import { pictureOf } from './picture';
 import type { Playing } from './playing';
-import type { Run, Written } from './run';
+import type { PlayedAct, Run, Written } from './run';
 import type { Showing } from './showing';
-import type { Slices } from './slices';
+import { preparing, type Slices } from './slices';
 import type { StoryHead } from './state';
 import { openedViews } from './state';
+import { atOnce, holding, type Work } from './work';
+
+/** A line that has been played, and the place at which the user did it. */
+type Tried = { played: PlayedAct; at: Mark } | { error: StoryError | null };
 
 export class Acting {
   readonly #showing: Showing;
   readonly #playing: Playing;
   readonly #futures: Futures;
   readonly #slices: Slices;
+  /** The work under way in the slices is an action. It rests on the branches as they are, so the next action stops it. */
+  #isBusy = false;
 
   constructor(showing: Showing, playing: Playing, futures: Futures, slices: Slices) {
     this.#showing = showing;
@@ -55,42 +61,93 @@ export class Acting {
 
   /** Runs a line at the current position. On an error, returns it and changes nothing. */
   act(line: string): StoryError | null {
-    const { state } = this.#showing;
-    const { shown } = state;
-    if (this.#showing.run === null || shown === null) return null;
+    if (this.#isBusy) this.#slices.stop();
+    return this.#adopt(atOnce(this.#trying(line)));
+  }
+
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
+  actInSlices(line: string, done: (error: StoryError | null) => void, stopped?: () => void): boolean {
+    return this.#inSlices(this.#trying(line), (tried) => done(this.#adopt(tried)), stopped);
+  }
+
+  #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
+    if (this.#isBusy) this.#slices.stop();
+    const isLong = this.#slices.start(
+      this.#showing.room,
+      work,
+      (result) => {
+        this.#isBusy = false;
+        done(result);
+      },
+      () => {
+        this.#isBusy = false;
+        stopped?.();
+      },
+    );
+    if (!isLong) return false;
+    this.#isBusy = true;
+    this.#playing.pause();
+    return true;
+  }
+
+  *#trying(line: string): Work<Tried> {
+    const { run } = this.#showing;
+    const { shown } = this.#showing.state;
+    if (run === null || shown === null) return { error: null };
+    // In the slow motion of free play, the last step can lie seconds before the time on screen.
+    const isBetweenSteps = shown.live && shown.time >= shown.board.time + 1;
+    const wait = isBetweenSteps ? `run to ${Math.floor(shown.time) - shown.timeline.begin.time}us\n` : '';
     try {
-      const end = this.#futures.parting((run, position) =>
-        shown.live && shown.time >= shown.board.time + 1 ? run.actAt(shown, line) : run.act(position, line),
-      );
-      // A new topic comes into sight on the stage that the person is looking at.
-      if (line.startsWith('topic ') && pictureOf(state) === 'stage')
-        this.#showing.set({ picture: 'stage', openPartition: `${line.split(/\s+/)[1]}-0` });
-      this.#showing.seen = end.position;
-      this.#showing.retell();
-      this.#showing.place(end);
-      return null;
+      const played = yield* run.trying(shown.position, wait + line);
+      yield* holding(played.copy, [100]);
+      return { played, at: shown };
     } catch (error) {
       if (!isStoryError(error)) throw error;
-      return error;
+      return { error };
     }
+  }
+
+  #adopt(tried: Tried): StoryError | null {
+    if ('error' in tried) return tried.error;
+    const { played, at } = tried;
+    // The user has looked elsewhere meanwhile.
+    if (this.#showing.state.shown !== at) this.#playing.go(at);
+    const end = this.#futures.parting((run) => run.adopt(played));
+    // A new topic comes into sight on the stage that the person is looking at.
+    const topic = /^topic\s+(\S+)/m.exec(played.line)?.[1];
+    if (topic !== undefined && pictureOf(this.#showing.state) === 'stage')
+      this.#showing.set({ picture: 'stage', openPartition: `${topic}-0` });
+    this.#showing.seen = end.position;
+    this.#showing.retell();
+    this.#showing.place(end);
+    return null;
   }
 
   /** Goes to another run; the one on screen is kept. */
   returnTo(branch: number): void {
-    this.#playing.halt();
-    this.#arrive(this.#futures.goTo(branch));
+    this.#switch(branch, () => this.#futures.goTo(branch), true);
   }
 
   /** Goes to just before the user's last action. The run with that action is kept as a branch. */
   undo(): void {
-    this.#playing.halt();
-    this.#arrive(this.#futures.undo());
+    if (this.#isBusy) this.#slices.stop();
+    else this.#switch(this.#futures.undoesTo, () => this.#futures.undo());
   }
 
   /** Restores the action that was undone last. */
   redo(): void {
-    this.#playing.halt();
-    this.#arrive(this.#futures.redo());
+    this.#switch(this.#showing.state.undone, () => this.#futures.redo());
+  }
+
+  /** A branch that was left long ago has to be replayed first. Until then the run on screen stays. */
+  #switch(branch: number | null, go: () => Arrival | null, keepsTime = false): void {
+    const arrive = () => {
+      this.#playing.halt();
+      this.#arrive(go());
+    };
+    const to = this.#futures.destination(branch);
+    if (to === null) arrive();
+    else this.#inSlices(preparing(to.run, keepsTime ? to.time : 0), arrive);
   }
 
   /**
@@ -103,15 +160,20 @@ export class Acting {
     at: 'here' | 'begin',
     done: (error: StoryError | null) => void,
   ): void {
-    this.#slices.open(this.#showing.room, [text, byHand], (opened) => {
-      if ('error' in opened) return done(opened.error);
-      const { run } = opened;
-      this.#playing.halt();
-      const time = this.#showing.state.shown?.time ?? 0;
-      this.#showing.set({ ...this.#futures.begin(run, story, true), trouble: null });
-      this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
-      done(null);
-    });
+    this.#slices.open(
+      this.#showing.room,
+      [text, byHand],
+      (opened) => {
+        if ('error' in opened) return done(opened.error);
+        const { run } = opened;
+        this.#playing.halt();
+        const time = this.#showing.state.shown?.time ?? 0;
+        this.#showing.set({ ...this.#futures.begin(run, story, true), trouble: null });
+        this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
+        done(null);
+      },
+      at === 'here' ? this.#showing.state.shown?.time : 0,
+    );
   }
 
   #arrive(arrival: Arrival | null): void {

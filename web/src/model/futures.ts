@@ -82,7 +82,7 @@ export class Futures {
   }
 
   /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
-  parting<T>(change: (run: Run, position: number) => T): T {
+  parting<T>(change: (run: Run) => T): T {
     const { run, seen, state } = this.#showing;
     const here = this.#current;
     if (run === null || here === null || state.shown === null) throw new Error('There is no run to act in.');
@@ -90,7 +90,7 @@ export class Futures {
     const left = isWorthKeeping(run.timeline, position, seen) ? run.fork() : null;
     let result: T;
     try {
-      result = change(run, position);
+      result = change(run);
     } catch (error) {
       left?.free();
       throw error;
@@ -108,6 +108,22 @@ export class Futures {
     this.#showing.visited = null;
     this.#showing.set(this.listed());
     return result;
+  }
+
+  /** The run that `goTo` would show, and the time up to which it must have been played for that. */
+  destination(id: number | null): { run: Run; time: number } | null {
+    const to = this.#all.find((one) => one.id === id);
+    if (to === undefined || to === this.#current) return null;
+    const time = this.#showing.state.shown?.time ?? 0;
+    const keepsTime = this.#current !== null && isSameStory(this.#current.story, to.story) && to.at.time !== time;
+    return { run: to.run, time: keepsTime ? time : 0 };
+  }
+
+  /** The branch that `undo` returns to, if the last action is the one that forked from it. */
+  get undoesTo(): number | null {
+    if (this.#current?.parted == null) return null;
+    const { run, parted } = this.#current;
+    return actsAfter(run.timeline, parted.position).length === 1 ? parted.from : null;
   }
 
   /** Switches to a branch: at the same time, or for another story where it was left. */
@@ -128,8 +144,8 @@ export class Futures {
     if (here === null || act === undefined) return null;
     const { parted } = here;
     const place = { position: act.position - 1, time: act.time };
-    const isFirst = parted !== null && actsAfter(here.run.timeline, parted.position)[0] === act;
-    const parent = isFirst ? this.#all.find(({ id }) => id === parted.from) : undefined;
+    const { undoesTo } = this;
+    const parent = this.#all.find(({ id }) => id === undoesTo);
     this.#savePlace();
     this.#undone.push(here.id);
     if (parent !== undefined) return this.#arrive(parent, place);

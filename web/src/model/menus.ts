@@ -55,14 +55,13 @@ export class Menus {
   }
 
   act(line: string): void {
-    const error = this.#acting.act(line);
     const { menu } = this.#showing.state;
-    if (error !== null) {
-      if (menu !== null) this.#showing.set({ menu: { ...menu, error } });
-      return;
-    }
-    this.#showing.set({ menu: null, tab: 'happened', adding: false });
-    this.#playing.play('forwards');
+    this.#showing.set({ menu: null });
+    this.#acting.actInSlices(line, (error) => {
+      if (error !== null) return this.#showing.set({ menu: menu && { ...menu, error } });
+      this.#showing.set({ menu: null, tab: 'happened', adding: false });
+      this.#playing.play('forwards');
+    });
   }
 
   /** The story's expectations were written for its old text, so they go. */

@@ -1,6 +1,6 @@
 // An engine session, with the story and actions needed to rebuild it in a fresh engine.
 
-import { type Engine, isStoryError, type Question, type Seen, type Session } from '../engine/engine';
+import { type Engine, isStoryError, type PartlyOpen, type Question, type Seen, type Session } from '../engine/engine';
 import { nothingSeen } from '../engine/sight';
 import { joined, type Timeline } from '../engine/timeline';
 import type {
@@ -18,6 +18,7 @@ import type {
   Scheduled,
   Travelled,
 } from '../engine/view';
+import { atOnce, holding, opening, PIECE, reaching, trying, type Work } from './work';
 
 export interface Act {
   position: number;
@@ -40,6 +41,11 @@ const LOOK_AHEAD = 360_000_000;
 /** One slice of that search. It starts short, as a moment is usually near, but long enough to detect a dense stretch. */
 const LEAST_PIECE = 5_000_000;
 const MOST_PIECE = 20_000_000;
+
+/** An act that has been played on a copy of the run. */
+export interface PlayedAct extends TriedLine {
+  copy: PartlyOpen;
+}
 
 export class Run {
   #engine: Engine;
@@ -209,25 +215,29 @@ export class Run {
 
   /** Throws a `StoryError` and leaves the run as it was when the line is wrong. */
   act(position: number, line: string): Mark {
+    return this.adopt(atOnce(this.trying(position, line)));
+  }
+
+  /** The long part of `act`. It leaves the run as it is. */
+  *trying(position: number, line: string): Work<PlayedAct> {
+    const session = this.#session;
+    let panicked = false;
+    try {
+      return { position, line, copy: yield* trying(session, position, line) };
+    } catch (error) {
+      panicked = !isStoryError(error);
+      throw error;
+    } finally {
+      this.#tried = panicked ? { position, line } : null;
+    }
+  }
+
+  adopt({ position, line, copy }: PlayedAct): Mark {
     this.forgetAhead();
-    const end = this.#try({ position, line }, (session) => session.act(position, line));
+    const end = this.#try({ position, line }, (session) => session.finishAct(position, copy));
     this.#acts = [...this.#acts.filter((before) => before.position < position), { position, line }];
     this.#changedFrom(position);
     return end;
-  }
-
-  /** Like `act`, at a time between two steps: in slow motion the step before can lie seconds back. */
-  actAt({ position, time }: Mark, line: string): Mark {
-    const before = { session: this.#session.fork(), acts: this.#acts };
-    try {
-      const now = this.act(position, `run to ${Math.floor(time) - this.timeline.begin.time}us`);
-      return this.act(now.position, line);
-    } catch (error) {
-      if (isStoryError(error)) [this.#awake, this.#acts, before.session] = [before.session, before.acts, this.#session];
-      throw error;
-    } finally {
-      free(before.session);
-    }
   }
 
   /** Goes back to a position, as if nothing had been done after it. */
@@ -283,7 +293,24 @@ export class Run {
 
   /** Plays on until a time (µs) has come, or until nothing is scheduled before it. */
   reachTime(time: number): void {
-    while (this.timeline.end.time < time && this.playOn(Math.ceil(time - this.timeline.end.time)));
+    atOnce(this.reachingTime(time));
+  }
+
+  *reachingTime(time: number): Work {
+    const { end: from } = this.timeline;
+    let played: PlayedOn = { end: from, time: from.time, over: false };
+    // The stride (µs) adapts, so that each takes about one piece of work.
+    for (let stride = 100_000; played.time < time && !played.over; ) {
+      const { end } = played;
+      const until = Math.ceil(Math.min(time, played.time + stride));
+      this.forgetAhead();
+      played = this.#try({ until }, (session) => session.runOn(Math.max(0, until - end.time)));
+      this.#changedFrom(end.position);
+      this.#over = played.over;
+      const steps = played.end.position - end.position;
+      stride = steps < PIECE ? 2 * stride : Math.ceil((stride * PIECE) / steps);
+      if (steps > PIECE / 2) yield Math.floor((100 * (played.time - from.time)) / (time - from.time));
+    }
   }
 
   /** Plays on until a position has been played, as far as a run goes. */
@@ -344,7 +371,7 @@ export class Run {
   rebuild(acts: readonly Act[] = this.#acts): void {
     this.lost();
     this.#acts = acts;
-    this.#wake();
+    atOnce(this.waking());
   }
 
   /** Forgets the session without freeing it, as after a panic. */
@@ -364,21 +391,25 @@ export class Run {
   }
 
   get #session(): Session {
-    return this.#awake ?? this.#wake();
+    return this.#awake ?? atOnce(this.waking());
   }
 
-  #wake(): Session {
-    const session = this.#engine.open(this.story, this.#byHand);
-    this.#awake = session;
-    const acts = this.#acts;
-    this.#acts = [];
-    for (const { position, line } of acts) {
-      this.reach(position);
-      if (line === null) this.undoTo(position);
-      else this.act(position, line);
+  /** Replays the run if it sleeps. If that is stopped, it sleeps on. */
+  *waking(): Work<Session> {
+    if (this.#awake === null) {
+      const session = yield* opening(this.#engine, [this.story, this.#byHand]);
+      this.#awake = yield* holding(session, this.#replaying(session));
     }
-    this.reach(this.#played);
-    return session;
+    return this.#awake;
+  }
+
+  *#replaying(session: Session): Work {
+    for (const { position, line } of this.#acts) {
+      yield* reaching(session, position);
+      if (line === null) session.undoTo(position);
+      else session.finishAct(position, yield* trying(session, position, line));
+    }
+    yield* reaching(session, this.#played);
   }
 
   free(): void {

@@ -1,23 +1,23 @@
-// Opens a long run in slices, so that the page keeps answering, shows the progress and can be stopped.
+// Does long work of the engine in slices, so that the page keeps answering, shows the progress and can be stopped.
 
-import { type Engine, type EngineRoom, isStoryError, type PartlyOpen } from '../engine/engine';
+import { type Engine, type EngineRoom, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
+import { groupsOf } from './grouping';
 import { Run } from './run';
+import { holding, opening, PIECE, type Work } from './work';
 
-/** Units of work played at once. A run of ordinary length fits in, so it opens synchronously on any machine. */
+/** Units of work done at once. Work of ordinary length fits in, so it is synchronous on any machine. */
 const FIRST_SLICE = 6_000;
+/** After this many units, the progress tells whether the work can fit into the first slice. */
+const SAMPLE = 1_000;
 const SLICE_MS = 20;
-/** The clock is read after this many units. */
-const WORK_BETWEEN_CHECKS = 200;
 
 export type Opened = { run: Run } | { error: StoryError };
 
-type Request = Parameters<Engine['open']>;
-
 interface Job {
   /** Yields the progress after each slice. */
-  slices: Generator<number, Opened | undefined>;
-  done(opened: Opened): void;
+  slices: Generator<number, void>;
+  stopped(): void;
   stopListening(): void;
 }
 
@@ -27,86 +27,107 @@ export class Slices {
   #job: Job | null = null;
   #last: Parameters<Slices['open']> | null = null;
 
-  /** `report` gets null when nothing is being opened any more. */
+  /** `report` gets null when no work is under way any more. */
   constructor(report: (percent: number | null) => void, guarded: (work: () => void, room: EngineRoom) => void) {
     this.#report = report;
     this.#guarded = guarded;
   }
 
-  /** Takes the place of whatever is being opened. `done` is called at once for a short run, and never if it is stopped. */
-  open(room: EngineRoom, request: Request, done: Job['done']): void {
+  /** Opens a run and plays it on to `time` (µs), in place of any work under way. */
+  open(room: EngineRoom, request: Parameters<Engine['open']>, done: (opened: Opened) => void, time = 0): void {
     this.stop();
-    this.#last = [room, request, done];
-    // An engine that restarts takes the half-opened run with it.
-    this.#job = { slices: slicesOf(room.engine, request), done, stopListening: room.onRestart(() => this.#end()) };
-    this.#nextSlice(room, this.#job);
+    this.#last = [room, request, done, time];
+    this.start(room, openingRun(room.engine, request, time), done);
   }
 
-  /** Starts over with what was stopped. */
+  /** Short work is done at once. Long work takes the place of any that is under way, and true is returned. */
+  start<T>(room: EngineRoom, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
+    const first = firstSlice(work);
+    if (first.done) {
+      done(first.value);
+      return false;
+    }
+    this.stop();
+    const slices = laterSlices(work, first.value, (result) => {
+      this.#end();
+      done(result);
+    });
+    // An engine that restarts takes the half-done work with it.
+    this.#job = { slices, stopped, stopListening: room.onRestart(() => this.#end()?.stopped()) };
+    this.#nextSlice(room, this.#job);
+    return true;
+  }
+
+  /** Opens again what was stopped. */
   retry(): void {
     if (this.#last !== null) this.open(...this.#last);
   }
 
   stop(): void {
-    this.#job?.slices.return(undefined);
-    this.#end();
+    this.#job?.slices.return();
+    this.#end()?.stopped();
   }
 
-  #end(): void {
-    this.#job?.stopListening();
+  #end(): Job | null {
+    const job = this.#job;
+    job?.stopListening();
     this.#job = null;
     this.#report(null);
+    return job;
   }
 
   #nextSlice(room: EngineRoom, job: Job): void {
-    const { done, value } = job.slices.next();
-    if (done) {
-      this.#end();
-      if (value !== undefined) job.done(value);
-      return;
-    }
-    this.#report(value);
+    const slice = job.slices.next();
+    if (slice.done) return;
+    this.#report(slice.value);
     inNextTask(() => {
       if (this.#job === job) this.#guarded(() => this.#nextSlice(room, job), room);
     });
   }
 }
 
-function* slicesOf(engine: Engine, request: Request): Generator<number, Opened> {
-  const [text, byHand] = request;
-  /** Holds memory in the engine and has not been handed over yet. */
-  let owned: { free(): void } | undefined;
-  try {
-    const opening = engine.startOpening?.(...request);
-    owned = opening;
-    const isLong = opening !== undefined && !opening.advance(FIRST_SLICE);
-    if (isLong) yield* remainingSlices(opening);
-    const run = new Run(engine, text, byHand, opening?.finish() ?? engine.open(...request));
-    owned = run;
-    if (isLong) {
-      // Reading the time line of a long run takes a slice of its own.
-      void run.timeline;
-      yield 100;
-    }
-    owned = undefined;
-    return { run };
-  } catch (error) {
-    if (isStoryError(error)) return { error };
-    // An engine that has stopped cannot free anything.
-    owned = undefined;
-    throw error;
-  } finally {
-    owned?.free();
+function firstSlice<T>(work: Work<T>): IteratorResult<number, T> {
+  for (let units = PIECE; ; units += PIECE) {
+    const piece = work.next();
+    if (piece.done || units > FIRST_SLICE) return piece;
+    if (units === SAMPLE && piece.value < (100 * SAMPLE) / FIRST_SLICE) return piece;
   }
 }
 
-function* remainingSlices(opening: PartlyOpen): Generator<number> {
-  let deadline = 0;
-  while (!opening.advance(WORK_BETWEEN_CHECKS)) {
-    if (performance.now() < deadline) continue;
-    yield opening.progress();
-    deadline = performance.now() + SLICE_MS;
+function* laterSlices<T>(work: Work<T>, progress: number, done: (result: T) => void): Generator<number, void> {
+  let piece: IteratorResult<number, T> = { value: progress };
+  try {
+    while (!piece.done) {
+      yield piece.value;
+      const deadline = performance.now() + SLICE_MS;
+      // What follows 100 % is a few large pieces, such as drawing. Each gets a slice of its own.
+      do piece = work.next();
+      while (!piece.done && piece.value < 100 && performance.now() < deadline);
+    }
+  } finally {
+    work.return(undefined as T);
   }
+  done(piece.value);
+}
+
+function* openingRun(engine: Engine, request: Parameters<Engine['open']>, time: number): Work<Opened> {
+  try {
+    const run = new Run(engine, request[0], request[1], yield* opening(engine, request));
+    return { run: yield* holding(run, preparing(run, time)) };
+  } catch (error) {
+    if (isStoryError(error)) return { error };
+    throw error;
+  }
+}
+
+/** Wakes a run, plays it on to a time (µs), and fills the caches that its first picture needs. */
+export function* preparing(run: Run, time: number): Work {
+  yield* run.waking();
+  if (time > 0) yield* run.reachingTime(time);
+  yield 100;
+  const { timeline } = run;
+  yield 100;
+  groupsOf(timeline, timeline.end);
   yield 100;
 }
 

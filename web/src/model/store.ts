@@ -138,6 +138,11 @@ export class Store {
     return this.#guarded(() => this.#acting.act(line)) ?? null;
   }
 
+  /** Like `act`, for a line that may let much time pass. Returns whether it is still being played. */
+  actInSlices(...act: Parameters<Acting['actInSlices']>): boolean {
+    return this.#guarded(() => this.#acting.actInSlices(...act)) ?? false;
+  }
+
   /** Runs another text and keeps the current run as a branch. Resolves to its error, if any; never, if the user stops it. */
   rerun(written: Written, story: StoryHead, at: 'here' | 'begin'): Promise<StoryError | null> {
     return new Promise((resolve) => this.#guarded(() => this.#acting.rerun(written, story, at, resolve)));

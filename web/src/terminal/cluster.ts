@@ -65,8 +65,11 @@ export class Cluster {
 
   /** Many lines are far cheaper in one call than in one call each. */
   act(...lines: string[]): void {
-    if (lines.length === 0) return;
-    const error = this.#store.act(lines.join('\n'));
+    if (lines.length > 0) this.acted(this.#store.act(lines.join('\n')));
+  }
+
+  /** Takes note of how an act ended. */
+  acted(error: StoryError | null): void {
     if (error !== null) throw storyFailure(error);
     this.lastAct = lastAct(this.#shown.timeline);
   }

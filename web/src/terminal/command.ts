@@ -13,6 +13,8 @@ export interface Context {
   stderr(text: string): void;
   /** A remark of the console, shown apart from Kafka's output. */
   note(text: string): void;
+  /** Does a story line that may end after the command has returned. Null where other commands of the line depend on it. */
+  actInSlices: ((line: string) => void) | null;
   /** Keeps the command running after it has returned. */
   keepRunning(job: Job): void;
   /** Opens the editor on a file; a new file starts with the draft. */

@@ -1,6 +1,6 @@
 // A console session without its DOM: the transcript, history, files, and the producers and consumers that are running.
 
-import type { ActMark } from '../engine/view';
+import type { ActMark, StoryError } from '../engine/view';
 import type { Store } from '../model/store';
 import { notes } from '../text/terminal';
 import { Cluster } from './cluster';
@@ -43,6 +43,8 @@ export class Terminal {
   readonly #store: Store;
   readonly #shell = new Shell();
   #jobs: RunningJob[] = [];
+  /** While a long line is being played: what was pasted or typed after it. */
+  #queued: string | null = null;
 
   constructor(store: Store) {
     this.#store = store;
@@ -77,7 +79,8 @@ export class Terminal {
         this.#attempt(this.#addEntry(`${text.slice(0, 60)}…`), () => {
           throw refusal(notes.tooLarge('characters', MAX_CHARACTERS));
         });
-      } else if (foreground !== undefined) this.#feed(foreground, text === '' ? [''] : splitLines(text));
+      } else if (this.#queued !== null) this.#queued += `\n${cleanPaste(text)}`;
+      else if (foreground !== undefined) this.#feed(foreground, text === '' ? [''] : splitLines(text));
       else {
         for (const running of this.jobs.filter(({ job }) => job.isDone?.())) this.#stop(running);
         // Somebody who has paused wants to see exactly that moment.
@@ -89,7 +92,8 @@ export class Terminal {
 
   /** Ctrl+C */
   stop(running = this.foreground ?? this.jobs.at(-1)): void {
-    if (running !== undefined) this.#change(() => this.#stop(running));
+    if (this.#queued !== null) this.#store.send({ want: 'stop-opening' });
+    else if (running !== undefined) this.#change(() => this.#stop(running));
   }
 
   saveFile(): void {
@@ -113,6 +117,7 @@ export class Terminal {
     this.#store.read((_, { playing }) => {
       const before = this.cluster.lastAct;
       work();
+      if (this.#queued !== null) return;
       const wasInterrupted = playing === 'forwards' && this.#store.state.playing === null;
       if (wasInterrupted || this.cluster.lastAct !== before) this.#store.send({ want: 'play', direction: 'forwards' });
     });
@@ -144,8 +149,31 @@ export class Terminal {
           if (next >= 0) this.#stop(foreground);
         } else if (filled.length > 0) this.entries.at(-1)?.output.push({ kind: 'note', text: notes.skippedOutput });
       }
+      if (this.#queued !== null) {
+        this.#queued = rest;
+        return;
+      }
       if (rest !== '') this.cluster.letLastActSpread();
     }
+  }
+
+  #actInSlices(entry: Entry, line: string): void {
+    const done = (error: StoryError | null) => {
+      const rest = this.#queued;
+      if (rest === null) return this.cluster.acted(error);
+      this.#queued = null;
+      this.#change(() => {
+        this.#attempt(entry, () => this.cluster.acted(error));
+        if (rest !== '') this.cluster.letLastActSpread();
+        this.#runPaste(rest);
+      });
+    };
+    const stopped = () => {
+      this.#queued = null;
+      entry.failed = true;
+      entry.output.push({ kind: 'note', text: notes.stopped });
+    };
+    if (this.#store.actInSlices(line, done, stopped)) this.#queued = '';
   }
 
   /** Runs the first command line of a text, and returns what is still to run. */
@@ -216,6 +244,7 @@ export class Terminal {
       stdout: write('output'),
       stderr: write('output'),
       note: write('note'),
+      actInSlices: (line) => this.#actInSlices(entry, line),
       keepRunning: (job) => cluster.lastAct && this.#jobs.push({ job, entry, start: cluster.lastAct }),
       edit: (name, draft, thenRunAgain) => {
         this.editor = { name, text: files.get(name) ?? draft, pending: thenRunAgain ? entry.command : null };

@@ -59,6 +59,7 @@ Keys:         Tab completes, Up and Down recall, Ctrl+C stops
   noFile: (name: string) => `There is no file ${name} here. Create it with: edit ${name}`,
   noProperties: (name: string) => `There is no file ${name} here, so no settings were read from it.`,
   fillIn: (name: string) => `There is no file ${name} here yet. Paste or write it in the editor.`,
+  stopped: 'Stopped. This line changed nothing, and the lines after it were not run.',
   noAnswer: 'No answer after 90 s of model time; Kafka’s tool would time out. The request may still take effect.',
   noCluster: 'No cluster is running.',
   noLeader: (partition: string) => `${partition} has no leader. Kafka’s tool would time out. Nothing was deleted.`,

@@ -42,6 +42,7 @@ export class Shell {
       if (isSkipped || words.length + redirections.length === 0) return;
       if (at > 0 && after !== '|') context.cluster.letLastActSpread();
       const own = { ...context, stdin: after === '|' ? piped : context.stdin };
+      if (at < commands.length - 1 || this.#nesting > 0) own.actInSlices = null;
       piped = '';
       if (commands[at + 1]?.after === '|') {
         own.isPiped = true;
@@ -139,8 +140,9 @@ function storyWord(arg: string): string {
   return key + quoted(value);
 }
 
-function runStoryLine(line: string, { cluster, stdout }: Context): void {
+function runStoryLine(line: string, { cluster, stdout, actInSlices }: Context): void {
   const printed = cluster.tryPrint(line);
-  if (printed === undefined) cluster.act(line);
-  else stdout(succeeded(printed.output));
+  if (printed !== undefined) stdout(succeeded(printed.output));
+  else if (actInSlices !== null) actInSlices(line);
+  else cluster.act(line);
 }

@@ -1,0 +1,57 @@
+// Long computations of the engine, as generators that pause often. `slices.ts` decides when to let the page draw.
+
+import { type Engine, isStoryError, type PartlyOpen, type Session } from '../engine/engine';
+
+/** Yields its progress in percent, after about every `PIECE` units of work. If it is ended early, it frees what it holds. */
+export type Work<T = void> = Generator<number, T>;
+
+/** A unit is a step, or a replica changed in one. */
+export const PIECE = 200;
+
+export function atOnce<T>(work: Work<T>): T {
+  for (;;) {
+    const { done, value } = work.next();
+    if (done) return value;
+  }
+}
+
+/** Does work on an object in the engine's memory, and frees the object if the work fails or is stopped. */
+export function* holding<T extends { free(): void }>(held: T, work: Iterable<number>): Work<T> {
+  let mustFree = true;
+  try {
+    yield* work;
+    mustFree = false;
+    return held;
+  } catch (error) {
+    // An engine that has panicked cannot free anything.
+    mustFree = isStoryError(error);
+    throw error;
+  } finally {
+    if (mustFree) held.free();
+  }
+}
+
+export function* opening(engine: Engine, request: Parameters<Engine['open']>): Work<Session> {
+  const started = engine.startOpening?.(...request);
+  return started === undefined ? engine.open(...request) : (yield* holding(started, advancing(started))).finish();
+}
+
+/** Plays a line on a copy of the session, for `Session.finishAct`. */
+export function* trying(session: Session, position: number, line: string): Work<PartlyOpen> {
+  const started = session.startAct(position, line);
+  return yield* holding(started, advancing(started));
+}
+
+function* advancing(started: PartlyOpen): Work {
+  while (!started.advance(PIECE)) yield started.progress();
+}
+
+/** Plays on until a position has been played, as far as the run goes. */
+export function* reaching(session: Session, position: number): Work {
+  if (position === 0) return;
+  let played = session.reach(0);
+  while (played.end.position < position && !played.over) {
+    played = session.reach(Math.min(position, played.end.position + PIECE));
+    yield Math.floor((100 * played.end.position) / position);
+  }
+}
