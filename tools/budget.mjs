@@ -7,20 +7,21 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { table } from './budget/report.mjs';
 import { build } from './build.mjs';
-import { root, Stop, script } from './command.mjs';
+import { must, root, Stop, script } from './command.mjs';
 import { setup } from './setup.mjs';
 
-/** @typedef {{ folder: string, isOurs: boolean }} Build A checkout in which `npm run build` has run. */
+/** @typedef {{ folder: string, isOurs: boolean, allSizes: boolean }} Build A checkout in which `npm run build` has run. */
 
-const sections = ['bytes', 'engine', 'start', 'actions', 'frames', 'opening', 'planner', 'memory'];
+const sections = ['bytes', 'engine', 'cli', 'start', 'actions', 'frames', 'opening', 'planner', 'memory'];
 /** These come out the same every time, so one round is enough. */
 const repeatable = ['bytes', 'memory'];
 
-const usage = `npm run budget -- [SECTION…] [--against FOLDER] [--rounds N] [--no-build]
+const usage = `npm run budget -- [SECTION…] [--against FOLDER] [--all-sizes] [--rounds N] [--no-build]
 npm run budget -- --check
 
 SECTION           ${sections.join(', ')}; all by default
 --against FOLDER  also measure another checkout, which must be built, and print ratios
+--all-sizes       measure the other checkout at the largest sizes too, which may take minutes each
 --rounds N        how often each build is measured; 3 by default
 --no-build        measure dist as it is
 --check           compare the bytes of the last build with web/budget.json`;
@@ -35,12 +36,14 @@ await script(async () => {
   if (unknown !== undefined) throw new Stop(`There is no section "${unknown}".\n\n${usage}`);
   // npm runs scripts in the top folder, and names the folder in which it was called.
   const other = values.against === undefined ? null : built(resolve(process.env.INIT_CWD ?? '.', values.against));
+  const wanted = positionals.length > 0 ? positionals : sections;
   if (!values['no-build']) {
     setup({ tests: true });
     build();
+    if (wanted.includes('cli')) must('cargo', ['build', '--release', '-p', 'cli']);
   }
-  for (const name of positionals.length > 0 ? positionals : sections) {
-    await measure(name, repeatable.includes(name) ? 1 : rounds, other);
+  for (const name of wanted) {
+    await measure(name, repeatable.includes(name) ? 1 : rounds, other, values['all-sizes'] === true);
   }
 });
 
@@ -52,6 +55,7 @@ function commandLine() {
         against: { type: 'string' },
         rounds: { type: 'string', default: '3' },
         'no-build': { type: 'boolean' },
+        'all-sizes': { type: 'boolean' },
         check: { type: 'boolean' },
         help: { type: 'boolean' },
       },
@@ -68,10 +72,13 @@ function built(folder) {
   return folder;
 }
 
-/** @param {string} name @param {number} rounds @param {string | null} other */
-async function measure(name, rounds, other) {
+/** @param {string} name @param {number} rounds @param {string | null} other @param {boolean} allSizes */
+async function measure(name, rounds, other, allSizes) {
   const { figures } = await import(`./budget/${name}.mjs`);
-  const builds = [{ folder: built(root), isOurs: true }, ...(other === null ? [] : [{ folder: other, isOurs: false }])];
+  const builds = [
+    { folder: built(root), isOurs: true, allSizes: true },
+    ...(other === null ? [] : [{ folder: other, isOurs: false, allSizes }]),
+  ];
   /** @type {Record<'ours' | 'theirs', import('./budget/report.mjs').Figure[][]>} */
   const { ours, theirs } = { ours: [], theirs: [] };
   for (let round = 0; round < rounds; round++) {

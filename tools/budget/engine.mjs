@@ -15,6 +15,9 @@ import '../node20.mjs';
 // Optimise a function when it is first called. Otherwise the compiler's threads would count towards what is being measured.
 setFlagsFromString('--no-liftoff');
 
+/** Model seconds in which followers open their fetch sessions and the producer gets its metadata and id. */
+const WARM_UP = 2;
+
 /** @type {Map<string, WebAssembly.Module>} */
 const modules = new Map();
 let instances = 0;
@@ -62,27 +65,31 @@ function steps(engine) {
     { brokers: 32, partitions: 1024, seconds: 30 },
   ];
   return shapes.map(({ brokers, partitions, seconds, ...rest }) => {
-    const setUp = timed(() => engine.steadyProduce(brokers, partitions, 0));
-    const whole = timed(() => engine.steadyProduce(brokers, partitions, seconds));
-    const value = (1000 * (whole.ms - setUp.ms)) / whole.result;
+    // Not timed: it compiles the functions that only this shape calls, which would make the set-up look longer than it is.
+    engine.steadyProduce(brokers, partitions, WARM_UP);
+    const setUp = timed(() => engine.steadyProduce(brokers, partitions, WARM_UP));
+    const whole = timed(() => engine.steadyProduce(brokers, partitions, WARM_UP + seconds));
+    const value = (1000 * (whole.ms - setUp.ms)) / (whole.result - setUp.result);
     return { what: `step, ${brokers} brokers × ${partitions} partitions`, value, unit: 'µs', ...rest };
   });
 }
 
 /** @param {Engine} engine @param {Build} build @returns {Figure[]} */
-function firstPlay(engine, { isOurs }) {
+function firstPlay(engine, { allSizes }) {
   /** @type {(what: string, story: (size: number) => string, sizes: number[]) => Figure[]} */
   const growth = (what, story, sizes) =>
     // Another build may need minutes for the largest size.
-    sizes.slice(0, isOurs ? 3 : 2).map((size, index) => ({
-      what: `first play, ${size} ${what}`,
-      value: timed(() => engine.open(story(size)).free()).ms,
-      unit: 'ms',
-      grown: index > 0,
-    }));
+    sizes
+      .filter((size) => allSizes || size <= 10_000)
+      .map((size, index) => ({
+        what: `first play, ${size} ${what}`,
+        value: timed(() => engine.open(story(size)).free()).ms,
+        unit: 'ms',
+        grown: sizes[index - 1] === size / 10,
+      }));
   return [
     ...growth('single records', singleRecords, [600, 6000, 60_000]),
-    ...growth('records that wait for metadata', waitingRecords, [300, 3000, 30_000]),
+    ...growth('records that wait for metadata', waitingRecords, [100, 1000, 10_000, 30_000]),
     ...growth('partitions, 1,000 records', (partitions) => singleRecords(1000, partitions), [256]),
   ];
 }

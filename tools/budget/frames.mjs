@@ -22,7 +22,7 @@ export const figures = (build) =>
   withSite(build, [], async (site) => {
     const all = [];
     for (const { name, story, opensRow = false, isForGrowth, ...rest } of loads) {
-      if (isForGrowth && !build.isOurs) continue;
+      if (isForGrowth && !build.allSizes) continue;
       const value = quantile(await frameTimes(site, story, opensRow), 0.95);
       all.push({ what: `frame p95, 32 brokers × ${name}`, value, unit: 'ms', ...rest });
     }
