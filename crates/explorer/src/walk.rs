@@ -123,7 +123,9 @@ impl Walk {
         let elr = self.dice.pick(&[1, 1, 0]);
         let heartbeat = session / 4;
         let mut forgets = String::new();
-        if self.dice.percent(20) {
+        // As in Kafka, a replica whose producers have all expired does not reopen a transaction whose marker it truncates.
+        // Transactions rely on an expiration far longer than an outage. Source: UnifiedLog.rebuildProducerState.
+        if self.transactions.is_none() && self.dice.percent(20) {
             let after = self.dice.pick(&[8_000, 20_000]);
             forgets = format!(" producer.id.expiration.ms={after} producer.id.expiration.check.interval.ms=2000");
             self.remembered = Some(after * 1_000);

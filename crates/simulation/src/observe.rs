@@ -935,6 +935,13 @@ events! {
         rule &TRANSACTION_LOG;
     }
 
+    /// A leader appended the marker that a coordinator sent.
+    TxnMarkerWritten { partition: TopicPartition, offset: Offset, committed: bool } => {
+        trace Always format!("{offset} of {} is a marker: {}", partition.label(cluster), if *committed { "commit" } else { "abort" });
+        page "txn-marker-written";
+        rule &TRANSACTION_LOG;
+    }
+
     /// A leader could not confirm that its partition is in a transaction.
     TxnNotVerified { broker: BrokerId, id: Arc<str>, partition: TopicPartition, error: ErrorCode } => {
         trace Always format!("{broker} cannot verify {} for transaction {id}: {}", partition.label(cluster), error.name());

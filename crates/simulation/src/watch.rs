@@ -384,7 +384,7 @@ impl Watching<'_> {
 
     fn client_did(&mut self, moment: &Moment, client: ClientId, node: &Node, effects: &[Effect]) {
         for effect in effects {
-            if concerns_transactions(effect) {
+            if self.ghosts.txn.is_some() || concerns_transactions(effect) {
                 crate::txn::ghost::note(self.ghosts, client, effect);
             }
             match effect {
@@ -498,7 +498,7 @@ impl Watching<'_> {
 
 fn concerns_transactions(effect: &Effect) -> bool {
     match effect {
-        Effect::Complete(Completion::Received { left_out, .. }) => !left_out.is_empty(),
+        Effect::Complete(Completion::Received { batches, .. }) => batches.iter().any(|batch| batch.is_transactional),
         Effect::Send(envelope) => matches!(envelope.body, Body::Request(Request::WriteTxnMarkers(_))),
         _ => matches!(effect, Effect::Explain(Why::Txn(_))),
     }

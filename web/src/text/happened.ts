@@ -130,6 +130,7 @@ export function happenedSentence(event: Event): string {
       return `${event.consumer} jumped: position ${event.from} → ${event.to}. The leader's log does not have its position, so auto.offset.reset decided.`;
     case 'txn-call-ended':
     case 'txn-state-changed':
+    case 'txn-marker-written':
     case 'txn-markers-resumed':
     case 'txn-not-verified':
       return txnSentence(event);

@@ -65,6 +65,8 @@ const fates: Record<Fate, string> = {
 };
 
 export function fateWord(row: LedgerRow): string {
+  if (row.transaction === 'aborted') return 'stored, aborted';
+  if (row.transaction === 'open') return `${fates[row.fate]}, transaction open`;
   return row.onceWith === null ? fates[row.fate] : `${fates[row.fate]}, twice`;
 }
 

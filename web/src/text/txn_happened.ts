@@ -39,6 +39,8 @@ export function txnSentence(event: TxnEvent): string {
       if (event.fenced) return `${recorded} Another producer has claimed the transactional.id.`;
       return `${recorded} ${states[event.state] ?? 'Every partition has its marker.'}`;
     }
+    case 'txn-marker-written':
+      return `Offset ${event.offset} is ${event.committed ? 'a commit' : 'an abort'} marker. It ends the transaction in ${event.partition} once the high watermark has passed it.`;
     case 'txn-markers-resumed':
       return `Broker ${event.broker}, the new coordinator, found ${event.id} as ${event.state} in its log and sends the markers.`;
     case 'txn-not-verified':

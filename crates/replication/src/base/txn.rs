@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::error_code::ErrorCode;
 use super::id::{BrokerId, ProducerIdAndEpoch, RecordId, TopicPartition};
+use super::offset::Offset;
 
 /// The state of a `transactional.id` at its coordinator.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -111,6 +112,8 @@ pub enum TxnEvent {
     /// A new coordinator found a decision in its log and sends the markers. The high watermark may not have passed
     /// that record yet.
     MarkersResumed { transactional_id: Arc<str>, producer: ProducerIdAndEpoch, state: TxnState },
+    /// A leader appended a marker that a coordinator sent.
+    MarkerWritten { partition: TopicPartition, offset: Offset, committed: bool },
     /// A leader refused a write because it could not confirm that the partition is in the transaction.
     NotVerified { transactional_id: Arc<str>, partition: TopicPartition, error: ErrorCode },
 }

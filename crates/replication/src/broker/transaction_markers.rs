@@ -11,10 +11,11 @@ use crate::base::config::Acks;
 use crate::base::coordinator::OFFSETS_TOPIC;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::CorrelationId;
+use crate::base::txn::TxnEvent;
 use crate::log::producer_state_manager::AppendOrigin;
-use crate::log::record_batch::RecordBatch;
-use crate::message::Connection;
+use crate::log::record_batch::{RecordBatch, TransactionResult};
 use crate::message::transaction::WriteTxnMarkersRequest;
+use crate::message::{Connection, Purpose};
 
 impl Broker {
     pub(super) fn handle_write_txn_markers(
@@ -37,6 +38,13 @@ impl Broker {
                 };
                 if let Ok(appended) = &result {
                     appends.push((*partition, appended.high_watermark_rose));
+                    if connection.purpose == Purpose::TxnMarkers {
+                        let committed = marker.marker.result == TransactionResult::Commit;
+                        super::txn::report(
+                            context,
+                            TxnEvent::MarkerWritten { partition: *partition, offset: appended.base_offset, committed },
+                        );
+                    }
                 }
                 let mut waiting = self.produced(context, *partition, result);
                 if waiting.pending {

@@ -206,6 +206,22 @@ fn commands_parse_with_their_optional_arguments() {
     assert_eq!(story.lines.len(), WORLD.lines().count() + lines.lines().count());
 }
 
+/// Source: ProducerConfig.postProcessAndValidateIdempotenceConfigs, TransactionManager.ensureTransactional.
+#[test]
+fn a_transactional_producer_is_refused_in_kafkas_words() {
+    let needs_idempotence = "Cannot set a transactional.id without also enabling idempotence.";
+    for (lines, words) in [
+        ("producer p transactional.id=x acks=1", needs_idempotence),
+        ("producer p transactional.id=x retries=0", needs_idempotence),
+        ("producer p transactional.id=x enable.idempotence=false", needs_idempotence),
+        ("producer p transactional.id=\"\"", "String must be non-empty"),
+        ("producer p\ntransaction begin p", "Transactional method invoked on a non-transactional producer."),
+    ] {
+        let error = Story::parse(&format!("cluster brokers=3\n{lines}")).expect_err(lines).to_string();
+        assert!(error.contains(words), "{error}");
+    }
+}
+
 #[test]
 fn every_command_has_an_example_that_parses() {
     let world = "cluster brokers=3 controllers=3 kraft.version=1\ntopic orders partitions=2\nproducer shop\nproducer payments transactional.id=pay\nconsumer reporting\nconsumer worker group.id=billing\nsay start Start\n";

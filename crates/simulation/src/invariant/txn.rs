@@ -44,11 +44,9 @@ pub(super) fn has(world: &World, partition: TopicPartition, outcome: Outcome) ->
 #[inline(never)]
 pub(super) fn only_committed_is_read(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(ghosts) = &world.ghosts.txn else { return };
-    let readers = world
-        .ghosts
-        .reads
-        .iter()
-        .filter(|((client, of), _)| *of == partition && reads_committed(&world.cluster, *client));
+    let readers = world.ghosts.reads.iter().filter(|((client, of), _)| {
+        *of == partition && reads_committed(&world.cluster, *client) && !ghosts.read_uncommitted.contains(client)
+    });
     for ((client, _), reads) in readers {
         for Written { leader, batch, outcome, .. } in written(world, partition) {
             let offset = batch.last_offset();

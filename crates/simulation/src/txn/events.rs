@@ -26,6 +26,9 @@ pub(crate) fn change(event: &TxnEvent, actor: NodeId) -> Option<Change> {
         TxnEvent::MarkersResumed { transactional_id, state, .. } => {
             Change::TxnMarkersResumed { broker: actor.broker()?, id: transactional_id, state: state.name().into() }
         }
+        TxnEvent::MarkerWritten { partition, offset, committed } => {
+            Change::TxnMarkerWritten { partition, offset, committed }
+        }
         TxnEvent::NotVerified { transactional_id, partition, error } => {
             Change::TxnNotVerified { broker: actor.broker()?, id: transactional_id, partition, error }
         }

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use replication::base::config::Isolation;
 use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
@@ -10,6 +11,7 @@ use replication::base::set::Set;
 use replication::base::txn::TxnEvent;
 use replication::base::why::Why;
 use replication::message::application::Completion;
+use replication::message::fetch::Reader;
 use replication::message::{Body, Envelope, Request};
 use replication::outbox::Effect;
 
@@ -24,6 +26,8 @@ pub struct TxnGhosts {
     skipped: Set<(ClientId, TopicPartition, Offset)>,
     /// Producer ids for which an operator has sent a marker. Kafka promises nothing about their transactions.
     pub ended_by_hand: Set<i64>,
+    /// Consumers that have fetched with read_uncommitted; a story may change the setting later.
+    pub read_uncommitted: Set<ClientId>,
 }
 
 impl TxnGhosts {
@@ -42,7 +46,7 @@ impl TxnGhosts {
 /// Notes an effect of a client that concerns transactions.
 #[inline(never)]
 pub(crate) fn note(ghosts: &mut Ghosts, client: ClientId, effect: &Effect) {
-    let ghosts = Arc::make_mut(ghosts.txn.get_or_insert_default());
+    let ghosts = ghosts.txn.get_or_insert_default();
     match effect {
         Effect::Explain(Why::Txn(event)) => {
             let (first, told) = match **event {
@@ -50,17 +54,23 @@ pub(crate) fn note(ghosts: &mut Ghosts, client: ClientId, effect: &Effect) {
                 TxnEvent::Ended { first_record, committed } => (first_record, Some(committed)),
                 _ => return,
             };
-            ghosts.told.insert(first, told);
+            Arc::make_mut(ghosts).told.insert(first, told);
         }
         Effect::Complete(Completion::Received { partition, batches, left_out, .. }) => {
             for batch in batches.iter().filter(|batch| batch.control.is_none()) {
                 if left_out.binary_search(&batch.base_offset).is_ok() {
-                    ghosts.skipped.insert((client, *partition, batch.base_offset));
+                    Arc::make_mut(ghosts).skipped.insert((client, *partition, batch.base_offset));
                 }
             }
         }
+        Effect::Send(Envelope { body: Body::Request(Request::Fetch(fetch)), .. })
+            if matches!(fetch.reader, Reader::Consumer { isolation: Isolation::ReadUncommitted, .. })
+                && !ghosts.read_uncommitted.contains(&client) =>
+        {
+            Arc::make_mut(ghosts).read_uncommitted.insert(client);
+        }
         Effect::Send(Envelope { body: Body::Request(Request::WriteTxnMarkers(request)), .. }) => {
-            ghosts.ended_by_hand.extend(request.markers.iter().map(|marker| marker.producer.id));
+            Arc::make_mut(ghosts).ended_by_hand.extend(request.markers.iter().map(|marker| marker.producer.id));
         }
         _ => {}
     }

@@ -112,7 +112,9 @@ pub fn state_partition(cluster: &Cluster, transactional_id: &str) -> Option<Topi
 pub fn coordinator(cluster: &Cluster, transactional_id: &str) -> Option<BrokerId> {
     let partition = state_partition(cluster, transactional_id)?;
     let (leader, _) = cluster.acting_leader(partition)?;
-    broker(cluster, leader)?.coordinators.as_ref()?.led.get(&partition)?.is_loaded.then_some(leader)
+    // The leader of an empty partition sets its coordinator up at the first request.
+    let coordinators = broker(cluster, leader)?.coordinators.as_ref();
+    coordinators.and_then(|it| it.led.get(&partition)).is_none_or(|led| led.is_loaded).then_some(leader)
 }
 
 /// Every id that a present coordinator knows, by broker.

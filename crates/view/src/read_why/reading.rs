@@ -146,7 +146,9 @@ impl<'a> Asking<'a> {
         (last_stable_offset..leading.high_watermark.0).contains(&offset).then(|| {
             let head =
                 Because::RecordNotStable { consumer: self.node(NodeId::Client(client)), offset, last_stable_offset };
-            [one(head), self.stable_offset_held(id, leader)].concat()
+            // Without a transactional producer, the story itself plays the coordinator.
+            let holder = self.cluster.uses_transactions().then(|| self.stable_offset_held(id, leader));
+            [one(head), holder.unwrap_or_default()].concat()
         })
     }
 

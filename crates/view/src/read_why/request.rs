@@ -311,6 +311,9 @@ impl Asking<'_> {
     /// The API of a request that its receiver works on.
     fn api_at(self, connection: Connection, correlation: CorrelationId) -> String {
         let broker = connection.to.broker().and_then(|id| self.broker(id));
+        if let Some(api) = broker.and_then(|(broker, _)| broker.txn.as_ref()?.held_api(connection)) {
+            return api.name().into();
+        }
         let parked_produce = broker.is_some_and(|(broker, _)| {
             broker.produces.iter().any(|(_, produce)| {
                 produce.requester.connection == connection && produce.requester.correlation == correlation

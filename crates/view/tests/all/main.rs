@@ -11,3 +11,4 @@ mod what_happened;
 mod why;
 mod why_of_losses_and_waits;
 mod why_of_the_quorum;
+mod why_of_transactions;

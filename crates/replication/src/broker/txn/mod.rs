@@ -25,12 +25,13 @@ pub use self::state_log::{Key, Write};
 use self::transition::TxnEntry;
 pub use self::verification::Unverified;
 use super::coordinator::WriteId;
+use super::delayed::Requester;
 use super::{Broker, Context};
 use crate::base::id::{BrokerId, CorrelationId, NodeId};
 use crate::base::map::Map;
 use crate::base::txn::{TxnEvent, TxnTimer};
 use crate::base::why::Why;
-use crate::message::{Connection, Purpose, Request};
+use crate::message::{Api, Connection, Purpose, Request};
 
 /// Created when a broker first meets a transaction.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -47,6 +48,17 @@ pub struct Transactions {
     checks_timeouts: bool,
     /// `TxnTimer::MarkerRetry` is running.
     retries_markers: bool,
+}
+
+impl Transactions {
+    /// The API of a request that waits here.
+    #[inline(never)]
+    pub fn held_api(&self, connection: Connection) -> Option<Api> {
+        let is_it = |requester: &Requester| requester.connection == connection && !requester.lost;
+        let mut writing = self.writes.values().filter_map(|write| write.asked.as_ref());
+        let writing = writing.find(|(by, _)| is_it(by)).map(|(_, asked)| asked.api());
+        writing.or_else(|| self.unverified.values().find(|held| is_it(&held.requester)).map(|held| held.request.api()))
+    }
 }
 
 impl Broker {
@@ -106,6 +118,6 @@ impl Broker {
     }
 }
 
-fn report(context: &mut Context<'_>, event: TxnEvent) {
+pub(super) fn report(context: &mut Context<'_>, event: TxnEvent) {
     context.out.explain(Why::Txn(Box::new(event)));
 }

@@ -21,7 +21,7 @@ use crate::message::producer_id::{InitProducerIdRequest, InitProducerIdResponse}
 use crate::message::txn::{
     AddOffsetsToTxnResponse, AddPartitionsToTxnRequest, AddPartitionsToTxnResponse, EndTxnResponse, InitTxn,
 };
-use crate::message::{Envelope, Request, Response};
+use crate::message::{Api, Envelope, Request, Response};
 
 /// Which response a request gets.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -33,6 +33,15 @@ pub enum Asked {
 }
 
 impl Asked {
+    pub(super) fn api(&self) -> Api {
+        match self {
+            Asked::Init => Api::InitProducerId,
+            Asked::AddPartitions(_) => Api::AddPartitionsToTxn,
+            Asked::AddOffsets => Api::AddOffsetsToTxn,
+            Asked::End => Api::EndTxn,
+        }
+    }
+
     /// `result` is the entry once the request has taken effect.
     pub(super) fn response(self, result: Result<&TxnEntry, ErrorCode>) -> Response {
         let (entry, error) = (result.ok(), result.err().unwrap_or(ErrorCode::None));

@@ -30,7 +30,7 @@ pub struct Unverified {
     pub transactional_id: Arc<str>,
     /// The unanswered AddPartitionsToTxn; `None` during the back-off.
     pub sent: Option<(BrokerId, CorrelationId)>,
-    request: Request,
+    pub(super) request: Request,
     producer: ProducerIdAndEpoch,
     since: SimTime,
     parts: Vec<Part>,
