@@ -11,7 +11,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
-use explorer::{Found, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz as walk};
+use explorer::{Found, GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz as walk};
 use replication::base::rule::Rule;
 use scenario::language::limits::CONTROLLERS;
 
@@ -28,6 +28,10 @@ fn options(words: &[&str]) -> Result<Options, String> {
     let mut options = Options { from: 1, seeds: 200, plan: Plan::default() };
     let mut words = words.iter();
     while let Some(word) = words.next() {
+        if *word == "--groups" {
+            options.plan.groups = true;
+            continue;
+        }
         if *word == "--transactions" {
             options.plan.transactions = true;
             continue;
@@ -45,7 +49,7 @@ fn options(words: &[&str]) -> Result<Options, String> {
             "--without" => options.plan.without = value.split(',').map(rule).collect::<Result<_, _>>()?,
             _ => {
                 return Err(format!(
-                    "{word}: expected --seeds, --from, --minutes, --controllers, --transactions or --without"
+                    "{word}: expected --seeds, --from, --minutes, --controllers, --groups, --transactions or --without"
                 ));
             }
         }
@@ -87,6 +91,8 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
     let mut unnoticed = Vec::new();
     let mutations = if plan.transactions {
         &TRANSACTION_MUTATIONS[..]
+    } else if plan.groups {
+        &GROUP_MUTATIONS[..]
     } else if plan.controllers.is_some() {
         &QUORUM_MUTATIONS[..]
     } else {

@@ -19,11 +19,13 @@ pub struct Plan {
     pub controllers: Option<u64>,
     /// Whether transactional producers take part.
     pub transactions: bool,
+    /// Whether a consumer group takes part.
+    pub groups: bool,
 }
 
 impl Default for Plan {
     fn default() -> Self {
-        Plan { length: 600_000_000, without: Vec::new(), controllers: None, transactions: false }
+        Plan { length: 600_000_000, without: Vec::new(), controllers: None, transactions: false, groups: false }
     }
 }
 

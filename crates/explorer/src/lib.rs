@@ -11,6 +11,7 @@
 mod dice;
 mod fuzz;
 mod gambit;
+mod group;
 mod mutation;
 mod raft;
 mod rest;
@@ -18,4 +19,4 @@ mod txn;
 mod walk;
 
 pub use fuzz::{Found, Outcome, Plan, digests, fuzz};
-pub use mutation::{MUTATIONS, Mutation, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS};
+pub use mutation::{GROUP_MUTATIONS, MUTATIONS, Mutation, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS};

@@ -36,3 +36,10 @@ pub static TRANSACTION_MUTATIONS: [Mutation; 6] = [
     Mutation { rules: &["new-coordinator-resends-markers"] },
     Mutation { rules: &["leader-asks-transaction-coordinator"] },
 ];
+
+/// These need a plan with a group.
+pub static GROUP_MUTATIONS: [Mutation; 3] = [
+    Mutation { rules: &["commit-waits-for-high-watermark"] },
+    Mutation { rules: &["coordinator-loads-whole-log"] },
+    Mutation { rules: &["revocation-comes-first"] },
+];

@@ -10,6 +10,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::error::StoryError;
 use simulation::world::World;
 
+use crate::group;
 use crate::txn;
 use crate::walk::Walk;
 
@@ -46,6 +47,9 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
         if record.leader.is_none() && candidates(record).next().is_none() && !last_known {
             walk.run_line(format!("elect unclean {}", picture.name()));
         }
+    }
+    if walk.group.is_some() {
+        group::repair(walk)?;
     }
     walk.try_line("settle max=5min".into())?;
     // A broker that came back on a new disk is not elected when it is unfenced, but by the next preferred-leader check.
@@ -99,5 +103,5 @@ pub(crate) fn verdict(world: &World) -> Option<String> {
             return Some(format!("partition {} has no leader though {able} could lead it", partition.partition));
         }
     }
-    txn::verdict(world)
+    txn::verdict(world).or_else(|| group::verdict(world))
 }

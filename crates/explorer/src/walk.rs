@@ -1,5 +1,6 @@
 //! A random run, built line by line, and the queries from which gambits choose the next line.
 
+use replication::base::config::GroupProtocol;
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Purpose;
@@ -15,6 +16,7 @@ use simulation::world::World;
 
 use crate::dice::Dice;
 use crate::fuzz::Plan;
+use crate::group;
 use crate::raft;
 use crate::txn;
 
@@ -44,6 +46,7 @@ pub(crate) struct Walk {
     sent: u64,
     pub quorum: Option<raft::Kind>,
     pub transactions: Option<txn::Kind>,
+    pub group: Option<GroupProtocol>,
     /// The controller that was in charge when the current gambit began.
     pub controller: ControllerId,
 }
@@ -92,11 +95,15 @@ impl Walk {
             sent: 0,
             quorum: None,
             transactions: None,
+            group: None,
             controller: ControllerId(1),
             dice,
         };
         walk.runner.history.check_every_step();
         let mut settings = plan.controllers.map_or(String::new(), |controllers| raft::settings(&mut walk, controllers));
+        if plan.groups {
+            settings += &group::settings(&mut walk);
+        }
         if plan.transactions {
             txn::add_settings(&mut walk, &mut settings);
         }
@@ -110,6 +117,9 @@ impl Walk {
             "topic t assignment={assignment} min.insync.replicas={min_isr} unclean.leader.election.enable={unclean}"
         ));
         walk.clients();
+        if plan.groups {
+            group::set_up(&mut walk);
+        }
         if plan.transactions {
             txn::set_up(&mut walk);
         }
@@ -212,6 +222,9 @@ impl Walk {
     }
 
     fn slow_consumers(&mut self) {
+        if self.group.is_some() {
+            group::MEMBERS.iter().for_each(|name| self.run_line(format!("slow {name} by=50ms")));
+        }
         for broker in self.brokers() {
             self.run_line(format!("slow reader-{broker} by=50ms"));
         }
@@ -245,6 +258,9 @@ impl Walk {
 
     /// A few records, more often with acks=all.
     pub fn produce(&mut self, partition: u64) {
+        if self.group.is_some() && self.dice.percent(40) {
+            group::commit(self);
+        }
         if self.transactions.is_some() && self.dice.percent(50) {
             txn::go_on(self);
         }

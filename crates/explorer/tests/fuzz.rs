@@ -1,7 +1,7 @@
 //! Two hundred seeds of ten model minutes: invariants hold after every step, and the cluster settles once faults are
 //! healed. `highwater fuzz` runs more.
 
-use explorer::{MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
+use explorer::{GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz};
 
 /// A range of seeds for each test, so that the test runner's threads share the work.
 fn clean(first: u64, seeds: u64) {
@@ -77,5 +77,18 @@ fn transactions_keep_their_invariants_and_need_each_of_their_rules() {
             (1..=100).filter_map(|seed| fuzz(seed, &plan).found).any(|found| found.what == invariant),
             "{mutation:?}"
         );
+    }
+}
+
+#[test]
+fn groups_keep_their_invariants_and_need_each_of_their_rules() {
+    let plan = Plan { groups: true, length: 120_000_000, ..Plan::default() };
+    for seed in 1..=20 {
+        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+    }
+    for (mutation, invariant) in GROUP_MUTATIONS.iter().zip(["I-40", "I-40", "I-41"]) {
+        let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
+        let found = (1..100).find_map(|seed| fuzz(seed, &plan).found);
+        assert_eq!(found.map(|found| found.what), Some(invariant), "{:?}", mutation.rules);
     }
 }

@@ -9,6 +9,7 @@ mod upkeep;
 
 use replication::base::id::BrokerId;
 
+use crate::group;
 use crate::raft;
 use crate::rest::start_those_down;
 use crate::txn;
@@ -44,6 +45,9 @@ pub(crate) static GAMBITS: [Gambit; 16] = [
 
 /// Plays the next one.
 pub(crate) fn gambit(walk: &mut Walk) {
+    if walk.group.is_some() && walk.dice.percent(60) {
+        group::gambit(walk);
+    }
     if walk.transactions.is_some() && walk.dice.percent(40) {
         txn::gambit(walk);
     }
