@@ -10,6 +10,7 @@ pub mod command;
 pub mod config;
 pub mod event;
 pub mod event_rule;
+pub mod group_fact;
 pub mod health;
 mod internal;
 pub mod lane;

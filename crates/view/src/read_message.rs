@@ -1,5 +1,6 @@
 //! Messages on their way, decoded.
 
+mod group;
 mod group_heartbeat;
 mod raft;
 mod txn;
@@ -458,6 +459,8 @@ impl Fields<'_> {
             Request::AddPartitionsToTxn(_) | Request::AddOffsetsToTxn(_) | Request::EndTxn(_) => {
                 self.of_txn_request(request)
             }
+            Request::FindCoordinator(_) => self.of_group_request(request),
+            _ if request.api().is_for_groups() => self.of_group_request(request),
             Request::WriteTxnMarkers(write) => {
                 for marker in &write.markers {
                     self.add("producerId", marker.producer.id);
@@ -593,6 +596,8 @@ impl Fields<'_> {
             Response::AddPartitionsToTxn(_) | Response::AddOffsetsToTxn(_) | Response::EndTxn(_) => {
                 self.of_txn_response(response)
             }
+            Response::FindCoordinator(_) => self.of_group_response(response),
+            _ if response.api().is_for_groups() => self.of_group_response(response),
             Response::WriteTxnMarkers(written) => {
                 for marker in &written.markers {
                     self.add("producerId", marker.producer_id);

@@ -22,6 +22,7 @@ fn declarations() -> String {
         ControllerView,
         QuorumView,
         crate::raft_fact::QuorumFact,
+        crate::group_fact::GroupFact,
         QuorumMemberView,
         MetadataBatchView,
         MetadataChange,

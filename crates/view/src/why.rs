@@ -6,6 +6,7 @@
 use serde::Serialize;
 
 use crate::board::{LinkState, ProcessState};
+use crate::group_fact::GroupFact;
 use crate::ledger::{LossCause, SettingValue};
 use crate::raft_fact::QuorumFact;
 use crate::txn_fact::TxnFact;
@@ -51,6 +52,12 @@ pub enum Question {
     Quorum,
     /// What is this member of the quorum doing?
     Controller { node: String },
+    /// Why is a group's committed offset behind?
+    Lag { group: String, partition: String },
+    /// Is the group rebalancing, why, and whom does it wait for?
+    Rebalance { group: String },
+    /// What became of this consumer's last commit?
+    Commit { consumer: String },
 }
 
 /// One link of a chain.
@@ -750,6 +757,9 @@ pub enum Because {
     },
     Quorum {
         fact: QuorumFact,
+    },
+    Group {
+        fact: GroupFact,
     },
 }
 

@@ -180,6 +180,10 @@ export type Question =
   | { kind: 'session'; broker: number }
   | { kind: 'last-stable-offset'; partition: string }
   | { kind: 'transaction'; producer: string }
+  | { kind: 'lag'; group: string; partition: string }
+  | { kind: 'rebalance'; group: string }
+  /** What became of this consumer's last commit? */
+  | { kind: 'commit'; consumer: string }
   /** Is this broker behind in the metadata? */
   | { kind: 'metadata'; broker: number }
   | { kind: 'quorum' }

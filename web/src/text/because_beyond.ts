@@ -4,6 +4,7 @@ import type { Because, Ground, LostBy } from '../engine/view';
 import { errorSentence } from './error_code';
 import { causeSentence, settingReason, settingsTitle, settingText } from './loss';
 import { brokers, duration, nodeName, offsets, plural, sentenceCase } from './quantity';
+import { groupFactSentence } from './group_because';
 import { txnFactSentence } from './txn_because';
 
 type Of<Kind extends Because['kind']> = Extract<Because, { kind: Kind }>;
@@ -72,6 +73,8 @@ export function beyondSentence(because: Beyond): string {
       return `${because.consumer} reads what is decided (isolation.level=read_committed): it stops at the last stable offset, ${because.lastStableOffset}, where a transaction began that is open, or whose end is not committed yet. Offset ${because.offset} waits behind it.`;
     case 'transaction':
       return txnFactSentence(because.fact);
+    case 'group':
+      return groupFactSentence(because.fact);
     case 'record-undecided':
       return `Nobody acts as leader of ${because.partition}, so nobody can say whether offset ${because.offset} is committed, and nobody may read it.`;
     case 'record-not-readable':

@@ -81,6 +81,12 @@ export function questionTitle(question: Question, withPartition: boolean): strin
       return `Is broker ${question.broker} in the ISR${of(question.partition)}, and why?`;
     case 'last-stable-offset':
       return `Who holds the last stable offset${of(question.partition)}?`;
+    case 'lag':
+      return `Does group ${question.group} lag in ${question.partition}, and why?`;
+    case 'rebalance':
+      return `Is group ${question.group} rebalancing, and why?`;
+    case 'commit':
+      return `What became of the last commit of ${question.consumer}?`;
     case 'transaction':
       return `What does the transaction of ${question.producer} wait for?`;
     case 'parked':

@@ -156,13 +156,13 @@ rules! {
     LeaderAsksTransactionCoordinator "leader-asks-transaction-coordinator" "3.6" "ReplicaManager.handleProduceAppend; KIP-890"
         "A leader asks the coordinator before a transaction's first write to a partition."
         "Without it a record opens a transaction that no coordinator will end.",
-    CommitWaitsForHighWatermark "commit-waits-for-high-watermark" "0.8" "CoordinatorRuntime"
+    CommitWaitsForHighWatermark "commit-waits-for-high-watermark" "0.8" "CoordinatorRuntime.scheduleWriteOperation"
         "A group coordinator answers a commit only when the high watermark of __consumer_offsets has passed it."
         "Without it an acknowledged offset goes with its coordinator, and records are read again.",
-    CoordinatorLoadsWholeLog "coordinator-loads-whole-log" "2.2" "CoordinatorLoaderImpl.doLoad"
+    CoordinatorLoadsWholeLog "coordinator-loads-whole-log" "0.11" "CoordinatorLoaderImpl.doLoad"
         "A new group coordinator reads its log to the end, beyond its own high watermark."
         "Without it the last acknowledged commits are forgotten, because a new leader's high watermark lags.",
-    RevocationComesFirst "revocation-comes-first" "4.0" "CurrentAssignmentBuilder; KIP-848"
+    RevocationComesFirst "revocation-comes-first" "4.0" "CurrentAssignmentBuilder.computeNextAssignment; KIP-848"
         "A member gets a partition only after its former owner has given it up or was removed."
         "Without it two members of a group read the same partition.",
 }

@@ -131,6 +131,24 @@ pub enum Body {
     Response(Response),
 }
 
+impl Api {
+    /// Whether a group coordinator answers it.
+    pub fn is_for_groups(self) -> bool {
+        matches!(
+            self,
+            Api::JoinGroup
+                | Api::SyncGroup
+                | Api::Heartbeat
+                | Api::LeaveGroup
+                | Api::ConsumerGroupHeartbeat
+                | Api::OffsetCommit
+                | Api::TxnOffsetCommit
+                | Api::OffsetFetch
+                | Api::DeleteGroups
+        )
+    }
+}
+
 impl Body {
     pub fn api(&self) -> Api {
         match self {

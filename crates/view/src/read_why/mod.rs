@@ -8,6 +8,7 @@ mod broker;
 mod client;
 mod election;
 mod following;
+mod group;
 mod isr;
 mod producing;
 mod raft;
@@ -105,6 +106,9 @@ impl<'a> Asking<'a> {
             Question::Controller { node } => {
                 self.with_quorum()?.quorum_member(self.cluster.controllers().find(|id| id.to_string() == *node)?)?
             }
+            Question::Lag { group, partition } => self.group_lag(group, self.find(partition)?)?,
+            Question::Rebalance { group } => self.rebalance(group)?,
+            Question::Commit { consumer } => self.last_commit(self.client(consumer)?)?,
             Question::Session { broker } => self.session(self.known(*broker)?),
             Question::Metadata { broker } => self.metadata(self.known(*broker)?),
             // Answered with the history.

@@ -28,25 +28,29 @@ impl<'a> Asking<'a> {
         for name in consumer.assigned().keys() {
             branches.push(self.partition_waits(client, consumer, config, name));
         }
+        branches.dedup_by(|a, b| consumer.group().is_some() && a == b);
         match branches.len() {
+            0 if consumer.is_subscribed() => self.member_waits(client),
             0 => Some(one(Because::NothingWaits { node: self.node(node) })),
             1 => branches.pop(),
             _ => {
-                let head =
-                    one(Because::ConsumerAssigned { consumer: self.node(node), partitions: branches.len() as u32 });
+                let head = one(Because::ConsumerAssigned {
+                    consumer: self.node(node),
+                    partitions: consumer.assigned().len() as u32,
+                });
                 Some(branch(head, branches))
             }
         }
     }
 
-    fn consumer(self, client: ClientId) -> Option<(&'a Consumer, &'a ConsumerConfig)> {
+    pub(super) fn consumer(self, client: ClientId) -> Option<(&'a Consumer, &'a ConsumerConfig)> {
         match self.process(client)? {
             (Node::Consumer(consumer), ProcessConfig::Consumer(config)) => Some((consumer, config)),
             _ => None,
         }
     }
 
-    fn partition_waits(
+    pub(super) fn partition_waits(
         self,
         client: ClientId,
         consumer: &Consumer,
@@ -97,7 +101,8 @@ impl<'a> Asking<'a> {
             }
             Some(NotRead::NodeNotReady { broker, because }) => self.not_ready(&lines, broker, because, IN_FLIGHT),
             Some(NotRead::Failed) => one(Because::ReadFailed { consumer: node, partition }),
-            Some(NotRead::Group) | None => Chain::new(),
+            Some(NotRead::Group) => self.member_waits(client).unwrap_or_default(),
+            None => Chain::new(),
         }
     }
 

@@ -132,7 +132,7 @@ impl Asking<'_> {
     }
 
     /// Why no coordinator can record anything for this key.
-    fn coordinator_obstacle(self, kind: CoordinatorType, key: &str) -> Option<Chain> {
+    pub(super) fn coordinator_obstacle(self, kind: CoordinatorType, key: &str) -> Option<Chain> {
         let Some(id) = txn::internal_partition(self.cluster, kind, key) else {
             let config = self.cluster.brokers().next()?.1.config.broker();
             let replication_factor = match kind {

@@ -9,6 +9,7 @@ mod time_line;
 mod travelled;
 mod what_happened;
 mod why;
+mod why_of_groups;
 mod why_of_losses_and_waits;
 mod why_of_the_quorum;
 mod why_of_transactions;

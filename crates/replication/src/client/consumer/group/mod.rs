@@ -77,7 +77,7 @@ pub struct GroupClient {
     commit_count: u32,
     /// An assignment that `poll()` has not taken up yet.
     target: Option<Assignment>,
-    next_heartbeat: SimTime,
+    pub next_heartbeat: SimTime,
     /// A request to leave that has not been sent yet.
     farewell: Option<Request>,
     close_by: Option<SimTime>,
@@ -120,7 +120,7 @@ impl GroupClient {
         }
     }
 
-    fn is_member(&self) -> bool {
+    pub fn is_member(&self) -> bool {
         matches!(self.phase, Phase::Stable | Phase::Revoking)
     }
 

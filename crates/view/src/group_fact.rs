@@ -1,0 +1,106 @@
+//! The facts about consumer groups in the answer to a "why?". Times are in µs.
+
+use serde::Serialize;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum GroupFact {
+    Lag {
+        group: String,
+        partition: String,
+        committed: Option<i64>,
+        high_watermark: Option<i64>,
+    },
+    /// All that lies between the committed offset and the high watermark.
+    OnlyMarkers,
+    PendingInTransaction {
+        offset: i64,
+    },
+    NobodyReads {
+        partition: String,
+        members: u32,
+    },
+    Reads {
+        consumer: String,
+        position: Option<i64>,
+    },
+    NextCommit {
+        consumer: String,
+        /// `None` without `enable.auto.commit`.
+        due_in: Option<i64>,
+    },
+    Committing {
+        consumer: String,
+    },
+    Committed {
+        consumer: String,
+    },
+    CommitFailed {
+        consumer: String,
+        exception: String,
+        error: String,
+    },
+    Is {
+        group: String,
+        state: Option<String>,
+        epoch: i32,
+        members: u32,
+    },
+    LastChange {
+        cause: String,
+        member: Option<String>,
+        ago: i64,
+    },
+    InitialDelay {
+        ends_in: i64,
+    },
+    /// The coordinator waits for a request of this API.
+    WaitsFor {
+        consumer: String,
+        api: String,
+        to_give_up: Vec<String>,
+    },
+    /// The member belongs to an earlier start of this consumer, or to a membership that it has given up.
+    Abandoned {
+        consumer: String,
+    },
+    SessionEnds {
+        consumer: String,
+        ends_in: i64,
+    },
+    NextHeartbeat {
+        consumer: String,
+        due_in: i64,
+    },
+    NotPolling {
+        consumer: String,
+        leaves_in: Option<i64>,
+    },
+    Throws {
+        consumer: String,
+        exception: String,
+    },
+    /// Why it does not fetch: its phase, or `stable` while it asks for committed offsets.
+    NotFetching {
+        consumer: String,
+        phase: String,
+    },
+    /// There are more members than partitions.
+    Spare {
+        consumer: String,
+    },
+    LivesIn {
+        group: String,
+        partition: String,
+    },
+    PartitionMissing {
+        partitions: i32,
+    },
+    Loading {
+        broker: i32,
+    },
+    SeeksCoordinator {
+        consumer: String,
+    },
+}

@@ -1,0 +1,290 @@
+//! Why a group lags or rebalances, why a commit failed, and what a member waits for.
+
+use replication::base::coordinator::{CoordinatorType, OFFSETS_TOPIC};
+use replication::base::group::{GroupState, MemberId};
+use replication::base::id::{ClientId, NamedPartition, NodeId, TopicPartition};
+use replication::broker::group::store::{Group, Membership};
+use replication::broker::group::turn::Deadline;
+use replication::client::consumer::group::Phase;
+use replication::client::network::{connection_to, coordinator_node};
+use replication::message::Api;
+use simulation::group::{GroupSummary, members_of};
+use simulation::names::Label;
+
+use super::{Asking, Chain, branch, one};
+use crate::group_fact::GroupFact;
+use crate::why::Because;
+
+fn fact(fact: GroupFact) -> Chain {
+    one(Because::Group { fact })
+}
+
+fn then(first: GroupFact, rest: Option<Chain>) -> Chain {
+    [fact(first), rest.unwrap_or_default()].concat()
+}
+
+impl Asking<'_> {
+    #[inline(never)]
+    pub(super) fn group_lag(self, group: &str, id: TopicPartition) -> Option<Chain> {
+        let summary = self.cluster.group(group)?;
+        let name = NamedPartition { topic: self.image.topic_name(id.topic)?.clone(), partition: id.partition };
+        let committed = summary.offsets.get(&name).map(|committed| committed.offset);
+        let leader = self.leader(id);
+        let end = leader.and_then(|leader| self.cluster.replica(leader, id)).map(|replica| replica.high_watermark);
+        let head = GroupFact::Lag {
+            group: group.into(),
+            partition: name.to_string(),
+            committed: committed.map(|offset| offset.0),
+            high_watermark: end.map(|offset| offset.0),
+        };
+        let Some((log, end)) = leader.and_then(|leader| self.cluster.log(leader, id)).zip(end) else {
+            return Some(then(head, Some(self.no_leader(id))));
+        };
+        let only_markers = |from| {
+            from >= log.log_start_offset()
+                && log
+                    .batches_from(from)
+                    .take_while(|batch| batch.base_offset < end)
+                    .all(|batch| batch.control.is_some())
+        };
+        let rest = match committed {
+            Some(committed) if committed >= end => None,
+            Some(committed) if only_markers(committed) => {
+                Some(then(GroupFact::OnlyMarkers, self.lag_stays(&summary, &name)))
+            }
+            _ => self.lag_stays(&summary, &name),
+        };
+        Some(then(head, rest))
+    }
+
+    /// The partition is not read, or what was read is not committed.
+    fn lag_stays(self, group: &GroupSummary, name: &NamedPartition) -> Option<Chain> {
+        if let Some(pending) = group.pending.get(name) {
+            return Some(fact(GroupFact::PendingInTransaction { offset: pending.offset.0 }));
+        }
+        let reads =
+            |client: &ClientId| self.cluster.consumer(*client).is_some_and(|one| one.assigned().contains_key(name));
+        let owner = group.owner(name).map(|member| member.id);
+        let Some(client) = owner.map(|id| id.client).or_else(|| group.consumers.iter().copied().find(reads)) else {
+            let rest = match group.state {
+                Some(GroupState::Empty | GroupState::Stable) => None,
+                _ => self.rebalance(&group.name),
+            };
+            return Some(then(
+                GroupFact::NobodyReads { partition: name.to_string(), members: group.members.len() as u32 },
+                rest,
+            ));
+        };
+        let position =
+            self.cluster.consumer(client).and_then(|one| one.assigned().get(name)?.position()).map(|at| at.offset);
+        let absent = owner.and_then(|id| self.absent_member(&group.name, id));
+        let rest = absent.or_else(|| self.application_obstacle(client)).or_else(|| {
+            let (consumer, config) = self.consumer(client)?;
+            match position {
+                Some(_) if position != group.offsets.get(name).map(|committed| committed.offset) => {
+                    self.next_commit(client)
+                }
+                _ if reads(&client) => Some(self.partition_waits(client, consumer, config, name)),
+                _ => self.member_waits(client),
+            }
+        });
+        Some(then(
+            GroupFact::Reads { consumer: client.label(self.cluster), position: position.map(|offset| offset.0) },
+            rest,
+        ))
+    }
+
+    fn next_commit(self, client: ClientId) -> Option<Chain> {
+        let (process, config) = self.consumer(client)?;
+        let (own, consumer) = (process.group()?, client.label(self.cluster));
+        if own.is_committing() || (config.enable_auto_commit && own.coordinator.is_none()) {
+            return Some(then(GroupFact::Committing { consumer }, self.way_to_coordinator(client)));
+        }
+        Some(fact(GroupFact::NextCommit {
+            consumer,
+            due_in: config.enable_auto_commit.then(|| self.ahead(own.next_auto_commit)),
+        }))
+    }
+
+    #[inline(never)]
+    pub(super) fn last_commit(self, client: ClientId) -> Option<Chain> {
+        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
+            return Some(one(obstacle));
+        }
+        let (own, consumer) = (self.cluster.consumer(client)?.group()?, client.label(self.cluster));
+        match own.last_commit.filter(|_| !own.is_committing()) {
+            None => self.next_commit(client),
+            Some(Ok(())) => Some(then(
+                GroupFact::Committed { consumer },
+                self.application_obstacle(client).or_else(|| self.next_commit(client)),
+            )),
+            Some(Err(failure)) => {
+                let rest = if failure.error.is_retriable() {
+                    self.way_to_coordinator(client)
+                } else {
+                    self.rebalance(&own.name)
+                };
+                Some(then(
+                    GroupFact::CommitFailed {
+                        consumer,
+                        exception: failure.exception.into(),
+                        error: failure.error.name().into(),
+                    },
+                    rest,
+                ))
+            }
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn rebalance(self, name: &str) -> Option<Chain> {
+        self.cluster.group(name)?;
+        let Some(group) = self.cluster.coordinated_group(name) else {
+            return Some(then(
+                GroupFact::Is { group: name.into(), state: None, epoch: 0, members: 0 },
+                self.offsets_log_obstacle(name),
+            ));
+        };
+        let (state, members) = (group.membership.state(), members_of(&group.membership));
+        let change = group.last_rebalance.map(|last| {
+            fact(GroupFact::LastChange {
+                cause: last.cause.name().into(),
+                member: last.member.map(|id| id.label(self.cluster)),
+                ago: self.ago(last.at),
+            })
+        });
+        let head = then(
+            GroupFact::Is {
+                group: name.into(),
+                state: Some(state.name().into()),
+                epoch: group.membership.epoch(),
+                members: members.len() as u32,
+            },
+            change,
+        );
+        let branches = match (&group.membership, self.offsets_log_obstacle(name)) {
+            _ if !state.is_rebalancing() => {
+                members.iter().filter_map(|member| self.absent_member(name, member.id)).collect()
+            }
+            (_, Some(obstacle)) => vec![obstacle],
+            (Membership::Classic(classic), None) if classic.initial_delay.is_some() => {
+                vec![fact(GroupFact::InitialDelay { ends_in: self.ahead(*group.deadlines.get(&Deadline::Join)?) })]
+            }
+            _ => members.iter().filter_map(|member| self.awaited_member(name, group, member.id)).collect(),
+        };
+        Some(branch(head, branches))
+    }
+
+    fn awaited_member(self, name: &str, group: &Group, id: MemberId) -> Option<Chain> {
+        let (api, to_give_up) = match &group.membership {
+            Membership::Classic(group) if group.parked.contains_key(&id) => return None,
+            Membership::Classic(group) if group.state == GroupState::PreparingRebalance => (Api::JoinGroup, Vec::new()),
+            Membership::Classic(_) => (Api::SyncGroup, Vec::new()),
+            Membership::Consumer(group) => {
+                let current = Some(&group.members[&id].current).filter(|current| !current.has_reached(group.epoch))?;
+                (Api::ConsumerGroupHeartbeat, current.revoking.keys().map(ToString::to_string).collect())
+            }
+        };
+        let (client, consumer) = (id.client, id.client.label(self.cluster));
+        let heartbeat = || {
+            let due_in = self.ahead(self.cluster.consumer(client)?.group()?.next_heartbeat);
+            Some(fact(GroupFact::NextHeartbeat { consumer: consumer.clone(), due_in }))
+        };
+        let rest = self
+            .absent_member(name, id)
+            .or_else(|| self.application_obstacle(client))
+            .or_else(|| self.way_to_coordinator(client))
+            .or_else(heartbeat);
+        Some(then(GroupFact::WaitsFor { consumer, api: api.name().into(), to_give_up }, rest))
+    }
+
+    /// A member that the coordinator still counts, and that sends no heartbeats.
+    fn absent_member(self, group: &str, id: MemberId) -> Option<Chain> {
+        let consumer = id.client.label(self.cluster);
+        let abandoned =
+            self.cluster.group_member(id).is_none().then(|| fact(GroupFact::Abandoned { consumer: consumer.clone() }));
+        let head = self.process_obstacle(NodeId::Client(id.client)).map(one).or(abandoned)?;
+        let rest =
+            match self.cluster.coordinated_group(group).and_then(|group| group.deadlines.get(&Deadline::Session(id))) {
+                Some(end) => fact(GroupFact::SessionEnds { consumer, ends_in: self.ahead(*end) }),
+                None => self.offsets_log_obstacle(group).unwrap_or_default(),
+            };
+        Some([head, rest].concat())
+    }
+
+    fn application_obstacle(self, client: ClientId) -> Option<Chain> {
+        if let Some(obstacle) = self.process_obstacle(NodeId::Client(client)) {
+            return Some(one(obstacle));
+        }
+        let (process, config) = self.consumer(client)?;
+        let (own, consumer) = (process.group()?, client.label(self.cluster));
+        if let Some(exception) = &own.error {
+            return Some(fact(GroupFact::Throws { consumer, exception: exception.to_string() }));
+        }
+        let leaves_in =
+            own.last_poll.filter(|_| own.is_member()).map(|last| self.ahead(last + config.max_poll_interval));
+        (!own.polling).then(|| fact(GroupFact::NotPolling { consumer, leaves_in }))
+    }
+
+    /// Why a consumer with a group has no partition, or does not fetch one that it has.
+    #[inline(never)]
+    pub(super) fn member_waits(self, client: ClientId) -> Option<Chain> {
+        self.application_obstacle(client).or_else(|| {
+            let process = self.cluster.consumer(client)?;
+            let (own, consumer) = (process.group()?, client.label(self.cluster));
+            let group = self.cluster.group(&own.name)?;
+            let pending = process.assigned().keys().find_map(|name| group.pending.get(name));
+            let rest = match own.phase {
+                _ if own.is_committing() => return self.next_commit(client),
+                Phase::Stable if process.assigned().is_empty() => {
+                    let is_spare = group.state == Some(GroupState::Stable)
+                        && group.members.iter().any(|member| Some(member.id) == own.member && member.target.is_empty());
+                    return if is_spare {
+                        Some(fact(GroupFact::Spare { consumer }))
+                    } else {
+                        self.rebalance(&own.name)
+                    };
+                }
+                Phase::Joining | Phase::Syncing if group.state.is_some_and(GroupState::is_rebalancing) => {
+                    self.rebalance(&own.name)
+                }
+                _ => pending.map(|pending| fact(GroupFact::PendingInTransaction { offset: pending.offset.0 })),
+            };
+            Some(then(
+                GroupFact::NotFetching { consumer, phase: own.phase_name().into() },
+                rest.or_else(|| self.way_to_coordinator(client)),
+            ))
+        })
+    }
+
+    fn way_to_coordinator(self, client: ClientId) -> Option<Chain> {
+        let own = self.cluster.consumer(client)?.group()?;
+        self.offsets_log_obstacle(&own.name).or_else(|| {
+            let Some(coordinator) = own.coordinator else {
+                return Some(fact(GroupFact::SeeksCoordinator { consumer: client.label(self.cluster) }));
+            };
+            let connection = connection_to(client, coordinator_node(coordinator));
+            Some(self.request(connection, self.unanswered(connection)?))
+        })
+    }
+
+    /// What keeps the group's partition of `__consumer_offsets` from answering, if something does.
+    fn offsets_log_obstacle(self, group: &str) -> Option<Chain> {
+        let Some(id) = self.cluster.group_partition(group) else {
+            let partitions = self.cluster.brokers().next()?.1.config.broker().offsets_topic_partitions;
+            return match self.image.topic_ids.contains_key(OFFSETS_TOPIC) {
+                true => Some(fact(GroupFact::PartitionMissing { partitions })),
+                false => self.coordinator_obstacle(CoordinatorType::Group, group),
+            };
+        };
+        let rest = match self.cluster.group_coordinator(group) {
+            None => self.no_leader(id),
+            Some(broker) if self.cluster.group(group)?.loading => fact(GroupFact::Loading { broker: broker.0 }),
+            Some(broker) => self.process_obstacle(NodeId::Broker(broker)).map(one).or_else(|| {
+                let replica = self.cluster.replica(broker, id)?;
+                (replica.high_watermark < replica.log_end_offset).then(|| self.high_watermark_of(id, broker, None))
+            })?,
+        };
+        Some(then(GroupFact::LivesIn { group: group.into(), partition: self.name(id) }, Some(rest)))
+    }
+}
