@@ -58,6 +58,8 @@ stories! {
         "replication_factor_one",
         "more_copies_survive_more_and_cost_more",
         "consumer_lag_is_not_replication_lag",
+        "a_group_reads_again_what_it_could_not_commit",
+        "a_new_leader_does_not_rebalance_a_group",
         "a_consumer_reads_from_the_follower_in_its_rack",
         "a_slow_disk_makes_a_follower_lag",
         "acks_1_record_is_lost_when_its_leader_dies",
