@@ -178,7 +178,7 @@ pub enum Act {
         node: i32,
         add: bool,
     },
-    /// A story line for a Java client, or for a tool of the quorum, groups or transactions. The engine runs it as written.
+    /// A story line for a Java client, or for a tool of groups or transactions. The engine runs it as written.
     Line {
         text: String,
     },

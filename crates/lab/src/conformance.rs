@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 use crate::compare::{Comparison, with_engine};
+use crate::quorum::PROCESS_ROLES;
 use crate::recording::{Again, Line, Recording};
 use crate::time_dependent::TimeDependent;
 
@@ -92,9 +93,9 @@ pub fn page(outcomes: &[Outcome]) -> String {
 fn row(outcome: &Outcome) -> String {
     let header = &outcome.recording.header;
     let cluster = format!(
-        "{}, {}",
+        "{}, {}{}",
         counted(header.brokers.len(), "broker", "brokers"),
-        counted(header.controllers.len(), "controller", "controllers")
+        counted(header.controllers.len(), "controller", "controllers"), if header.properties.contains_key(PROCESS_ROLES) { ", combined" } else { "" }
     );
     let mut row = format!(
         "<tr><th scope=\"row\"><code>{}</code><p>{}</p>",
@@ -184,7 +185,7 @@ fn left_out(outcomes: &[Outcome]) -> String {
         }
     }
     let mut html = String::from(
-        "<h2>What is not compared</h2>\n<p>It depends on real time or on chance. This is all of it.</p>\n<dl>\n",
+        "<h2>What is not compared</h2>\n<p>It depends on real time or on chance. This is all that a recording holds and the comparison leaves out.</p>\n<dl>\n",
     );
     for kind in TimeDependent::ALL {
         let times = all.get(&kind).copied().unwrap_or_default();
@@ -236,6 +237,10 @@ that can be seen of the cluster is written down: the controller's records in ord
 watermark, each Fetch that was let through by hand, what requests were answered, what Kafka's own tools printed, and whether what the story expects is so. The \
 engine is then given the same acts, and each field is laid beside its own. The engine's own timers decide when a session ends or a follower \
 has lagged too long; nothing is told to it but what was done.</p>
+<p>Controllers in a quorum are compared by role, because real elections are random: who is active, what is committed, and what each one holds \
+uncommitted or truncates. Groups and transactions run on Kafka's own Java clients. Both are compared once they have settled, so the steps within \
+an election or a rebalance, a client's single requests, and metadata snapshots are not. A story with a quorum that is recorded twice is compared \
+with the engine both times.</p>
 <p>To see it on your own machine, with Java 17 and Maven: <code>npm run lab -- run the_life_of_a_batch</code>.</p>
 ";
 

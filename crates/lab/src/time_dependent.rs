@@ -30,7 +30,7 @@ pub enum TimeDependent {
     ElectionWinner,
     QuorumEpoch,
     MetadataOffset,
-    OrderOfVoters,
+    OrderOfRows,
     RandomId,
     ProducerId,
     OffsetsLog,
@@ -61,7 +61,7 @@ impl TimeDependent {
         TimeDependent::ElectionWinner,
         TimeDependent::QuorumEpoch,
         TimeDependent::MetadataOffset,
-        TimeDependent::OrderOfVoters,
+        TimeDependent::OrderOfRows,
         TimeDependent::RandomId,
         TimeDependent::ProducerId,
         TimeDependent::OffsetsLog,
@@ -92,7 +92,7 @@ impl TimeDependent {
             TimeDependent::ElectionWinner => "which of two equal controllers wins an election",
             TimeDependent::QuorumEpoch => "the number of the quorum's epoch, and single votes",
             TimeDependent::MetadataOffset => "offsets and lags in the metadata log",
-            TimeDependent::OrderOfVoters => "the order of voters and observers in what a tool prints",
+            TimeDependent::OrderOfRows => "the order of voters, observers and group members in what a tool prints",
             TimeDependent::RandomId => {
                 "ids of the cluster, of directories and of group members, and the width of columns"
             }
@@ -153,8 +153,8 @@ impl TimeDependent {
                 "an idle leader appends two no-op records a second; the records that change a broker or a partition \
                  are compared, and which controller holds or lacks them"
             }
-            TimeDependent::OrderOfVoters => {
-                "controllers are matched by role, and observers are ordered by their random directory ids"
+            TimeDependent::OrderOfRows => {
+                "controllers are matched by role, and observers and members are ordered by hashes of random ids"
             }
             TimeDependent::RandomId => "the ids are random, and a column is as wide as its longest value",
             TimeDependent::ProducerId => {

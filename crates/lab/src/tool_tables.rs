@@ -4,7 +4,7 @@
 use regex_lite::{Captures, Regex};
 
 use crate::time_dependent::TimeDependent::{
-    self, Address, MetadataOffset, OrderOfVoters, ProducerId, QuorumEpoch, RandomId, WallTime,
+    self, Address, MetadataOffset, OrderOfRows, ProducerId, QuorumEpoch, RandomId, WallTime,
 };
 
 const MASK: &str = "…";
@@ -66,10 +66,14 @@ pub fn masked(printed: &[String], left_out: &mut Vec<TimeDependent>) -> Vec<Stri
         }
         lines.push(with_sorted_replicas(cells.join(" "), left_out));
     }
-    // The header and the leader come first.
-    if lines.len() > 2 && lines[0].starts_with("NodeId ") {
-        left_out.push(OrderOfVoters);
-        lines[2..].sort();
+    // A table of members, or of replicas with the leader first; it ends at an empty line.
+    for table in lines.split_mut(String::is_empty).filter(|table| table.len() > 2) {
+        for (header, first_row) in [("GROUP CONSUMER-ID ", 1), ("NodeId ", 2)] {
+            if table[0].starts_with(header) {
+                left_out.push(OrderOfRows);
+                table[first_row..].sort();
+            }
+        }
     }
     lines
 }
@@ -79,7 +83,7 @@ fn with_sorted_replicas(line: String, left_out: &mut Vec<TimeDependent>) -> Stri
     let Some((label, list)) = line.strip_suffix("}]").and_then(|line| line.split_once("[{")) else { return line };
     let mut replicas: Vec<&str> = list.split("}, {").collect();
     replicas.sort_unstable();
-    left_out.push(OrderOfVoters);
+    left_out.push(OrderOfRows);
     format!("{label}[{{{}}}]", replicas.join("}, {"))
 }
 

@@ -23,6 +23,7 @@ final class ConsumerApplication extends Application {
     private final List<List<Object>> records = new CopyOnWriteArrayList<>();
     private final Map<String, Long> positions = new ConcurrentHashMap<>();
     private volatile String memberId = "";
+    private volatile int generation = -1;
     private boolean polling = true;
 
     ConsumerApplication(Properties config) {
@@ -34,7 +35,7 @@ final class ConsumerApplication extends Application {
     @Override
     Map<String, Object> status() throws ReflectiveOperationException {
         Map<String, Object> status = super.status();
-        status.putAll(Map.of("records", records, "positions", positions, "member", memberId));
+        status.putAll(Map.of("records", records, "positions", positions, "member", memberId, "generation", generation));
         return status;
     }
 
@@ -49,7 +50,11 @@ final class ConsumerApplication extends Application {
                 }
                 case "assign" -> assign(partition(arguments.get("partition").asText()), arguments.get("from"));
                 case "commit" -> commit(arguments.get("offsets"), arguments.get("sync").asBoolean());
-                case "polling" -> polling = arguments.get("on").asBoolean();
+                case "polling" -> {
+                    polling = arguments.get("on").asBoolean();
+                    // It is read after each poll, and would be stale if the member leaves in between.
+                    facts.remove("epoch");
+                }
                 case "close" -> consumer.close();
                 default -> throw new IllegalArgumentException(method);
             }
@@ -112,7 +117,8 @@ final class ConsumerApplication extends Application {
         List<String> assigned = consumer.assignment().stream().map(TopicPartition::toString).sorted().toList();
         facts.put("assigned", assigned.isEmpty() ? "none" : String.join(",", assigned));
         if (hasGroup) {
-            facts.put("epoch", consumer.groupMetadata().generationId());
+            generation = consumer.groupMetadata().generationId();
+            facts.put("epoch", generation);
             memberId = consumer.groupMetadata().memberId();
         }
         positions.keySet().retainAll(assigned);

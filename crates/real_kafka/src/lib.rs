@@ -2,6 +2,7 @@
 //!
 //! `kafka` fetches Kafka, `processes` runs its nodes, `gate` stands between them and lets requests through one by one,
 //! `request` speaks to them, `tools` runs Kafka's own, `disk` and `metadata_log` read what they wrote. `lab` has them all: it does acts and looks.
+//! `quorum` and `voters` read and change a quorum; `java_host` and `java_clients` run Kafka's clients, `coordinators` asks about them.
 //! `support` says which stories it can run, `driver` turns their lines into acts,
 //! `expecting` checks what the story expects, `record` writes
 //! recordings, `watching` shows one as it is made. What is compared with what is in the crate `lab`.

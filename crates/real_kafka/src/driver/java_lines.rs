@@ -154,7 +154,7 @@ impl Driver<'_> {
             "offsets": status["positions"],
             "group": self.group_of(consumer)?,
             "member": status["member"],
-            "epoch": status["facts"]["epoch"],
+            "epoch": status["generation"],
         });
         self.lab.call_client(producer, call).await
     }
