@@ -9,7 +9,7 @@ mod gambit;
 use replication::base::id::NodeId;
 use replication::client::producer::txn::{SessionState, TxnSession};
 use replication::message::txn::TxnCall;
-use simulation::invariant::contract_is_void;
+use simulation::invariant::{contract_is_void, coordinator_has_forgotten};
 use simulation::txn;
 use simulation::world::World;
 
@@ -127,7 +127,9 @@ pub(crate) fn await_timeouts(walk: &mut Walk) {
 /// If no partition lost anything, every transaction has ended and every record was copied once.
 pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
-    if cluster.partitions().into_iter().any(|id| contract_is_void(world, id) || cluster.acting_leader(id).is_none()) {
+    if coordinator_has_forgotten(world, txn::state_partition(cluster, "pay")?)
+        || cluster.partitions().into_iter().any(|id| contract_is_void(world, id) || cluster.acting_leader(id).is_none())
+    {
         return None;
     }
     let unfinished = txn::list(cluster).into_iter().find(|known| !known.metadata.partitions.is_empty());

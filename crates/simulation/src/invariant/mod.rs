@@ -52,6 +52,7 @@ use crate::ghost::{Election, LossCause};
 use crate::raft::Quorum;
 use crate::world::World;
 pub use glance::{Glance, Glances};
+pub use txn::coordinator_has_forgotten;
 
 /// One line of the registry.
 #[derive(Clone, Copy, Debug)]

@@ -70,7 +70,7 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
     };
     let producers: Vec<_> =
         cluster.slots.keys().filter_map(|node| node.client()).filter(|id| is_coordinated_here(*id)).collect();
-    if producers.is_empty() || !bumps_epochs(world) || contract_is_void(world, state_partition) {
+    if producers.is_empty() || !bumps_epochs(world) || coordinator_has_forgotten(world, state_partition) {
         return;
     }
     let mut outcomes: Map<RecordId, Outcome> = Map::new();
@@ -98,12 +98,20 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
     {
         // A raw request has no transactional.id, and is not verified.
         let Some(id) = txn::transactional_id(cluster, open.batch.records[0].id.producer) else { continue };
-        let is_intact = txn::state_partition(cluster, id).is_some_and(|state| !contract_is_void(world, state));
+        let is_intact = txn::state_partition(cluster, id).is_some_and(|state| !coordinator_has_forgotten(world, state));
         if is_intact && txn::coordinator(cluster, id).is_some() {
             let facts = [("producer_id", open.producer_id), ("offset", open.batch.base_offset.0)];
             report.expect(txn::owing_marker(cluster, open.producer_id, partition).is_some(), &[open.leader], &facts);
         }
     }
+}
+
+/// Whether a record that a coordinator may have acted on is gone. Besides the usual losses, that happens when a leader
+/// begins with a shorter log than one before it: a coordinator loads records that are not replicated yet.
+/// Source: TransactionStateManager.loadTransactionMetadata.
+pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition) -> bool {
+    let terms = world.ghosts.partitions.get(&state_partition).into_iter().flat_map(|ghost| &ghost.terms);
+    contract_is_void(world, state_partition) || !terms.filter_map(|term| term.start_offset).is_sorted()
 }
 
 fn bumps_epochs(world: &World) -> bool {
