@@ -8,13 +8,15 @@
 //! Differs: Kafka uses hash maps in most of these places; the order by key is what makes a run repeatable.
 
 use std::borrow::Borrow;
-use std::cmp::Ordering;
 use std::fmt;
 use std::hash::{Hash, Hasher};
 use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::vec;
+
+/// Up to this many entries, a search is about as quick as trying the hint.
+const SMALL: usize = 8;
 
 /// See the file's head.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -24,7 +26,7 @@ pub struct Map<K, V> {
     last_found: Hint,
 }
 
-/// Where a search starts. A step looks up the same partition dozens of times, and so finds it with one comparison. No result
+/// The entry that a search in a large map tries first. A step looks up the same partition dozens of times, and so finds it with one comparison. No result
 /// depends on it, and it takes no part in equality and hashes.
 struct Hint(AtomicUsize);
 
@@ -126,20 +128,13 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let (mut low, mut high) = (0, self.entries.len());
-        let mut probe = self.last_found.0.load(Relaxed).min(high.saturating_sub(1));
-        while low < high {
-            match self.entries[probe].0.borrow().cmp(key) {
-                Ordering::Less => low = probe + 1,
-                Ordering::Greater => high = probe,
-                Ordering::Equal => {
-                    self.last_found.0.store(probe, Relaxed);
-                    return Ok(probe);
-                }
-            }
-            probe = (low + high) / 2;
+        let hint = self.last_found.0.load(Relaxed);
+        if self.len() > SMALL && self.entries.get(hint).is_some_and(|(other, _)| other.borrow() == key) {
+            return Ok(hint);
         }
-        Err(low)
+        let place = self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key))?;
+        self.last_found.0.store(place, Relaxed);
+        Ok(place)
     }
 }
 
