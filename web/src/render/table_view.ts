@@ -124,7 +124,7 @@ export class TableView {
     const keyed = new Keyed<CellScene>(
       cells,
       (scene) => String(scene.broker),
-      (scene) => this.#cell(partition, scene),
+      (scene) => this.#cell(partition, detail, scene),
       producers,
     );
     const byNode = (scene: ClientCell): string => scene.node;
@@ -187,7 +187,7 @@ export class TableView {
     };
   }
 
-  #cell(partition: string, { broker, present }: CellScene): Drawn<CellScene> {
+  #cell(partition: string, detail: RowScene['detail'], { broker, present }: CellScene): Drawn<CellScene> {
     const element = html('td', 'hw-cell');
     element.setAttribute('role', 'gridcell');
     const said = html('span', 'hw-said');
@@ -239,7 +239,8 @@ export class TableView {
           write(role, scene.role),
           write(marks, scene.marks.map((mark) => `${mark} · `).join('')),
           write(membership, scene.membership),
-          write(tile, scene.tile),
+          // An open row hides this text, so its change is no reason to measure the table again.
+          write(tile, scene.tile) && detail === 'tile',
           write(state, scene.state),
           write(rack, scene.rack === '' ? '' : ` · ${scene.rack}`),
           flag(element, 'data-timer', scene.timer),

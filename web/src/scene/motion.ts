@@ -6,7 +6,7 @@ import { boardText as text } from '../text/board';
 import { epochTones } from '../tokens/tokens';
 import { type DockScene, dockHalf, dockLabel, docksOf, timersOf } from './dock';
 import type { Frame } from './frame';
-import { type Geometry, type Layout, type Point, replicaKey } from './geometry';
+import type { Geometry, Layout, Point } from './geometry';
 import { beside, dockSide, type Labelled, type LabelPlace, placeLabels, sideOf } from './label';
 import {
   drawnRecords,
@@ -21,7 +21,7 @@ import {
   spot,
 } from './message';
 import { type Route, route } from './route';
-import { routeOf } from './wire';
+import { drawnRows, routeOf } from './wire';
 
 /** One token. A message that serves several partitions has one in each of their rows, all of the same message. */
 export interface TokenScene extends Flight {
@@ -54,10 +54,7 @@ const labelled = 12;
 export function motionScene(frame: Frame, geometry: Geometry): MotionScene {
   const { board, selected } = frame;
   const ways = new Map<string, Route | null>();
-  const drawn = board.partitions.filter(({ name, replicas }) =>
-    replicas.some(({ broker }) => geometry.replicas.has(replicaKey(name, broker))),
-  );
-  const rows = new Set(drawn.map(({ name }) => name));
+  const rows = new Set(drawnRows(board, geometry).map(({ name }) => name));
   const wayOf = (ends: Ends): Route | null => {
     // On a large board, nearly all messages belong to closed rows.
     if (ends.partition !== null && !rows.has(ends.partition)) return null;

@@ -220,7 +220,7 @@ export function wireScenes(board: Board, geometry: Geometry, busy: readonly Ends
     const sign = state ? { x: spot.x, y: spot.y, label: text.link[state] } : null;
     wires.set(key, { key, ends, d: path(way), state, sign, quiet });
   };
-  for (const ends of followerEnds(board)) add(ends, true);
+  for (const ends of followerEnds(board, geometry)) add(ends, true);
   for (const ends of busy) add(ends, false);
   for (const link of board.links) {
     const ids = [brokerOf(board, link.from), brokerOf(board, link.to)];
@@ -232,11 +232,18 @@ export function wireScenes(board: Board, geometry: Geometry, busy: readonly Ends
 
 export const wireKey = ({ hub, asker, partition }: Ends): string => `${partition ?? ''}|${asker}|${hub}`;
 
+/** The partitions whose logs are drawn. Only they have wires. */
+export function drawnRows({ partitions }: Board, geometry: Geometry): PartitionView[] {
+  return partitions.filter(({ name, replicas }) =>
+    replicas.some(({ broker }) => geometry.replicas.has(replicaKey(name, broker))),
+  );
+}
+
 /** A process that is down has no connections. */
-function followerEnds(board: Board): Ends[] {
+function followerEnds(board: Board, geometry: Geometry): Ends[] {
   const live = board.brokers.filter(({ state }) => state !== 'down');
   const name = (id: number): string | undefined => live.find((broker) => broker.id === id)?.node;
-  return board.partitions.flatMap((partition) =>
+  return drawnRows(board, geometry).flatMap((partition) =>
     partition.replicas.flatMap(({ broker, named }) => {
       const hub = partition.leader === null ? undefined : name(partition.leader);
       const asker = name(broker);

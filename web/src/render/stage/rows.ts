@@ -77,10 +77,12 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   const of = { partition: partition.name, broker: replica.broker };
   const thing: Thing = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
-  const sizes = `--w:${grid.cellWidth}px;--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
+  // The width changes with the number of digits. Set on the panel, it would restyle everything in there.
+  const cellAt = (x: number) => `${at(x)};--w:${grid.cellWidth}px`;
+  const sizes = `--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = ({ offset, tone, state, doomed, said, nature, word }: PanelScene['records'][number]) => {
     const thing: Thing = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${at(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${cellAt(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
   };
   return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}
@@ -89,8 +91,8 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns} .style=${`--indent:${scene.indent}px`}><b>${scene.role}</b>${scene.marks}</span>
-      ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" .style=${at(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth)}>${offset}</span>`)}
-      ${replica.role === 'leader' ? html`<span class="st-next" .style=${at(grid.x(replica.logEndOffset))}></span>` : nothing}
+      ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" .style=${cellAt(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth)}>${offset}</span>`)}
+      ${replica.role === 'leader' ? html`<span class="st-next" .style=${cellAt(grid.x(replica.logEndOffset))}></span>` : nothing}
       ${scene.stable === null ? nothing : html`<span class="st-stable" .style=${at(scene.stable)}></span>`}
       ${scene.flag === null ? nothing : html`<span class="st-flag" .style=${at(scene.flag)}></span>`}
       ${scene.notes.map(({ words, x, ends, warns }) => html`<span class="st-note" ?data-ends=${ends} ?data-warns=${warns} .style=${at(x)}>${words}</span>`)}
