@@ -48,6 +48,10 @@ fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut
     let Some(new) = image.partitions.get(&partition) else {
         return;
     };
+    // A quorum may commit several changes in one step. The state in which the earlier ones were decided is gone by then.
+    if after.cluster.quorum.is_some() && new.partition_epoch > old.partition_epoch.next() {
+        return;
+    }
     for member in new.isr.iter().filter(|member| !old.isr.contains(member)) {
         let epoch = ("partition_epoch", i64::from(new.partition_epoch.0));
         report.expect(image.is_active(*member), &[*member], &[epoch]);

@@ -62,8 +62,7 @@ pub(super) fn check(cluster: &Cluster, report: &mut Report) {
 }
 
 fn one_leader(_: &Cluster, quorum: &Quorum, report: &mut Report) {
-    let Some(((epoch, leader), earlier)) = quorum.leaders.split_last() else { return };
-    if let Some((_, other)) = earlier.iter().find(|(of, _)| of == epoch) {
+    if let Some([(epoch, other), (_, leader)]) = quorum.leaders.windows(2).find(|pair| pair[0].0 == pair[1].0) {
         report.broken(&[], &[("epoch", epoch.0.into()), ("leader", leader.0.into()), ("other_leader", other.0.into())]);
     }
 }

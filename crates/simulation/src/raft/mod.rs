@@ -39,7 +39,7 @@ pub struct Quorum {
     pub setup: Setup,
     pub committed: RaftLog,
     pub committed_by: ControllerId,
-    /// Everybody who won an election, oldest first.
+    /// Everybody who won an election, in the order of the epochs.
     pub leaders: Vec<(LeaderEpoch, ControllerId)>,
     /// The names that the story has given to controllers.
     pub aliases: Map<Arc<str>, ControllerId>,
@@ -57,22 +57,18 @@ impl Cluster {
     /// Takes note of an election won and of records committed by the process that has just acted.
     #[inline(never)]
     pub(crate) fn note_quorum<W: Watch>(&mut self, node: NodeId, doing: &mut Doing<'_, '_, W>) {
-        let (Some(id), Some(quorum)) = (node.controller(), &self.quorum) else { return };
-        let (Some(client), Some(stored)) = (self.raft(node), self.raft_disk(node)) else { return };
-        let (elected, high_watermark) = ((stored.election.epoch, id), client.high_watermark);
-        if stored.election.leader != Some(id) {
-            return;
-        }
-        let is_new = !quorum.leaders.iter().rev().any(|known| *known == elected);
+        let Some((id, client)) = node.controller().zip(self.raft(node)) else { return };
+        let high_watermark = client.high_watermark;
+        let Some(epoch) = self.epoch_led_by(id) else { return };
+        self.note_leader(epoch, id);
+        let (Some(quorum), Some(stored)) = (&self.quorum, self.raft_disk(node)) else { return };
         let common = stored.log.common_end(&quorum.committed);
         let extends = common == quorum.committed.end_offset();
         // A deposed leader that does not know it yet has no say against a later one.
-        let commits = high_watermark > common && (extends || is_new || quorum.leaders.last() == Some(&elected));
-        let log = commits.then(|| stored.log.clone());
-        if is_new {
-            self.quorum_mut().leaders.push(elected);
+        if high_watermark <= common || !(extends || self.latest_leader() == Some(id)) {
+            return;
         }
-        let Some(log) = log else { return };
+        let log = stored.log.clone();
         if !extends {
             self.forget_committed_from(common, doing);
         }
@@ -84,6 +80,29 @@ impl Cluster {
             batch.records.iter().for_each(|record| image.apply(record));
             doing.watch.committed(&moment, &batch.records, image, batch.origin.is_requested_unclean_election);
             doing.step.explained.extend(batch.origin.reasons.iter().cloned());
+        }
+    }
+
+    /// The epoch that a controller is in, if it won that epoch.
+    fn epoch_led_by(&self, id: ControllerId) -> Option<LeaderEpoch> {
+        let election = self.raft_disk(NodeId::Controller(id))?.election;
+        (election.leader == Some(id)).then_some(election.epoch)
+    }
+
+    /// A late vote can decide an epoch after the next one has been won. And voters that lost their disks count epochs anew.
+    fn note_leader(&mut self, epoch: LeaderEpoch, id: ControllerId) {
+        let Some(quorum) = self.quorum.as_ref().filter(|quorum| quorum.leaders.last() != Some(&(epoch, id))) else {
+            return;
+        };
+        let leads = |id| self.raft_role(id) == Some("leader");
+        if quorum.has_amnesiac_voter
+            && leads(id)
+            && self.latest_leader().is_none_or(|latest| latest == id || !leads(latest))
+        {
+            self.quorum_mut().leaders = vec![(epoch, id)];
+        } else if !quorum.leaders.contains(&(epoch, id)) {
+            let place = quorum.leaders.partition_point(|(earlier, _)| *earlier <= epoch);
+            self.quorum_mut().leaders.insert(place, (epoch, id));
         }
     }
 
