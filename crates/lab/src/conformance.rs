@@ -95,7 +95,8 @@ fn row(outcome: &Outcome) -> String {
     let cluster = format!(
         "{}, {}{}",
         counted(header.brokers.len(), "broker", "brokers"),
-        counted(header.controllers.len(), "controller", "controllers"), if header.properties.contains_key(PROCESS_ROLES) { ", combined" } else { "" }
+        counted(header.controllers.len(), "controller", "controllers"),
+        if header.properties.contains_key(PROCESS_ROLES) { ", combined" } else { "" }
     );
     let mut row = format!(
         "<tr><th scope=\"row\"><code>{}</code><p>{}</p>",

@@ -124,8 +124,8 @@ impl Lab {
         lab.ready().await?;
         if plan.has_quorum() {
             lab.await_quorum().await?;
-// The first tool in a JVM takes seconds, longer than a leader lasts without its majority.
-lab.output_of("kafka-topics.sh --list").await?;
+            // The first tool in a JVM takes seconds, longer than a leader lasts without its majority.
+            lab.output_of("kafka-topics.sh --list").await?;
         }
         lab.gate.allow_only_candidate(None);
         Ok(lab)

@@ -136,6 +136,11 @@ pub fn is_running(node: &Node) -> bool {
     matches!(node, Node::Broker(broker) if broker.lifecycle.state == BrokerState::Running)
 }
 
+/// Whether a broker's port is open. With a quorum, a restarted broker holds its old roles before that, and serves nobody.
+pub fn accepts_requests(node: &Node) -> bool {
+    matches!(node, Node::Broker(broker) if broker.lifecycle.accepts_requests)
+}
+
 /// The metadata that a process has applied: the controller's own, or a broker's copy.
 pub fn image_of(node: &Node) -> Option<&MetadataImage> {
     match node {
@@ -303,7 +308,7 @@ impl Cluster {
         let broker = registration.leader?;
         let replica = self.replica(broker, partition)?;
         let acts = replica.role == Role::Leader && replica.leader_epoch == registration.leader_epoch;
-        acts.then_some((broker, replica))
+        (acts && self.node(NodeId::Broker(broker)).is_some_and(accepts_requests)).then_some((broker, replica))
     }
 
     /// Whether any producer has a `transactional.id`.

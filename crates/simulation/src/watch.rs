@@ -28,7 +28,7 @@ use crate::ghost::{
     Append, BatchGhost, Election, Ended, Ghosts, Harm, Jump, Loss, LossCause, Outcome, PartitionGhost, Read,
     RecordGhost, Sender, Term, Told, TurnedAway,
 };
-use crate::lens::{Leading, Replica, Role, image_of, leading_of, proposes, replica_of};
+use crate::lens::{Leading, Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
 
 /// By-products of the last step, and buffers that are reused from step to step.
 #[derive(Clone, Debug, Default)]
@@ -228,7 +228,7 @@ impl Watching<'_> {
         let is_leader = after.role == Role::Leader;
         let new_end = after.log_end_offset;
         let role = |replica: Replica| (replica.role, replica.leader_epoch);
-        if is_leader && before.map(role) != Some(role(after)) {
+        if is_leader && before.map(role) != Some(role(after)) && accepts_requests(node) {
             self.ghosts.term_began(partition, broker, &after);
             let led = before.filter(|before| before.role == Role::Leader);
             if let (Some(led), Some(leading)) = (led, leading_of(node, partition)) {

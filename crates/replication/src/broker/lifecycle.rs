@@ -156,7 +156,11 @@ impl Broker {
             BrokerState::Starting => {
                 if response.is_caught_up {
                     self.lifecycle.state = BrokerState::Recovery;
-                    self.publish_first(context);
+                    if self.metadata.published {
+                        self.schedule_directory_assignment(context);
+                    } else {
+                        self.publish_first(context);
+                    }
                     self.lifecycle.accepts_requests = true;
                     self.lifecycle.next_at_once = true;
                 }

@@ -81,7 +81,9 @@ impl Broker {
     }
 
     fn reach_of_records(&self, records: &[Arc<MetadataRecord>], reached: &mut Vec<TopicPartition>) -> bool {
-        records.iter().fold(true, |is_bounded, record| self.reach_of_record(record, reached) & is_bounded)
+        // With a quorum, the first records open the logs.
+        let opens_logs = self.quorum.is_some() && !self.metadata.published;
+        records.iter().fold(!opens_logs, |is_bounded, record| self.reach_of_record(record, reached) & is_bounded)
     }
 
     fn reach_of_record(&self, record: &MetadataRecord, reached: &mut Vec<TopicPartition>) -> bool {
