@@ -30,3 +30,48 @@ say cut "It cuts its log: the topic never existed." "The later epoch wins, whate
 expect old role=follower
 expect quorum topics=orders
 run 1s
+---
+   0.000000    -- Both standbys crash just before a topic is created.
+   1.000000  > crash second third
+   1.000000  c2 crashes
+   1.000000  c3 crashes
+   1.000000  > topic drafts partitions=6 replication-factor=1 as=creation
+   1.025772  c1 appends metadata: leo 18 → 25
+   1.025772    -- The topic is in one log of three.
+   4.025772  c1 is resigned in quorum epoch 1
+   4.026134  b1 gets NOT_CONTROLLER from c1
+   5.241700  c1 is unattached in quorum epoch 2
+   5.241700  c1 is prospective in quorum epoch 2
+  61.000000  admin loses the connection of its request
+ 101.025772    -- That controller crashes, and the other two start.
+ 101.025772  > crash old
+ 101.025772  c1 crashes
+ 101.025772  > start second third
+ 101.025772  c2 starts
+ 101.025772  c2 is follower in quorum epoch 1
+ 101.025772  c3 starts
+ 101.025772  c3 is follower in quorum epoch 1
+ 103.028050  c3 is prospective in quorum epoch 1
+ 103.028379  c2 answers the pre-vote of c3 in epoch 1: granted
+ 103.028642  c3 is candidate in quorum epoch 2
+ 103.028971  c2 is unattached in quorum epoch 2
+ 103.028971  c2 answers the vote of c3 in epoch 2: granted
+ 103.029234  c3 is leader in quorum epoch 2
+ 103.029234  c3 appends metadata: leo 18 → 19
+ 103.029563  c2 is follower in quorum epoch 2
+ 103.030217  c2 copies metadata: leo 18 → 19
+ 103.030577  c3 commits metadata: hw 19
+ 103.030577  c3 is the active controller in epoch 2
+ 103.388998  b3 learns that c3 leads the quorum
+ 103.389497  b3 truncates metadata: leo 31 → 18
+ 103.444751  b1 learns that c3 leads the quorum
+ 103.445494  b1 truncates metadata: leo 31 → 18
+ 103.465249  b2 learns that c3 leads the quorum
+ 103.466028  b2 truncates metadata: leo 31 → 18
+ 103.466807    -- The old leader returns with the longest log.
+ 103.466807  > start old
+ 103.466807  c1 starts
+ 103.467657  c1 is follower in quorum epoch 2
+ 103.468375  c1 truncates metadata: leo 31 → 18
+ 103.469093  c1 copies metadata: leo 18 → 19
+ 103.469093    -- It cuts its log: the topic never existed.

@@ -30,3 +30,47 @@ expect quorum topics=orders,refunds
 expect refunds-0 leader=2 isr=2,3
 list-topics
 run 1s
+---
+   0.000000    -- Both standbys crash just before a topic is created.
+   1.000000  > crash second third
+   1.000000  c2 crashes
+   1.000000  c3 crashes
+   1.000000  > topic refunds assignment=2,3 as=creation
+   1.025772  c1 appends metadata: leo 18 → 20
+   1.025772    -- The topic is written, and not committed.
+   4.025772  c1 is resigned in quorum epoch 1
+   4.026134  b1 gets NOT_CONTROLLER from c1
+   5.241700  c1 is unattached in quorum epoch 2
+   5.241700  c1 is prospective in quorum epoch 2
+  61.000000  admin loses the connection of its request
+ 101.025772  > print creation
+Error while executing topic command : Call(callName=createTopics, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)
+ 101.025772    -- The tool has timed out.
+ 102.025772  > start second
+ 102.025772  c2 starts
+ 102.025772  c2 is follower in quorum epoch 1
+ 102.025772    -- A second voter returns.
+ 102.026623  c2 is unattached in quorum epoch 2
+ 102.293694  c2 answers the pre-vote of c1 in epoch 2: granted
+ 102.294072  c1 is candidate in quorum epoch 3
+ 102.294544  c2 is unattached in quorum epoch 3
+ 102.294544  c2 answers the vote of c1 in epoch 3: granted
+ 102.294922  c1 is leader in quorum epoch 3
+ 102.294922  c1 appends metadata: leo 26 → 27
+ 102.295394  c2 is follower in quorum epoch 3
+ 102.296246  c2 copies metadata: leo 18 → 27
+ 102.296719  c1 commits metadata: hw 27
+ 102.296719  c1 creates refunds with 1 partitions
+ 102.296719  c1 refunds-0: isr none → 2,3
+ 102.296719  c1 refunds-0: leader none → b2 in epoch 0, partition epoch 0
+ 102.296719  c1 is the active controller in epoch 3
+ 102.386346  b3 learns that c1 leads the quorum
+ 102.387095  b3 is follower of refunds-0 in epoch 0: leo 0, hw 0
+ 102.441569  b1 learns that c1 leads the quorum
+ 102.461837  b2 learns that c1 leads the quorum
+ 102.462692  b2 is leader of refunds-0 in epoch 0: leo 0, hw 0
+ 102.462692    -- The topic exists.
+ 102.462692  > list-topics
+orders
+refunds
+ 103.388106  b2 hears that b3 is at 0 of refunds-0 (knew -1)

@@ -30,3 +30,67 @@ say follows "It cuts them off and follows." "Its return caused no election, and 
 expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 run 1s
+---
+   0.000000    -- The active controller is about to be cut off.
+   1.000000  > isolate old
+   1.000000  c1>c2 is cut
+   1.000000  c2>c1 is cut
+   1.000000  c1>c3 is cut
+   1.000000  c3>c1 is cut
+   1.000000  c1>b1 is cut
+   1.000000  b1>c1 is cut
+   1.000000  c1>b2 is cut
+   1.000000  b2>c1 is cut
+   1.000000  c1>b3 is cut
+   1.000000  b3>c1 is cut
+   2.000000    -- It still takes itself for the leader.
+   2.734687  c3 is prospective in quorum epoch 1
+   2.735016  c2 answers the pre-vote of c3 in epoch 1: has-leader
+   2.735070  c2 is prospective in quorum epoch 1
+   2.735430  c3 answers the pre-vote of c2 in epoch 1: granted
+   2.735693  c2 is candidate in quorum epoch 2
+   2.736053  c3 is unattached in quorum epoch 2
+   2.736053  c3 answers the vote of c2 in epoch 2: granted
+   2.736316  c2 is leader in quorum epoch 2
+   2.736316  c2 appends metadata: leo 18 → 19
+   2.736645  c3 is follower in quorum epoch 2
+   2.736645  c3 copies metadata: leo 18 → 19
+   2.736974  c2 commits metadata: hw 19
+   2.736974  c2 is the active controller in epoch 2
+   2.736974    -- The other two have elected a leader of their own.
+   4.229690  c1 is resigned in quorum epoch 1
+   4.781271  b3 learns that c2 leads the quorum
+   4.781610  b1 learns that c2 leads the quorum
+   4.781704  b2 learns that c2 leads the quorum
+   5.445618  c1 is unattached in quorum epoch 2
+   5.445618  c1 is prospective in quorum epoch 2
+   5.445618    -- The isolated one has stepped down.
+   5.445618  > alias successor active
+   5.445618  > produce orders b from=shop
+   5.450618  shop sends 1 record of orders-0 to b1
+   5.450992  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   5.451195  b3 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   5.451326  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   5.451448  b1 hears that b3 is at 2 of orders-0 (knew 1)
+   5.451744  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   5.451744  b1 (leader) orders-0: hw 1 → 2
+   5.451744  b1 answers the produce of shop to orders-0: NONE
+   5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
+   5.452043    -- The network heals.
+   5.452043  > heal all
+   5.452043  c1>c2 is whole
+   5.452043  c2>c1 is whole
+   5.452043  c1>c3 is whole
+   5.452043  c3>c1 is whole
+   5.452043  c1>b1 is whole
+   5.452043  b1>c1 is whole
+   5.452043  c1>b2 is whole
+   5.452043  b2>c1 is whole
+   5.452043  c1>b3 is whole
+   5.452043  b3>c1 is whole
+   5.452421  c1 is follower in quorum epoch 2
+   5.453649  c1 truncates metadata: leo 24 → 18
+   5.454499  c1 copies metadata: leo 18 → 24
+   5.951651  b3 (follower) orders-0: hw 1 → 2
+   5.952078  b2 (follower) orders-0: hw 1 → 2
+   5.952078    -- It cuts them off and follows.

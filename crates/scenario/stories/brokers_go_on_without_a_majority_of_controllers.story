@@ -34,3 +34,63 @@ settle
 say shrunk "Broker 3 is fenced, and the record is committed." "Its request had timed out, but it had been written."
 expect orders-0 leader=1 isr=1,2 hw=3
 run 1s
+---
+   0.000000    -- Both standby controllers are about to crash.
+   1.000000  > crash second third
+   1.000000  c2 crashes
+   1.000000  c3 crashes
+   4.229690  c1 is resigned in quorum epoch 1
+   5.369904  b3 gets NOT_CONTROLLER from c1
+   5.369999  b1 gets NOT_CONTROLLER from c1
+   5.370057  b2 gets NOT_CONTROLLER from c1
+   5.445618  c1 is unattached in quorum epoch 2
+   5.445618  c1 is prospective in quorum epoch 2
+   5.445618    -- No controller is active.
+   5.445618  > produce orders b from=shop
+   5.450618  shop sends 1 record of orders-0 to b1
+   5.450992  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   5.451195  b3 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   5.451326  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   5.451448  b1 hears that b3 is at 2 of orders-0 (knew 1)
+   5.451744  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   5.451744  b1 (leader) orders-0: hw 1 → 2
+   5.451744  b1 answers the produce of shop to orders-0: NONE
+   5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
+   5.452043    -- The brokers go on with what they know.
+   5.951651  b3 (follower) orders-0: hw 1 → 2
+   5.952078  b2 (follower) orders-0: hw 1 → 2
+   6.452043  > crash b3
+   6.452043  b3 crashes
+   6.452043  > request produce b1 orders-0 value=c acks=all timeout=5s as=waiting
+   6.452043  admin sends 1 record of orders-0 to b1
+   6.452362  b1 appends 2 of orders-0: leo 3, hw 2, epoch 0
+   6.452696  b2 copies 2 of orders-0: leo 3, hw 2, epoch 0
+   6.453114  b1 hears that b2 is at 3 of orders-0 (knew 2)
+  11.452362  b1 answers the produce of admin to orders-0: REQUEST_TIMED_OUT
+  11.452617  admin has the answer to Produce
+  18.452043    -- Broker 3 is dead, and stays in the ISR.
+  19.452043  > start second
+  19.452043  c2 starts
+  19.452043  c2 is follower in quorum epoch 1
+  19.452894  c2 is unattached in quorum epoch 2
+  19.931672  c2 answers the pre-vote of c1 in epoch 2: granted
+  19.932050  c1 is candidate in quorum epoch 3
+  19.932522  c2 is unattached in quorum epoch 3
+  19.932522  c2 answers the vote of c1 in epoch 3: granted
+  19.932900  c1 is leader in quorum epoch 3
+  19.932900  c1 appends metadata: leo 24 → 25
+  19.933372  c2 is follower in quorum epoch 3
+  19.934224  c2 copies metadata: leo 18 → 25
+  19.934697  c1 commits metadata: hw 25
+  19.934697  c1 is the active controller in epoch 3
+  19.934697    -- A second voter makes a majority again.
+  20.135599  b1 learns that c1 leads the quorum
+  20.139114  b2 learns that c1 leads the quorum
+  30.084697  c1 appends metadata: leo 45 → 47
+  30.085075  c2 copies metadata: leo 45 → 47
+  30.085548  c1 commits metadata: hw 47
+  30.085548  c1 orders-0: isr 1,2,3 → 1,2
+  30.085548  c1 fences b3
+  30.085910  b1 (leader) orders-0: hw 2 → 3
+  30.488792  b2 (follower) orders-0: hw 2 → 3
+  30.488792    -- Broker 3 is fenced, and the record is committed.

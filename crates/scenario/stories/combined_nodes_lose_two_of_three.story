@@ -26,3 +26,61 @@ settle
 say elected "Now broker 3 leads." "Three combined nodes survive the loss of one, whatever the replication factor."
 expect orders-0 leader=3 isr=2,3 log=a
 run 1s
+---
+   0.000000    -- Each node is a broker and a controller.
+   1.000000  > crash b1 b2
+   1.000000  c1 crashes
+   1.000000  b1 crashes
+   1.000000  c2 crashes
+   1.000000  b2 crashes
+   1.000000    -- Two nodes are gone, and two votes with them.
+   2.734346  c3 is prospective in quorum epoch 1
+  16.000000    -- The dead broker is still the leader.
+  16.000000  > request produce b3 orders-0 value=b acks=1 as=refused
+  16.000000  admin sends 1 record of orders-0 to b3
+  16.000443  b3 answers the produce of admin to orders-0: NOT_LEADER_OR_FOLLOWER
+  16.000797  admin has the answer to Produce
+  17.000000  > start b2
+  17.000000  c2 starts
+  17.000000  b2 starts
+  17.000000  c2 is follower in quorum epoch 1
+  17.000889  b2 learns that c1 leads the quorum
+  17.276262  c2 answers the pre-vote of c3 in epoch 1: granted
+  17.276525  c3 is candidate in quorum epoch 2
+  17.276854  c2 is unattached in quorum epoch 2
+  17.276854  c2 answers the vote of c3 in epoch 2: granted
+  17.277117  c3 is leader in quorum epoch 2
+  17.277117  c3 appends metadata: leo 16 → 17
+  17.277339  b3 learns that c3 leads the quorum
+  17.277446  c2 is follower in quorum epoch 2
+  17.278100  c2 copies metadata: leo 16 → 17
+  17.278138  b2 learns that c3 leads the quorum
+  17.278460  c3 commits metadata: hw 17
+  17.278460  c3 is the active controller in epoch 2
+  17.278460    -- Node 2 is back, and so is the quorum.
+  17.279118  b2 is follower of orders-0 in epoch 0: leo 1, hw 0
+  27.332782  c3 appends metadata: leo 37 → 39
+  27.333045  c2 copies metadata: leo 37 → 39
+  27.333405  c3 commits metadata: hw 39
+  27.333405  c3 orders-0: isr 1,3,2 → 1,3
+  27.333405  c3 registers b2, broker epoch 37
+  27.370742  c3 appends metadata: leo 39 → 40
+  27.371005  c2 copies metadata: leo 39 → 40
+  27.371365  c3 commits metadata: hw 40
+  27.371365  c3 unfences b2
+  27.428460  c3 appends metadata: leo 40 → 42
+  27.428723  c2 copies metadata: leo 40 → 42
+  27.429083  c3 commits metadata: hw 42
+  27.429083  c3 orders-0: isr 1,3 → 3
+  27.429083  c3 orders-0: leader b1 → b3 in epoch 1, partition epoch 2
+  27.429083  c3 fences b1
+  27.429305  b3 is leader of orders-0 in epoch 1: leo 1, hw 1
+  27.429741  b2 is follower of orders-0 in epoch 1: leo 1, hw 0
+  27.430125  b3 hears that b2 is at 1 of orders-0 (knew -1)
+  27.430125  b3 asks for isr 3 → 2,3 of orders-0
+  27.455402  c3 appends metadata: leo 42 → 43
+  27.455665  c2 copies metadata: leo 42 → 43
+  27.456025  c3 commits metadata: hw 43
+  27.456025  c3 orders-0: isr 3 → 2,3
+  27.930414  b2 (follower) orders-0: hw 0 → 1
+  27.930414    -- Now broker 3 leads.
