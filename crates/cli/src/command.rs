@@ -15,9 +15,9 @@ highwater import [FILE…]    turn kafka-topics --describe, settings or log line
 highwater plan [FILE…]      for the same input, print what restarts, failures and reassignments would do
 highwater bless             record the output of every story anew, the grammar and the digests of random walks
 highwater digests           print name, state digest and outcome digest of every story
-highwater fuzz [--seeds N] [--from N] [--minutes N] [--controllers N] [--transactions] [--without RULE,…]
+highwater fuzz [--seeds N] [--from N] [--minutes N] [--controllers N] [--groups] [--transactions] [--without RULE,…]
                             random runs with faults; saves each violation as a story that reproduces it
-highwater fuzz mutations [--seeds N] [--controllers N] [--transactions]
+highwater fuzz mutations [--seeds N] [--controllers N] [--groups] [--transactions]
                             the same with one rule of Kafka switched off at a time: each must be noticed
 highwater lab run STORY     run a story on a real Kafka cluster and compare the engine with it (Java 17 and Maven);
                             highwater lab --help says more

@@ -28,6 +28,11 @@ fn phrase(world: &World, what: &NotSettled) -> String {
         NotSettled::MemberBusy(id) => {
             format!("{} and its group's coordinator are not done with each other", client(id))
         }
+        NotSettled::NoOffsetsPartition(id) => format!(
+            "{} finds no coordinator (__consumer_offsets needs as many brokers as offsets.topic.replication.factor, \
+             and as many partitions as offsets.topic.num.partitions)",
+            client(id)
+        ),
         NotSettled::RequestOpen(id) => format!("a request of {} is under way", client(id)),
         NotSettled::TransactionEnds(partition) => {
             format!("the end of a transaction is not written to {}", of(partition))

@@ -51,6 +51,8 @@ pub struct Ghosts {
     pub txn: Option<Arc<TxnGhosts>>,
     /// Records handed to each consumer's application, repeats included.
     pub received: Map<ClientId, u64>,
+    /// Consumers that begin anew, after a restart or at their group's offset, and have read nothing since. That is no jump.
+    pub(crate) restarted: Set<(ClientId, TopicPartition)>,
     pub groups: Option<Arc<GroupGhosts>>,
 }
 

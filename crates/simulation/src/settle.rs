@@ -32,6 +32,8 @@ pub enum NotSettled {
     RequestOpen(ClientId),
     /// A consumer and its group's coordinator have not come to agree, or a commit is under way.
     MemberBusy(ClientId),
+    /// The same, while its group's partition of `__consumer_offsets` does not exist.
+    NoOffsetsPartition(ClientId),
     /// A consumer has not read to the high watermark.
     ConsumerBehind {
         client: ClientId,

@@ -165,6 +165,9 @@ impl Watch for Watching<'_> {
 
     fn ended(&mut self, moment: &Moment, id: NodeId, end: End) {
         self.ghosts.ends.push(Ended { node: id, end, at: moment.at, step: moment.step });
+        self.ghosts
+            .restarted
+            .extend(self.ghosts.reads.keys().copied().filter(|(client, _)| id.client() == Some(*client)));
         // Nobody is left to hear of the records that were under way.
         if let Some(sender) = id.client().and_then(|client| self.ghosts.senders.get_mut(&client)) {
             sender.told = sender.records.len() as u32;
@@ -466,11 +469,7 @@ impl Watching<'_> {
                 let shown = batches.iter().filter(|batch| left_out.binary_search(&batch.base_offset).is_err());
                 let records: i64 = shown.map(|batch| batch.next_offset().0 - batch.base_offset.max(*from).0).sum();
                 *self.ghosts.received.entry(client).or_default() += records as u64;
-                let restarted = self
-                    .ghosts
-                    .groups
-                    .as_mut()
-                    .is_some_and(|groups| Arc::make_mut(groups).restarted.remove(&(client, *partition)));
+                let restarted = self.ghosts.restarted.remove(&(client, *partition));
                 let reads = self.ghosts.reads.entry((client, *partition)).or_default();
                 let told = self.ghosts.assigned.remove(&(client, partition.partition)) || restarted;
                 if let Some(last) = reads.last()

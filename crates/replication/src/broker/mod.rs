@@ -244,14 +244,7 @@ impl Broker {
                 Response::OffsetForLeaderEpoch(self.handle_offset_for_leader_epoch(context, request))
             }
             Request::Metadata(request) => Response::Metadata(self.handle_metadata(request)),
-            Request::JoinGroup(_)
-            | Request::SyncGroup(_)
-            | Request::Heartbeat(_)
-            | Request::LeaveGroup(_)
-            | Request::ConsumerGroupHeartbeat(_)
-            | Request::OffsetCommit(_)
-            | Request::OffsetFetch(_)
-            | Request::DeleteGroups(_) => {
+            _ if request.api().is_for_groups() => {
                 let from = delayed::Requester { connection, correlation, lost: false };
                 return self.handle_group_request(context, from, request);
             }

@@ -19,6 +19,13 @@ const DEFAULT: &str = "DEFAULT_CONFIG";
 /// Kafka does not describe its internal settings. Source: ConfigDef.defineInternal.
 const INTERNAL: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
 
+/// Set on internal topics only, each with its name at the broker and its default.
+const INERT: [(&str, &str, &str); 3] = [
+    ("cleanup.policy", "log.cleanup.policy", "delete"),
+    ("compression.type", "compression.type", "producer"),
+    ("segment.bytes", "log.segment.bytes", "1073741824"),
+];
+
 /// Without a name, all of the kind.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Entities {
@@ -85,6 +92,11 @@ fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
         if all || own.is_some() {
             let default = (DEFAULT, broker_setting_name(setting.name), Some(setting.default));
             section.add(&[(TOPIC, setting.name, own), cluster_wide(image, setting.name), default]);
+        }
+    }
+    for (setting, synonym, default) in INERT {
+        if let Some(own) = stored(image, ConfigResource::Topic(name.into()), setting) {
+            section.add(&[(TOPIC, setting, Some(own)), (DEFAULT, synonym, Some(default))]);
         }
     }
     section.under(format!("{} configs for topic {name} are:\n", if all { "All" } else { "Dynamic" }))

@@ -4,10 +4,9 @@ use std::sync::Arc;
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::group_event::GroupEvent;
-use replication::base::id::{ClientId, NamedPartition, NodeId, TopicPartition};
+use replication::base::id::{NamedPartition, NodeId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
-use replication::base::set::Set;
 
 use crate::ghost::Ghosts;
 
@@ -15,8 +14,6 @@ use crate::ghost::Ghosts;
 pub struct GroupGhosts {
     /// The newest commit of each group and partition that was answered with success.
     pub acknowledged: Map<(Arc<str>, NamedPartition), AcknowledgedCommit>,
-    /// Consumers that begin at their group's offset and have read nothing since. That is no jump.
-    pub(crate) restarted: Set<(ClientId, TopicPartition)>,
 }
 
 /// Where its record stands.
@@ -43,7 +40,7 @@ impl Ghosts {
                 }
             }
             GroupEvent::Starts { partition, .. } => {
-                ghosts.restarted.extend(node.client().map(|client| (client, *partition)))
+                self.restarted.extend(node.client().map(|client| (client, *partition)))
             }
             _ => {}
         }

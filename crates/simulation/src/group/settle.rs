@@ -16,7 +16,10 @@ pub(crate) fn unsettled(cluster: &Cluster, open: &mut Vec<NotSettled>) {
         let is_paused = cluster.slot(NodeId::Client(client)).is_some_and(|slot| slot.paused);
         let consumer = cluster.consumer(client).filter(|_| !is_paused);
         if can_write(cluster, name) && !agrees_with_coordinator(cluster, client, consumer, name) {
-            open.push(NotSettled::MemberBusy(client));
+            open.push(match cluster.group_partition(name) {
+                Some(_) => NotSettled::MemberBusy(client),
+                None => NotSettled::NoOffsetsPartition(client),
+            });
         }
         for (partition, assigned) in consumer.iter().flat_map(|consumer| consumer.assigned()) {
             open.extend(behind(cluster, client, config, partition, assigned));

@@ -4,7 +4,8 @@
 //! The append does not check min ISR. Below it the records are written, the high watermark stands still, and each
 //! request fails after `offsets.commit.timeout.ms`. Those records take effect all the same once the ISR has grown.
 //!
-//! Simplified: each operation is a batch of its own, and offsets do not expire.
+//! Simplified: each operation is a batch of its own, and offsets do not expire. A change of membership is not undone
+//! if its batch exceeds `max.message.bytes`.
 //!
 //! Source: CoordinatorRuntime, CoordinatorLoaderImpl, GroupCoordinatorService.
 

@@ -31,7 +31,7 @@ pub(super) fn describe(cluster: &Cluster, group: &GroupSummary, show: Show, verb
 }
 
 /// A made-up id in the form that Kafka's has in the member's protocol.
-pub fn member_id(cluster: &Cluster, id: MemberId) -> String {
+fn member_id(cluster: &Cluster, id: MemberId) -> String {
     let bits = (u128::from(Digest::of(&("member", id))) << 64) | u128::from(Digest::of(&id));
     if cluster
         .group_consumers()

@@ -15,7 +15,6 @@ use replication::base::id::{NamedPartition, NodeId};
 use simulation::cluster::Cluster;
 use simulation::group::GroupSummary;
 
-pub use self::describe::member_id;
 pub use self::reset::{Reset, ResetTo};
 use super::admin::{execution_failure, timed_out_call};
 use super::offsets::{self, Time};

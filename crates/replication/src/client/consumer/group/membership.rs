@@ -87,9 +87,7 @@ impl Member<'_> {
         } else if let Some(target) = self.group.target.take() {
             self.take_up(target);
             self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
-            if !self.is_classic() {
-                self.group.next_heartbeat = self.at;
-            }
+            self.group.owes_heartbeat = true;
         }
     }
 
@@ -122,9 +120,11 @@ impl Member<'_> {
         })))
     }
 
-    pub(super) fn heartbeat_request(&self) -> Option<Request> {
+    pub(super) fn heartbeat_request(&mut self) -> Option<Request> {
         let is_active = self.group.is_member() || self.group.phase == Phase::Joining;
-        let is_due = is_active && self.group.next_heartbeat <= self.at && !self.awaits(Api::ConsumerGroupHeartbeat);
+        let may_send = is_active && !self.awaits(Api::ConsumerGroupHeartbeat);
+        let is_due =
+            may_send && (std::mem::take(&mut self.group.owes_heartbeat) || self.group.next_heartbeat <= self.at);
         is_due.then(|| self.heartbeat(self.group.generation))?
     }
 

@@ -78,6 +78,8 @@ pub struct GroupClient {
     /// An assignment that `poll()` has not taken up yet.
     target: Option<Assignment>,
     pub next_heartbeat: SimTime,
+    /// Consumer protocol: its partitions have changed, which it confirms without waiting for the interval.
+    owes_heartbeat: bool,
     /// A request to leave that has not been sent yet.
     farewell: Option<Request>,
     close_by: Option<SimTime>,
