@@ -19,6 +19,15 @@ pub struct Choices {
     pub added_brokers: Vec<i32>,
     pub added_topics: Vec<NewTopic>,
     pub removed_topics: Vec<String>,
+    pub controllers: Option<Controllers>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Controllers {
+    pub count: usize,
+    /// They run inside the first brokers.
+    pub combined: bool,
 }
 
 /// A late replica that has caught up since the paste.

@@ -92,7 +92,10 @@ pub struct Row {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Quorum {
     pub leader: Option<i32>,
+    pub epoch: Option<i32>,
     pub voters: Vec<i32>,
+    /// Voters that have stopped fetching.
+    pub silent: Vec<i32>,
     pub observers: Option<Vec<i32>>,
 }
 

@@ -122,6 +122,15 @@ impl Layout {
         &self.topics[self.topics.binary_search_by(|topic| topic.name.as_str().cmp(name)).expect("the topic exists")]
     }
 
+    pub fn has_topic(&self, name: &str) -> bool {
+        self.topics.iter().any(|topic| topic.name == name)
+    }
+
+    /// Brokers and controllers share one range of ids, so a voter with a broker's id is that broker.
+    pub fn is_combined(&self) -> bool {
+        self.brokers.iter().any(|broker| self.quorum.voters.contains(&broker.id))
+    }
+
     pub fn down(&self) -> Vec<i32> {
         self.brokers.iter().filter(|broker| broker.down).map(|broker| broker.id).collect()
     }

@@ -13,5 +13,5 @@ mod read;
 mod resolve;
 pub mod words;
 
-pub use read::read;
+pub use read::{is_name_character, read};
 pub use resolve::resolve;

@@ -13,6 +13,8 @@ pub enum Question {
     WhatIf { target: Target, fault: Fault },
     RollingRestart,
     Reassignment,
+    Controllers,
+    Lag { group: String },
 }
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

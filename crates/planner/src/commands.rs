@@ -19,6 +19,13 @@ impl Planner {
         format!("kafka-{tool} --bootstrap-server {server} {options}")
     }
 
+    /// Unlike a topic's name, a group's may contain any character.
+    pub(crate) fn group_tool(&self, group: &str, options: &str) -> String {
+        let is_plain = group.chars().all(paste::is_name_character);
+        let word = if is_plain { group.into() } else { format!("'{}'", group.replace('\'', r"'\''")) };
+        self.tool("consumer-groups", &format!("--group {word} {options}"))
+    }
+
     pub(crate) fn describe(&self, filter: &str) -> String {
         self.tool("topics", &format!("--describe --{filter}-partitions"))
     }

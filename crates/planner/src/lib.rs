@@ -14,6 +14,7 @@ mod trial;
 mod typescript;
 
 use paste::choices::Choices;
+use paste::group::Group;
 use paste::layout::Layout;
 
 use answer::{Answer, Fault, Question, Target};
@@ -56,6 +57,8 @@ impl Planner {
     pub fn questions(&self) -> Vec<Question> {
         let mut questions = vec![Question::Health, Question::WeakSpots];
         questions.extend(self.has_reassignment().then_some(Question::Reassignment));
+        questions.extend(self.groups_by_lag().into_iter().map(|(name, _)| Question::Lag { group: name.clone() }));
+        questions.extend(self.layout.quorum.leader.map(|_| Question::Controllers));
         let brokers = self.layout.brokers.iter().map(|broker| Target::Broker(broker.id));
         for target in brokers.chain(self.racks().into_iter().map(Target::Rack)) {
             let is_down = self.members(&target).iter().all(|id| !self.present.runs(*id));
@@ -75,7 +78,15 @@ impl Planner {
             Question::WhatIf { target, fault } => self.what_if(target, *fault),
             Question::RollingRestart => self.rolling_restart(),
             Question::Reassignment => self.reassignment(),
+            Question::Controllers => self.controllers(),
+            Question::Lag { group } => self.lag(group),
         }
+    }
+
+    fn groups_by_lag(&self) -> Vec<(&String, &Group)> {
+        let mut groups = Vec::from_iter(&self.layout.groups);
+        groups.sort_by_cached_key(|(_, group)| -group.lag());
+        groups
     }
 
     fn racks(&self) -> Vec<String> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use paste::group::{Group, Progress};
 use paste::layout::{Broker, Note, NoteKind};
 use paste::words::commas;
 use serde::Serialize;
@@ -23,8 +24,45 @@ pub struct Overview {
     pub min_isr: BTreeMap<String, usize>,
     pub min_isr_unknown: bool,
     pub has_reassignment: bool,
+    pub controllers: Vec<ControllerRow>,
+    /// The one with the largest lag first.
+    pub groups: Vec<GroupTable>,
     /// The story up to `begin`.
     pub story: String,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ControllerRow {
+    pub id: i32,
+    pub active: bool,
+    pub down: bool,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct GroupTable {
+    pub name: String,
+    pub rows: Vec<LagRow>,
+}
+
+/// Offsets are text, as the tool prints them: JavaScript's numbers do not hold all of them.
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LagRow {
+    pub partition: String,
+    pub saved: String,
+    pub end: String,
+    pub lag: String,
+    pub member: String,
+}
+
+fn group_table((name, group): (&String, &Group)) -> GroupTable {
+    let rows = group.partitions.iter().map(|((topic, number), Progress { now, owner, .. })| {
+        let [saved, end, lag] = [now.committed, now.end, now.lag()].map(|n| n.map_or("-".into(), |n| n.to_string()));
+        LagRow { partition: format!("{topic}-{number}"), saved, end, lag, member: owner.member().unwrap_or("-").into() }
+    });
+    GroupTable { name: name.clone(), rows: rows.collect() }
 }
 
 #[derive(Debug, Serialize)]
@@ -92,7 +130,15 @@ impl Planner {
         };
         // This story may end up in a link. Lines that were not understood could be anything, passwords included.
         let shareable = layout.notes.partition_point(|note| note.kind < NoteKind::NotUnderstood);
+        let (active, down) = (self.present.0.cluster.working_controller(), self.voters_down(&self.present));
+        let controller = |id: &i32| ControllerRow {
+            id: *id,
+            active: active.is_some_and(|active| active.0 == *id),
+            down: down.contains(id),
+        };
         Ok(Overview {
+            controllers: layout.quorum.voters.iter().map(controller).collect(),
+            groups: self.groups_by_lag().into_iter().map(group_table).collect(),
             summary: layout.summary(),
             notes: layout.notes.clone(),
             brokers: layout.brokers.iter().map(row).collect::<Result<_, String>>()?,

@@ -4,20 +4,29 @@ use paste::facts::{MIN_ISR, Settings};
 use paste::layout::{Layout, NoteKind, Topic};
 use paste::words::list;
 use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
-use replication::base::id::BrokerId;
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{BrokerId, ControllerId, NodeId};
 use replication::quorum::image::ELR_FEATURE;
 use simulation::act::Operation;
+use simulation::raft::Setup;
 use simulation::restore::{GivenPartition, GivenTopic, phases};
 
-use crate::trial::{CONTROLLER, Trial, broker_ids};
+use crate::trial::{Trial, broker_ids};
+
+/// Stands in for the controllers where the text names none.
+const LONE_CONTROLLER: ControllerId = ControllerId(1);
 
 /// The static settings that bear on the answers.
-const CLUSTER_SETTINGS: [&str; 5] = [
+const CLUSTER_SETTINGS: [&str; 9] = [
     "auto.leader.rebalance.enable",
     "broker.heartbeat.interval.ms",
     "broker.session.timeout.ms",
     "leader.imbalance.check.interval.seconds",
+    "offsets.topic.num.partitions",
+    "offsets.topic.replication.factor",
     "replica.lag.time.max.ms",
+    "transaction.state.log.num.partitions",
+    "transaction.state.log.replication.factor",
 ];
 /// Topic settings, and the names of their defaults on a broker. Source: ServerTopicConfigSynonyms.
 const TOPIC_SETTINGS: [(&str, &str); 4] = [
@@ -66,7 +75,20 @@ pub(crate) fn restore(layout: &Layout) -> Result<Trial, String> {
         broker.set(name, value).or(controller.set(name, value)).expect("only valid settings were kept");
     }
     let mut trial = Trial::new();
-    trial.operate(Operation::AddController { id: CONTROLLER, config: controller });
+    let mut controllers = vec![LONE_CONTROLLER];
+    if let Some(leader) = layout.quorum.leader {
+        controllers = layout.quorum.voters.iter().copied().map(ControllerId).collect();
+        trial.operate(Operation::FormatQuorum(Box::new(Setup {
+            voters: controllers.clone(),
+            first_leader: ControllerId(leader),
+            first_epoch: LeaderEpoch(layout.quorum.epoch.unwrap_or(1)),
+            dynamic: false,
+            combined: layout.is_combined(),
+        })));
+    }
+    for id in controllers {
+        trial.operate(Operation::AddController { id, config: controller.clone() });
+    }
     for of in &layout.brokers {
         let config = BrokerConfig { rack: of.rack.clone(), ..broker.clone() };
         trial.operate(Operation::AddBroker { id: BrokerId(of.id), config });
@@ -79,6 +101,9 @@ pub(crate) fn restore(layout: &Layout) -> Result<Trial, String> {
     }
     for (id, (_, partition)) in trial.0.cluster.partitions().into_iter().zip(layout.partitions()) {
         partition.caught_up.iter().for_each(|broker| trial.release(*broker, vec![id]));
+    }
+    for id in &layout.quorum.silent {
+        trial.operate(Operation::Crash(NodeId::Controller(ControllerId(*id))));
     }
     trial.settle()?;
     Ok(trial)

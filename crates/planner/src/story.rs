@@ -1,6 +1,6 @@
 //! Writes a layout, and what is tried on it, in the story language.
 
-use paste::facts::Settings;
+use paste::facts::{Quorum, Settings};
 use paste::layout::{Layout, Note, Partition};
 use paste::words::commas;
 
@@ -19,7 +19,7 @@ pub(crate) fn setup(layout: &Layout, notes: &[Note]) -> String {
         let racks = layout.brokers.iter().map(|broker| broker.rack.as_deref().unwrap_or_default());
         cluster += &format!(" racks={}", commas(racks));
     }
-    lines.push(cluster + &settings(&layout.settings));
+    lines.push(cluster + &quorum(layout) + &settings(&layout.settings));
     for topic in &layout.topics {
         lines.push(format!("given topic {}{}", topic.name, settings(&topic.settings)));
         lines.extend(topic.partitions.iter().map(|partition| given(&topic.name, partition)));
@@ -29,8 +29,15 @@ pub(crate) fn setup(layout: &Layout, notes: &[Note]) -> String {
     for (name, partition) in layout.partitions() {
         lines.extend(partition.caught_up.iter().map(|broker| format!("release-replica b{broker} {name}")));
     }
+    lines.extend(layout.quorum.silent.iter().map(|id| format!("crash c{id}")));
     lines.extend((lines.len() > restored).then(|| "settle".into()));
     lines.join("\n") + "\nbegin\n"
+}
+
+fn quorum(layout: &Layout) -> String {
+    let Quorum { leader: Some(active), epoch, voters, .. } = &layout.quorum else { return String::new() };
+    let roles = if layout.is_combined() { " process.roles=broker,controller" } else { "" };
+    format!(" controller-ids={} active={active}{}{roles}", commas(voters), optional("quorum-epoch", epoch.as_slice()))
 }
 
 fn given(topic: &str, partition: &Partition) -> String {

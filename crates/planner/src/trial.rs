@@ -1,6 +1,6 @@
 //! A cluster to try things on. Cloning is cheap, because clones share what they have not changed.
 
-use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::Micros;
 use replication::message::application::Command;
@@ -13,7 +13,6 @@ use simulation::restore::WRITER;
 use simulation::settle::is_settled;
 use simulation::world::World;
 
-pub(crate) const CONTROLLER: ControllerId = ControllerId(1);
 /// The seed of a story that names none.
 const SEED: u64 = 1;
 /// How long to run between two checks whether a trial has settled. A check visits every replica.
@@ -100,15 +99,20 @@ impl Trial {
         self.run_until(&is_settled)
     }
 
-    /// A clone in which the controller has dealt with the end of these brokers, and all others have heard of it.
+    /// A clone in which the controller has dealt with the end of these brokers, and all others have heard of it; or in
+    /// which no controller can do so any more.
     pub fn without(&self, brokers: &[i32], end: fn(i32) -> Operation) -> Result<Trial, String> {
         let mut trial = self.clone();
         brokers.iter().for_each(|id| trial.operate(end(*id)));
         trial.run_until(&|world| {
             let Some(newest) = world.cluster.metadata() else { return false };
             let mut images = world.cluster.brokers().filter_map(|(_, slot)| image_of(slot.node()?));
-            brokers.iter().all(|id| !newest.is_active(BrokerId(*id)))
-                && images.all(|image| image.end_offset == newest.end_offset)
+            // A broker that is a voter keeps its vote until its shutdown is over.
+            let still_votes =
+                |id: &i32| world.cluster.other_half(node(*id)).is_some_and(|half| world.cluster.node(half).is_some());
+            !world.cluster.controller_is_up()
+                || brokers.iter().all(|id| !newest.is_active(BrokerId(*id)) && !still_votes(id))
+                    && images.all(|image| image.end_offset >= world.cluster.metadata_changed_at())
         })?;
         Ok(trial)
     }
@@ -143,11 +147,17 @@ impl Trial {
             partitions: partitions.collect(),
         }));
         let client = self.0.cluster.client_named(WRITER).expect("a restored cluster has its writer");
-        let command = Command::Request { to: NodeId::Controller(CONTROLLER), request, tag: 0 };
+        // In a quorum, the request finds its way to the active one.
+        let any = self.0.cluster.controllers().next().expect("a cluster has a controller");
+        let command = Command::Request { to: NodeId::Controller(any), request, tag: 0 };
         let mut trial = self.clone();
         trial.operate(Operation::Command { client, command });
         trial.settle()?;
         Ok(trial)
+    }
+
+    pub fn has_majority(&self) -> bool {
+        self.0.cluster.controller_is_up()
     }
 
     pub fn runs(&self, broker: i32) -> bool {
@@ -157,7 +167,7 @@ impl Trial {
     /// All partitions, in the order of the layout.
     pub fn states(&self) -> Vec<PartitionState> {
         let cluster = &self.0.cluster;
-        let image = cluster.metadata().expect("the controller is never stopped");
+        let image = cluster.metadata().expect("metadata was committed when the cluster was restored");
         let ids = |ids: &[BrokerId]| ids.iter().map(|id| id.0).collect();
         let states = image.partitions.iter().map(|(id, of)| {
             let holders = if of.leader.is_some() { of.leader.as_slice() } else { &of.replicas };

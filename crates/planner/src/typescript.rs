@@ -1,11 +1,11 @@
 //! The TypeScript declarations of what the planner takes and gives, kept in `web/src/engine/plan.ts`.
 
-use paste::choices::{CaughtUp, Choices, NewTopic};
+use paste::choices::{CaughtUp, Choices, Controllers, NewTopic};
 use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
 use crate::answer::{Answer, Fault, Finding, Question, Step, Target, Tone};
-use crate::overview::{BrokerRow, Column, Overview, Role};
+use crate::overview::{BrokerRow, Column, ControllerRow, GroupTable, LagRow, Overview, Role};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/plan.ts");
 
@@ -15,7 +15,11 @@ fn the_typescript_types_are_those_of_the_planner() {
         Choices::decl,
         CaughtUp::decl,
         NewTopic::decl,
+        Controllers::decl,
         Overview::decl,
+        ControllerRow::decl,
+        GroupTable::decl,
+        LagRow::decl,
         Note::decl,
         NoteKind::decl,
         BrokerRow::decl,

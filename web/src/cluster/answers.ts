@@ -7,6 +7,7 @@ import { button, errorNote } from './controls';
 import { details } from './details';
 import { grid } from './grid';
 import type { Inquiry, Result } from './inquiry';
+import { lagTable } from './lag';
 
 type ToStage = (story: string, share: boolean) => void;
 
@@ -26,11 +27,11 @@ export function answers(inquiry: Inquiry, result: Result, toStage: ToStage): Tem
     ${errorNote(builderOpen ? null : error)}
     <div class="row questions" role="group" aria-label=${words.questions}>${questions(inquiry, result)}</div>
     ${source(inquiry, result, toStage)}
-    <div class="body">${grid(inquiry, result)} ${details(inquiry, result)}</div>`;
+    <div class="body">${result.question.kind === 'lag' ? lagTable(inquiry, result, result.question.group) : grid(inquiry, result)} ${details(inquiry, result)}</div>`;
 }
 
 /** What the answers rest on, and the ways to change it. */
-function source(inquiry: Inquiry, { overview, input, answer }: Result, toStage: ToStage): TemplateResult {
+function source(inquiry: Inquiry, { overview, input, answer, question }: Result, toStage: ToStage): TemplateResult {
   const { past, hasReplaced } = inquiry.state;
   const link = (text: string, press: () => void) => button(text, press, { look: 'link' });
   const minIsr = (value: number) =>
@@ -47,20 +48,23 @@ function source(inquiry: Inquiry, { overview, input, answer }: Result, toStage: 
       ${past.length === 0 ? nothing : link(words.undo, () => inquiry.undo())}
     </div>
     <div class="row notices">
-      ${overview.minIsrUnknown ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsr)}</span></p>` : nothing}
+      ${overview.minIsrUnknown && question.kind !== 'lag' ? html`<p class="row"><span class="warning">${words.minIsrMissing}</span> <span class="row">${[1, 2, 3].map(minIsr)}</span></p>` : nothing}
       ${hasReplaced ? html`<p class="row">${words.replaced} ${link(words.addInstead, () => inquiry.addToPrevious())}</p>` : nothing}
     </div>`;
 }
 
 function questions(inquiry: Inquiry, { overview, question }: Result): TemplateResult {
-  const general = (text: string, kind: Exclude<Question['kind'], 'what-if'>) =>
+  const general = (text: string, kind: Exclude<Question['kind'], 'what-if' | 'lag'>) =>
     button(text, () => inquiry.ask({ kind }), { pressed: question.kind === kind });
   const ofRack = (target: string) =>
     button(words.rackFails(target), () => inquiry.ask({ kind: 'what-if', target, fault: 'crash' }), {
       pressed: question.kind === 'what-if' && question.target === target,
     });
-  return html`${general(words.health, 'health')} ${general(words.weakSpots, 'weak-spots')}
+  const group = overview.groups[0]?.name;
+  return html`${group === undefined ? nothing : button(words.lag.name, () => inquiry.ask({ kind: 'lag', group }), { pressed: question.kind === 'lag' })}
+    ${general(words.health, 'health')} ${general(words.weakSpots, 'weak-spots')}
     ${general(words.rollingRestart, 'rolling-restart')}
+    ${overview.controllers.length > 0 ? general(words.controllers, 'controllers') : nothing}
     ${overview.hasReassignment ? general(words.reassignment, 'reassignment') : nothing} ${overview.racks.map(ofRack)}`;
 }
 

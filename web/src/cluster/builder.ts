@@ -4,6 +4,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
 import { clusterWords } from '../text/cluster';
+import { recipeWords } from '../text/recipes';
 import { button, errorNote } from './controls';
 import type { Inquiry, Result } from './inquiry';
 
@@ -28,6 +29,7 @@ export function builder(inquiry: Inquiry, result: Result): TemplateResult {
         <h3>${words.brokers}</h3>
         <table>${heads(words.id, words.rack)} ${repeat(brokers, key, (broker) => brokerRow(inquiry, result, broker))}</table>
         ${button(words.addBroker, () => inquiry.choose((choices) => withBroker(choices, overview)))}
+        ${controllerChoice(inquiry, input.choices)}
       </section>
       <section>
         <h3>${words.topics}</h3>
@@ -39,6 +41,17 @@ export function builder(inquiry: Inquiry, result: Result): TemplateResult {
       ${errorNote(inquiry.state.error)}
       <p class="row"><span class="quiet">${overview.summary}</span> ${button(words.done, () => inquiry.set({ builderOpen: false }), { look: 'primary' })}</p>
     </div>`;
+}
+
+function controllerChoice(inquiry: Inquiry, { controllers: chosen }: Choices): TemplateResult {
+  const quorums = [null, ...[false, true].flatMap((combined) => [1, 3, 5].map((count) => ({ count, combined })))];
+  const choose = ({ target }: Event) =>
+    inquiry.choose(() => ({ controllers: quorums[(target as HTMLSelectElement).selectedIndex] ?? null }));
+  return html`<label class="row choice"><strong>${clusterWords.controllers}</strong>
+    <select @change=${choose}>${quorums.map(
+      (one) =>
+        html`<option .selected=${one?.count === chosen?.count && one?.combined === chosen?.combined}>${one === null ? words.asPasted : recipeWords.controllers(one.count, one.combined)}</option>`,
+    )}</select></label>`;
 }
 
 function withBroker({ addedBrokers }: Choices, { brokers }: Overview): Partial<Choices> {

@@ -1,7 +1,7 @@
 // Brokers as rows and partitions as columns, as on the stage. A large cluster shows the partitions of the answer first.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { BrokerRow, Column, Finding, Role } from '../engine/plan';
+import type { BrokerRow, Column, ControllerRow, Finding, Role } from '../engine/plan';
 import { clusterWords as words } from '../text/cluster';
 import { button } from './controls';
 import { COLUMNS, type Inquiry, type Result } from './inquiry';
@@ -17,12 +17,13 @@ interface Marked extends Column {
 }
 
 export function grid(inquiry: Inquiry, result: Result): TemplateResult {
-  const { brokers, partitions } = result.overview;
+  const { brokers, partitions, controllers } = result.overview;
   const matching = ordered(result, inquiry.state.filter);
   const columns = matching.slice(0, inquiry.state.columns);
   const hasLate = columns.some(({ roles }) => Object.values(roles).some(isBehind));
   const hint = hasLate ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
+    ${controllers.length === 0 ? nothing : html`<p class="row controllers"><span class="quiet">${words.controllers}</span> ${controllers.map(controller)}</p>`}
     <div class="grid ${brokers.length > TALL_ROWS ? 'dense' : ''}">
       <table aria-label=${words.grid}>
         <thead>
@@ -34,6 +35,11 @@ export function grid(inquiry: Inquiry, result: Result): TemplateResult {
     </div>
     ${partitions.length > FEW ? finder(inquiry, columns.length, matching.length) : hint}
   </div>`;
+}
+
+function controller({ id, active, down }: ControllerRow): TemplateResult {
+  const state = down ? 'down' : active ? 'active' : 'standby';
+  return html`<span data-state=${state}><strong class="id ${down ? 'off' : ''}">${id}</strong> ${words.controllerStates[state]}</span>`;
 }
 
 function ordered({ overview, answer }: Result, filter: string): Marked[] {

@@ -14,6 +14,7 @@ export const noChoices: Choices = {
   addedBrokers: [],
   addedTopics: [],
   removedTopics: [],
+  controllers: null,
 };
 
 export const starter: PlannerInput = {

@@ -171,9 +171,19 @@ async function textOf(files: readonly Blob[]): Promise<string> {
 }
 
 /** The question if the cluster has what it is about, otherwise the one that the paste suggests. */
-function applicable(question: Question | null, { brokers, hasReassignment }: Overview): Question {
-  const suggested: Question = { kind: hasReassignment ? 'reassignment' : 'health' };
-  if (question === null || question.kind === 'reassignment') return suggested;
+function applicable(question: Question | null, overview: Overview): Question {
+  const { brokers, groups, controllers } = overview;
+  const suggested = suggestedBy(overview);
+  if (question === null) return suggested;
+  if (question.kind === 'reassignment') return overview.hasReassignment ? question : suggested;
+  if (question.kind === 'controllers') return controllers.length > 0 ? question : suggested;
+  if (question.kind === 'lag') return groups.some(({ name }) => name === question.group) ? question : suggested;
   if (question.kind !== 'what-if') return question;
   return brokers.some(({ broker }) => [broker.id, broker.rack].includes(question.target)) ? question : suggested;
+}
+
+function suggestedBy({ hasReassignment, groups, controllers, partitions }: Overview): Question {
+  if (groups[0] !== undefined) return { kind: 'lag', group: groups[0].name };
+  if (controllers.length > 0 && partitions.length === 0) return { kind: 'controllers' };
+  return { kind: hasReassignment ? 'reassignment' : 'health' };
 }

@@ -12,7 +12,7 @@ minIsr: number | null, topicMinIsr: { [key in string]: number },
 /**
  * An empty name removes the rack.
  */
-racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Array<NewTopic>, removedTopics: Array<string>, };
+racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Array<NewTopic>, removedTopics: Array<string>, controllers: Controllers | null, };
 
 export type CaughtUp = { broker: number, 
 /**
@@ -22,15 +22,31 @@ partition: string | null, };
 
 export type NewTopic = { name: string, partitions: number, copies: number, };
 
+export type Controllers = { count: number, 
+/**
+ * They run inside the first brokers.
+ */
+combined: boolean, };
+
 export type Overview = { summary: string, notes: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, partitions: Array<Column>, 
 /**
  * By topic.
  */
-minIsr: { [key in string]: number }, minIsrUnknown: boolean, hasReassignment: boolean, 
+minIsr: { [key in string]: number }, minIsrUnknown: boolean, hasReassignment: boolean, controllers: Array<ControllerRow>, 
+/**
+ * The one with the largest lag first.
+ */
+groups: Array<GroupTable>, 
 /**
  * The story up to `begin`.
  */
 story: string, };
+
+export type ControllerRow = { id: number, active: boolean, down: boolean, };
+
+export type GroupTable = { name: string, rows: Array<LagRow>, };
+
+export type LagRow = { partition: string, saved: string, end: string, lag: string, member: string, };
 
 export type Note = { kind: NoteKind, text: string, };
 
@@ -60,7 +76,7 @@ roles: { [key in number]: Role }, };
 
 export type Role = "leader" | "copy" | "late" | "new" | "down";
 
-export type Question = { "kind": "health" } | { "kind": "weak-spots" } | { "kind": "what-if", target: Target, fault: Fault, } | { "kind": "rolling-restart" } | { "kind": "reassignment" };
+export type Question = { "kind": "health" } | { "kind": "weak-spots" } | { "kind": "what-if", target: Target, fault: Fault, } | { "kind": "rolling-restart" } | { "kind": "reassignment" } | { "kind": "controllers" } | { "kind": "lag", group: string, };
 
 export type Target = number | string;
 

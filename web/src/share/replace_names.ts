@@ -1,4 +1,4 @@
-// Replaces the names of topics and racks in an imported story and in what was done in it. A topic may be called "topic" or
+// Replaces the names of topics, racks and groups in an imported story and in what was done in it. A topic may be called "topic" or
 // "1", so a bare name is replaced only where the story language expects a topic.
 
 import { NAMES_REPLACED } from '../model/imported';
@@ -17,6 +17,8 @@ export function replaceNames({ text, byHand }: Texts, topicCommands: readonly st
     ...found(/^\s*given partition (\S+)-\d+/gm),
   ]);
   const racks = numbered('rack', found(/\bracks?=(\S+)/g));
+  const groupName = /(\bgroup\.id=|^\s*(?:groups [a-z-]+|given offsets) )([\w.-]+)(?![\w.=-])/gm;
+  const groups = numbered('group', found(/\bgroup\.id=([\w.-]+)/g));
   const rack = (name: string) => racks.get(name) ?? name;
   /** The name may follow a broker or a consumer and a dot. */
   const topic = (name: string) => topics.get(name) ?? name.replace(/(?<=\.).*/, (rest) => topics.get(rest) ?? rest);
@@ -27,6 +29,11 @@ export function replaceNames({ text, byHand }: Texts, topicCommands: readonly st
   const replaced = (lines: string) =>
     lines
       .replace(/^\s*#.*\n?/gm, '')
+      .replace(groupName, (_, before, name) => before + (groups.get(name) ?? name))
+      .replace(
+        /^(\s*(?:subscribe \S+|groups reset-offsets \S+))(.*)/gm,
+        (_, before, rest: string) => before + rest.replace(/\S+/g, (word) => topics.get(word) ?? word),
+      )
       .replace(bareTopic, (_, before, bare, name, number) => (bare ? before + topic(bare) : topic(name) + number))
       .replace(
         /(\bracks?[= ])([\w.,-]+)/g,

@@ -6,12 +6,12 @@ import { frameWords } from './frame';
 export const clusterWords = {
   name: frameWords.yourCluster,
   invitation: 'Bring your cluster, and ask what would happen.',
-  promise: 'May I restart this broker now? What if a rack fails? Will this reassignment end?',
+  promise: 'May I restart this broker now? What if a rack fails? Will this reassignment end? Why does my lag not fall?',
   pasteLabel: 'Paste or drop the output of',
   describe: 'kafka-topics.sh --bootstrap-server localhost:9092 --describe',
   placeholder: 'Topic: orders   Partition: 0   Leader: 1   Replicas: 1,2,3   Isr: 1,2',
   alsoRead:
-    'Also read, alone or mixed: kcat -L, reassignment JSON, server.properties, topic configs, quorum status, log sizes, and log lines about the ISR.',
+    'Also read, alone or mixed: kafka-consumer-groups --describe, kcat -L, reassignment JSON, server.properties, topic configs, quorum status, log sizes, and log lines about the ISR.',
   staysHere: 'What you paste stays in this browser.',
   read: 'Read it',
   openFile: 'Open a file',
@@ -35,6 +35,14 @@ export const clusterWords = {
   weakSpots: 'Weak spots',
   rollingRestart: 'Plan all restarts',
   reassignment: 'Reassignment',
+  controllers: 'Controllers',
+  controllerStates: { active: '★ active', standby: 'standby', down: 'down' },
+  lag: {
+    name: 'Lag',
+    group: 'Group',
+    table: (group: string) => `Offsets of group ${group}`,
+    titles: ['Partition', 'Saved offset', 'Log end', 'Lag', 'Member'],
+  },
   rackFails: (rack: string) => `Rack ${rack} fails`,
   faults: { stop: 'Restart', crash: 'Crash', gone: 'Gone for good' } satisfies Record<Fault, string>,
   start: 'Start',
@@ -83,6 +91,7 @@ export const clusterWords = {
     remove: (what: string) => `Remove ${what}`,
     of: (field: string, what: string) => `${field} of ${what}`,
     idTaken: 'Another broker has this id.',
+    asPasted: 'as pasted, or one that never fails',
     done: 'Done',
   },
 };

@@ -19,3 +19,10 @@ reassign plan ${one}-1=2,1
   expect({ ...replaced, text: replaced.text.replace(/.*\n/, '') }).toEqual(story('topic1', 'topic2', 'rack1'));
   expect([text, replaced.text].map(hasPastedNames)).toEqual([true, false]);
 });
+
+test('a group is renamed, and so are the topics that it reads', () => {
+  const acts = (group: string, one: string, other: string) =>
+    `consumer m group.id=${group}\nsubscribe ${one} ${other} by=m\ngroups reset-offsets ${group} ${one} to=0`;
+  const written = { text: 'given topic pay\ngiven topic ship', byHand: acts('billing', 'pay', 'ship') };
+  expect(replaceNames(written, ['subscribe']).byHand).toBe(acts('group1', 'topic1', 'topic2'));
+});

@@ -50,7 +50,8 @@ impl Reader {
         let Some((key, value)) = text.split_once(':') else { return false };
         let quorums = &mut self.facts.quorums;
         match key.trim() {
-            "ClusterId" | "LeaderEpoch" | "HighWatermark" | "MaxFollowerLag" | "MaxFollowerLagTimeMs" => {}
+            "LeaderEpoch" => quorums.last_mut().into_iter().for_each(|quorum| quorum.epoch = values::number(value)),
+            "ClusterId" | "HighWatermark" | "MaxFollowerLag" | "MaxFollowerLagTimeMs" => {}
             "LeaderId" => quorums.push(Quorum { leader: values::number(value), ..Quorum::default() }),
             key @ ("CurrentVoters" | "CurrentObservers") => {
                 // Since 3.9 the members are objects.

@@ -28,7 +28,7 @@ mod values;
 
 use crate::facts::{Facts, Row};
 use crate::limits;
-pub(crate) use values::is_name_character;
+pub use values::is_name_character;
 
 /// The name of a topic whose rows come without one.
 pub(crate) const UNNAMED_TOPIC: &str = "unnamed";

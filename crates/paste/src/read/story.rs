@@ -1,7 +1,7 @@
 //! The lines that an import wrote, so that a saved or shared cluster can be asked about again.
 
 use super::{Reader, settings, values};
-use crate::facts::Row;
+use crate::facts::{Quorum, Row};
 
 impl Reader {
     pub(super) fn story_line(&mut self, text: &str) -> bool {
@@ -13,7 +13,11 @@ impl Reader {
                 self.live_broker(id);
                 self.facts.broker(id).rack = racks.next().filter(|rack| !rack.is_empty()).map(String::from);
             }
-            self.facts.settings.extend(settings::pairs(text));
+            self.facts.settings.extend(settings::pairs(text).into_iter().filter(|(name, _)| name != "process.roles"));
+            let [leader, epoch] = ["active=", "quorum-epoch="].map(|key| values::number(value(key)));
+            self.facts.quorums.push(Quorum { voters: ids("controller-ids="), leader, epoch, ..Quorum::default() });
+        } else if let Some((id, quorum)) = text.strip_prefix("crash c").zip(self.facts.quorums.last_mut()) {
+            quorum.silent.extend(values::number::<i32>(id));
         } else if let Some(name) = text.strip_prefix("given topic ").and_then(values::name) {
             self.facts.topic(name).settings.extend(settings::pairs(text));
         } else if let Some(rest) = text.strip_prefix("given partition ") {

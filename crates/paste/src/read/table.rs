@@ -43,10 +43,15 @@ impl Reader {
             }
             Form::Quorum => {
                 let quorum = self.facts.quorums.last_mut()?;
-                match cell(&["status"])? {
+                // With --human-readable, times are several words, and the status is still the last.
+                match *cells.last().filter(|status| ["Leader", "Follower", "Observer"].contains(status))? {
                     "Observer" => quorum.observers.get_or_insert_default().push(id),
                     status => {
                         quorum.voters.push(id);
+                        let lag = cell(&["lag"]).and_then(|lag| lag.parse::<i64>().ok());
+                        quorum
+                            .silent
+                            .extend((lag >= Some(SILENT_LAG) || cell(&["logendoffset"]) == Some("-1")).then_some(id));
                         quorum.leader = quorum.leader.or((status == "Leader").then_some(id));
                     }
                 }
@@ -73,6 +78,9 @@ impl Reader {
         Some(())
     }
 }
+
+/// An idle metadata log grows by two records a second, so a voter that lacks this many has missed ten fetch time-outs.
+const SILENT_LAG: i64 = 40;
 
 const ID_TITLES: &[&str] = &["partition", "partition id", "id", "nodeid", "node-id", "broker", "broker id"];
 

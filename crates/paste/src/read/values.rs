@@ -6,7 +6,7 @@ use std::str::FromStr;
 use crate::facts::distinct;
 
 /// Source: Topic.LEGAL_CHARS.
-pub(crate) fn is_name_character(c: char) -> bool {
+pub fn is_name_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '.' | '_' | '-')
 }
 

@@ -23,6 +23,19 @@ impl Resolver<'_> {
         }
     }
 
+    /// A group that is played needs the internal topics. Those that the text lacks get one partition, on running brokers.
+    pub(super) fn size_internal_topics(&mut self) {
+        let copies = (self.layout.brokers.len() - self.layout.down().len()).clamp(1, 3);
+        let topics = [("__consumer_offsets", "offsets.topic"), ("__transaction_state", "transaction.state.log")];
+        for (topic, prefix) in topics.into_iter().filter(|_| !self.facts.groups.is_empty()) {
+            let listed = self.facts.topics.get(topic).filter(|_| self.layout.has_topic(topic));
+            let partitions = listed.map_or(Some(1), |topic| topic.partition_count);
+            let settings = &mut self.layout.settings;
+            settings.extend(partitions.map(|count| (format!("{prefix}.num.partitions"), count.to_string())));
+            settings.insert(format!("{prefix}.replication.factor"), copies.to_string());
+        }
+    }
+
     /// The topics that groups read, as far as they fit a small cluster. The answer about lag does not need the others.
     pub(super) fn topics_of_groups(&self) -> BTreeMap<String, TopicFacts> {
         let mut sizes = BTreeMap::new();

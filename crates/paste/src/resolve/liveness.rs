@@ -50,7 +50,8 @@ impl Resolver<'_> {
     fn is_down(&self, id: i32) -> (bool, Option<(NoteKind, &'static str)>) {
         let seen = self.evidence(id);
         let is_ours = self.choices.added_brokers.contains(&id) || self.stand_ins.contains(&id);
-        let unlisted = (self.facts.lists_live_brokers && !is_ours).then_some(false);
+        let unlisted =
+            (self.facts.lists_live_brokers && !is_ours || self.layout.quorum.silent.contains(&id)).then_some(false);
         let (down, kind, text) = match self.facts.brokers.get(&id).and_then(|broker| broker.alive).or(unlisted) {
             Some(false) if seen.in_sync => {
                 (false, Conflict, "reported as down, but in sync somewhere. Taken as running.")

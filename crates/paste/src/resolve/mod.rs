@@ -4,6 +4,7 @@ mod group;
 mod liveness;
 mod partition;
 mod placement;
+mod quorum;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -58,11 +59,13 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
     };
     let mut resolver =
         Resolver { facts, choices, layout, ids: BTreeSet::new(), stand_ins: Vec::new(), remarks: BTreeMap::new() };
+    resolver.collect_brokers();
     resolver.describe_forms();
     resolver.describe_groups();
-    resolver.collect_brokers();
     resolver.topics_and_brokers()?;
     resolver.decide_elr();
+    resolver.decide_quorum();
+    resolver.size_internal_topics();
     Ok(resolver.finish())
 }
 
@@ -86,9 +89,14 @@ impl Resolver<'_> {
         let rows = self.facts.topics.values().flat_map(|topic| topic.rows.values());
         self.ids.extend(rows.flat_map(|row| row.holders().into_iter().chain(row.target.iter().flatten().copied())));
         self.ids.extend(self.facts.brokers.keys().chain(&self.choices.added_brokers).filter(|id| **id >= 0));
-        // Brokers observe the quorum. If nobody does, the voters are the brokers.
+        // Brokers observe the quorum. If nobody does, the voters are the brokers, unless the text has quite other ones.
         let quorum = &self.layout.quorum;
-        self.ids.extend(quorum.observers.iter().flat_map(|ids| if ids.is_empty() { &quorum.voters } else { ids }));
+        self.ids.extend(quorum.observers.iter().flatten());
+        let is_unobserved = quorum.observers.as_ref().is_some_and(Vec::is_empty);
+        let is_status = is_unobserved || quorum.leader.is_some();
+        if self.ids.is_empty() && is_status || is_unobserved && quorum.voters.iter().any(|id| self.ids.contains(id)) {
+            self.ids.extend(&quorum.voters);
+        }
     }
 
     /// The n-th broker that the text does not name.
@@ -286,6 +294,7 @@ impl Resolver<'_> {
         for quorum in self.facts.quorums.iter().filter(|quorum| !quorum.voters.is_empty()).take(QUOTED_LINES) {
             let leader = quorum.leader.map(|id| format!(", led by {id}")).unwrap_or_default();
             let brokers = match quorum.observers.as_deref() {
+                Some([]) if *quorum == self.layout.quorum && !self.ids.contains(&quorum.voters[0]) => String::new(),
                 Some([]) => {
                     " No observers, so these are the brokers too: a broker that stops takes a vote with it.".into()
                 }

@@ -70,7 +70,11 @@ impl Cure {
 impl Planner {
     pub(super) fn cure(&self, trial: &Trial, stopped: &[i32], impact: &Impact) -> Result<Option<Cure>, String> {
         let mut healing = Healing::of(trial, impact.harmed());
-        for voter in self.voters_down(trial).into_iter().filter(|_| impact.loses_quorum) {
+        for voter in self
+            .voters_down(trial)
+            .into_iter()
+            .filter(|id| impact.loses_quorum && !self.layout.quorum.silent.contains(id))
+        {
             healing.0.entry(voter).or_default();
         }
         healing.0.retain(|id, _| !stopped.contains(id));

@@ -64,6 +64,13 @@ impl Planner {
         } else {
             answer.conclude(Tone::Good, "Yes.", "Every partition shown has a leader, and none is under-replicated.");
         }
+        let voters_down = self.voters_down(&self.present);
+        if !self.present.has_majority() {
+            answer.conclude(Tone::Bad, "No: the controllers have no majority.", super::controllers::WITHOUT_MAJORITY);
+        } else if answer.tone == Tone::Good && !voters_down.is_empty() {
+            let reason = format!("{} Controllers that are down: {}.", answer.reason, list(voters_down));
+            answer.conclude(Tone::Warning, "Yes, but the quorum lacks a voter.", reason);
+        }
         for (tone, partitions, label, ..) in problems {
             answer.find(tone, label, partitions);
         }

@@ -1,6 +1,7 @@
 //! What got worse between two trials.
 
 use paste::words::{count, list};
+use replication::base::id::{ControllerId, NodeId};
 
 use super::names;
 use crate::Planner;
@@ -23,7 +24,7 @@ pub(super) struct Impact {
 impl Planner {
     /// `after` is `before` without the `ended` brokers.
     pub(super) fn impact(&self, before: &Trial, after: &Trial, ended: &[i32]) -> Impact {
-        let mut impact = Impact { loses_quorum: self.loses_quorum(before, ended), ..Impact::default() };
+        let mut impact = Impact { loses_quorum: !after.has_majority(), ..Impact::default() };
         for (before, after) in before.states().into_iter().zip(after.states()) {
             if after.end < before.end {
                 impact.lost.push(before.clone());
@@ -31,8 +32,9 @@ impl Planner {
             if after.refuses && after.isr != before.isr {
                 impact.refusing.push(before.clone());
             }
-            match after.leader {
-                _ if after.leader == before.leader => {}
+            // Without a controller, a broker that is gone stays the leader in name.
+            match after.leader.filter(|id| !ended.contains(id)) {
+                leader if leader == before.leader => {}
                 Some(leader) => impact.moved.push((before, leader)),
                 None => impact.leaderless.push(before),
             }
@@ -44,17 +46,9 @@ impl Planner {
         Ok(self.impact(before, &before.stopping(brokers)?, brokers))
     }
 
-    /// Counted, not simulated: the engine has one controller, which stands apart from the brokers.
-    fn loses_quorum(&self, before: &Trial, ended: &[i32]) -> bool {
-        let voters = &self.layout.quorum.voters;
-        let leaving = voters.iter().filter(|id| ended.contains(id) && before.runs(**id)).count();
-        leaving > 0 && (voters.len() - leaving - self.voters_down(before).len()) * 2 <= voters.len()
-    }
-
-    pub(super) fn voters_down(&self, trial: &Trial) -> Vec<i32> {
-        let mut down = self.layout.down();
-        down.retain(|id| self.layout.quorum.voters.contains(id) && !trial.runs(*id));
-        down
+    pub(crate) fn voters_down(&self, trial: &Trial) -> Vec<i32> {
+        let is_down = |id: &i32| trial.0.cluster.node(NodeId::Controller(ControllerId(*id))).is_none();
+        self.layout.quorum.voters.iter().copied().filter(is_down).collect()
     }
 }
 
@@ -118,7 +112,7 @@ impl Impact {
         answer.find(Tone::Bad, "May lose acknowledged records", names(&self.lost));
         answer.find(Tone::Bad, "No leader", names(&self.leaderless));
         answer.find(Tone::Warning, "Refuse acks=all", names(&self.refusing));
-        for (state, leader) in self.moved.iter().filter(|_| !self.loses_quorum) {
+        for (state, leader) in &self.moved {
             answer.find(Tone::Good, &format!("Led by broker {leader} instead"), [state.name()]);
         }
     }

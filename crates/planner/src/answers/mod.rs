@@ -1,8 +1,10 @@
 //! One file for each kind of question. `impact` compares two trials, and `healing` says what to wait for.
 
+mod controllers;
 mod healing;
 mod health;
 mod impact;
+mod lag;
 mod reassignment;
 mod rolling_restart;
 mod weak_spots;

@@ -117,13 +117,20 @@ impl Planner {
             "The controller notices after about {seconds} s (broker.session.timeout.ms). Until then acks=all stalls wherever \
              {target} is in the ISR, and records acknowledged with acks=1 but not yet copied can be lost. Then see what is affected."
         );
-        answer.step(text, self.describe("unavailable") + "\n" + &self.describe("under-min-isr"));
+        if impact.loses_quorum {
+            answer.step(
+                format!("No controller is left to notice. acks=all times out wherever {target} is in the ISR."),
+                None,
+            );
+        } else {
+            answer.step(text, self.describe("unavailable") + "\n" + &self.describe("under-min-isr"));
+        }
         let mut text = format!("Start {target} again with its disk.");
         if !impact.lost.is_empty() {
             text += " If only the process died, its records are all there; if the machine did, those not yet flushed are gone.";
         }
         answer.step(text, commands::START.to_string());
-        self.add_last_resort(&mut answer, &after, impact.leaderless.iter());
+        self.add_last_resort(&mut answer, &after, impact.leaderless.iter().filter(|_| !impact.loses_quorum));
         Ok(answer)
     }
 

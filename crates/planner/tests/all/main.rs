@@ -1,5 +1,7 @@
 mod answers;
+mod controllers;
 mod foretold;
+mod lag;
 mod language;
 mod restored;
 

@@ -1,0 +1,119 @@
+//! What keeps a group from catching up in one partition, as far as the text shows.
+
+use paste::group::{Group, Owner, Progress};
+
+use crate::answer::Tone;
+
+/// The gravest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) enum Cause {
+    CannotCommit,
+    NoLeader,
+    Hanging,
+    BeyondTheEnd,
+    Rebalancing,
+    NoMember,
+    StandsStill,
+    NeverCommitted,
+    TooSlow,
+    Behind,
+    Marker,
+    Falling,
+    CaughtUp,
+}
+
+/// What the rest of the text says about a partition.
+pub(super) struct Surroundings {
+    pub cannot_commit: bool,
+    pub is_offline: bool,
+    pub hangs_at: Option<i64>,
+}
+
+impl Cause {
+    pub fn of(group: &Group, Progress { now, earlier, owner }: &Progress, around: Surroundings) -> Cause {
+        let lag = now.lag();
+        let advanced = earlier.map(|earlier| now.committed > earlier.committed);
+        // A hanging transaction stops neither a reader that has passed it nor one that has yet to reach it. The saved offset
+        // may stand one marker before it.
+        let is_at_hanging = around
+            .hangs_at
+            .zip(now.committed)
+            .is_some_and(|(start, at)| start == at || start.checked_sub(1) == Some(at));
+        match lag {
+            _ if around.is_offline || now.end.is_none() && now.committed.is_some() => Cause::NoLeader,
+            Some(..=-1) => Cause::BeyondTheEnd,
+            _ if lag == Some(0) || now.end == Some(0) => Cause::CaughtUp,
+            _ if around.cannot_commit => Cause::CannotCommit,
+            _ if is_at_hanging => Cause::Hanging,
+            Some(1) => Cause::Marker,
+            // Consumers that assign partitions themselves commit without being members.
+            _ if advanced == Some(true) => match earlier.and_then(|earlier| earlier.lag()) {
+                None => Cause::Behind,
+                before if lag < before => Cause::Falling,
+                _ => Cause::TooSlow,
+            },
+            _ if group.is_rebalancing => Cause::Rebalancing,
+            _ if group.is_empty || *owner == Owner::Nobody => Cause::NoMember,
+            None => Cause::NeverCommitted,
+            _ if advanced.is_some() => Cause::StandsStill,
+            _ => Cause::Behind,
+        }
+    }
+
+    pub fn tone(self) -> Tone {
+        match self {
+            _ if self <= Cause::StandsStill => Tone::Bad,
+            _ if self <= Cause::Marker => Tone::Warning,
+            _ => Tone::Good,
+        }
+    }
+
+    /// The verdict without its full stop, and the explanation.
+    pub fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Cause::CannotCommit => (
+                "Its commits fail",
+                "The group's partition of __consumer_offsets has no leader or too few replicas in sync. Members may read on, but no offset is saved.",
+            ),
+            Cause::NoLeader => (
+                "No leader answers",
+                "A partition without a leader cannot be read, and the tool prints no log end for it.",
+            ),
+            Cause::Hanging => (
+                "A transaction hangs there",
+                "read_committed consumers stop at its first record, and no coordinator will ever end it.",
+            ),
+            Cause::BeyondTheEnd => (
+                "The saved offset is beyond the log's end",
+                "Either the log lost records, as after an unclean election, or the offset was committed for another log. A member that starts there has to reset its position.",
+            ),
+            Cause::Rebalancing => (
+                "The group is rebalancing",
+                "Partitions that change hands are not read meanwhile; with the classic protocol's default assignor, none is.",
+            ),
+            Cause::NoMember => (
+                "No member reads it",
+                "The consumers are down, have left, or no longer subscribe to the topic. Only consumers that use assign() read without being listed.",
+            ),
+            Cause::StandsStill => (
+                "The saved offset stands still",
+                "It is the same or lower in the later output. The consumer is stuck on a record, does not commit, or is read_committed and waits for an open transaction.",
+            ),
+            Cause::NeverCommitted => (
+                "No offset is saved",
+                "The tool computes lag from commits alone. The consumer may be reading; after a restart, auto.offset.reset decides where it begins.",
+            ),
+            Cause::TooSlow => ("Producers keep ahead", "The saved offset moves, but the log grows at least as fast."),
+            Cause::Behind => (
+                "One output cannot tell",
+                "The consumer may be slow, stuck, or between two commits, or wait for an open transaction. A second output shows whether it moves.",
+            ),
+            Cause::Marker => (
+                "A lag of 1 need not be a record",
+                "A transaction ends with a marker, which takes an offset but reaches no application. One that commits its last record's offset plus 1 stays just before the marker.",
+            ),
+            Cause::Falling => ("It does fall", "The lag is lower in the later output."),
+            Cause::CaughtUp => ("There is no lag", "The group has saved the end of every log."),
+        }
+    }
+}

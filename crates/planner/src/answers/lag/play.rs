@@ -1,0 +1,67 @@
+//! Story lines that bring about a cause of lag on the pasted cluster, with its few assumed records.
+
+use super::cause::Cause;
+use crate::story::caption;
+use crate::trial::PartitionState;
+
+/// Longer than a group's first rebalance and an automatic commit together.
+const WAIT: &str = "run 12s\n";
+
+pub(super) fn lines(group: &str, state: &PartitionState, cause: Cause) -> Option<String> {
+    let (PartitionState { topic, number, end, .. }, partition) = (state, state.name());
+    let say = |id, headline, text| format!("{}focus {partition}\n", caption(id, headline, text));
+    let produce = |from| format!("produce {topic} partition={number} value=new count=2 from={from}\n");
+    let transaction =
+        format!("producer writer transactional.id=writer\ntransaction begin writer\n{}", produce("writer"));
+    let (commits, scene) = match cause {
+        Cause::Marker => (
+            false,
+            format!(
+                "{transaction}transaction commit writer\n{WAIT}commit {partition} offset={} by=member\nrun 1s\n",
+                end.0 + 2
+            ) + &say("answer", "Every record is read, and the lag is 1.", cause.words().1),
+        ),
+        Cause::NoMember => (
+            true,
+            format!("close member\nrun 1s\nproducer writer\n{}run 1s\n", produce("writer"))
+                + &say(
+                    "answer",
+                    "The member has left, and the log grows.",
+                    "The saved offset stays until a member returns.",
+                ),
+        ),
+        Cause::NeverCommitted => (
+            false,
+            format!("producer writer\n{}run 1s\n", produce("writer"))
+                + &say("answer", "It reads on, and saves nothing.", cause.words().1),
+        ),
+        Cause::Hanging | Cause::StandsStill | Cause::Behind => (
+            true,
+            format!("{transaction}{WAIT}")
+                + &say(
+                    "answer",
+                    "One way to stand still: an open transaction.",
+                    "The member stops at the last stable offset. Lag is counted up to the high watermark.",
+                )
+                + &format!("transaction abort writer\n{WAIT}")
+                + &say(
+                    "ended",
+                    "The transaction has ended, and the lag is gone.",
+                    "The member skipped the aborted records and the marker.",
+                ),
+        ),
+        _ => return None,
+    };
+    let is_plain = group.len() <= 60 && group.chars().all(paste::is_name_character);
+    let settings = format!("isolation.level=read_committed auto.offset.reset=earliest enable.auto.commit={commits}");
+    is_plain.then(|| {
+        say("question", "This is your cluster, with a few assumed records.", "One member stands in for your group.")
+            + &format!("consumer member group.id={group} {settings}\nsubscribe {topic} by=member\n{WAIT}")
+            + &say(
+                "joined",
+                "The member has read to the end.",
+                "Lag is counted from the group's saved offset, not from this position.",
+            )
+            + &scene
+    })
+}

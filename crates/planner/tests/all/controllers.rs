@@ -1,0 +1,49 @@
+//! A pasted quorum runs with its controllers. KIP-595: more than half of the voters elect and commit.
+
+use planner::answer::{Fault, Question, Target};
+
+use crate::{found, planner, run, what_if};
+
+const ROW: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ";
+
+fn status(voters: &str, isr: &str) -> String {
+    format!("{ROW}{isr}\nLeaderId: {}\nLeaderEpoch: 7\nCurrentVoters: [{voters}]\n", voters.split(',').next().unwrap())
+}
+
+#[test]
+fn the_story_has_the_pasted_voters_leader_and_epoch() {
+    let story = planner::import(&status("102,101,103", "1,2,3")).unwrap();
+    run(&format!("{story}expect quorum leader=c102 epoch=7 voters=c101,c102,c103"));
+}
+
+#[test]
+fn a_minority_can_fail_and_every_answer_can_be_played() {
+    let replication = "NodeId LogEndOffset Lag LastFetchTimestamp LastCaughtUpTimestamp Status\n\
+        101 900 0 3 ms ago 3 ms ago Leader\n102 900 0 9 ms ago 9 ms ago Follower\n103 -1 901 -1 -1 Follower";
+    for (text, verdict) in [
+        (status("1", "1,2,3"), "None."),
+        (status("1,2,3", "1,2,3"), "1 at a time."),
+        (status("101,102,103,104", "1,2,3"), "1 at a time."),
+        (status("1,2,3,104,105", "1,2,3"), "2 at a time."),
+        (status("1,2,3", "1,2"), "None."),
+        (status("1,2,3", "1"), "Too many have."),
+        (format!("{ROW}1,2,3\n{replication}"), "None."),
+    ] {
+        let pasted = planner(&text);
+        assert_eq!(pasted.answer(&Question::Controllers).unwrap().verdict, verdict, "{text}");
+        let story = pasted.overview().unwrap().story;
+        for question in pasted.questions() {
+            let answer = pasted.answer(&question).unwrap_or_else(|error| panic!("{error} {question:?} {text}"));
+            if !matches!(question, Question::WhatIf { target: Target::Broker(2..), .. }) {
+                run(&(story.clone() + &answer.play));
+            }
+        }
+    }
+}
+
+#[test]
+fn nobody_replaces_a_leader_that_takes_the_majority_with_it() {
+    let crash = |voters| what_if(&planner(&status(voters, "1,2")), 1, Fault::Crash);
+    assert_eq!(found(&crash("1,2,3"), "No leader"), ["t-0"]);
+    assert_eq!(found(&crash("101,102,103"), "Led by broker 2 instead"), ["t-0"]);
+}

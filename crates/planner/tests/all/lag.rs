@@ -1,0 +1,70 @@
+//! Why a pasted group's lag does not fall.
+
+use planner::answer::{Answer, Question};
+
+use crate::{planner, run};
+
+const TITLES: &str = "GROUP TOPIC PARTITION CURRENT-OFFSET LOG-END-OFFSET LAG CONSUMER-ID HOST CLIENT-ID";
+
+fn described(numbers: &str) -> String {
+    format!("{TITLES}\nfoo t 0 {numbers} app-1 /10.0.0.1 app\n")
+}
+
+fn answer(text: &str) -> Answer {
+    planner(text).answer(&Question::Lag { group: "foo".into() }).unwrap()
+}
+
+#[test]
+fn each_pattern_of_offsets_has_its_cause() {
+    let behind = described("144 200 56");
+    let hanging = |start| format!("{behind}Topic Partition ProducerId StartOffset\nt 0 7 {start}");
+    // "foo".hashCode() is 101574, so the group is stored in partition 24 of 50.
+    let offsets = |n| {
+        format!(
+            "{behind}min.insync.replicas=2\nTopic: __consumer_offsets Partition: {n} Leader: 1 Replicas: 1,2 Isr: 1"
+        )
+    };
+    for (text, verdict) in [
+        (described("9 9 0"), "There is no lag."),
+        (described("8 9 1"), "A lag of 1 need not be a record."),
+        (described("- 9 -"), "No offset is saved."),
+        (described("8 - -"), "No leader answers."),
+        (described("12 9 -3"), "The saved offset is beyond the log's end."),
+        (behind.clone(), "One output cannot tell."),
+        (behind.clone() + &described("144 260 116"), "The saved offset stands still."),
+        (behind.clone() + &described("150 260 110"), "Producers keep ahead."),
+        (behind.clone() + &described("250 260 10"), "It does fall."),
+        ("foo t 0 5 9 4 - - -".into(), "No member reads it."),
+        ("Warning: Consumer group 'foo' is rebalancing.".into(), "The group is rebalancing."),
+        (hanging(144), "A transaction hangs there."),
+        (hanging(100), "One output cannot tell."),
+        (offsets(24), "Its commits fail."),
+        (offsets(23), "One output cannot tell."),
+    ] {
+        assert_eq!(answer(&text).verdict, verdict, "{text}");
+    }
+}
+
+#[test]
+fn what_is_played_has_the_lag_that_it_speaks_of() {
+    let one_broker = "Topic: t Partition: 0 Leader: 5 Replicas: 5 Isr: 5\n";
+    for (text, expected) in [
+        (described("8 9 1"), "lag=1"),
+        (described("8 9 1") + one_broker, "lag=1"),
+        (described("- 9 -"), "saved=-1"),
+        (described("5 9 4"), "lag=2"),
+        ("foo t 0 5 9 4 - - -".into(), "lag=2 owner=none"),
+    ] {
+        let play = answer(&text).play;
+        assert!(play.contains("say answer"), "{text}");
+        let checked = play.replace("say answer", &format!("expect foo.t-0 {expected}\nsay answer"));
+        run(&(planner(&text).overview().unwrap().story
+            + &checked.replace("say ended", "expect foo.t-0 lag=0\nsay ended")));
+    }
+}
+
+#[test]
+fn a_groups_name_is_one_word_of_a_command() {
+    let answer = planner("it's$HOME t 0 5 9 4 - - -").answer(&Question::Lag { group: "it's$HOME".into() }).unwrap();
+    assert!(answer.to_string().contains(r"--group 'it'\''s$HOME' --describe"));
+}
