@@ -12,7 +12,8 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { split } from 'shlex';
 
-const SESSION = 'web/test/fixtures/kafka_session.txt';
+/** Another session's file may be given as the argument. */
+const SESSION = process.argv[2] ?? 'web/test/fixtures/kafka_session.txt';
 const CONTROLLER = 100;
 const NODES = [CONTROLLER, 1, 2, 3];
 /** @type {Record<string, string>} */
@@ -23,6 +24,9 @@ const CLASSES = {
   'kafka-leader-election': 'org.apache.kafka.tools.LeaderElectionCommand',
   'kafka-console-producer': 'org.apache.kafka.tools.ConsoleProducer',
   'kafka-console-consumer': 'org.apache.kafka.tools.consumer.ConsoleConsumer',
+  'kafka-consumer-groups': 'org.apache.kafka.tools.consumer.group.ConsumerGroupCommand',
+  'kafka-transactions': 'org.apache.kafka.tools.TransactionsCommand',
+  'kafka-metadata-quorum': 'org.apache.kafka.tools.MetadataQuorumCommand',
   'kafka-get-offsets': 'org.apache.kafka.tools.GetOffsetShell',
   'kafka-delete-records': 'org.apache.kafka.tools.DeleteRecordsCommand',
   'kafka-cluster': 'org.apache.kafka.tools.ClusterTool',

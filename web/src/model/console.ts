@@ -30,6 +30,9 @@ export const options: Readonly<Record<Tool, readonly string[]>> = {
   'reassign list': [],
   'reassign verify': [],
   'reassign generate': [],
+  'groups describe': ['', 'show=members', 'show=state'],
+  'kafka-transactions list': [],
+  'describe-quorum': ['', 'replication'],
   producer: [],
   consumer: [
     '',
@@ -47,6 +50,9 @@ export const closedBefore: OpenConsole = { tool: 'describe', topic: null, client
 export function toolsOf(board: Board, acts: readonly ActMark[]): readonly Tool[] {
   const there: Partial<Record<Tool, boolean>> = {
     'reassign verify': planOf(acts) !== '',
+    'groups describe': board.groups !== undefined,
+    'kafka-transactions list': board.producers.some(({ transaction }) => transaction),
+    'describe-quorum': board.quorum !== undefined,
     producer: board.producers.length > 0,
     consumer: board.consumers.length > 0,
   };
@@ -71,7 +77,10 @@ export function printingLine(
     case 'get-offsets':
       return words(tool, topic === null ? null : quoted(topic), option);
     case 'reassign list':
-      return tool;
+    case 'groups describe':
+    case 'kafka-transactions list':
+    case 'describe-quorum':
+      return words(tool, option);
     case 'reassign verify':
       return planOf(acts) === '' ? null : words(tool, planOf(acts));
     case 'reassign generate': {

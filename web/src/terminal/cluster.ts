@@ -74,6 +74,12 @@ export class Cluster {
     this.lastAct = lastAct(this.#shown.timeline);
   }
 
+  /** Does a line that waits for its own answer, and returns the tool's output. */
+  actAndPrint(line: string): string {
+    this.act(line);
+    return this.lastAct?.printed ?? '';
+  }
+
   /** What a story line prints at the moment shown; undefined if it is no valid printing line there. */
   tryPrint(line: string): Printed | undefined {
     try {

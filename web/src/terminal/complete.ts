@@ -102,6 +102,9 @@ function values({ value, choices = [], settings }: Flag, words: string[], typed:
   }
   const kind = words.at(-1) === '--entity-name' ? (ofBrokers ? 'BROKER' : 'TOPIC') : value;
   if (kind === 'TOPIC') return plain(topicNames(known));
+  if (kind === 'GROUP') return plain(cluster.board.groups?.map(({ name }) => name) ?? []);
+  if (kind === 'TRANSACTIONAL-ID')
+    return plain(cluster.board.producers.flatMap(({ transaction }) => transaction?.id ?? []));
   if (kind === 'BROKER') return plain(cluster.board.brokers.map(({ id }) => String(id)));
   return plain(kind === 'FILE' ? [...files.keys(), ...choices] : choices);
 }

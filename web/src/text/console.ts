@@ -11,6 +11,9 @@ export const consoleWords = {
     'reassign list': 'kafka-reassign-partitions --list',
     'reassign verify': 'kafka-reassign-partitions --verify',
     'reassign generate': 'kafka-reassign-partitions --generate',
+    'groups describe': 'kafka-consumer-groups --describe',
+    'kafka-transactions list': 'kafka-transactions list',
+    'describe-quorum': 'kafka-metadata-quorum describe',
     producer: 'kafka-console-producer',
     consumer: 'kafka-console-consumer',
     ran: 'What was run so far',
@@ -44,6 +47,8 @@ export const consoleWords = {
 
 /** An option's name on Kafka's command line. */
 export function optionName(tool: Tool, option: string): string {
+  if (tool === 'describe-quorum') return `--${option || 'status'}`;
+  if (tool === 'groups describe') return `--${option.replace('show=', '') || 'offsets'}`;
   if (option === '')
     return { describe: 'all partitions', 'get-offsets': '--time latest', consumer: 'values' }[tool as string] ?? '';
   if (tool === 'consumer')

@@ -46,6 +46,8 @@ Keys:         Tab completes, Up and Down recall, Ctrl+C stops
     brokers.length === 0
       ? `There is no broker to ${action}.`
       : `This script acts on the machine it runs on. Say which broker: ${list(brokers.map((broker) => `${action} ${broker}`))}.`,
+  whichController: 'Say which controller: put node.id=N into that file, or name it like c4.properties.',
+  noSuchVoter: 'No voter has this id and directory id. describe --replication lists both. Nothing was done.',
   askBroker: (broker: string) =>
     `Here, --bootstrap-server ${broker} prints what that broker believes, without the controller.`,
   usage: (usage: string) => `This console understands: ${usage}`,

@@ -84,7 +84,7 @@ describe('a command as people paste it', () => {
     ['kafka-topic --list', 'Did you mean kafka-topics?'],
     ['kafka-topics --decsribe', 'Did you mean --describe?'],
     ['kafka-topics --zookeeper z:2181 --list', 'Use --bootstrap-server.'],
-    ['docker exec k kafka-consumer-groups.sh --list', 'kafka-consumer-groups is not modelled'],
+    ['docker exec k kafka-share-groups.sh --list', 'kafka-share-groups is not modelled'],
     ['docker stop kafka-1', 'stop b1'],
     ['kafka-configs --describe --entity-type users', 'Not modelled: settings of users'],
     [

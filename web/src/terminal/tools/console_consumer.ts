@@ -1,8 +1,9 @@
-// kafka-console-consumer: a consumer of the run. There are no groups, so it is assigned all partitions itself.
+// kafka-console-consumer: a consumer of the run. Without --group it joins none, and is assigned all partitions itself.
 // Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
 
+import { topicsOf } from '../../model/partition_name';
 import { notes } from '../../text/terminal';
-import { SECOND } from '../cluster';
+import { type Cluster, SECOND } from '../cluster';
 import { type Context, Failure, type Job, joinLines, refusal, splitLines } from '../command';
 import { autoCreate, describePartitions, partitionName, topicFilter } from './metadata';
 import { clientSettings, isTrue, keepModelled, properties, type Settings } from './settings';
@@ -11,6 +12,8 @@ import { commonFlags, type KafkaTool, type Options } from './tool';
 const FIELDS = ['key', 'offset', 'partition', 'timestamp', 'headers', 'epoch', 'value'].map((name) => `print.${name}`);
 /** How often the console waits for the records to cease before it gives the prompt back. */
 const MAX_WAITS = 5;
+/** Longer than a first rebalance, and than two heartbeats of the consumer protocol. */
+const JOIN_WAIT = 12 * SECOND;
 
 export const consoleConsumer: KafkaTool = {
   name: 'kafka-console-consumer',
@@ -44,7 +47,7 @@ export const consoleConsumer: KafkaTool = {
     'consumer-property': { value: 'NAME=VALUE', replacedBy: 'command-property' },
     'consumer.config': { value: 'FILE', replacedBy: 'command-config' },
     property: { value: 'NAME=VALUE', replacedBy: 'formatter-property' },
-    group: { value: 'NAME' },
+    group: { value: 'GROUP', help: 'Join this group, and go on from its saved offsets' },
     formatter: { value: 'CLASS' },
     'key-deserializer': { value: 'CLASS' },
     'value-deserializer': { value: 'CLASS' },
@@ -74,7 +77,6 @@ function checkFlags(options: Options): void {
     [has('partition') && !has('topic'), 'The topic is required when partition is specified.'],
     [has('offset') && !has('partition'), 'The partition is required when offset is specified.'],
     [has('offset') && has('from-beginning'), 'Options from-beginning and offset cannot be specified together.'],
-    [has('group') && has('partition'), 'Options group and partition cannot be specified together.'],
     [
       !/^(earliest|latest|\d+)$/i.test(start),
       `The provided offset value '${start}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long.`,
@@ -85,6 +87,14 @@ function checkFlags(options: Options): void {
 
 function consumerSettings(options: Options, context: Context): Settings {
   const settings = properties('command', options, context);
+  const [group, other] = new Set([options.get('group'), settings.get('group.id')].filter((id) => id !== undefined));
+  if (other !== undefined)
+    options.usageError(
+      `The group ids provided in different places (directly using '--group', via '--consumer-property', or via '--consumer.config') do not match. Detected group ids: '${group}', '${other}'`,
+    );
+  if (group !== undefined && options.has('partition'))
+    options.usageError('Options group and partition cannot be specified together.');
+  if (group !== undefined) settings.set('group.id', group);
   if (options.has('isolation-level')) settings.set('isolation.level', options.required('isolation-level'));
   if (!options.has('from-beginning')) return settings;
   const reset = settings.get('auto.offset.reset') ?? 'earliest';
@@ -120,7 +130,8 @@ function start(options: Options, context: Context): Job {
   const from = options.get('offset')?.toLowerCase() ?? (fromStart ? 'earliest' : 'latest');
   const name = cluster.freeName('console-consumer');
   cluster.act(['consumer', name, ...clientSettings(settings, 'consumer', context)].join(' '));
-  cluster.act(...partitions.map((partition) => `consume ${partition} from=${from} by=${name}`));
+  if (settings.has('group.id')) join(name, partitions, cluster);
+  else cluster.act(...partitions.map((partition) => `consume ${partition} from=${from} by=${name}`));
 
   const formatted = formatter(name, options, context);
   const records = () => formatted().slice(0, most < 0 ? undefined : most);
@@ -135,9 +146,46 @@ function start(options: Options, context: Context): Job {
       const read = records();
       context.stdout(joinLines(read));
       context.stderr(total(read.length));
-      cluster.act(`close ${name}`);
+      const commits = settings.has('group.id') && isTrue(settings.get('enable.auto.commit') ?? 'true');
+      if (commits && options.has('topic')) giveBackUnprinted(name, options.required('topic'), read.length, cluster);
+      close(name, cluster);
     },
   };
+}
+
+const isMember = (name: string, { board }: Cluster) =>
+  (board.groups ?? []).some(({ members }) => members.some(({ node, listed }) => node === name && listed));
+
+/** A spare member gets no partition, and takes the whole wait. */
+function join(name: string, partitions: string[], cluster: Cluster): void {
+  cluster.act(`subscribe ${topicsOf(partitions).join(' ')} by=${name}`);
+  cluster.waitUntil(
+    () => cluster.board.consumers.some(({ node, partitions }) => node === name && partitions.length > 0),
+    JOIN_WAIT,
+  );
+}
+
+/**
+ * With --max-messages the consumer may have read more than the tool printed. Kafka's tool seeks back before it closes; here it
+ * commits those offsets, and leaves without another commit. Source: ConsumerWrapper.resetUnconsumedOffsets.
+ */
+function giveBackUnprinted(name: string, topic: string, printed: number, cluster: Cluster): void {
+  const unprinted = splitLines(
+    cluster.print(`print ${name} print.partition=true print.offset=true print.value=false`),
+  ).slice(printed);
+  if (unprinted.length === 0) return;
+  // Reversed, so that each partition's first record wins.
+  const firsts = new Map(unprinted.reverse().map((line) => line.match(/\d+/g) as [string, string]));
+  for (const what of ['', ...[...firsts].map(([number, first]) => ` ${topic}-${number} offset=${first}`)]) {
+    cluster.act(`commit${what} by=${name}`);
+    cluster.goTo(cluster.time + SECOND / 10);
+  }
+  cluster.act(`unsubscribe by=${name}`);
+}
+
+function close(name: string, cluster: Cluster): void {
+  cluster.act(`close ${name}`);
+  cluster.waitUntil(() => !isMember(name, cluster), JOIN_WAIT);
 }
 
 /** Gives the lines that a consumer has printed. The engine separates fields by tabs. */

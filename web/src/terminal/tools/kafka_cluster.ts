@@ -1,12 +1,12 @@
-// kafka-cluster unregister. Its argument parser is argparse4j, whose messages differ from the other tools'. Source: ClusterTool.
+// kafka-cluster unregister. Source: ClusterTool.
 
 import { notes } from '../../text/terminal';
 import { succeeded } from '../cluster';
 import { refusal } from '../command';
-import { illegalArgument, isInteger } from './java';
+import { numberArgument, reportAs, subcommand } from './subcommands';
 import { commonFlags, type KafkaTool } from './tool';
 
-const SUBCOMMANDS = ['cluster-id', 'unregister', 'list-endpoints'];
+const FLAGS_OF = { 'cluster-id': [], unregister: ['id'], 'list-endpoints': ['include-fenced-brokers'] };
 
 export const kafkaCluster: KafkaTool = {
   name: 'kafka-cluster',
@@ -21,19 +21,10 @@ export const kafkaCluster: KafkaTool = {
     'include-fenced-brokers': {},
     help: { ...commonFlags.help, short: 'h' },
   },
-  report: ({ message }) =>
-    `kafka-cluster: error: ${message.replace(/(.*) is not a recognized option/, "unrecognized arguments: '--$1'")}\n`,
+  report: reportAs('kafka-cluster'),
   run(options, { cluster, stdout }) {
-    const [subcommand, extra] = options.operands;
-    const id = options.get('id');
-    if (subcommand === undefined) throw illegalArgument('too few arguments');
-    if (!SUBCOMMANDS.includes(subcommand))
-      throw illegalArgument(`invalid choice: '${subcommand}' (choose from '${SUBCOMMANDS.join("', '")}')`);
-    if (subcommand !== 'unregister') throw refusal(notes.notModelled(`kafka-cluster ${subcommand}`));
-    if (extra !== undefined) throw illegalArgument(`unrecognized arguments: '${extra}'`);
-    if (id === undefined) throw illegalArgument('argument --id/-i is required');
-    if (!isInteger(id))
-      throw illegalArgument(`argument --id/-i: could not convert '${id}' to Integer (For input string: "${id}")`);
-    stdout(succeeded(cluster.request(`unregister b${Number(id)}`)));
+    const action = subcommand(options, FLAGS_OF);
+    if (action !== 'unregister') throw refusal(notes.notModelled(`kafka-cluster ${action}`));
+    stdout(succeeded(cluster.request(`unregister b${numberArgument(options, '--id/-i')}`)));
   },
 };

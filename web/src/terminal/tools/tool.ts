@@ -11,7 +11,7 @@ const KAFKA_VERSION = '4.3.1';
 export interface Flag {
   /** A flag without help is not modelled: it is accepted, and a note says that it has no effect. */
   help?: string;
-  /** Its argument as --help names it, in brackets if optional. TOPIC, BROKER and FILE are completed. */
+  /** Its argument as --help names it, in brackets if optional. TOPIC, BROKER, GROUP, TRANSACTIONAL-ID and FILE are completed. */
   value?: string;
   choices?: readonly string[];
   /** Its argument names settings of this scope. */
