@@ -10,7 +10,7 @@ subscribe orders by=app
 run until app.orders-0 position=0 max=30s
 settle
 begin
-say start "The shop writes its orders in transactions." "app reads them for the group billing. Like many frameworks, it commits the offset of the last record it has processed, plus 1."
+say start "The shop writes its orders in transactions." "app reads them for the group billing. Like many frameworks, it commits (saves) the offset of the last record it has processed, plus 1."
 focus orders-0 shop app
 run 20ms
 transaction begin shop
@@ -28,7 +28,7 @@ expect app received=3
 run 20ms
 commit orders-0 offset=3 by=app
 run until app commit=ok
-say stuck "The lag is 1, and nothing is left to read." "Lag is the log's end, 4, minus the committed offset, 3. It counts offsets, and this one is the marker."
+say stuck "The lag is 1, and nothing is left to read." "Lag is the log's end, 4, minus the saved offset, 3. It counts offsets, and this one is the marker."
 expect billing.orders-0 saved=3 lag=1
 groups describe billing
 run 20ms

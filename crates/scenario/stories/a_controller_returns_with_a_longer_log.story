@@ -9,19 +9,19 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Both standbys crash just before a topic is created." "The active controller has 3 seconds left in which it accepts requests."
+say start "Both standbys will crash just before a topic is created." "The active controller then has 3 seconds left in which it accepts requests."
 run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation
 run until old uncommitted-topics=drafts
 say written "The topic is in one log of three." "It is not committed, so nobody gets an answer. The tool gives up after a minute, and the forwarding broker a little later."
 run 100s
-say swap "That controller crashes, and the other two start." "They are a majority, and neither has heard of the topic."
+say swap "The controller has stepped down, and keeps the topic." "Next it crashes and the other two start. They are a majority, and neither has heard of the topic."
 crash old
 start second third
 run until quorum state=active
 settle
-say returns "The old leader returns with the longest log." "But its last records are of an older epoch than the new leader's."
+say returns "The new leader's log goes on without the topic." "The old leader is about to return with the longest log. But its last records are of an older epoch."
 expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none

@@ -12,7 +12,7 @@ settle
 run until billing.orders-0 saved=0
 settle
 begin
-say start "Two members share one partition, so one of them reads." "app-1 has orders-0 and app-2 stands by. Their group, billing, remembers one number for the partition: its committed offset, now 0."
+say start "Two members share one partition, so one of them reads." "app-1 has orders-0 and app-2 stands by. Their group, billing, saves one number for the partition: its committed offset, now 0."
 focus orders-0
 produce orders o{n} count=2 from=shop
 run until app-1 received=2

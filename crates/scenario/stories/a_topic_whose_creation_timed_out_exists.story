@@ -9,7 +9,7 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Both standbys crash just before a topic is created." "The active controller does not know yet that it is alone."
+say start "Both standbys will crash just before a topic is created." "The active controller will not know at once that it is alone."
 run 1s
 crash second third
 topic refunds assignment=2,3 as=creation

@@ -22,7 +22,7 @@ settle
 alias successor active
 produce orders b from=shop
 run until shop acknowledged=2
-say heals "The network heals." "Watch what becomes of the records that only the old leader has."
+say heals "The network is about to heal." "Watch what becomes of the records that only the old leader has."
 heal all
 run until old role=follower
 settle

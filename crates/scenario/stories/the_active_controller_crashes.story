@@ -23,7 +23,7 @@ settle
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 describe-quorum status
 run 1s
-say returns "The old controller starts again." "Its disk says that it led the previous epoch."
+say returns "The quorum goes on without the old controller." "Next it starts again. Its disk still says that it leads, in the previous epoch."
 start old
 run until old role=follower
 settle
