@@ -2,7 +2,7 @@
 // A board as a small SVG with the signs of the stage: brokers are rows, records are boxes in the colour of their leader epoch,
 // filled once they are below the flag of the high watermark.
 
-/** @import { Board, BrokerView, PartitionView, ReplicaView } from '../../web/src/engine/view' */
+/** @import { Board, BrokerView, PartitionView, QuorumView, RecordView } from '../../web/src/engine/view' */
 
 const WIDTH = 280;
 const ROW = 36;
@@ -29,17 +29,19 @@ const epochs = [
 ];
 
 /** @param {Board} board */
-export function thumbnail({ brokers, partitions }) {
-  const rows = brokers.map((broker, i) => `<g transform="translate(0 ${i * ROW})">${row(broker, partitions)}</g>`);
+export function thumbnail({ brokers, partitions, quorum }) {
+  const own = partitions.filter(({ topic }) => !topic.startsWith('__'));
+  const all = quorum === undefined ? brokers.map((broker) => brokerRow(broker, own)) : controllerRows(quorum);
+  const rows = all.map((row, i) => `<g transform="translate(0 ${i * ROW})">${row}</g>`);
   const text = 'font-family="system-ui,sans-serif" font-size="11" font-weight="600" text-anchor="middle"';
-  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${brokers.length * ROW}" ${text} aria-hidden="true">${rows.join('')}</svg>`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${rows.length * ROW}" ${text} aria-hidden="true">${rows.join('')}</svg>`;
 }
 
 /**
  * @param {BrokerView} broker
  * @param {PartitionView[]} partitions
  */
-function row({ id, state }, partitions) {
+function brokerRow({ id, state }, partitions) {
   const width = Math.floor((WIDTH - MARGIN) / partitions.length);
   const panels = partitions.map(({ replicas }, i) => {
     const replica = replicas.find(({ broker }) => broker === id);
@@ -49,13 +51,40 @@ function row({ id, state }, partitions) {
     const first = Math.max(0, end - Math.floor((width - INDENT - 10) / CELL));
     return `<g transform="translate(${MARGIN + i * width})">${panel(replica, first, width - 4)}</g>`;
   });
-  return state === 'down'
-    ? `<path d="M6 13l10 10m0-10L6 23" stroke="${error}" stroke-width="2.5"/><g opacity=".45">${panels.join('')}</g>`
-    : `<text x="11" y="22" fill="${ink}">b${id}</text>${panels.join('')}`;
+  return row(`b${id}`, state === 'down', panels);
 }
 
 /**
- * @param {ReplicaView} replica
+ * A story with a quorum is about the metadata log. Its batches stand in for records.
+ * @param {QuorumView} quorum
+ */
+function controllerRows({ members }) {
+  const first = Math.max(...members.map(({ batches }) => batches[0]?.index ?? 0));
+  return members.map(({ node, role, batches }) => {
+    const records = batches.map((batch) => ({ ...batch, offset: batch.index }));
+    const last = batches.findLast(({ committed }) => committed);
+    const log = panel(
+      { role, records, highWatermark: last === undefined ? null : last.index + 1 },
+      first,
+      WIDTH - MARGIN - 4,
+    );
+    return row(node, role === null, [`<g transform="translate(${MARGIN})">${log}</g>`]);
+  });
+}
+
+/**
+ * @param {string} name
+ * @param {boolean} isDown
+ * @param {string[]} panels
+ */
+function row(name, isDown, panels) {
+  return isDown
+    ? `<path d="M6 13l10 10m0-10L6 23" stroke="${error}" stroke-width="2.5"/><g opacity=".45">${panels.join('')}</g>`
+    : `<text x="11" y="22" fill="${ink}">${name}</text>${panels.join('')}`;
+}
+
+/**
+ * @param {{ role: string | null, membership?: string, highWatermark: number | null, records: Pick<RecordView, 'offset' | 'epoch' | 'committed' | 'nature'>[] }} log
  * @param {number} first The first offset to draw.
  * @param {number} width
  */
@@ -67,10 +96,10 @@ function panel({ role, membership, records, highWatermark }, first, width) {
     `<rect y="2" width="${width}" height="32" rx="6" fill="${paper}" stroke="${role === 'leader' ? accent : wire}"${dashes}/>`,
   ];
   if (role === 'leader') parts.push(`<path d="M11 12l3.6 11-9.4-6.8h11.6L7.4 23z" fill="${accent}"/>`);
-  for (const { offset, epoch, committed } of records.filter(({ offset }) => offset >= first)) {
+  for (const { offset, epoch, committed, nature } of records.filter(({ offset }) => offset >= first)) {
     const tone = epochs[epoch % epochs.length];
     parts.push(
-      `<rect x="${left(offset) + 2}" y="11" width="19" height="19" rx="3" fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
+      `<rect x="${left(offset) + 2}" y="11" width="19" height="19" rx="${nature?.endsWith('marker') ? 10 : 3}" fill="${committed ? tone : 'none'}" stroke="${tone}"/>`,
       `<text x="${left(offset) + CELL / 2}" y="24.5" fill="${committed ? paper : tone}">${offset}</text>`,
     );
   }

@@ -1,8 +1,10 @@
 //! The time line, read off what a history has noted as it was first played.
 
 use replication::quorum::image::MetadataImage;
+use scenario::language::command::Group;
 use scenario::runner::Mark as StoryMark;
 use scenario::session::Session;
+use simulation::raft::Quorum;
 use simulation::track::MomentKind;
 
 use crate::internal::{self, Places};
@@ -59,13 +61,24 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
             .map(|act| ActMark {
                 position: act.from.position + 1,
                 time: mark(act.from, clock).time,
-                line: act.line.text.clone(),
+                line: match &last.quorum {
+                    Some(quorum) if act.line.group == Group::Processes || act.line.text.starts_with("isolate ") => {
+                        without_aliases(&act.line.text, quorum)
+                    }
+                    _ => act.line.text.clone(),
+                },
                 by_hand: act.by_hand,
                 printed: act.printed.clone(),
             })
             .collect(),
         findings: findings(session, from, image, clock),
     }
+}
+
+/// The stage knows controllers by their ids only.
+fn without_aliases(line: &str, quorum: &Quorum) -> String {
+    let words = line.split(' ').map(|word| quorum.aliases.get(word).map_or(word.into(), ToString::to_string));
+    Vec::from_iter(words).join(" ")
 }
 
 fn moments(session: &Session, from: u64, clock: Clock, places: &Places) -> Vec<i64> {

@@ -25,6 +25,9 @@ const BEFORE_FOLD = 120_000;
 const FLIGHT = 100_000;
 /** ms between the answer to an acks=1 record and its first copy: time enough to crash the leader. */
 const TIME_TO_LOSE = 2400;
+/** The controllers' connections are not slowed, so the last µs before each of their moments are stretched to so many ms. */
+const OF_THE_QUORUM = /^(vote|quorum|metadata|controller)-/;
+const [QUICK_FLIGHT, QUICK_FLIGHT_WALL] = [500, 1000];
 
 export function liveCourse(begin: Mark, end: Mark, groups: readonly Group[]): Course {
   const course = new CourseBuilder(begin);
@@ -38,7 +41,10 @@ export function liveCourse(begin: Mark, end: Mark, groups: readonly Group[]): Co
       const until = place.time - (ARRIVALS.has(kind) ? FLIGHT : 1);
       course.go('fold', { position, time: until }, Math.min(3600, 600 + wait / 3000), place.position - 1);
     }
-    travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? TIME_TO_LOSE : 0);
+    if (OF_THE_QUORUM.test(kind)) {
+      travel({ position, time: Math.max(course.place.time, place.time - QUICK_FLIGHT) }, 0, place.position - 1);
+      travel(place, QUICK_FLIGHT_WALL);
+    } else travel(place, kind === 'pulled' && groups[index - 1]?.kind === 'acknowledged' ? TIME_TO_LOSE : 0);
   });
   travel(end);
   return course.build();

@@ -1,7 +1,8 @@
 // Builds a thing's menu from the engine's list of commands, and turns a chosen entry into a story line.
 
-import type { ArgListing, Board, CommandListing, ProcessState, SettingListing } from '../engine/view';
+import type { ArgListing, Board, CommandListing, SettingListing } from '../engine/view';
 import { quoted } from '../text/story_line';
+import { makesSense } from './menu_rules';
 import { topicsOf } from './partition_name';
 import { nodeOf, type Several, type Target } from './target';
 import type { Thing } from './thing';
@@ -126,7 +127,10 @@ function subjectsOf(board: Board, target: Target, entered: Entered): Subject[] {
     case 'broker':
       return broker(target.id);
     case 'controller':
-      return [{ of: 'broker', name: target.node }];
+      return [
+        { of: 'broker', name: target.node },
+        { of: 'controller', name: target.node },
+      ];
     case 'group':
       return [{ of: 'group', name: target.name }];
     case 'producer':
@@ -213,24 +217,6 @@ function accepts(board: Board, command: CommandListing, { of, name }: Subject): 
   return command.words.some(({ kind }) => kind === 'server');
 }
 
-const needs: Readonly<Record<string, (state: ProcessState) => boolean>> = {
-  start: (state) => state === 'down',
-  resume: (state) => state === 'paused',
-  pause: (state) => state !== 'down' && state !== 'paused',
-  crash: (state) => state !== 'down',
-  stop: (state) => state !== 'down',
-  roll: (state) => state !== 'down',
-  'power-loss': (state) => state !== 'down',
-  'lose-disk': (state) => state !== 'down',
-};
-
-/** Offers start only for what is down, and crash only for what is up. The engine checks the rest. */
-function makesSense(board: Board, command: CommandListing, { of, name }: Subject): boolean {
-  const state = [...board.brokers, ...board.controllers].find(({ node }) => node === name)?.state;
-  if (of !== 'broker' || state === undefined) return true;
-  return needs[command.name]?.(state) ?? true;
-}
-
 function offers(known: Known, command: CommandListing, label: string, subject: Subject): Offer[] {
   const filled = filledBy(known.board, command, subject);
   const open = [...command.words, ...command.keys].filter(
@@ -257,8 +243,12 @@ function filledBy(board: Board, command: CommandListing, { of, name }: Subject):
   const partition = of === 'partition' ? board.partitions.find((partition) => partition.name === name) : undefined;
   const filled: Record<string, string> = {};
   for (const arg of [...command.words, ...command.keys]) {
-    if (of === 'broker' && (arg.kind === 'broker' || arg.kind === 'server')) filled[arg.name] = name;
-    if ((of === 'producer' || of === 'consumer') && (arg.kind === 'server' || arg.kind === of)) filled[arg.name] = name;
+    if ((of === 'broker' || of === 'controller') && (arg.kind === 'broker' || arg.kind === 'server'))
+      filled[arg.name] = name;
+    if ((of === 'producer' || of === 'consumer') && (arg.kind === 'server' || arg.kind === of || arg.name === 'client'))
+      filled[arg.name] = name;
+    // The console has the dry run.
+    if (arg.name === 'execute') filled[arg.name] = 'true';
     if (of === 'group' && arg.name === 'group') filled[arg.name] = name;
     if (of === 'connection' && arg.kind === 'connection') filled[arg.name] = name;
     if (of === 'topic' && arg.kind === 'topic') filled[arg.name] = name;

@@ -41,6 +41,10 @@ export const ARRIVALS: ReadonlySet<string> = new Set([
   'produce-refused',
   'duplicate-recognised',
   'truncated',
+  'vote-answered',
+  'metadata-appended',
+  'metadata-truncated',
+  'controller-activated',
 ]);
 /** A message takes up to so long (µs) on a healthy network, and that is shown for so long (ms). */
 const FLIGHT = 500;

@@ -139,7 +139,7 @@ function connectionTitle({ from, to }: { from: string; to: string | null }): str
 // ── the list ──
 
 function list(state: State, { target, error }: OpenMenu, { sections, connections }: Menu, send: Send): TemplateResult {
-  const empty = sections.length === 0 && connections.length === 0 && target.kind !== 'group';
+  const empty = sections.length === 0 && connections.length === 0;
   let first = true;
   const mark = () => {
     const was = first;
@@ -212,7 +212,7 @@ const configOf: Readonly<Record<string, (name: string) => ConfigOf>> = {
 /** The console view for a command that only prints. */
 function printed({ command: { name }, subject }: Offer): OpenConsole | null {
   const topic = subject.of === 'topic' ? subject.name : null;
-  if (name === 'describe' || name === 'get-offsets' || name === 'reassign list')
+  if (name === 'describe' || name === 'get-offsets' || name === 'reassign list' || name === 'groups describe')
     return { ...closedBefore, tool: name, topic };
   const client = subject.of === 'producer' || subject.of === 'consumer' ? subject.of : null;
   return name === 'print' && client !== null ? { ...closedBefore, tool: client, client: subject.name } : null;

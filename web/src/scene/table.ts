@@ -171,7 +171,7 @@ function groupCell(group: GroupView): ClientCell {
   const members = group.members.filter(({ listed }) => listed).length;
   const lines = [
     groupText.state(group) || groupText.members(members),
-    groupText.lag(group.lag),
+    groupText.lag(group),
     groupText.coordinator(group),
   ];
   return { node: group.name, lines };

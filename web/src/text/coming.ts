@@ -7,7 +7,9 @@ export function comingAct(line: string): string | null {
   const [command = '', ...rest] = line.split(/\s+/);
   const verb = coming[command];
   const names = rest.filter((word) => !word.includes('=')).map(nodeName);
-  return verb === undefined || names.length === 0 ? null : `${verb} ${listed(names)}`;
+  return verb === undefined || names.length === 0
+    ? null
+    : `${verb} ${names.length > 3 ? `${names.length} processes` : listed(names).replace(/^controller (.*) controller /, 'controllers $1 ')}`;
 }
 
 const coming: Record<string, string> = {

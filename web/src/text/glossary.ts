@@ -32,7 +32,8 @@ export const glossary: readonly Entry[] = [
   {
     term: 'leader',
     forms: ['leads'],
-    definition: 'The one replica that takes writes. All others copy from it, and consumers read from it by default.',
+    definition:
+      'The one replica that takes writes. All others copy from it, and consumers read from it by default. Among controllers: the active one.',
   },
   {
     term: 'follower',
@@ -97,7 +98,7 @@ export const glossary: readonly Entry[] = [
     term: 'leader epoch',
     forms: ['epoch', 'leaderEpoch', 'currentLeaderEpoch', 'partitionLeaderEpoch'],
     definition:
-      'Counts the leaders of a partition. Every record carries the epoch of the leader that took it; a request of an older epoch is refused.',
+      'Counts the leaders of a partition, or of the quorum. Every record carries the epoch of the leader that took it; a request of an older epoch is refused.',
   },
   {
     term: 'min.insync.replicas',

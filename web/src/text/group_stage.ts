@@ -8,7 +8,9 @@ export const groupText = {
   groups: 'groups',
   members: (count: number) => plural(count, 'member'),
   name: (name: string) => `group ${name}`,
-  lag: (lag: number | null) => (lag === null ? 'lag unknown' : `lag ${lag}`),
+  lag: ({ lag, offsets }: GroupView) =>
+    offsets.every(({ saved }) => saved === null) ? 'nothing saved' : `lag ${lag ?? 'unknown'}`,
+  generation: ({ protocol, epoch }: GroupView) => `${protocol === 'classic' ? 'generation' : 'group epoch'} ${epoch}`,
   whyLag: (name: string) => `Why? The lag of group ${name}`,
   coordinator: ({ coordinator, loading }: GroupView) =>
     coordinator === null ? 'no coordinator' : `broker ${coordinator} ${loading ? 'loads it' : 'coordinates'}`,
@@ -52,14 +54,14 @@ export const transactionText = {
   } satisfies Record<NonNullable<TransactionView['state']>, string>,
   verbs: { begin: 'Begin', commit: 'Commit', abort: 'Abort' },
   verbOn: (verb: string, node: string) => `${verb}: transaction of ${node}`,
-  /** Below a record's offset. */
+  /** Below a record's offset, from the longest to the shortest. */
   cell: {
-    open: 'open',
-    committed: '',
-    aborted: '',
-    'commit-marker': 'commit',
-    'abort-marker': 'abort',
-  } satisfies Record<RecordNature, string>,
+    open: ['open'],
+    committed: [],
+    aborted: [],
+    'commit-marker': ['commit', '✓'],
+    'abort-marker': ['abort', '✕'],
+  } satisfies Record<RecordNature, string[]>,
   holder({ node, producerId, hanging }: HolderView): string[] {
     const who = node ?? `producer ${producerId}`;
     const holds = hanging ? `${who} left it hanging` : `held by ${who}`;

@@ -49,6 +49,7 @@ function titleOrName(node: string, i: number): string {
 
 /** The heading of a menu section: `Topic orders.placed`. */
 export function sectionTitle(of: string, name: string): string {
+  if (of === 'controller') return 'Quorum';
   return of === 'broker' || of === 'connection' ? titleName(name) : `${sentenceCase(of)} ${name}`;
 }
 

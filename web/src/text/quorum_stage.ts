@@ -28,7 +28,7 @@ export const quorumText = {
   state: ({ state, majority, voters }: QuorumView) =>
     ({
       active: `${majority} of ${voters} must agree`,
-      electing: 'none is active',
+      electing: 'election ahead',
       'no-majority': 'no majority',
     })[state],
   whyState: 'Why? The state of the controllers',
@@ -51,12 +51,12 @@ function fateOf({ committed, diverges }: MetadataBatchView): string {
 export function roleWords(
   { state, active }: ControllerView,
   member: QuorumMemberView,
-  { majority }: QuorumView,
+  { majority, state: ofQuorum }: QuorumView,
 ): string {
   if (state !== 'running' || member.role === null) return boardText.state[state];
   switch (member.role) {
     case 'leader':
-      return active ? '★ active' : '☆ acts as leader';
+      return active && ofQuorum === 'active' ? '★ active' : '☆ acts as leader';
     case 'follower':
       return `follows ${member.follows}`;
     case 'observer':

@@ -33,7 +33,7 @@ export function isInSight(locator) {
 export function collisions(page) {
   return page.locator('.st-stage').evaluate((stage) => {
     const parts =
-      '.st-role, .st-note, .st-fetch, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, .st-heading > *, .st-client, .st-sender';
+      '.st-role, .st-note, .st-fetch, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, .st-heading > *, .st-client, .st-sender, .st-mark, .st-batch, .st-group-head';
     const boxes = [...stage.querySelectorAll(parts)].map((part) => [
       part.textContent.trim(),
       part.getBoundingClientRect(),

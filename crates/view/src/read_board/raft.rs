@@ -11,7 +11,7 @@ use simulation::raft::Quorum;
 use crate::board::{MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView};
 use crate::name;
 
-/// As many as the widest stage shows.
+/// No stage shows more.
 const NEWEST_BATCHES: usize = 6;
 
 #[inline(never)]

@@ -33,7 +33,12 @@ pub(super) fn transaction(cluster: &Cluster, client: ClientId, id: &str) -> Tran
 pub(super) fn holder(cluster: &Cluster, broker: BrokerId, partition: TopicPartition) -> Option<HolderView> {
     let holder = txn::holder(cluster, broker, partition)?;
     // A story that sends raw requests also writes the markers itself: it has no producer to name, and needs no coordinator.
-    let producer = holder.client.filter(|client| txn::transactional_id(cluster, *client).is_some());
+    // Offsets in a transaction have no sender, only its id.
+    let has_its_id = |client: &ClientId| {
+        holder.transactional_id.as_deref().is_some_and(|id| txn::transactional_id(cluster, *client) == Some(id))
+    };
+    let producer =
+        holder.client.into_iter().chain(cluster.slots.keys().rev().filter_map(|node| node.client())).find(has_its_id);
     Some(HolderView {
         producer_id: holder.producer_id,
         node: producer.map(|client| name::node(cluster, NodeId::Client(client))),

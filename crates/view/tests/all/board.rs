@@ -227,3 +227,22 @@ fn a_board_says_what_each_replica_takes_itself_for_beside_the_record() {
         [(Standing::BelievesToLead, false), (Standing::Unaware, true), (Standing::FollowsInOtherEpoch, false)]
     );
 }
+
+/// "foo".hashCode() is 101574, so the group is stored in partition 24 of 50.
+#[test]
+fn of_an_internal_topic_only_the_partitions_in_use_are_shown() {
+    let (mut showing, end) = at_end(
+        "cluster brokers=3\ntopic t assignment=1\nbegin\nconsumer a group.id=foo\nsubscribe t by=a\nrun 4s\ntopic u assignment=2\nsettle",
+    );
+    let expected = ["t-0", "__consumer_offsets-24", "u-0"];
+    assert_eq!(showing.timeline(0).partitions, expected);
+    assert!(showing.board(end, &Seen::default()).partitions.iter().map(|partition| &partition.name).eq(expected));
+    let lane = &showing.lanes(&view::lane::Columns { edges: Vec::new(), per_mark: 1 }, &[2], &[]).lanes[0];
+    assert_eq!((lane.partition, lane.bands[0].leader), (2, Some(2)));
+}
+
+#[test]
+fn a_crashed_client_stays_on_the_board_and_a_closed_one_leaves() {
+    let (mut showing, end) = at_end("cluster brokers=1\nconsumer a\nconsumer b\nbegin\ncrash a\nclose b\nrun 1s");
+    assert!(showing.board(end, &Seen::default()).consumers.iter().map(|consumer| &consumer.node).eq(["a"]));
+}

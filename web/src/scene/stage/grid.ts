@@ -27,12 +27,12 @@ export interface Grid {
   x(offset: number): number;
 }
 
-export function gridOf(partition: PartitionView, panel: Rect, { em, shape, hasMarks }: StageLayout): Grid {
+export function gridOf(partition: PartitionView, panel: Rect, { em, shape, markLines }: StageLayout): Grid {
   const { start, end } = extentOf(partition);
   const hasNotes = panel.height >= 5.7 * em;
   // Marks take one or two lines below the cells, and one above them if there is room.
-  const under = hasMarks ? (panel.height >= 8.4 * em ? 3.8 : 2) * smallText(em) : 1.55 * em;
-  const over = hasMarks && panel.height >= 9.9 * em ? 3.7 * em : 2.05 * em;
+  const under = markLines > 0 ? (markLines > 1 && panel.height >= 8.4 * em ? 3.8 : 2) * smallText(em) : 1.55 * em;
+  const over = markLines > 0 && panel.height - under >= 6.5 * em ? 3.7 * em : 2.05 * em;
   const [above, below] = hasNotes ? [over, under] : [1.65 * em, 0.3 * em];
   const free = panel.height - above - below;
   // A narrow stage shrinks its cells until four of them fit.
@@ -42,11 +42,15 @@ export function gridOf(partition: PartitionView, panel: Rect, { em, shape, hasMa
       : Math.max(3.25 * em, panel.width / 10);
   const cellHeight = Math.floor(Math.min(free, 4.4 * em, widest));
   const text = Math.max(smallText(em), cellHeight * 0.34);
-  const hasWords = partition.replicas.some(({ records }) => records.some(({ nature, gist }) => nature ?? gist));
+  // Cells widen for a coordinator's words, and for a marker's where that costs no record its place.
+  const isRoomy = panel.width > 28 * em;
+  const hasWords = partition.replicas.some(({ records }) =>
+    records.some(({ nature, gist }) => gist ?? (isRoomy && nature)),
+  );
   const cellWidth = Math.round(
     Math.max(
       cellHeight,
-      hasWords && shape !== 'narrow' ? 4.5 * smallText(em) : 0,
+      hasWords ? (isRoomy ? 4.9 : 3.9) * smallText(em) : 0,
       lengthOf(String(end), text, { mono: true }) + 0.7 * em,
     ),
   );

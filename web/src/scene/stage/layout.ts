@@ -21,8 +21,8 @@ export interface Cast {
   canAct: boolean;
   /** Free play: the send button needs a place at every width. */
   live: boolean;
-  /** Leaders' logs carry marks of readers or transactions. */
-  hasMarks?: boolean;
+  /** Lines of marks below a leader's log. */
+  markLines?: number;
   /** Room for a quorum and for groups, on a stage so many em wide. */
   reserve?(shape: Shape, width: number): Partial<Reserved>;
 }
@@ -62,7 +62,7 @@ export interface StageLayout {
   body: Rect;
   /** px reserved between the rows and the consumers. */
   aside: number;
-  hasMarks: boolean;
+  markLines: number;
 }
 
 /** px. */
@@ -113,7 +113,7 @@ export function heightsFor({ width, text }: Room, cast: Cast): { least: number; 
   const em = Math.max(LEAST_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / LEAST_WIDTH));
   return {
     least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW)),
-    liked: Math.ceil(heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.hasMarks ? 11 : 8.4)),
+    liked: Math.ceil(heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.markLines ? 11 : 8.4)),
   };
 }
 
@@ -176,7 +176,7 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
     flat,
     headings: shape === 'narrow' ? [{ x: 0, y: head * em, width, height: HEADING * em }] : headings,
     aside: aside * em,
-    hasMarks: cast.hasMarks ?? false,
+    markLines: cast.markLines ?? 0,
     rows,
     body,
   };

@@ -67,10 +67,7 @@ export function partitionsOnStage(frame: Frame, count = MOST_PARTITIONS): string
     all.includes(name),
   );
   const own = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
-  const internal = wanted
-    .slice(0, count === 1 ? 1 : undefined)
-    .filter((name) => !own.includes(name))
-    .slice(0, 1);
+  const internal = wanted.filter((name) => !own.includes(name)).slice(0, 1);
   const columns = count - internal.length;
   if (columns === 0) return internal;
   const index = wanted.map((name) => own.indexOf(name)).find((found) => found >= 0) ?? 0;

@@ -1,11 +1,14 @@
 // The stage as elements of a picture. The scene places everything; this gives it the looks that the page takes from its styles.
 
+import { needsExtension } from '../../model/picture';
 import type { Frame } from '../../scene/frame';
 import { type Point, type Rect, right } from '../../scene/geometry';
 import { lengthOf } from '../../scene/length';
 import { spot } from '../../scene/message';
 import { along, path, round } from '../../scene/route';
 import { linkSigns } from '../../scene/sign';
+import type { VoterScene } from '../../scene/stage/extended/quorum';
+import { type ExtendedScene, extendedCast, extendedScene } from '../../scene/stage/extended/scene';
 import { heightsFor, smallText } from '../../scene/stage/layout';
 import type { PanelScene } from '../../scene/stage/replica';
 import { castOf, type RowScene, type StageScene, stageScene } from '../../scene/stage/scene';
@@ -24,9 +27,12 @@ const DASHED = { 'stroke-dasharray': '5 4' };
 export function stageDrawing(shown: Frame, colour: Palette): { width: number; height: number; shapes: Markup[] } {
   // A picture has no buttons.
   const frame = { ...shown, canAct: false };
-  const cast = castOf(frame);
+  const isExtended = needsExtension(frame.board);
+  const cast = isExtended ? extendedCast(frame) : castOf(frame);
   const room = { width: cast.partitions > 1 ? 880 : 680, height: 0, text: TEXT };
-  const scene = stageScene(frame, { ...room, height: heightsFor(room, cast).liked });
+  room.height = heightsFor(room, cast).liked;
+  const extended = isExtended ? extendedScene(frame, room) : null;
+  const scene = extended ?? stageScene(frame, room);
   const pen = new StagePen(colour, frame.time);
   const shapes = [
     ...scene.headings.map((heading) => pen.heading(heading)),
@@ -34,6 +40,7 @@ export function stageDrawing(shown: Frame, colour: Palette): { width: number; he
     ...scene.arrows.map((arrow) => pen.arrow(arrow)),
     // After the arrows, so that no line crosses a word.
     ...scene.rows.flatMap(({ replicas }) => replicas.map((panel) => (panel === null ? [] : pen.panelWords(panel)))),
+    extended === null ? [] : pen.extension(extended),
     ...scene.waits.map((wait) => pen.wait(wait)),
     ...scene.movers.map((mover) => pen.mover(mover, room.width)),
     ...scene.clients.map((client) => pen.client(client)),
@@ -87,9 +94,9 @@ class StagePen {
     const [ink, warning] = [this.colour('ink'), this.colour('warning')];
     return [
       this.#box(panel, 11, groundOf(scene), replica.standing === 'leads' ? `epoch-${scene.tone}` : 'raised'),
-      ...records.flatMap(({ offset, tone, state, doomed }) =>
+      ...records.flatMap(({ offset, tone, state, doomed, nature, word }) =>
         this.#record(
-          String(offset),
+          [String(offset), word ?? (nature === 'aborted' ? nature : '')],
           cell(grid.x(offset)),
           doomed ? 'error' : state === 'unknown' ? 'quiet' : `epoch-${tone}`,
           state === 'below' && !doomed,
@@ -189,11 +196,62 @@ class StagePen {
     });
   }
 
-  #record(words: string, cell: Rect, tone: string, isFilled: boolean): Markup[] {
+  extension({ quorum, groups, marks }: ExtendedScene): Markup[] {
+    const title = ({ x, y }: Rect, name: string, facts: string) => [
+      this.#text(name, { x: x + 12, y: y + LINE }, { fill: 'ink', bold: true }),
+      this.#text(facts, { x: x + 28 + lengthOf(name, SMALL, { bold: true }), y: y + LINE }, {}),
+    ];
+    return [
+      ...(quorum === null
+        ? []
+        : [
+            title(quorum.heading.rect, quorum.heading.title, quorum.heading.facts),
+            ...quorum.voters.map((one) => this.#voter(one)),
+          ]),
+      ...groups.map((group) => [
+        this.#box(group.card, 16, 'paper', 'wire', { 'stroke-width': 1 }),
+        ...title(group.card, group.title, [group.lag, ...group.status].join(' · ')),
+      ]),
+      ...marks.map(({ kind, words, rect, stem }) => {
+        const tone = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' }[kind];
+        return [
+          ...(stem === null ? [] : [this.#box(stem, 0, tone, tone, { 'stroke-width': 0 })]),
+          this.#box(rect, 4, 'paper', tone),
+          this.#text(words, centre(rect), { fill: tone, anchor: 'middle' }),
+        ];
+      }),
+    ].flat();
+  }
+
+  #voter({ controller, card, head, name, role, tone, warns, batches }: VoterScene): Markup[] {
+    const line = (i: number) => ({ x: head.x + 16, y: centre(head).y + (role === '' ? 0 : i * LINE) });
+    const edge = controller.state === 'down' ? DASHED : { 'stroke-width': controller.active ? 2 : 0.5 };
+    return [
+      this.#box(card, 11, 'paper', controller.active ? `epoch-${tone}` : 'wire', edge),
+      this.#text(name, line(-0.5), { fill: 'ink', bold: true }),
+      this.#text(role, line(0.5), warns ? { fill: 'warning' } : {}),
+      ...batches.flatMap(({ words, rect, tone, state, doomed }) =>
+        this.#record(
+          words,
+          rect,
+          doomed ? 'error' : state === 'unknown' ? 'quiet' : `epoch-${tone}`,
+          state === 'below',
+        ),
+      ),
+    ];
+  }
+
+  #record(words: string | string[], cell: Rect, tone: string, isFilled: boolean): Markup[] {
+    const rows = [words].flat().filter(Boolean);
+    const [fill, { x, y }] = [isFilled ? 'on-epoch' : tone, centre(cell)];
     const inner = { x: cell.x + 3, y: cell.y + 3, width: cell.width - 6, height: cell.height - 6 };
     return [
       this.#box(inner, 7, isFilled ? tone : 'paper', tone, tone === 'error' ? DASHED : {}),
-      this.#text(words, centre(cell), { fill: isFilled ? 'on-epoch' : tone, size: TEXT, bold: true, anchor: 'middle' }),
+      ...rows.map((row, i) =>
+        rows.length === 1
+          ? this.#text(row, { x, y }, { fill, size: TEXT, bold: true, anchor: 'middle' })
+          : this.#text(cut(row, cell.width, SMALL), { x, y: y + (i - 0.5) * TEXT }, { fill, anchor: 'middle' }),
+      ),
     ];
   }
 

@@ -38,7 +38,7 @@ function voter(scene: VoterScene, drawing: Drawing): TemplateResult {
     html`<span class="st-record st-batch epoch-${tone}" data-state=${state} ?data-doomed=${doomed} .style=${box(rect, card)}
       ${means({ said, acts: () => send({ want: 'select', thing }) })}><span>${words[0]}</span><b>${words[1]}</b></span>`;
   return html`<div class="st-row st-voter epoch-${scene.tone}" data-controller=${node} data-state=${controller.state} data-role=${scene.member.role ?? nothing}
-    ?data-active=${controller.active} ?data-lit=${scene.lit} .style=${box(card)}>
+    ?data-active=${scene.isWorking} ?data-lit=${scene.lit} .style=${box(card)}>
     <div class="st-voter-head" .style=${box(scene.head, card)}>
       <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.said}
         ?data-selected=${stops.isSelected(thing)} ${means({ thing }, stops, `controller|${node}`)}>

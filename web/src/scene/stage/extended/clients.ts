@@ -6,8 +6,9 @@ import { boardText } from '../../../text/board';
 import { transactionText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { bottom, type Rect } from '../../geometry';
+import { lengthOf } from '../../length';
 import { CLIENT, type ClientScene, type ClientsScene, clientsScene, doorOf } from '../clients';
-import type { StageLayout } from '../layout';
+import { type StageLayout, smallText } from '../layout';
 import type { Subjects } from '../subjects';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
 
@@ -45,7 +46,7 @@ export function extendedClients(
     cards,
     taken,
   );
-  const worded = plain.clients.map((client) => withState(board, client));
+  const worded = plain.clients.map((client) => withState(board, client, em));
   const { placed, buttons } =
     shape === 'wide' && frame.canAct ? withButtons(frame, layout, worded, plain.send) : { placed: worded, buttons: [] };
   const clients = [...placed, ...groups.flatMap((group) => group.members)];
@@ -56,12 +57,12 @@ export function extendedClients(
   return { ...plain, clients, door, groups, buttons };
 }
 
-function withState({ producers, consumers }: Board, client: ClientScene): ClientScene {
+function withState({ producers, consumers }: Board, client: ClientScene, em: number): ClientScene {
   const producer = producers.find(({ node }) => node === client.node);
   const consumer = consumers.find(({ node }) => node === client.node);
   const state = (producer ?? consumer)?.state;
   if (state !== undefined) return { ...client, lines: [boardText.state[state]], look: 'down' };
-  if (consumer?.isolation === 'read_committed')
+  if (consumer?.isolation === 'read_committed' && client.rect.width > lengthOf(consumer.isolation, smallText(em)) + em)
     return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
   const transaction = producer?.transaction;
   if (transaction?.state == null) return client;

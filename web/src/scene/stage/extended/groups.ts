@@ -51,14 +51,20 @@ export function groupScenes(frame: Frame, layout: StageLayout, height: number): 
         ? beside(frame, group, { x, y, width: width - x, height: height / groups.length - 0.4 * em }, smallText(em))
         : below(frame, group, { x: 0, y, width, height: CARD_BELOW * em }, em);
     y = bottom(scene.card) + 0.4 * em;
+    const isCounted = frame.timeline.captions.some((caption) =>
+      /generation|group epoch/.test(caption.headline + caption.text),
+    );
+    const generation = isCounted ? text.generation(group) : '';
     const hidden = group.members.length - scene.members.length;
     return {
       ...scene,
       group,
       title: text.name(group.name),
-      lag: text.lag(group.lag),
+      lag: text.lag(group),
       question: frame.canAct ? aboutGroup(group)[0] : undefined,
-      status: [text.coordinator(group), text.state(group) || (hidden > 0 ? text.more(hidden) : '')].filter(Boolean),
+      status: [text.coordinator(group), text.state(group) || (hidden > 0 ? text.more(hidden) : generation)].filter(
+        Boolean,
+      ),
       warns: group.coordinator === null || text.state(group) !== '',
     };
   });

@@ -1,8 +1,8 @@
 // Marks on a leader's log: below it each reader's position and each group's saved offset, above it who holds the last stable
-// offset. Also what the cells of markers and of internal topics say.
+// offset.
 
 import type { Question } from '../../../engine/engine';
-import type { Board, RecordView } from '../../../engine/view';
+import type { Board } from '../../../engine/view';
 import { groupText, transactionText } from '../../../text/group_stage';
 import { stageText } from '../../../text/stage';
 import { bottom, type Rect, right } from '../../geometry';
@@ -94,15 +94,15 @@ function placesFor(
       stem: isInSight ? { ...stem, x: x - 1, width: 2 } : null,
     };
   };
-  const sides = kind === 'stable' ? [0] : [1, 0];
-  return sides
-    .flatMap((side) => wordings.map((words) => place(words, side)))
-    .filter(({ rect }) => right(rect) <= right(panel));
+  const fitsLeft = ({ rect }: MarkScene) => right(rect) <= x + 2;
+  const [left, after] = [wordings.map((words) => place(words, 1)), wordings.map((words) => place(words, 0))];
+  const places = kind === 'stable' ? after : [...left.filter(fitsLeft), ...left.slice(-1), ...after];
+  return places.filter(({ rect }) => right(rect) <= right(panel));
 }
 
 const overlap = (a: Rect, b: Rect) => a.y === b.y && a.x < right(b) - 2 && b.x < right(a) - 2;
 
-/** The panel with the words of its cells, and its marks. What finds no place as a mark joins the line of its role. */
+/** A panel and its marks. What finds no place as a mark joins the line of its role. */
 export function marked(board: Board, scene: PanelScene, em: number): { panel: PanelScene; marks: MarkScene[] } {
   const { panel, grid, replica, partition } = scene;
   const size = smallText(em);
@@ -141,16 +141,12 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
     ...displaced.flatMap(({ warns, words }) => (warns ? words : [])),
     ...(namesFlag ? [stageText.flagAt(highWatermark)] : []),
   ];
-  const views = new Map(replica.records.map((record) => [record.offset, record]));
-  const records = scene.records.map((record) => {
-    const view = views.get(record.offset) as RecordView;
-    return { ...record, nature: view.nature, word: wordOn(view) };
-  });
   return {
     marks,
     panel: {
       ...scene,
-      records,
+      // A follower's own last stable offset matters only to those who read from it.
+      stable: replica.role === 'leader' || below.length > 0 ? scene.stable : null,
       notes:
         marks.length > 0
           ? []
@@ -158,8 +154,4 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
       marks: moved.map((words) => ` · ${words}`).join('') + scene.marks,
     },
   };
-}
-
-function wordOn({ nature, gist }: RecordView): string | undefined {
-  return gist || (nature && transactionText.cell[nature]) || undefined;
 }

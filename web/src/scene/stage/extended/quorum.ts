@@ -32,6 +32,8 @@ export interface VoterScene {
   head: Rect;
   name: string;
   role: string;
+  /** It is active, and reaches a majority. */
+  isWorking: boolean;
   warns: boolean;
   tone: number;
   lit: boolean;
@@ -57,12 +59,14 @@ const LANE = 1.9;
 const ROW_ABOVE = 3.2;
 const LEAST_CARD = 6.2;
 const CELL_WIDTH = 4.9;
+const MOST_CELLS = 5;
 
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
 export function matters({ board, timeline, selected, live, idleMessages }: Frame): boolean {
   return (
     live ||
     idleMessages ||
+    board.partitionCount === 0 ||
     selected?.kind === 'controller' ||
     board.quorum?.state !== 'active' ||
     board.controllers.some(({ state }) => state !== 'running') ||
@@ -132,6 +136,7 @@ function voterScene(
   const { node } = member;
   const controller = frame.board.controllers.find((one) => one.node === node) as ControllerView;
   const hasVerb = frame.canAct && shape !== 'narrow' && (place === 'above' || place === 'beside');
+  const isWorking = controller.active && quorum.state === 'active';
   const hasNote = card.height > 8.4 * em;
   const headWidth = (shape === 'narrow' ? 9.4 : hasVerb ? 22 : 16) * em;
   const head =
@@ -150,7 +155,8 @@ function voterScene(
   const batches = place === 'quiet' ? [] : batchesOf(quorum, member, log, em);
   const role = roleWords(controller, member, quorum);
   const cut = cutOff(frame.board, node);
-  const brief = shape === 'narrow' ? [role] : [role, boardText.epoch(member.epoch)];
+  const second = cut !== '' && !hasNote ? text.isolated : boardText.epoch(member.epoch);
+  const brief = shape === 'narrow' ? [role] : [role, second];
   // An idle quorum always has a record or two under way, which is not worth a warning.
   const isStuck =
     member.uncommitted > 0 && (quorum.state !== 'active' || cut !== '' || batches.some(({ doomed }) => doomed));
@@ -164,7 +170,8 @@ function voterScene(
     head,
     name: place === 'quiet' ? `${node}${controller.active ? ' ★' : ''}` : nodeName(node),
     role: place === 'quiet' ? '' : brief.join(' · '),
-    warns: !controller.active && member.follows === null,
+    isWorking,
+    warns: !isWorking && member.follows === null,
     tone: member.epoch % epochTones,
     lit: subjectsOf(frame).names(node, nodeName(node)),
     verb: hasVerb ? verbFor(controller.state) : null,
@@ -180,6 +187,10 @@ function voterScene(
   };
 }
 
+/** The controllers that reach no other. */
+export const isolated = (board: Board): string[] =>
+  board.controllers.map(({ node }) => node).filter((node) => cutOff(board, node) === text.isolated);
+
 function cutOff(board: Board, node: string): string {
   const peers = board.controllers.map((one) => one.node).filter((other) => other !== node);
   const lost = peers.filter((hub) => linkState(board, { hub, asker: node, partition: null }) === 'cut');
@@ -188,10 +199,13 @@ function cutOff(board: Board, node: string): string {
 
 /** All logs share their columns, so a copy stands straight below its original. Records that change nothing have no cell. */
 function batchesOf({ members }: QuorumView, member: QuorumMemberView, log: Rect, em: number): BatchScene[] {
-  const width = CELL_WIDTH * smallText(em);
+  const count = Math.max(1, Math.min(MOST_CELLS, Math.floor(log.width / (CELL_WIDTH * smallText(em)))));
+  const width = Math.min(log.width / count, 6 * em);
   const height = Math.min(3.6 * em, log.height - 0.2 * em);
   const last = Math.max(0, ...members.map(({ batches }) => batches.at(-1)?.index ?? 0));
-  const first = Math.max(0, last + 1 - Math.min(6, Math.floor(log.width / width)));
+  // As in a partition's log, the row moves on by several cells at once, so that most batches land in free space.
+  const stride = Math.max(1, count - 2);
+  const first = Math.max(0, Math.ceil((last + 1 - count) / stride) * stride);
   const sceneOf = (batch: MetadataBatchView): BatchScene => ({
     index: batch.index,
     rect: { x: log.x + (batch.index - first) * width, y: log.y + (log.height - height) / 2, width: width - 4, height },

@@ -5,10 +5,11 @@ import type { Frame } from '../../frame';
 import { right } from '../../geometry';
 import type { Cast, Room } from '../layout';
 import { castOf, composeStage, type StageScene } from '../scene';
+import { withWords } from './cells';
 import { type ExtendedClients, extendedClients } from './clients';
 import { GROUP_WIDTH, groupsOnStage, roomForGroups } from './groups';
 import { type MarkScene, marked } from './marks';
-import { matters, type QuorumScene, quorumScene, roomForQuorum } from './quorum';
+import { isolated, matters, type QuorumScene, quorumScene, roomForQuorum } from './quorum';
 import { coordinationMovers, isCoordination, type WireScene, wiresOf } from './traffic';
 
 export interface ExtendedScene extends StageScene, ExtendedClients {
@@ -24,6 +25,8 @@ const READER_WIDTH = 10;
 /** A caption that names an internal topic brings in its partition. */
 function withNamedTopics(frame: Frame): Frame {
   const words = `${frame.caption?.headline} ${frame.caption?.text}`;
+  // Beside two other partitions there is no column for it.
+  if (frame.board.partitions.filter(({ name }) => !isInternal(name)).length > 1) return frame;
   const named = frame.board.partitions.filter(({ name, topic }) => isInternal(name) && words.includes(topic));
   return { ...frame, focus: [...frame.focus, ...named.map(({ name }) => name)] };
 }
@@ -36,7 +39,11 @@ export function extendedCast(frame: Frame): Cast {
   const isOpen = board.quorum !== undefined && matters(frame);
   return {
     ...cast,
-    hasMarks: readers > 0 || board.producers.some(({ transaction }) => transaction),
+    markLines: Math.max(
+      2 * groups,
+      board.consumers.length,
+      Number(board.producers.some(({ transaction }) => transaction)),
+    ),
     reserve: (shape, width) => ({
       readers,
       ...roomForGroups(groups, shape),
@@ -45,20 +52,32 @@ export function extendedCast(frame: Frame): Cast {
   };
 }
 
+/** What is left for the plain stage to say. */
+function withoutCoordination(frame: Frame): Frame {
+  const { board, caption } = frame;
+  const messages = board.messages.filter((message) => !isCoordination(board, message));
+  // An isolated controller says so itself, in place of every broker.
+  const alone = isolated(board);
+  const links = board.links.filter(({ from, to }) => !alone.includes(from) && !alone.includes(to));
+  // Beside a quorum, "epoch" alone means the quorum's, and must not bring out those of the partitions.
+  const bare = (words: string) => (board.quorum === undefined ? words : words.replace(/(?<!leader )epoch/gi, ''));
+  return {
+    ...frame,
+    board: { ...board, messages, links },
+    caption: caption && { ...caption, headline: bare(caption.headline), text: bare(caption.text) },
+  };
+}
+
 export function extendedScene(frame: Frame, room: Room): ExtendedScene {
   const { board } = frame;
-  const messages = board.messages.filter((message) => !isCoordination(board, message));
-  const plain = composeStage(
-    { ...withNamedTopics(frame), board: { ...board, messages } },
-    room,
-    extendedCast(frame),
-    extendedClients,
-  );
+  const plain = composeStage(withoutCoordination(withNamedTopics(frame)), room, extendedCast(frame), extendedClients);
   const { em } = plain.layout;
   const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, plain.layout, plain.rows);
   const marks: MarkScene[] = [];
   const rows = plain.rows.map((row) => {
-    const replicas = row.replicas.map((panel) => (panel === null ? null : marked(board, panel, em)));
+    const replicas = row.replicas.map((panel) =>
+      panel === null ? null : marked(board, withWords(frame, panel, em), em),
+    );
     marks.push(...replicas.flatMap((one) => one?.marks ?? []));
     // One process is one card.
     const half =

@@ -1,0 +1,68 @@
+// Which commands a menu offers in a thing's present state: start only for what is down, commit only within a transaction. The
+// engine checks the rest.
+
+import type { Board, CommandListing, ProcessState } from '../engine/view';
+
+/** By command. One that is not named is offered. */
+type Offered = Readonly<Record<string, boolean>>;
+
+export function makesSense(
+  board: Board,
+  { name: command }: CommandListing,
+  { of, name }: { of: string; name: string },
+): boolean {
+  const isIt = ({ node }: { node: string }) => node === name;
+  const client =
+    of === 'producer' || of === 'consumer' ? [...board.producers, ...board.consumers].find(isIt) : undefined;
+  if (client?.state === 'down') return command === 'start' || command === 'print';
+  if (client !== undefined)
+    return { ...ofProcess(client.state ?? 'running'), ...ofClient(board, name) }[command] ?? true;
+  if (of === 'controller') return ofVoter(board, name)[command] ?? true;
+  if (of === 'group')
+    return (
+      command === 'groups describe' ||
+      (board.groups ?? []).some((group) => group.name === name && group.state === 'Empty')
+    );
+  const server = of === 'broker' ? [...board.brokers, ...board.controllers].find(isIt) : undefined;
+  const isLoneController = board.quorum === undefined && board.controllers.some(isIt);
+  if (isLoneController && /-disk$|^power-loss$/.test(command)) return false;
+  return server === undefined || (ofProcess(server.state)[command] ?? true);
+}
+
+function ofProcess(state: ProcessState): Offered {
+  const isUp = state !== 'down';
+  return {
+    start: !isUp,
+    resume: state === 'paused',
+    pause: isUp && state !== 'paused',
+    crash: isUp,
+    stop: isUp,
+    roll: isUp,
+    'power-loss': isUp,
+    'lose-disk': isUp,
+  };
+}
+
+function ofClient({ producers, groups = [] }: Board, client: string): Offered {
+  const state = producers.find(({ node }) => node === client)?.transaction?.state;
+  const member = groups.flatMap(({ members }) => members).find(({ node }) => node === client);
+  return {
+    'transaction begin': state === 'ready',
+    'transaction copy': state === 'ready' && groups.length > 0,
+    'transaction commit': state === 'in-transaction',
+    'transaction abort': state === 'in-transaction' || state === 'abortable-error',
+    subscribe: member !== undefined,
+    unsubscribe: member?.listed === true,
+    'stop-polling': member?.polling === true,
+    'resume-polling': member?.polling === false,
+  };
+}
+
+function ofVoter({ quorum }: Board, controller: string): Offered {
+  const member = quorum?.dynamic ? quorum.members.find(({ node }) => node === controller) : undefined;
+  return {
+    'add-controller': member !== undefined,
+    'add-voter': member?.isVoter === false,
+    'remove-voter': member?.isVoter === true,
+  };
+}
