@@ -10,6 +10,7 @@ settle
 commit t-0 offset=1 by=a
 settle
 stop b3
+settle
 commit by=a
 subscribe t u by=a
 settle

@@ -44,3 +44,128 @@ say rebalance "Only now, when app-2 has left, does a partition move." "The gener
 focus orders-0 orders-1
 expect billing epoch=2
 settle
+---
+   0.000000    -- Each member of the group reads one partition.
+   0.200000  > crash b1
+   0.200000  b1 crashes
+   0.400000    -- The leader of orders-0 is gone. app-1 keeps the partition.
+   4.498365  b3 appends 4 of __consumer_offsets-0: leo 5, hw 4, epoch 0
+   4.498437  b3 appends 5 of __consumer_offsets-0: leo 6, hw 4, epoch 0
+   4.498654  b2 copies 4 of __consumer_offsets-0: leo 5, hw 4, epoch 0
+   4.499038  b3 hears that b2 is at 5 of __consumer_offsets-0 (knew 4)
+   4.499327  b2 copies 5 of __consumer_offsets-0: leo 6, hw 4, epoch 0
+   4.499711  b3 hears that b2 is at 6 of __consumer_offsets-0 (knew 5)
+   7.603278  c1 orders-0: isr 1,2,3 → 2,3
+   7.603278  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 1
+   7.603278  c1 orders-1: isr 2,3,1 → 2,3
+   7.603278  c1 __consumer_offsets-0: isr 3,2,1 → 3,2
+   7.603278  c1 fences b1
+   7.603278    -- Broker 2 leads orders-0 now.
+   7.603278  > produce orders a2 partition=0 from=shop
+   7.603611  b3 is follower of orders-0 in epoch 1: leo 2, hw 2
+   7.603611  b3 (leader) __consumer_offsets-0: hw 4 → 6
+   7.603658  b2 is leader of orders-0 in epoch 1: leo 2, hw 2
+   7.609439  shop sends 1 record of orders-0 to b2
+   7.609710  b2 appends 2 of orders-0: leo 3, hw 2, epoch 1
+   7.622089  b2 hears that b3 is at 2 of orders-0 (knew -1)
+   7.622378  b3 copies 2 of orders-0: leo 3, hw 2, epoch 1
+   7.622739  b2 hears that b3 is at 3 of orders-0 (knew 2)
+   7.622739  b2 (leader) orders-0: hw 2 → 3
+   7.622739  b2 answers the produce of shop to orders-0: NONE
+   7.622956  shop is told: 1 record acknowledged, from 2 of orders-0
+   8.004038  b2 (follower) __consumer_offsets-0: hw 4 → 6
+   8.123028  b3 (follower) orders-0: hw 2 → 3
+   8.258429  app-1 reads orders-0 from 2, position 3
+   8.258429    -- Same member, same position, another broker.
+   8.258429  > start b1
+   8.258429  b1 starts
+   8.258882  c1 registers b1, broker epoch 19
+   8.270874  b1 is follower of orders-0 in epoch 1: leo 2, hw 2
+   8.270874  b1 (follower) orders-0: hw 0 → 2
+   8.270874  b1 is follower of orders-1 in epoch 0: leo 2, hw 2
+   8.270874  b1 (follower) orders-1: hw 0 → 2
+   8.270874  b1 is follower of __consumer_offsets-0 in epoch 0: leo 4, hw 2
+   8.270874  b1 (follower) __consumer_offsets-0: hw 0 → 2
+   8.271263  b2 hears that b1 is at 2 of orders-0 (knew -1)
+   8.271327  c1 unfences b1
+   8.271378  b1 copies 4..5 of __consumer_offsets-0: leo 6, hw 6, epoch 0
+   8.271378  b1 (follower) __consumer_offsets-0: hw 2 → 6
+   8.271597  b1 copies 2 of orders-0: leo 3, hw 3, epoch 1
+   8.271597  b1 (follower) orders-0: hw 2 → 3
+   8.271679  b3 hears that b1 is at 6 of __consumer_offsets-0 (knew 4)
+   8.271679  b3 asks for isr 2,3 → 1,2,3 of __consumer_offsets-0
+   8.271986  b2 hears that b1 is at 3 of orders-0 (knew 2)
+   8.271986  b2 asks for isr 2,3 → 1,2,3 of orders-0
+   8.271986  b2 asks for isr 2,3 → 1,2,3 of orders-1
+   8.272095  c1 __consumer_offsets-0: isr 3,2 → 1,2,3
+   8.272461  c1 orders-0: isr 2,3 → 1,2,3
+   8.273316  c1 orders-1: isr 2,3 → 1,2,3
+   9.498365  b3 appends 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
+   9.498437  b3 appends 7 of __consumer_offsets-0: leo 8, hw 6, epoch 0
+   9.498568  b1 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
+   9.498654  b2 copies 6 of __consumer_offsets-0: leo 7, hw 6, epoch 0
+   9.498869  b3 hears that b1 is at 7 of __consumer_offsets-0 (knew 6)
+   9.499038  b3 hears that b2 is at 7 of __consumer_offsets-0 (knew 6)
+   9.499038  b3 (leader) __consumer_offsets-0: hw 6 → 7
+   9.499072  b1 copies 7 of __consumer_offsets-0: leo 8, hw 6, epoch 0
+   9.499327  b2 copies 7 of __consumer_offsets-0: leo 8, hw 6, epoch 0
+   9.499373  b3 hears that b1 is at 8 of __consumer_offsets-0 (knew 7)
+   9.499711  b3 hears that b2 is at 8 of __consumer_offsets-0 (knew 7)
+   9.499711  b3 (leader) __consumer_offsets-0: hw 7 → 8
+   9.499711  group billing has committed 3 of orders-0
+   9.999576  b1 (follower) __consumer_offsets-0: hw 6 → 8
+  10.000000  b2 (follower) __consumer_offsets-0: hw 6 → 8
+  10.000000  > crash b3
+  10.000000  b3 crashes
+  10.200000    -- Broker 1 is back, and now the coordinator is gone.
+  17.738278  c1 orders-0: isr 1,2,3 → 1,2
+  17.738278  c1 orders-1: isr 1,2,3 → 1,2
+  17.738278  c1 __consumer_offsets-0: isr 1,2,3 → 1,2
+  17.738278  c1 __consumer_offsets-0: leader b3 → b2 in epoch 1, partition epoch 3
+  17.738278  c1 fences b3
+  17.738640  b1 is follower of __consumer_offsets-0 in epoch 1: leo 8, hw 8
+  17.738658  b2 is leader of __consumer_offsets-0 in epoch 1: leo 8, hw 8
+  17.743658  b2 coordinates group billing, members: 2
+  17.743658    -- Broker 2 coordinates, and the generation is still 1.
+  17.785723  b2 hears that b1 is at 8 of __consumer_offsets-0 (knew -1)
+  18.032658  b2 appends 8 of __consumer_offsets-0: leo 9, hw 8, epoch 1
+  18.032992  b1 copies 8 of __consumer_offsets-0: leo 9, hw 8, epoch 1
+  18.033381  b2 hears that b1 is at 9 of __consumer_offsets-0 (knew 8)
+  18.033381  b2 (leader) __consumer_offsets-0: hw 8 → 9
+  18.272079  b2 appends 9 of __consumer_offsets-0: leo 10, hw 9, epoch 1
+  18.272413  b1 copies 9 of __consumer_offsets-0: leo 10, hw 9, epoch 1
+  18.272413  b1 (follower) __consumer_offsets-0: hw 8 → 9
+  18.272802  b2 hears that b1 is at 10 of __consumer_offsets-0 (knew 9)
+  18.272802  b2 (leader) __consumer_offsets-0: hw 9 → 10
+  18.773136  b1 (follower) __consumer_offsets-0: hw 9 → 10
+  18.773136  > close app-2
+  18.773502  b2 appends 10 of __consumer_offsets-0: leo 11, hw 10, epoch 1
+  18.773859  b1 copies 10 of __consumer_offsets-0: leo 11, hw 10, epoch 1
+  18.774248  b2 hears that b1 is at 11 of __consumer_offsets-0 (knew 10)
+  18.774248  b2 (leader) __consumer_offsets-0: hw 10 → 11
+  18.774541  app-2 gives up orders-1
+  18.774907  group billing: app-2 left
+  18.774907  group billing is PreparingRebalance in epoch 1
+  18.775200  app-2 stops
+  19.274582  b1 (follower) __consumer_offsets-0: hw 10 → 11
+  19.498441  b2 appends 11 of __consumer_offsets-0: leo 12, hw 11, epoch 1
+  19.498775  b1 copies 11 of __consumer_offsets-0: leo 12, hw 11, epoch 1
+  19.499164  b2 hears that b1 is at 12 of __consumer_offsets-0 (knew 11)
+  19.499164  b2 (leader) __consumer_offsets-0: hw 11 → 12
+  19.999498  b1 (follower) __consumer_offsets-0: hw 11 → 12
+  21.272709  b2 appends 12 of __consumer_offsets-0: leo 13, hw 12, epoch 1
+  21.273043  b1 copies 12 of __consumer_offsets-0: leo 13, hw 12, epoch 1
+  21.273432  b2 hears that b1 is at 13 of __consumer_offsets-0 (knew 12)
+  21.273432  b2 (leader) __consumer_offsets-0: hw 12 → 13
+  21.273712  app-1 gives up orders-0
+  21.274692  b2 appends 13 of __consumer_offsets-0: leo 14, hw 13, epoch 1
+  21.275026  b1 copies 13 of __consumer_offsets-0: leo 14, hw 13, epoch 1
+  21.275026  b1 (follower) __consumer_offsets-0: hw 12 → 13
+  21.275415  b2 hears that b1 is at 14 of __consumer_offsets-0 (knew 13)
+  21.275415  b2 (leader) __consumer_offsets-0: hw 13 → 14
+  21.275415  group billing is Stable in epoch 2
+  21.275695  app-1 gets orders-0, orders-1
+  21.275695    -- Only now, when app-2 has left, does a partition move.
+  21.276325  app-1 starts orders-0 at 3
+  21.276325  app-1 starts orders-1 at 2
+  21.775749  b1 (follower) __consumer_offsets-0: hw 13 → 14

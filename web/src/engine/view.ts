@@ -44,6 +44,12 @@ members: Array<QuorumMemberView>, };
 
 export type QuorumFact = { "kind": "active", node: string, epoch: number, reached: number, voters: number, needed: number, } | { "kind": "no-majority", reached: number, voters: number, needed: number, } | { "kind": "electing" } | { "kind": "follows", node: string, leader: string, epoch: number, isVoter: boolean, } | { "kind": "leads", node: string, epoch: number, isActive: boolean, } | { "kind": "asks-for-votes", node: string, epoch: number, preVote: boolean, granted: number, refused: number, needed: number, } | { "kind": "resigned", node: string, epoch: number, } | { "kind": "knows-no-leader", node: string, } | { "kind": "on-another-disk", node: string, } | { "kind": "uncommitted", node: string, records: number, } | { "kind": "times-out", node: string, role: string, endsIn: number, } | { "kind": "answer-waits", node: string, api: string, offset: number, highWatermark: number, } | { "kind": "knows-old-leader", node: string, leader: string, };
 
+export type GroupFact = { "kind": "lag", group: string, partition: string, committed: number | null, highWatermark: number | null, } | { "kind": "only-markers" } | { "kind": "pending-in-transaction", offset: number, } | { "kind": "nobody-reads", partition: string, members: number, } | { "kind": "reads", consumer: string, position: number | null, } | { "kind": "next-commit", consumer: string, 
+/**
+ * `None` without `enable.auto.commit`.
+ */
+dueIn: number | null, } | { "kind": "committing", consumer: string, } | { "kind": "committed", consumer: string, } | { "kind": "commit-failed", consumer: string, exception: string, error: string, } | { "kind": "is", group: string, state: string | null, epoch: number, members: number, } | { "kind": "last-change", cause: string, member: string | null, ago: number, } | { "kind": "initial-delay", endsIn: number, } | { "kind": "waits-for", consumer: string, api: string, toGiveUp: Array<string>, } | { "kind": "abandoned", consumer: string, } | { "kind": "session-ends", consumer: string, endsIn: number, } | { "kind": "next-heartbeat", consumer: string, dueIn: number, } | { "kind": "not-polling", consumer: string, leavesIn: number | null, } | { "kind": "throws", consumer: string, exception: string, } | { "kind": "not-fetching", consumer: string, phase: string, } | { "kind": "spare", consumer: string, } | { "kind": "lives-in", group: string, partition: string, } | { "kind": "partition-missing", partitions: number, } | { "kind": "loading", broker: number, } | { "kind": "seeks-coordinator", consumer: string, };
+
 export type QuorumMemberView = { node: string, 
 /**
  * The broker that runs in the same process.
@@ -785,7 +791,7 @@ underMinIsr: boolean, } | { "kind": "may-lag", broker: number, limit: number, en
 /**
  * There are more refusals than were searched: so many of the newest.
  */
-amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, } | { "kind": "quorum", fact: QuorumFact, };
+amongLast: number | null, } | { "kind": "asks-for-metadata", node: string, leader: number | null, } | { "kind": "quorum", fact: QuorumFact, } | { "kind": "group", fact: GroupFact, };
 
 export type Position = { broker: number, 
 /**
