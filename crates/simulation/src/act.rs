@@ -21,6 +21,7 @@ use crate::raft::{DiskFault, Setup};
 
 /// One choice. The cluster changes by applying one, and in no other way.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[allow(clippy::large_enum_variant, reason = "acts are passed by reference, and only departures are stored")]
 pub enum Act {
     /// What is next on the schedule.
     Due,

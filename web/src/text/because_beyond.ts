@@ -2,9 +2,9 @@
 
 import type { Because, Ground, LostBy } from '../engine/view';
 import { errorSentence } from './error_code';
+import { groupFactSentence } from './group_because';
 import { causeSentence, settingReason, settingsTitle, settingText } from './loss';
 import { brokers, duration, nodeName, offsets, plural, sentenceCase } from './quantity';
-import { groupFactSentence } from './group_because';
 import { txnFactSentence } from './txn_because';
 
 type Of<Kind extends Because['kind']> = Extract<Because, { kind: Kind }>;
