@@ -48,6 +48,9 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
             walk.run_line(format!("elect unclean {}", picture.name()));
         }
     }
+    if walk.transactions.is_some() {
+        txn::await_leaders(walk);
+    }
     if walk.group.is_some() {
         group::repair(walk)?;
     }

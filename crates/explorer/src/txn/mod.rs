@@ -117,6 +117,13 @@ pub(crate) fn abandon(walk: &mut Walk) {
     }
 }
 
+/// A broker that came back on a new disk is elected only by the next preferred-leader check.
+pub(crate) fn await_leaders(walk: &mut Walk) {
+    walk.run_to(300_000_000, |_, world| {
+        world.cluster.metadata().is_some_and(|image| image.partitions.values().all(|record| record.leader.is_some()))
+    });
+}
+
 /// Gives the coordinator of a healed cluster the time to abort what was abandoned.
 pub(crate) fn await_timeouts(walk: &mut Walk) {
     if txn::list(&walk.world().cluster).iter().any(|known| known.metadata.deadline().is_some()) {
