@@ -916,9 +916,9 @@ events! {
     }
 
     /// A record of `__transaction_state` took effect.
-    TxnStateChanged { broker: BrokerId, id: Arc<str>, state: Arc<str>, epoch: i32, timed_out: bool, fenced: bool } => {
+    TxnStateChanged { broker: BrokerId, id: Arc<str>, state: Arc<str>, epoch: i32, expired: bool, fenced: bool } => {
         moment Transaction;
-        trace Always format!("{broker} records transaction {id}: {state}, epoch {epoch}{}", if *timed_out { ", timed out" } else { "" });
+        trace Always format!("{broker} records transaction {id}: {state}, epoch {epoch}{}", if *expired { ", timed out" } else { "" });
         page "txn-state-changed";
         rule &TRANSACTION_LOG;
         where {

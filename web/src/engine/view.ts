@@ -1125,7 +1125,7 @@ caughtUp: Array<number>, } | { "kind": "leader-elected", partition: string, from
 | { "kind": "process-paused", node: string, }
 | { "kind": "process-resumed", node: string, }
 | { "kind": "txn-call-ended", producer: string, method: string, exception: string | null, error: string | null, }
-| { "kind": "txn-state-changed", broker: number, id: string, state: string, epoch: number, timed_out: boolean, fenced: boolean, }
+| { "kind": "txn-state-changed", broker: number, id: string, state: string, epoch: number, expired: boolean, fenced: boolean, }
 | { "kind": "txn-markers-resumed", broker: number, id: string, state: string, }
 | { "kind": "txn-marker-written", partition: string, offset: number, committed: boolean, }
 | { "kind": "txn-not-verified", broker: number, id: string, partition: string, error: string, };

@@ -35,7 +35,7 @@ export function txnSentence(event: TxnEvent): string {
     }
     case 'txn-state-changed': {
       const recorded = `Broker ${event.broker}, the coordinator, recorded ${event.id} as ${event.state} in producer epoch ${event.epoch}.`;
-      if (event.timedOut) return `${recorded} It had been open for longer than transaction.timeout.ms.`;
+      if (event.expired) return `${recorded} It had been open for longer than transaction.timeout.ms.`;
       if (event.fenced) return `${recorded} Another producer has claimed the transactional.id.`;
       return `${recorded} ${states[event.state] ?? 'Every partition has its marker.'}`;
     }

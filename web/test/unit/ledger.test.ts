@@ -47,6 +47,7 @@ const onOneBroker: LedgerRow = {
   removed: [],
   loss: null,
   onceWith: null,
+  transaction: null,
 };
 
 /** The same after broker 1 has crashed, broker 2 was elected, and broker 1 has come back. */
@@ -225,7 +226,7 @@ describe('the settings that would have changed it', () => {
 
 describe('the head of the ledger', () => {
   const none = { sent: 0, waiting: 0, uncommitted: 0, committed: 0, undecided: 0, notStored: 0 };
-  const counts = { ...none, lost: 0, lostThoughPromised: 0, duplicated: 0 };
+  const counts = { ...none, lost: 0, lostThoughPromised: 0, duplicated: 0, aborted: 0 };
 
   it('counts what there is', () => {
     expect(summary(counts)).toBe('0 records');
@@ -243,4 +244,10 @@ describe('the head of the ledger', () => {
     expect(foldedRows(1, 1)).toBe('1 older record has no row; 1 of them is lost or there twice.');
     expect([whole(0), whole(999), whole(1_000), whole(1_234_567)]).toEqual(['0', '999', '1,000', '1,234,567']);
   });
+});
+
+it('an aborted record is called stored, not committed', () => {
+  const aborted = { ...onOneBroker, fate: 'committed' as const, transaction: 'aborted' };
+  expect(fateWord(aborted)).toBe('stored, aborted');
+  expect(chainOf(aborted).join(' ')).toContain('read_committed leaves it out');
 });

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use super::error_code::ErrorCode;
-use super::id::{BrokerId, ProducerIdAndEpoch, RecordId, TopicPartition};
+use super::id::{BrokerId, ClientId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use super::offset::Offset;
 
 /// The state of a `transactional.id` at its coordinator.
@@ -106,7 +106,7 @@ pub enum TxnEvent {
     /// A producer has learnt how the transaction with this first record ended.
     Ended { first_record: RecordId, committed: bool },
     /// A transactional method returned or threw.
-    CallEnded { method: &'static str, thrown: Option<TxnError> },
+    CallEnded { producer: ClientId, method: &'static str, thrown: Option<TxnError> },
     /// A record of `__transaction_state` was replicated, and so took effect.
     StateChanged { transactional_id: Arc<str>, state: TxnState, producer: ProducerIdAndEpoch, cause: TxnCause },
     /// A new coordinator found a decision in its log and sends the markers. The high watermark may not have passed

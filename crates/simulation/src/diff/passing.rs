@@ -39,7 +39,6 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
         (Why::IsrProposalRefused { partition, leader, error, .. }, _) if *error != ErrorCode::NewLeaderElected => {
             Some(Change::ProposalRefused { broker: *leader, partition: *partition, error: *error })
         }
-        (Why::Txn(event), actor) => crate::txn::events::change(event, actor),
         (Why::EpochBumped { producer, .. }, NodeId::Client(client)) => {
             Some(Change::ProducerEpochBumped { client, producer: *producer })
         }
@@ -47,6 +46,8 @@ pub(super) fn explained_changes(step: &Step, changes: &mut Vec<Change>) {
     };
     changes.extend(step.explained.iter().filter_map(|why| match why {
         Why::Raft(event) => Some(crate::raft::changes::reported(*event)),
+        // A call can end within the act that makes it, and an act has no actor.
+        Why::Txn(event) => crate::txn::events::change(event, step.actor()),
         _ => change(why),
     }));
 }

@@ -6,31 +6,31 @@ use replication::base::txn::{TxnCause, TxnError, TxnEvent};
 use crate::observe::Change;
 
 #[inline(never)]
-pub(crate) fn change(event: &TxnEvent, actor: NodeId) -> Option<Change> {
+pub(crate) fn change(event: &TxnEvent, actor: Option<NodeId>) -> Option<Change> {
     Some(match event.clone() {
         TxnEvent::FirstRecord(_) | TxnEvent::Ended { .. } => return None,
-        TxnEvent::CallEnded { method, thrown } => Change::TxnCallEnded {
-            producer: actor.client()?,
+        TxnEvent::CallEnded { producer, method, thrown } => Change::TxnCallEnded {
+            producer,
             method: method.into(),
             exception: thrown.map(|thrown| thrown.class().into()),
             error: thrown.and_then(TxnError::cause).map(|code| code.name().into()),
         },
         TxnEvent::StateChanged { transactional_id, state, producer, cause } => Change::TxnStateChanged {
-            broker: actor.broker()?,
+            broker: actor?.broker()?,
             id: transactional_id,
             state: state.name().into(),
             epoch: producer.epoch.into(),
-            timed_out: cause == TxnCause::TimedOut,
+            expired: cause == TxnCause::TimedOut,
             fenced: cause == TxnCause::Fenced,
         },
         TxnEvent::MarkersResumed { transactional_id, state, .. } => {
-            Change::TxnMarkersResumed { broker: actor.broker()?, id: transactional_id, state: state.name().into() }
+            Change::TxnMarkersResumed { broker: actor?.broker()?, id: transactional_id, state: state.name().into() }
         }
         TxnEvent::MarkerWritten { partition, offset, committed } => {
             Change::TxnMarkerWritten { partition, offset, committed }
         }
         TxnEvent::NotVerified { transactional_id, partition, error } => {
-            Change::TxnNotVerified { broker: actor.broker()?, id: transactional_id, partition, error }
+            Change::TxnNotVerified { broker: actor?.broker()?, id: transactional_id, partition, error }
         }
     })
 }

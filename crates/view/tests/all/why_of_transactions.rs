@@ -76,3 +76,10 @@ fn an_aborted_record_is_stored_and_read_by_read_uncommitted_only() {
     assert_eq!(ledger.rows[0].transaction.as_deref(), Some("aborted"));
     assert_eq!(ledger.rows[0].read_by, ["eager"]);
 }
+
+#[test]
+fn a_call_that_throws_at_once_is_an_event() {
+    let story = scenario::story::Story::parse(&format!("{OPEN}transaction begin p")).unwrap();
+    let happened = scenario::recording::recording(&mut scenario::runner::run(&story).unwrap(), false);
+    assert!(happened.contains("p beginTransaction(): IllegalStateException"), "{happened}");
+}

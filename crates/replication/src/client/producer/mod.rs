@@ -142,7 +142,7 @@ impl Producer {
             closing: false,
         };
         if let ProcessConfig::Producer(config) = &config.process {
-            producer.txn = config.transactional_id.as_deref().map(TxnSession::new);
+            producer.txn = config.transactional_id.as_deref().map(|name| TxnSession::new(id, name));
             producer.transactions = config.enable_idempotence.then(|| TransactionManager::new(producer.txn.is_some()));
             producer.run(at, config, out);
         }

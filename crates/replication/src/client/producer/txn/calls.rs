@@ -80,7 +80,7 @@ impl TxnSession {
 
     fn end_call(&mut self, call: &TxnCall, thrown: Option<TxnError>, out: &mut Outbox) {
         self.last_thrown = thrown;
-        explain(TxnEvent::CallEnded { method: call.method(), thrown }, out);
+        explain(TxnEvent::CallEnded { producer: self.client, method: call.method(), thrown }, out);
     }
 
     /// Takes a record into the transaction. Under version 2 its leader will add the partition at the coordinator;
@@ -93,6 +93,7 @@ impl TxnSession {
         out: &mut Outbox,
     ) -> Result<(), SendError> {
         if self.state != SessionState::InTransaction {
+            explain(TxnEvent::CallEnded { producer: self.client, method: "send", thrown: Some(self.refusal()) }, out);
             return Err(self.refusal().cause().map_or(SendError::NotInTransaction, SendError::Broker));
         }
         if self.first_record.is_none() {

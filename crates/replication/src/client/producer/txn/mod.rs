@@ -22,7 +22,7 @@ use super::Producer;
 use super::sender::{failed, report};
 use crate::base::config::ProducerConfig;
 use crate::base::error_code::ErrorCode;
-use crate::base::id::{BrokerId, RecordId, TopicPartition};
+use crate::base::id::{BrokerId, ClientId, RecordId, TopicPartition};
 use crate::base::set::Set;
 use crate::base::time::SimTime;
 use crate::base::timer::Timer;
@@ -36,9 +36,8 @@ use crate::message::{Body, Envelope, Response};
 use crate::outbox::Outbox;
 
 /// Source: TransactionManager.State.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum SessionState {
-    #[default]
     Uninitialized,
     Initializing,
     Ready,
@@ -83,7 +82,7 @@ struct Awaited {
     result: Option<Result<(), TxnError>>,
 }
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct TxnSession {
     pub transactional_id: Arc<str>,
     pub state: SessionState,
@@ -92,6 +91,7 @@ pub struct TxnSession {
     pub coordinator: Option<BrokerId>,
     /// What the last finished call threw.
     pub last_thrown: Option<TxnError>,
+    client: ClientId,
     group_coordinator: Option<BrokerId>,
     /// The cluster has `transaction.version` 2.
     bumps_epoch: bool,
@@ -114,9 +114,27 @@ pub struct TxnSession {
 
 impl TxnSession {
     #[inline(never)]
-    pub(super) fn new(transactional_id: &str) -> Box<Self> {
+    pub(super) fn new(client: ClientId, transactional_id: &str) -> Box<Self> {
         let calls = [(0, TxnCall::Init)].into();
-        Box::new(TxnSession { transactional_id: transactional_id.into(), calls, ..TxnSession::default() })
+        Box::new(TxnSession {
+            transactional_id: transactional_id.into(),
+            calls,
+            client,
+            state: SessionState::Uninitialized,
+            partitions: Set::new(),
+            coordinator: None,
+            last_thrown: None,
+            group_coordinator: None,
+            bumps_epoch: false,
+            sends: 0,
+            awaited: None,
+            pending: VecDeque::new(),
+            is_in_flight: false,
+            backs_off: false,
+            is_started: false,
+            needs_new_epoch: false,
+            first_record: None,
+        })
     }
 
     /// The call in which the application's thread is blocked.
