@@ -1,11 +1,8 @@
 //! What the stories in `cases/quorum_*` cannot say: mistakes, and what holds over many seeds.
 
-use scenario::catalog::find;
-use scenario::checking::findings;
 use scenario::language::error::{Code, StoryError};
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
-use simulation::invariant::{Check, INVARIANTS, Seen};
 
 fn play(text: &str) -> Result<Runner, StoryError> {
     run(&Story::parse(text)?)
@@ -49,13 +46,4 @@ fn most_failovers_take_one_election_and_some_take_two() {
     };
     let splits = (1..=60).filter(is_split).count();
     assert!((1..=20).contains(&splits), "{splits} of 60");
-}
-
-#[test]
-fn no_invariant_of_the_quorum_holds_vacuously() {
-    let mut seen = Seen::default();
-    findings(&mut play(find("a_controller_returns_with_a_longer_log").unwrap().text).unwrap().history, &mut seen);
-    for invariant in INVARIANTS.iter().filter(|invariant| matches!(invariant.check, Check::Quorum(_))) {
-        assert!(!seen.missing().contains(&invariant.sometimes), "{}", invariant.sometimes);
-    }
 }

@@ -51,13 +51,15 @@ fn an_outcome_does_not_depend_on_times() {
 
 #[test]
 fn every_story_keeps_the_invariants() {
+    let mut seen = Seen::default();
     for story in STORIES {
         let (parsed, mut runner) = played(story.name, story.text);
-        let found = unexpected(&parsed, &mut runner.history, &mut Seen::default());
+        let found = unexpected(&parsed, &mut runner.history, &mut seen);
         let world = runner.history.world();
         let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
         assert!(texts.is_empty(), "{}:\n{}", story.name, texts.join("\n"));
     }
+    assert_eq!(seen.missing(), [""; 0], "invariants that hold vacuously");
 }
 
 #[test]
