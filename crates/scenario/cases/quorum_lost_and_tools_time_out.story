@@ -22,3 +22,7 @@ run 2s
 expect creation error=disconnected
 print election
 expect printed-line "Timeout waiting for election results"
+# The broker has dropped the request by now.
+start c2
+settle
+expect quorum state=active topics=t

@@ -14,7 +14,7 @@ run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation
 run until old uncommitted-topics=drafts
-say written "The topic is in one log of three." "It is not committed, so nobody gets an answer. The tool gives up after a minute, and the forwarding broker a little later."
+say written "The topic is in one log of three." "It is not committed, so nobody gets an answer. The tool gives up after a minute."
 run 100s
 say swap "The controller has stepped down, and keeps the topic." "Next it crashes and the other two start. They are a majority, and neither has heard of the topic."
 crash old

@@ -25,7 +25,7 @@ export function quorumSentence(event: QuorumEvent): string {
     case 'controller-activated':
       return `${subject(event.controller)} became the active controller in epoch ${event.epoch}. Every unfenced broker got a fresh session.`;
     case 'metadata-appended':
-      return `${subject(event.controller)} ${event.asLeader ? 'wrote' : 'copied'} ${offsets(event.from, event.to - event.from)} of the metadata log.`;
+      return `${subject(event.controller)} ${event.as_leader ? 'wrote' : 'copied'} ${offsets(event.from, event.to - event.from)} of the metadata log.`;
     case 'metadata-committed':
       return `${subject(event.controller)} committed the metadata log below offset ${event.to}.`;
     case 'metadata-truncated':
@@ -64,7 +64,7 @@ const refusals: Record<string, string> = {
   'log-behind': 'its own log is more up to date',
 };
 
-function voteAnswered({ candidate, epoch, preVote, verdict }: Of<'vote-answered'>): string {
+function voteAnswered({ candidate, epoch, pre_vote: preVote, verdict }: Of<'vote-answered'>): string {
   const what = `${nodeName(candidate)} its ${preVote ? 'pre-vote' : `vote for epoch ${epoch}`}`;
   return verdict === 'granted' ? `gave ${what}.` : `refused ${what}: ${refusals[verdict]}.`;
 }

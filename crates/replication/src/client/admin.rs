@@ -133,6 +133,8 @@ impl Admin {
             return;
         }
         let timeout = match (self.calls.get(&tag), request) {
+            // A tool whose broker stays silent sends nothing again: it times out after one attempt. Source: observed on 4.3.1.
+            (Some(call), _) if request.is_forwarded() && to.broker().is_some() => call.bounded(API_TIMEOUT, at),
             (Some(call), _) => call.bounded(REQUEST_TIMEOUT, at),
             // The answer that its own time-out gives is waited for.
             (None, Request::DeleteRecords(delete)) => Millis(delete.timeout.0.saturating_add(REQUEST_TIMEOUT.0)).into(),

@@ -151,12 +151,13 @@ fn of_single_controller(cluster: &Cluster) -> Option<Description> {
 fn status(cluster: &Cluster, description: &Description) -> String {
     let Description { leader, epoch, high_watermark, voters, observers } = description;
     let slowest = voters.iter().min_by_key(|voter| voter.end_offset).unwrap_or(leader);
-    let list = |replicas: &[Replica], are_voters: bool| {
+    let list = |replicas: &[Replica]| {
         let entries = replicas.iter().map(|&Replica { node, directory, .. }| {
             let directory = directory.map(|_| format!(", \"directoryId\": \"{}\"", directory_id(node, directory)));
-            let endpoints = are_voters
-                .then(|| node.controller())
-                .flatten()
+            // The tool finds endpoints by node id, so a voter that observes from a new disk has them too.
+            let endpoints = node
+                .controller()
+                .filter(|_| voters.iter().any(|voter| voter.node == node))
                 .map(|id| format!(", \"endpoints\": [\"{}\"]", endpoint(id)));
             format!(
                 "{{\"id\": {}{}{}}}",
@@ -175,8 +176,8 @@ fn status(cluster: &Cluster, description: &Description) -> String {
         ("HighWatermark:", high_watermark.to_string()),
         ("MaxFollowerLag:", (leader.end_offset - slowest.end_offset).to_string()),
         ("MaxFollowerLagTimeMs:", lag_time.to_string()),
-        ("CurrentVoters:", list(voters, true)),
-        ("CurrentObservers:", list(observers, false)),
+        ("CurrentVoters:", list(voters)),
+        ("CurrentObservers:", list(observers)),
     ];
     rows.map(|(label, value)| format!("{label:<24}{value}\n")).concat()
 }

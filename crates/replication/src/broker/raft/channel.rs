@@ -1,7 +1,7 @@
 //! A broker's requests for whichever controller is active.
 //!
 //! Each purpose has a queue with one request in flight. After `NOT_CONTROLLER` or a lost connection the same request is sent again,
-//! to whoever leads by then. A forwarded request is tried for a minute, even if its client has given up by then.
+//! to whoever leads by then. A forwarded request is tried for a minute.
 //!
 //! Source: NodeToControllerRequestThread.
 
