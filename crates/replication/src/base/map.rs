@@ -9,54 +9,20 @@
 
 use std::borrow::Borrow;
 use std::fmt;
-use std::hash::{Hash, Hasher};
 use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
-use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::vec;
-
-/// Up to this many entries, a search is about as quick as trying the hint.
-const SMALL: usize = 8;
 
 /// See the file's head.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Map<K, V> {
     /// In strictly rising order of the keys.
     entries: Vec<(K, V)>,
-    last_found: Hint,
-}
-
-/// The entry that a search in a large map tries first. A step looks up the same partition dozens of times, and so finds it with one comparison. No result
-/// depends on it, and it takes no part in equality and hashes.
-struct Hint(AtomicUsize);
-
-impl Hint {
-    const fn new() -> Self {
-        Hint(AtomicUsize::new(0))
-    }
-}
-
-impl Clone for Hint {
-    fn clone(&self) -> Self {
-        Hint::new()
-    }
-}
-
-impl PartialEq for Hint {
-    fn eq(&self, _: &Self) -> bool {
-        true
-    }
-}
-
-impl Eq for Hint {}
-
-impl Hash for Hint {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl<K: Ord, V> Map<K, V> {
     pub const fn new() -> Self {
-        Map { entries: Vec::new(), last_found: Hint::new() }
+        Map { entries: Vec::new() }
     }
 
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
@@ -120,7 +86,7 @@ impl<K: Ord, V> Map<K, V> {
     /// Takes out the entries from this key on.
     pub fn split_off(&mut self, from: &K) -> Self {
         let begin = self.entries.partition_point(|(key, _)| key < from);
-        Map { entries: self.entries.split_off(begin), last_found: Hint::new() }
+        Map { entries: self.entries.split_off(begin) }
     }
 
     /// Where the key is, or where it would be.
@@ -128,13 +94,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        let hint = self.last_found.0.load(Relaxed);
-        if self.len() > SMALL && self.entries.get(hint).is_some_and(|(other, _)| other.borrow() == key) {
-            return Ok(hint);
-        }
-        let place = self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key))?;
-        self.last_found.0.store(place, Relaxed);
-        Ok(place)
+        self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key))
     }
 }
 
@@ -210,7 +170,7 @@ impl<'a, K, V> Entry<'a, K, V> {
 
 impl<K, V> Default for Map<K, V> {
     fn default() -> Self {
-        Map { entries: Vec::new(), last_found: Hint::new() }
+        Map { entries: Vec::new() }
     }
 }
 
