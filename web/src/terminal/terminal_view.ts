@@ -30,9 +30,9 @@ export class TerminalView {
 
   /** Called for every state while the console is open; most frames change nothing here. */
   open(): void {
-    const { shown, console } = this.#store.state;
+    const { shown, console, opening } = this.#store.state;
     const isNew = !this.#place?.isConnected;
-    const now = [shown?.position, shown?.timeline, console?.tool];
+    const now = [shown?.position, shown?.timeline, console?.tool, opening === null];
     if (!isNew && now.every((part, n) => part === this.#drawnFor[n])) return;
     this.#drawnFor = now;
     if (isNew) this.#place = this.#root.querySelector('.terminal');

@@ -94,7 +94,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
 test('a panic at a line: the run is as it was before it, and a link to copy has the line in it', async () => {
   const { page, problems } = await openPage(site, desktop);
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await trapWhenArmed(page, 'session_act');
+  await trapWhenArmed(page, 'session_startAct');
   await page.goto(site.firstStory);
   await openDetails(page);
   await engineThere(page);
