@@ -12,13 +12,15 @@ use serde_json::{Value, json};
 
 use crate::act::Act;
 use crate::expecting::{Checked, Expect};
-use crate::internal_log::{OFFSETS_TOPIC, commits};
-use crate::record_order::{in_sets, without_order_of_joining, without_repeats, without_second_fencing};
+use crate::internal_log::{OFFSETS_TOPIC, TRANSACTIONS_TOPIC, commits, without_order_of_adding};
+use crate::record_order::{
+    drop_fencing_before_registration, in_sets, without_order_of_joining, without_repeats, without_second_fencing,
+};
 use crate::recording::{Line, Look, Partition, Played, Recording};
 use crate::replay::{Unsupported, replay};
 use crate::time_dependent::TimeDependent;
 use crate::tool_tables::{masked, prints_tables};
-use crate::tool_text::comparable;
+use crate::tool_text::{as_broker_timeout, comparable};
 
 /// One field that differs.
 #[derive(Clone, PartialEq, Debug)]
@@ -221,7 +223,11 @@ impl Comparing {
         for kind in kafka.1 {
             self.leave_out(kind);
         }
-        let (kafka, ours) = (kafka.0, ours.0);
+        let (mut kafka, mut ours) = (kafka.0, ours.0);
+        if kafka != ours && (as_broker_timeout(&kafka) == ours || as_broker_timeout(&ours) == kafka) {
+            self.leave_out(TimeDependent::WhoTimedOut);
+            (kafka, ours) = (as_broker_timeout(&kafka), as_broker_timeout(&ours));
+        }
         for n in 0..kafka.len().max(ours.len()) {
             let line = format!("printed line {}", n + 1);
             self.named("tool: printed line", &line, &json!(kafka.get(n)), &json!(ours.get(n)));
@@ -279,7 +285,12 @@ impl Comparing {
         }
         // What the cluster was made of comes in an order of its own; a partition's first records are its own.
         let first = std::mem::take(&mut self.first_look);
-        let [(_, records), (_, our_records)] = changes;
+        let [(_, mut records), (_, mut our_records)] = changes;
+        if kafka.quorum.is_some() && !first && records.len() != our_records.len() {
+            self.leave_out(TimeDependent::FencingOvertaken);
+            drop_fencing_before_registration(&mut records);
+            drop_fencing_before_registration(&mut our_records);
+        }
         let [(again, proposals), (_, our_proposals)] =
             [(&kafka.proposals, 0), (&ours.proposals, 1)].map(|(proposals, side)| {
                 let kept = without_repeats(proposals, &mut self.proposed[side]);
@@ -358,7 +369,12 @@ impl Comparing {
                 );
                 continue;
             }
-            self.named("log", &of("log"), &json!(kafka.log), &json!(ours.log));
+            let mut logs = [json!(kafka.log), json!(ours.log)];
+            if name.starts_with(TRANSACTIONS_TOPIC) && kafka.log != ours.log {
+                self.leave_out(TimeDependent::OrderOfAdding);
+                logs = [&kafka.log, &ours.log].map(|log| json!(without_order_of_adding(log)));
+            }
+            self.named("log", &of("log"), &logs[0], &logs[1]);
             self.named("log end offset", &of("log end offset"), &json!(kafka.leo), &json!(ours.leo));
             self.named("leader epochs", &of("leader epochs"), &json!(kafka.epochs), &json!(ours.epochs));
             self.leave_out(TimeDependent::HighWatermarkCheckpoint);

@@ -16,15 +16,22 @@ pub const BUSY_MS: u32 = 15_000;
 /// How long facts are waited for: longer than a member's default session and a transaction's default time-out.
 pub const PATIENCE_MS: u32 = 80_000;
 
+/// Whether a fact has a value that passes by itself, unless something is stuck.
+pub fn is_transient(name: &str, value: &str) -> bool {
+    matches!(
+        (name, value),
+        ("state", "PreparingRebalance" | "CompletingRebalance" | "Assigning" | "Reconciling")
+            | ("commit", "waiting")
+            | ("transaction", "initializing" | "committing" | "aborting")
+            | ("transaction-state", "PrepareCommit" | "PrepareAbort")
+    )
+}
+
 /// Whether a rebalance or a client's call is in progress.
 pub fn is_busy(facts: &Facts) -> bool {
     facts.values().any(|facts| {
-        let is = |name: &str, values: &[&str]| facts.get(name).is_some_and(|value| values.contains(&value.as_str()));
         let count = |name: &str| facts.get(name).and_then(|value| value.parse::<i64>().ok()).unwrap_or(0);
-        is("state", &["PreparingRebalance", "CompletingRebalance", "Assigning", "Reconciling"])
-            || is("commit", &["waiting"])
-            || is("transaction", &["initializing", "committing", "aborting"])
-            || is("transaction-state", &["PrepareCommit", "PrepareAbort"])
+        facts.iter().any(|(name, value)| is_transient(name, value))
             || count("sent") > count("acknowledged") + count("failed")
     })
 }

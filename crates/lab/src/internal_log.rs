@@ -20,6 +20,19 @@ pub fn transaction_value(state: &str, producer_epoch: i16, mut partitions: Vec<S
     format!("{state} epoch={producer_epoch} partitions={}", partitions.join(","))
 }
 
+/// A transaction log in which an `Ongoing` record that is followed by another has only the number of its partitions.
+pub fn without_order_of_adding(log: &[Entry]) -> Vec<Entry> {
+    let ongoing = |entry: &Entry| entry.3.clone().filter(|value| value.starts_with("Ongoing "));
+    let counted = |at: usize| {
+        ongoing(log[at + 1..].iter().find(|next| next.2 == log[at].2)?)?;
+        let value = ongoing(&log[at])?;
+        let (head, partitions) = value.rsplit_once('=')?;
+        Some(format!("{head}={}", partitions.split(',').count()))
+    };
+    let entries = log.iter().cloned().enumerate();
+    entries.map(|(at, (offset, epoch, key, value))| (offset, epoch, key, counted(at).or(value))).collect()
+}
+
 /// The offsets committed for each key in order, and under `markers` the ends of transactions. An automatic commit repeats
 /// the last offset as often as there is time for, so repeats are dropped.
 pub fn commits(log: &[Entry]) -> BTreeMap<&str, Vec<&str>> {
@@ -57,6 +70,15 @@ pub fn without_idle_changes(partitions: &BTreeMap<String, Partition>) -> BTreeMa
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn partitions_may_be_added_in_any_order_but_the_last_set_counts() {
+        let log = |sets: [&str; 2]| {
+            without_order_of_adding(&sets.map(|set| (0, 0, None, Some(format!("Ongoing epoch=0 partitions={set}")))))
+        };
+        assert_eq!(log(["t-0", "t-0,u-0"]), log(["u-0", "t-0,u-0"]));
+        assert_ne!(log(["t-0", "t-0,u-0"]), log(["t-0", "t-0,v-0"]));
+    }
 
     #[test]
     fn repeated_commits_are_dropped_but_a_rewind_and_every_marker_count() {

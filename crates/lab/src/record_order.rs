@@ -34,6 +34,18 @@ pub fn without_second_fencing(changes: &[Value], fenced: &mut BTreeMap<i64, bool
     kept
 }
 
+/// Drops each fencing that is directly followed by that broker's registration. A registration that comes before the controller
+/// has noticed the end of the old session changes the partitions in the same way, but no fencing is written.
+/// Source: ClusterControlManager.registerBroker.
+pub fn drop_fencing_before_registration(changes: &mut Vec<Value>) {
+    let is_pair = |two: &[Value]| {
+        two[0]["fenced"] == true && two[1]["rec"] == "RegisterBrokerRecord" && two[0]["broker"] == two[1]["broker"]
+    };
+    while let Some(at) = changes.windows(2).position(is_pair) {
+        changes.remove(at);
+    }
+}
+
 /// A proposal that a broker repeats word for word is a retry.
 pub fn without_repeats(proposals: &[Value], last: &mut BTreeMap<String, Value>) -> Vec<Value> {
     let new = |proposal: &&Value| {

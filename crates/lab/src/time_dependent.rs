@@ -34,10 +34,13 @@ pub enum TimeDependent {
     RandomId,
     ProducerId,
     OffsetsLog,
+    OrderOfAdding,
+    WhoTimedOut,
+    FencingOvertaken,
 }
 
 impl TimeDependent {
-    pub const ALL: [TimeDependent; 27] = [
+    pub const ALL: [TimeDependent; 30] = [
         TimeDependent::WallTime,
         TimeDependent::HighWatermarkCheckpoint,
         TimeDependent::FreeFetches,
@@ -65,6 +68,9 @@ impl TimeDependent {
         TimeDependent::RandomId,
         TimeDependent::ProducerId,
         TimeDependent::OffsetsLog,
+        TimeDependent::OrderOfAdding,
+        TimeDependent::WhoTimedOut,
+        TimeDependent::FencingOvertaken,
     ];
 
     /// What is left out.
@@ -98,6 +104,9 @@ impl TimeDependent {
             }
             TimeDependent::ProducerId => "producer ids in what a tool prints",
             TimeDependent::OffsetsLog => "positions, leader epoch caches and membership records in __consumer_offsets",
+            TimeDependent::OrderOfAdding => "which of two partitions a transaction added first",
+            TimeDependent::WhoTimedOut => "whether a tool or its broker timed out first",
+            TimeDependent::FencingOvertaken => "in a quorum, the fencing of a broker just before it registers again",
             TimeDependent::DrawnPlan => "the order of replicas in a plan that a tool proposes",
         }
     }
@@ -163,6 +172,15 @@ impl TimeDependent {
             TimeDependent::OffsetsLog => {
                 "automatic commits and heartbeats write there by the clock; on every replica, the distinct commits of \
                  each partition and the transaction markers are compared in order"
+            }
+            TimeDependent::OrderOfAdding => {
+                "a producer's requests for them race; how many there are after each record, and the whole set, is compared"
+            }
+            TimeDependent::WhoTimedOut => {
+                "both wait a minute for a controller, and each words the TimeoutException in its own way"
+            }
+            TimeDependent::FencingOvertaken => {
+                "once its old session has ended, the registration races with the controller's periodic check"
             }
             TimeDependent::DrawnPlan => "Kafka draws where to begin; which brokers a partition goes to is compared",
         }

@@ -48,6 +48,16 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
     (lines, left_out)
 }
 
+/// A tool's own time-out, worded as if its broker had answered REQUEST_TIMED_OUT a moment earlier.
+pub fn as_broker_timeout(lines: &[String]) -> Vec<String> {
+    let kept = lines.iter().filter(|line| !line.contains("DisconnectException: Cancelled "));
+    let reworded = |line: &String| match line.split_once("Call(callName=") {
+        Some((before, _)) => format!("{before}The request timed out."),
+        None => line.clone(),
+    };
+    kept.map(reworded).collect()
+}
+
 /// Without what begins with `start` and goes on to one of `ends`, or to the line's end.
 fn without(line: &str, start: &str, ends: &[char]) -> Option<String> {
     let (before, after) = line.split_once(start)?;

@@ -146,7 +146,10 @@ impl Clients {
     /// What a producer knows, as a story asks for it.
     pub fn producer_fact(&self, name: &str, fact: &str) -> Result<Found, (NotChecked, Option<&'static str>)> {
         let Some(producer) = self.producers.get(name) else {
-            return Err((NotChecked::Unseen, Some("the lab has no such producer yet")));
+            return Err((
+                NotChecked::Unseen,
+                Some("the producer has not started, or is a Java client that does not report it"),
+            ));
         };
         Ok(match fact {
             "sent" => Found::Number(producer.sent),
@@ -173,7 +176,10 @@ impl Clients {
         let consumer = self.consumers.get(name);
         let Some((consumer, position)) = consumer.and_then(|known| Some((known, *known.positions.get(partition)?)))
         else {
-            return Err((NotChecked::Unseen, Some("the lab has no such consumer yet")));
+            return Err((
+                NotChecked::Unseen,
+                Some("the consumer has not started, or is a Java client that does not report it"),
+            ));
         };
         Ok(match (fact, consumer.high_watermarks.get(partition)) {
             ("position", _) => Found::Number(position),

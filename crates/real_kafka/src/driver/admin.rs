@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use lab::act::{Act, Tool as LabTool};
 use lab::tool::act_for;
+use replication::client::admin::API_TIMEOUT;
 use scenario::language::command::AdminRequest;
 use scenario::printed::Tool;
 use scenario::printed::topics::Described;
@@ -17,6 +18,7 @@ impl Driver<'_> {
     /// Sends a request over the protocol if the lab has an act for it. Otherwise, and whenever the story prints the result,
     /// Kafka's own tool sends it.
     pub(super) async fn administer(&mut self, admin: &AdminRequest, line: &str) -> Outcome<()> {
+        self.tool_timeout_ms = if self.lab.has_majority() { 0 } else { API_TIMEOUT.0 as u32 };
         let is_printed = admin.name.as_ref().is_some_and(|name| self.printed.contains(name));
         let Some(act) = act_for(admin) else {
             self.act(Act::Tool(LabTool::Line { line: line.into(), changes: true })).await?;

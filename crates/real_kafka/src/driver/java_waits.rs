@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use lab::facts::is_transient;
 use lab::recording::Want;
 use scenario::language::condition::{Condition, Subject};
 
@@ -12,7 +13,7 @@ use crate::error::Outcome;
 const AUTO_COMMIT_MS: u32 = 5_000;
 
 impl Driver<'_> {
-    /// Waits for those facts of a condition that a look records by name.
+    /// Waits for those facts of a condition that a look records by name. Polling would miss a transient value.
     pub(super) async fn await_facts(&mut self, condition: &Condition) -> Outcome<()> {
         let is_recorded = |name: &str| match condition.subject {
             Subject::Partition(_) => name == "last-stable-offset",
@@ -21,7 +22,10 @@ impl Driver<'_> {
             Subject::Consumer(_) | Subject::Group(_) | Subject::GroupOffset { .. } => name != "pending",
             _ => false,
         };
-        let recorded = condition.facts.iter().filter(|(spec, _)| is_recorded(spec.name));
+        let recorded = condition
+            .facts
+            .iter()
+            .filter(|(spec, wanted)| is_recorded(spec.name) && !is_transient(spec.name, &wanted.to_string()));
         let facts = BTreeMap::from_iter(recorded.map(|(spec, wanted)| (spec.name.into(), wanted.to_string())));
         if facts.is_empty() || !self.has_java_clients {
             return Ok(());

@@ -64,6 +64,8 @@ pub struct Driver<'a> {
     started: bool,
     /// Something was done to a process or a link since the quorum was last stable.
     may_elect: bool,
+    /// How long the last request kept its tool waiting in vain.
+    tool_timeout_ms: u32,
     /// Controllers by role and alias.
     roles: BTreeMap<String, i32>,
     /// The current line.
@@ -93,6 +95,7 @@ impl<'a> Driver<'a> {
             healed: false,
             started: false,
             may_elect: true,
+            tool_timeout_ms: 0,
             roles: BTreeMap::new(),
             line: 0,
             printed: BTreeSet::new(),

@@ -17,8 +17,6 @@ use crate::request::partition_of;
 
 /// Kafka's default.
 const SESSION_MS: u32 = 9_000;
-/// When a tool has timed out, a broker goes on trying to forward its last request for up to 30 s.
-const FORWARDING_MS: u32 = 35_000;
 
 impl Driver<'_> {
     /// Real time passes only where timers run that the lab can neither shorten nor see the end of.
@@ -26,7 +24,9 @@ impl Driver<'_> {
         if self.has_java_clients {
             self.wait(Want::Time { for_ms }).await?;
         } else if self.lab.processes.plan.has_quorum() && !self.lab.has_majority() {
-            self.wait(Want::Time { for_ms: for_ms.min(FORWARDING_MS) }).await?;
+            // A story's request returns at once, but the lab has already waited for its tool to time out.
+            let for_ms = for_ms.saturating_sub(std::mem::take(&mut self.tool_timeout_ms));
+            self.wait(Want::Time { for_ms }).await?;
         } else if for_ms >= SESSION_MS {
             return self.settle().await;
         }
