@@ -9,11 +9,15 @@ run 6s
 request produce b1 t-0 value=a acks=all as=write
 list-topics
 expect printed t
+# The former leader still answers reads, until it has refused a write.
+describe t
+expect printed-line "\tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\tElr: \tLastKnownElr: "
+topic u assignment=1 as=creation
+run 200ms
 describe t
 expect printed "Error while executing topic command : java.util.concurrent.ExecutionException: org.apache.kafka.common.errors.TimeoutException: The request timed out."
 describe-quorum
 expect printed-line "org.apache.kafka.common.errors.TimeoutException: Call(callName=describeMetadataQuorum, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)"
-topic u assignment=1 as=creation
 elect preferred t-0 as=election
 run 59s
 expect write error=NONE

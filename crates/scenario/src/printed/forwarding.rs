@@ -12,6 +12,9 @@ use simulation::network::Path;
 
 /// Through the named broker, or else through any.
 pub fn reaches_controller(cluster: &Cluster, through: Option<i32>) -> bool {
+    if cluster.quorum.is_some() {
+        return super::raft::answers_reads(cluster, through);
+    }
     let is_open = |from, to| {
         let condition = cluster.network.condition_of(Path { from, to, purpose: Some(Purpose::Forwarding) });
         !condition.cut && !condition.held
@@ -20,18 +23,6 @@ pub fn reaches_controller(cluster: &Cluster, through: Option<i32>) -> bool {
         let asked = cluster.brokers().map(|(id, _)| id).filter(|id| through.is_none_or(|named| BrokerId(named) == *id));
         asked.map(NodeId::Broker).any(|broker| is_open(broker, controller) && is_open(controller, broker))
     };
-    // While a majority is electing, the tool waits a moment and then gets its answer.
-    if cluster.quorum.is_some() {
-        let may_answer = |id: &_| {
-            cluster.active_controller() == Some(*id)
-                || (cluster.working_controller().is_none() && cluster.reaches_majority(*id))
-        };
-        return cluster
-            .controllers()
-            .filter(may_answer)
-            .map(NodeId::Controller)
-            .any(|id| is_reached(id) && cluster.slot(id).is_some_and(|slot| !slot.paused));
-    }
     cluster.slots.iter().any(|(id, slot)| {
         matches!(id, NodeId::Controller(_)) && slot.process.is_some() && !slot.paused && is_reached(*id)
     })

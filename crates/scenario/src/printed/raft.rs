@@ -12,8 +12,9 @@ use replication::base::id::{BrokerId, ControllerId, DirectoryId, NodeId};
 use replication::base::raft::Voter;
 use replication::base::time::{Millis, SimTime};
 use replication::client::admin::API_TIMEOUT;
-use replication::message::Request;
 use replication::message::application::Answer;
+use replication::message::{Purpose, Request};
+use replication::node::Node;
 use replication::quorum::raft::Progress;
 use simulation::act::Act;
 use simulation::cluster::Cluster;
@@ -100,6 +101,23 @@ pub(super) fn describe(cluster: &Cluster, report: Report) -> String {
         }
         (None, _) => timed_out("describeMetadataQuorum"),
     }
+}
+
+/// Whether a forwarded request that only reads gets an answer. A tool outlasts an election. And a controller need not be active
+/// to answer it, so the former leader does for as long as the broker still forwards there.
+/// Source: QuorumController.ControllerReadEvent; observed on 4.3.1.
+#[inline(never)]
+pub(super) fn answers_reads(cluster: &Cluster, through: Option<i32>) -> bool {
+    let Some(asked) = through.map(|id| NodeId::Broker(BrokerId(id))).or_else(|| cluster.forwarding_broker()) else {
+        return false;
+    };
+    let Some(Node::Broker(broker)) = cluster.node(asked) else { return false };
+    let former = broker.quorum.as_ref().and_then(|observer| observer.channel.forwards_to);
+    let may_be_elected = |id| cluster.working_controller().is_none() && cluster.reaches_majority(id);
+    let mut answering = cluster
+        .controllers()
+        .filter(|id| [former, cluster.active_controller()].contains(&Some(*id)) || may_be_elected(*id));
+    answering.any(|id| cluster.can_talk(asked, NodeId::Controller(id), Purpose::Forwarding))
 }
 
 fn of_quorum(cluster: &Cluster) -> Option<Description> {

@@ -17,7 +17,7 @@ fn a_mistake_says_what_would_be_right() {
         ("controllers=5 process.roles=broker,controller", Code::OutOfBounds, "3 brokers"),
         ("controllers=3 active=4", Code::UnknownNode, "1, 2"),
         ("controllers=3\ncrash c4", Code::UnknownNode, "c1, c2"),
-        ("controllers=3\ncrash activ", Code::UnknownNode, "did you mean active"),
+        ("controllers=3\ncrash activ", Code::UnknownNode, "did you mean `active`"),
         ("controllers=3\nCrash Active\nstart active", Code::UnknownNode, "no controller has this role now"),
         ("controllers=3\nalias standby1 c1", Code::NameTaken, "name of its own"),
         ("controllers=3\nadd-voter b1", Code::BadValue, "a controller"),

@@ -126,7 +126,7 @@ impl Cluster {
     }
 
     /// Kafka's tools ask any live broker. Here they ask the first of those that are best placed to get an answer.
-    fn forwarding_broker(&self) -> Option<NodeId> {
+    pub fn forwarding_broker(&self) -> Option<NodeId> {
         let leader = self.latest_leader().map(NodeId::Controller);
         let best = self.brokers().min_by_key(|(id, slot)| {
             let serves = !slot.paused && slot.node().is_some_and(crate::lens::is_running);

@@ -3,6 +3,8 @@
 //! Each purpose has a queue with one request in flight. After `NOT_CONTROLLER` or a lost connection the same request is sent again,
 //! to whoever leads by then. A forwarded request is tried for a minute.
 //!
+//! Differs: Kafka first tries the controller that a queue used last, even if it knows a newer leader.
+//!
 //! Source: NodeToControllerRequestThread.
 
 use crate::base::error_code::ErrorCode;
@@ -25,6 +27,8 @@ pub struct ControllerChannel {
     broker: BrokerId,
     /// As this broker's raft client knows it.
     pub leader: Option<ControllerId>,
+    /// Whom the forwarding queue last took for the leader. It looks again only when it has a request to send.
+    pub forwards_to: Option<ControllerId>,
     queue: Vec<Queued>,
 }
 
@@ -50,7 +54,7 @@ impl Queued {
 
 impl ControllerChannel {
     pub(super) fn new(broker: BrokerId, leader: Option<ControllerId>) -> Self {
-        ControllerChannel { broker, leader, queue: Vec::new() }
+        ControllerChannel { broker, leader, forwards_to: leader, queue: Vec::new() }
     }
 
     pub fn is_forwarding(&self) -> bool {
@@ -136,6 +140,9 @@ impl ControllerChannel {
 
     fn poll(&mut self, context: &mut Context<'_>) {
         let now = context.at;
+        if self.forwards_to.is_none() || self.queue.iter().any(|queued| queued.purpose == Purpose::Forwarding) {
+            self.forwards_to = self.leader;
+        }
         self.queue.retain(|queued| queued.in_flight_on.is_some() || now < queued.deadline);
         let mut served = Vec::new();
         for queued in &mut self.queue {
