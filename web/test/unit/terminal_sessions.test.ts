@@ -2,25 +2,32 @@
 
 import { expect, it } from 'vitest';
 import manual from '../../../docs/console.md?raw';
-import recorded from '../fixtures/kafka_session.txt?raw';
+import withGroups from '../fixtures/kafka_groups_session.txt?raw';
+import withTopics from '../fixtures/kafka_session.txt?raw';
 import { EMPTY_CLUSTER, exchanges, openTerminal } from '../fixtures/terminal';
 
 function comparable(output: string): string {
   return (
     output
       .replace(/TopicId: [\w-]{22}/g, 'TopicId: random')
-      // It advertises a setting of consumer groups, which the model does not have.
+      // The console leaves out this advertisement.
       .replace(/^The consumer rebalance protocol .*\n/, '')
       // argparse4j justifies its messages to the terminal's width.
-      .replace(/^kafka-cluster: error: .*/s, (message) => message.replace(/\s+/g, ' '))
+      .replace(/^kafka-[\w.-]+: +error: .*/s, (message) => message.replace(/\s+/g, ' '))
       .trimEnd()
   );
 }
 
-it('prints what the real tools printed, and fails where they failed', { timeout: 60_000 }, () => {
-  const { enter } = openTerminal(EMPTY_CLUSTER);
+it.each([
+  ['topics', withTopics, 150],
+  ['groups', withGroups, 40],
+])('prints what the real tools printed about %s, and fails where they failed', (_, recorded, least) => {
+  // As the recorded cluster is set up.
+  const { enter } = openTerminal(
+    'cluster brokers=3 offsets.topic.num.partitions=1 group.initial.rebalance.delay.ms=0\nbegin',
+  );
   enter('B="--bootstrap-server localhost:9092"');
-  expect(exchanges(recorded).length).toBeGreaterThan(150);
+  expect(exchanges(recorded).length).toBeGreaterThan(least);
   for (const { command, output: real } of exchanges(recorded)) {
     const { output, notes, failed } = enter(command);
     const context = `${command} (${notes})`;
