@@ -25,6 +25,7 @@ say returns "A second voter returns." "Its log is shorter, so it cannot win. It 
 run until quorum state=active
 settle
 say exists "The topic exists." "The old leader was elected again, and its whole log was committed. A time-out says that the outcome is unknown."
+focus refunds-0
 expect old role=leader uncommitted-topics=none
 expect quorum topics=orders,refunds
 expect refunds-0 leader=2 isr=2,3

@@ -30,7 +30,14 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
     const complete = index.search(query, { combineWith: 'AND' });
     const hits = complete.length > 0 ? complete : index.search(query);
     const least = (hits[0]?.score ?? 0) * LEAST_SHARE;
-    return hits.filter(({ score }) => score >= least).flatMap(({ id }) => stories.filter(({ name }) => name === id));
+    // Without its filler words, a story's own question may fit other stories better.
+    const own = stories.find(
+      (story) => 'question' in story && String(story.question).toLowerCase() === query.trim().toLowerCase(),
+    );
+    const found = hits
+      .filter(({ score }) => score >= least)
+      .flatMap(({ id }) => stories.filter(({ name }) => name === id));
+    return [...new Set(own === undefined ? found : [own, ...found])];
   };
 }
 

@@ -17,7 +17,8 @@ export function makesSense(
   if (client?.state === 'down') return command === 'start' || command === 'print';
   if (client !== undefined)
     return { ...ofProcess(client.state ?? 'running'), ...ofClient(board, name) }[command] ?? true;
-  if (of === 'controller') return ofVoter(board, name)[command] ?? true;
+  // What a controller shares with brokers stands in the section before.
+  if (of === 'controller') return ofVoter(board, name)[command] ?? false;
   if (of === 'group')
     return (
       command === 'groups describe' ||

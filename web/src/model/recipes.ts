@@ -7,6 +7,8 @@ import { isInternal, topicsOf } from './partition_name';
 
 interface Situation {
   board: Board;
+  /** Free play. */
+  live: boolean;
   timeline: Pick<Timeline, 'acts' | 'partitions'>;
 }
 
@@ -19,6 +21,9 @@ function freeName({ board, timeline }: Situation, stem: string): string {
   return `${stem}-${number}`;
 }
 
+/** Like free play's other clients, so that its messages can be seen. */
+const slowed = ({ live }: Situation, name: string) => (live ? `slow ${name} by=80ms\n` : '');
+
 /** One more member that reads what the group reads. Without a group, the first member of one that reads the first topic. */
 export function addMember(situation: Situation, group?: GroupView): string | null {
   const { board, timeline } = situation;
@@ -28,17 +33,17 @@ export function addMember(situation: Situation, group?: GroupView): string | nul
   const name = freeName(situation, 'member');
   const peer = board.consumers.find(({ node }) => node === group?.members[0]?.node);
   const settings = [
-    `group.id=${quoted(group?.name ?? 'readers')}`,
+    `group.id=${quoted(group?.name ?? 'billing')}`,
     `group.protocol=${group?.protocol ?? 'consumer'}`,
     `isolation.level=${peer?.isolation ?? 'read_committed'}`,
     'auto.offset.reset=earliest',
   ];
-  return `consumer ${name} ${settings.join(' ')}\nsubscribe ${topics.join(' ')} by=${name}`;
+  return `consumer ${name} ${settings.join(' ')}\n${slowed(situation, name)}subscribe ${topics.join(' ')} by=${name}`;
 }
 
 export function addTransactionalProducer(situation: Situation): string {
   const name = freeName(situation, 'writer');
-  return `producer ${name} transactional.id=${name}\ntransaction begin ${name}`;
+  return `producer ${name} transactional.id=${name}\n${slowed(situation, name)}transaction begin ${name}`;
 }
 
 /** The story with another number of controllers on its `cluster` line. */

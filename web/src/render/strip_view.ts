@@ -111,7 +111,7 @@ function drawRecord(
   broker: number,
   strip: () => StripScene,
 ): Drawn<RecordCell> {
-  const box = svg('rect', { x: 0.75, y: 0.75, rx: 2.5 });
+  const box = svg('rect', { x: 0.75, y: 0.75 });
   const label = svg('text', {});
   const strike = svg('path', { class: 'hw-strike' });
   const element = svg('g', { class: 'hw-record hw-hit', 'data-offset': offset }, box, label, strike);
@@ -129,7 +129,8 @@ function drawRecord(
       attribute(label, 'x', round(width / 2));
       attribute(label, 'y', round(height / 2));
       flag(element, 'data-doomed', cell.doomed);
-      const struck = cell.doomed || cell.state === 'truncated';
+      attribute(box, 'rx', cell.nature?.endsWith('marker') ? 12 : 2.5);
+      const struck = cell.doomed || cell.nature === 'aborted' || cell.state === 'truncated';
       attribute(strike, 'd', struck ? `M1 ${round(height - 2)}L${round(width - 1)} 2` : null);
       write(label, cell.label);
       place(element, round(cell.x), round(y));

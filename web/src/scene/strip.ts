@@ -1,6 +1,6 @@
 // One log as a strip of record cells, with its high watermark and other marks.
 
-import type { Happened, PartitionView, ReplicaView } from '../engine/view';
+import type { Happened, PartitionView, RecordView, ReplicaView } from '../engine/view';
 import { sameThing } from '../model/thing';
 import { boardText as text } from '../text/board';
 import { epochTones, sizes } from '../tokens/tokens';
@@ -45,6 +45,7 @@ export interface RecordCell {
   state: 'below' | 'above' | 'unknown' | 'truncated';
   /** Missing from the current leader's log, so it will be truncated. */
   doomed: boolean;
+  nature?: RecordView['nature'];
   /** The last step put it here. */
   fresh: boolean;
   selected: boolean;
@@ -99,6 +100,7 @@ function stripScene(
     state: recordState(record),
     fresh: signs.appended !== null && record.offset >= signs.appended,
     doomed: record.diverges,
+    nature: record.nature,
     selected: isSelected(frame, partition.name, replica.broker, record.offset),
   }));
   const hidden = replica.logStartOffset < window.first && replica.logEndOffset > window.first;
@@ -174,9 +176,12 @@ function flagsOf(
     }
   }
   const held = inWindow(lastStableOffset) && lastStableOffset !== highWatermark ? lastStableOffset : null;
+  const stable = held === null ? null : left(held, text.lastStable(held), below);
+  // Close to the high watermark, its label moves left of that one's.
+  if (stable && mark.anchor === 'end') stable.labelX = Math.min(stable.labelX, mark.labelX - width(mark.label));
   return {
     highWatermark: mark,
-    lastStable: held === null ? null : left(held, text.lastStable(held), below),
+    lastStable: stable,
     end,
   };
 }

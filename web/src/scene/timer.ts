@@ -15,17 +15,19 @@ const quietShare = 1 / 3;
 const behindShare = 0.05;
 
 export function sessionRuns(
-  { time, controllers }: Board,
+  { time, controllers, quorum }: Board,
   { state, fenced, lastHeartbeat, sessionEnds }: BrokerView,
 ): boolean {
   if (fenced || lastHeartbeat === null || sessionEnds === null) return false;
   // Only a running controller ends a session.
-  if (!controllers.some((controller) => controller.state === 'running')) return false;
+  if (quorum?.state === 'no-majority' || !controllers.some((controller) => controller.state === 'running'))
+    return false;
   if (state === 'down' || state === 'paused') return true;
   return time - lastHeartbeat > (sessionEnds - lastHeartbeat) * quietShare;
 }
 
 /** Whether an ISR member has lagged long enough to show its countdown. */
-export function lagRuns({ time }: Board, { caughtUpAt, lagEnds }: ReplicaView): boolean {
+export function lagRuns({ time, quorum }: Board, { caughtUpAt, lagEnds }: ReplicaView): boolean {
+  if (quorum?.state === 'no-majority') return false;
   return caughtUpAt !== null && lagEnds !== null && time - caughtUpAt > (lagEnds - caughtUpAt) * behindShare;
 }

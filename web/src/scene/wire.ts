@@ -225,6 +225,9 @@ export function wireScenes(board: Board, geometry: Geometry, busy: readonly Ends
   for (const link of board.links) {
     const ids = [brokerOf(board, link.from), brokerOf(board, link.to)];
     if (ids.every((id) => id !== null)) continue;
+    // A client talks to brokers only.
+    const controllers = board.controllers.filter(({ node }) => node === link.from || node === link.to);
+    if (ids.every((id) => id === null) && controllers.length < 2) continue;
     add({ hub: link.to, asker: link.from, partition: null }, false);
   }
   return [...wires.values()];

@@ -17,7 +17,7 @@ export function clientCaption(board: Board, line: string): Caption | null {
   for (const group of board.groups ?? []) {
     const member = group.members.find(isNamed);
     if (member !== undefined && (isOfProcess || /subscribe|polling/.test(command)))
-      return memberCaption(board, group, member);
+      return memberCaption(board, group, member, /^(subscribe|start|resume)/.test(command));
   }
   return null;
 }
@@ -26,6 +26,7 @@ function memberCaption(
   { consumers }: Board,
   group: GroupView,
   { node, listed: isListed, owns, polling }: MemberView,
+  wantsToJoin: boolean,
 ): Caption {
   const { name, coordinator, state, protocol, storedIn } = group;
   const stopped = consumers.find((one) => one.node === node)?.state;
@@ -49,7 +50,7 @@ function memberCaption(
     );
   if (!isListed)
     return say(
-      `${node} is not a member of group ${name} now.`,
+      `${node} ${wantsToJoin ? 'asks to join' : 'is no longer in'} group ${name}.`,
       `Broker ${coordinator} coordinates the group. Whoever gets a partition goes on from its saved offset.`,
     );
   if (owns.length === 0)

@@ -45,7 +45,7 @@ function partitionList(names: readonly string[]): string {
 export const transactionText = {
   state: {
     initializing: 'initializing',
-    ready: 'no transaction open',
+    ready: 'no transaction',
     'in-transaction': 'transaction open',
     committing: 'committing',
     aborting: 'aborting',
@@ -64,7 +64,7 @@ export const transactionText = {
   } satisfies Record<RecordNature, string[]>,
   holder({ node, producerId, hanging }: HolderView): string[] {
     const who = node ?? `producer ${producerId}`;
-    const holds = hanging ? `${who} left it hanging` : `held by ${who}`;
+    const holds = hanging ? `hanging, from ${who}` : `held by ${who}`;
     return [`last stable offset: ${holds}`, `last stable: ${holds}`, holds];
   },
 };

@@ -16,7 +16,7 @@ export function quorumCaption({ controllers }: Board, quorum: QuorumView, line: 
       `${majority} of ${voters} must reach each other. Brokers that lead go on serving, but no leader, ISR or topic can change.`,
     );
   const active = controllers.find(({ active }) => active);
-  if (state === 'electing' || active === undefined) return election(quorum);
+  if (state === 'electing' || active === undefined) return election(quorum, active?.node);
   const missing = controllers.filter(({ state }) => state !== 'running').map(({ node }) => nodeName(node));
   const epoch = members.find(({ node }) => node === active.node)?.epoch;
   const rest =
@@ -29,7 +29,17 @@ export function quorumCaption({ controllers }: Board, quorum: QuorumView, line: 
   );
 }
 
-function election({ members, majority }: QuorumView): Caption {
+/** `former` is still active in its own eyes, but cannot reach a majority. */
+function election({ members, majority }: QuorumView, former: string | undefined): Caption {
+  const winner = members.find(
+    ({ node, role, batches }) =>
+      role === 'leader' && node !== former && batches.at(-1)?.change === 'elected' && !batches.at(-1)?.committed,
+  );
+  if (winner !== undefined)
+    return say(
+      `${titleName(winner.node)} has won epoch ${winner.epoch}.`,
+      'It becomes active once a majority has copied the record that says so.',
+    );
   const [candidate, prospective] = ['candidate', 'prospective'].map((wanted) =>
     members.find(({ role }) => role === wanted),
   );

@@ -36,6 +36,7 @@ export const quorumText = {
   change: ({ change, subject }: MetadataBatchView) => changes[change][1](subject),
   batchSaid: (batch: MetadataBatchView): string =>
     `${offsets(batch.offset, batch.records)}, epoch ${batch.epoch}: ${quorumText.change(batch)}${fateOf(batch)}`,
+  idle: 'NoOp',
   logEnd: (offset: number) => `log ends at ${offset}`,
   uncommitted: (count: number) => `${plural(count, 'record')} not committed`,
   cutOff: (nodes: readonly string[]) => `cut off from ${nodes.join(', ')}`,

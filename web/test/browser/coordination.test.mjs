@@ -75,7 +75,7 @@ test('free play gets three controllers, which vote, go on without one and stop w
 test('a member waits for a transaction, and 100 internal partitions leave the stage as it is', () =>
   visit('', async (page) => {
     await fromClusterMenu(page, /^Add a group member/);
-    await playUntil(page, mark(page, 'readers saved 6'));
+    await playUntil(page, mark(page, 'saved 6'));
     await fromClusterMenu(page, /^Add a transactional producer/);
     await playUntil(page, headline(page, 'has a transaction open'));
     await control(page, 'Send a record').click();

@@ -31,7 +31,8 @@ export interface MarkScene extends Pick<Wanted, 'key' | 'kind' | 'question'> {
 /** In em of the small text. */
 const MARK_LINE = 1.75;
 
-function wantedAt(board: Board, { partition, replica }: PanelScene): Wanted[] {
+/** Where the lines are too few, a consumer outside any group yields: its own card says where it is. */
+function wantedAt(board: Board, { partition, replica }: PanelScene, lines: number): Wanted[] {
   const positions = readersOf(board, partition, replica).flatMap(({ node, position: at }): Wanted[] =>
     at === null
       ? []
@@ -63,7 +64,9 @@ function wantedAt(board: Board, { partition, replica }: PanelScene): Wanted[] {
       ];
     });
   });
-  return [...positions, ...saved];
+  const isMember = ({ key }: Wanted) => groups.some(({ members }) => members.some(({ node }) => node === key));
+  const isCrowded = saved.length > 0 && positions.length + saved.length > lines;
+  return [...(isCrowded ? positions.filter(isMember) : positions), ...saved];
 }
 
 /** The places that a label may take on a line, the best first: left of its edge it is clear of the followers' arrows. */
@@ -116,12 +119,15 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
   const unplaced: string[] = [];
   const put = (wanted: Wanted, ys: number[]) => {
     const places = ys.flatMap((y) => placesFor(wanted, scene, y, size));
-    const free = places.find(({ rect }) => !marks.some((other) => overlap(other.rect, rect)));
+    const isLeft = ({ rect }: MarkScene) => wanted.kind !== 'stable' && rect.x < grid.x(wanted.at) - size;
+    const free = [...places.filter(isLeft), ...places].find(
+      ({ rect }) => !marks.some((other) => overlap(other.rect, rect)),
+    );
     if (free === undefined) unplaced.push(...wanted.wordings.slice(-1));
     else marks.push(free);
   };
   // From left to right and downwards, so that no stem crosses a label.
-  const below = wantedAt(board, scene).sort((a, b) => a.at - b.at);
+  const below = wantedAt(board, scene, lines.length).sort((a, b) => a.at - b.at);
   below.forEach((wanted, index) => {
     if (below.length <= lines.length) put(wanted, lines.slice(index));
     else put({ ...wanted, wordings: wanted.wordings.slice(-1) }, lines);
@@ -151,7 +157,7 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
         marks.length > 0
           ? []
           : scene.notes.filter(({ words }) => replica.role === 'leader' || words !== stageText.lastStable),
-      marks: moved.map((words) => ` · ${words}`).join('') + scene.marks,
+      marks: moved.map((words) => ` · ${words}`).join('') + scene.marks.replace(` · ${stageText.lastStable}`, ''),
     },
   };
 }

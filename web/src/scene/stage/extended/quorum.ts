@@ -1,7 +1,7 @@
 // The controllers as cards like the brokers', each with its copy of the metadata log. They stand beside the brokers where there
 // is room and above them otherwise. While nothing concerns them they are one line of names.
 
-import type { Board, ControllerView, MetadataBatchView, QuorumMemberView, QuorumView } from '../../../engine/view';
+import type { Board, ControllerView, QuorumMemberView, QuorumView } from '../../../engine/view';
 import { boardText } from '../../../text/board';
 import { nodeName } from '../../../text/quantity';
 import { roleWords, quorumText as text } from '../../../text/quorum_stage';
@@ -58,7 +58,7 @@ const [LEAST_WIDTH, MOST_WIDTH] = [22, 34];
 const LANE = 1.9;
 const ROW_ABOVE = 3.2;
 const LEAST_CARD = 6.2;
-const CELL_WIDTH = 4.9;
+const CELL_WIDTH = 4.8;
 const MOST_CELLS = 5;
 
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
@@ -79,7 +79,7 @@ export function matters({ board, timeline, selected, live, idleMessages }: Frame
 export function roomForQuorum(count: number, isOpen: boolean, shape: Shape, spare: number) {
   if (!isOpen) return { head: HEADING + 0.3 };
   if (shape !== 'wide' || spare < LEAST_WIDTH) return { head: HEADING + count * ROW_ABOVE };
-  return { aside: Math.min(MOST_WIDTH, Math.max(LEAST_WIDTH, spare - 3)), body: count * LEAST_CARD };
+  return { aside: Math.min(MOST_WIDTH, Math.max(LEAST_WIDTH, spare - 4.5)), body: count * LEAST_CARD };
 }
 
 export function quorumScene(
@@ -152,14 +152,12 @@ function voterScene(
           width: card.width - 1.6 * em,
           height: card.height - head.height - (hasNote ? 2 * em : 0),
         };
-  const batches = place === 'quiet' ? [] : batchesOf(quorum, member, log, em);
+  const batches = place === 'quiet' ? [] : batchesOf(frame.board, quorum, member, log, em);
   const role = roleWords(controller, member, quorum);
   const cut = cutOff(frame.board, node);
   const second = cut !== '' && !hasNote ? text.isolated : boardText.epoch(member.epoch);
   const brief = shape === 'narrow' ? [role] : [role, second];
-  // An idle quorum always has a record or two under way, which is not worth a warning.
-  const isStuck =
-    member.uncommitted > 0 && (quorum.state !== 'active' || cut !== '' || batches.some(({ doomed }) => doomed));
+  const isStuck = holdsUncommitted(frame.board, member);
   const note = [cut, isStuck ? text.uncommitted(member.uncommitted) : text.logEnd(controller.metadataOffset)]
     .filter(Boolean)
     .join(' · ');
@@ -172,7 +170,7 @@ function voterScene(
     role: place === 'quiet' ? '' : brief.join(' · '),
     isWorking,
     warns: !isWorking && member.follows === null,
-    tone: member.epoch % epochTones,
+    tone: toneOf(member.epoch),
     lit: subjectsOf(frame).names(node, nodeName(node)),
     verb: hasVerb ? verbFor(controller.state) : null,
     batches,
@@ -187,33 +185,71 @@ function voterScene(
   };
 }
 
-/** The controllers that reach no other. */
-export const isolated = (board: Board): string[] =>
-  board.controllers.map(({ node }) => node).filter((node) => cutOff(board, node) === text.isolated);
+/** A quorum's first epoch is 1. */
+const toneOf = (epoch: number) => (epoch + epochTones - 1) % epochTones;
 
-function cutOff(board: Board, node: string): string {
-  const peers = board.controllers.map((one) => one.node).filter((other) => other !== node);
-  const lost = peers.filter((hub) => linkState(board, { hub, asker: node, partition: null }) === 'cut');
-  return lost.length === 0 ? '' : lost.length === peers.length ? text.isolated : text.cutOff(lost);
+function unreached(board: Board, asker: string): string[] {
+  return board.controllers
+    .map(({ node }) => node)
+    .filter((hub) => hub !== asker && linkState(board, { hub, asker, partition: null }) === 'cut');
 }
 
-/** All logs share their columns, so a copy stands straight below its original. Records that change nothing have no cell. */
-function batchesOf({ members }: QuorumView, member: QuorumMemberView, log: Rect, em: number): BatchScene[] {
+/** The controllers that reach no other. */
+export function isolated(board: Board): string[] {
+  const nodes = board.controllers.map(({ node }) => node);
+  return nodes.filter((node) => nodes.length > 1 && unreached(board, node).length === nodes.length - 1);
+}
+
+function cutOff(board: Board, node: string): string {
+  const alone = isolated(board);
+  const lost = unreached(board, node).filter((other) => !alone.includes(other));
+  return alone.includes(node) ? text.isolated : lost.length === 0 ? '' : text.cutOff(lost);
+}
+
+/** A working quorum always has a record or two under way, which is not worth a warning. */
+function holdsUncommitted({ quorum, controllers }: Board, { node, follows, uncommitted }: QuorumMemberView): boolean {
+  const takesPart = controllers.some((one) => one.active && (one.node === node || one.node === follows));
+  return uncommitted > 0 && !(quorum?.state === 'active' && takesPart);
+}
+
+/** Records that change nothing get a cell only where they are all that a controller cannot commit. */
+function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect'>[] {
+  const cells = member.batches.map(
+    (batch): Omit<BatchScene, 'rect'> => ({
+      index: batch.index,
+      words: [text.cell(batch), batch.subject],
+      tone: toneOf(batch.epoch),
+      state: recordState(batch),
+      doomed: batch.diverges,
+      said: text.batchSaid(batch),
+    }),
+  );
+  const last = cells.at(-1);
+  if (last?.state !== 'below' || !holdsUncommitted(board, member)) return cells;
+  const count = member.uncommitted;
+  return [
+    ...cells,
+    { ...last, index: last.index + 1, words: [text.idle, `× ${count}`], state: 'above', said: text.uncommitted(count) },
+  ];
+}
+
+/** All logs share their columns, so a copy stands straight below its original. */
+function batchesOf(
+  board: Board,
+  { members }: QuorumView,
+  member: QuorumMemberView,
+  log: Rect,
+  em: number,
+): BatchScene[] {
   const count = Math.max(1, Math.min(MOST_CELLS, Math.floor(log.width / (CELL_WIDTH * smallText(em)))));
   const width = Math.min(log.width / count, 6 * em);
   const height = Math.min(3.6 * em, log.height - 0.2 * em);
-  const last = Math.max(0, ...members.map(({ batches }) => batches.at(-1)?.index ?? 0));
+  const last = Math.max(0, ...members.map((one) => cellsOf(board, one).at(-1)?.index ?? 0));
   // As in a partition's log, the row moves on by several cells at once, so that most batches land in free space.
   const stride = Math.max(1, count - 2);
   const first = Math.max(0, Math.ceil((last + 1 - count) / stride) * stride);
-  const sceneOf = (batch: MetadataBatchView): BatchScene => ({
-    index: batch.index,
-    rect: { x: log.x + (batch.index - first) * width, y: log.y + (log.height - height) / 2, width: width - 4, height },
-    words: [text.cell(batch), batch.subject],
-    tone: batch.epoch % epochTones,
-    state: recordState(batch),
-    doomed: batch.diverges,
-    said: text.batchSaid(batch),
-  });
-  return member.batches.filter(({ index }) => index >= first).map(sceneOf);
+  const y = log.y + (log.height - height) / 2;
+  return cellsOf(board, member)
+    .filter(({ index }) => index >= first)
+    .map((cell) => ({ ...cell, rect: { x: log.x + (cell.index - first) * width, y, width: width - 4, height } }));
 }

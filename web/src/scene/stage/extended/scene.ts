@@ -19,7 +19,7 @@ export interface ExtendedScene extends StageScene, ExtendedClients {
 }
 
 /** In em: producers, the brokers' names and one log; and a consumer that says its isolation level. */
-const PLAIN_WIDTH = 42;
+const PLAIN_WIDTH = 40.5;
 const READER_WIDTH = 10;
 
 /** A caption that names an internal topic brings in its partition. */
@@ -59,8 +59,9 @@ function withoutCoordination(frame: Frame): Frame {
   // An isolated controller says so itself, in place of every broker.
   const alone = isolated(board);
   const links = board.links.filter(({ from, to }) => !alone.includes(from) && !alone.includes(to));
-  // Beside a quorum, "epoch" alone means the quorum's, and must not bring out those of the partitions.
-  const bare = (words: string) => (board.quorum === undefined ? words : words.replace(/(?<!leader )epoch/gi, ''));
+  // Beside a quorum, "epoch" and "asks" are about it, and must not bring out the partitions' epochs and fetches.
+  const bare = (words: string) =>
+    board.quorum === undefined ? words : words.replace(/(?<!leader )epoch|\basks\b/gi, '');
   return {
     ...frame,
     board: { ...board, messages, links },

@@ -5,7 +5,7 @@ import { gistOf, isForCoordinator } from '../../../text/coordination';
 import type { Frame } from '../../frame';
 import { middle, type Point, right } from '../../geometry';
 import { endsOf, isAnswer, linkState } from '../../message';
-import { type Route, route } from '../../route';
+import { type Route, route, trimmed } from '../../route';
 import type { ArrowScene } from '../arrows';
 import { type MoverScene, moverOf, saidOnce } from '../movers';
 import type { StageScene } from '../scene';
@@ -59,7 +59,9 @@ export function coordinationMovers(frame: Frame, scene: StageScene, quorum: Quor
     const { words, refuses } = gistOf(message);
     const answer = refuses ? 'error' : message.kind === 'metadata-fetch-answer' ? 'records' : 'done';
     const glyph = message.idle ? 'pulse' : isAnswer(message) ? answer : 'request';
-    return [{ ...mover, glyph, label: mover.label || words, hasTrail: !message.idle }];
+    // Every broker fetches each change; words on that would only cover the log.
+    const isObserver = message.kind.startsWith('metadata') && voterOf(quorum, endsOf(message).asker) === undefined;
+    return [{ ...mover, glyph, label: mover.label || (isObserver ? '' : words), hasTrail: !message.idle }];
   });
   return saidOnce(movers);
 }
@@ -88,5 +90,5 @@ function wayOf(
   const [start, end] = [endOf(asker), endOf(hub)];
   return start === null || end === null || asker === hub
     ? null
-    : route([start, { x, y: start.y }, { x, y: end.y }, end], em);
+    : trimmed(route([start, { x, y: start.y }, { x, y: end.y }, end], em), 0.8 * em, 0.8 * em);
 }
