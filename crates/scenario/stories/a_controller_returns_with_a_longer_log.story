@@ -31,7 +31,7 @@ expect old role=follower
 expect quorum topics=orders
 run 1s
 ---
-   0.000000    -- Both standbys crash just before a topic is created.
+   0.000000    -- Both standbys will crash just before a topic is created.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
@@ -43,7 +43,7 @@ run 1s
    5.241700  c1 is unattached in quorum epoch 2
    5.241700  c1 is prospective in quorum epoch 2
   61.000000  admin loses the connection of its request
- 101.025772    -- That controller crashes, and the other two start.
+ 101.025772    -- The controller has stepped down, and keeps the topic.
  101.025772  > crash old
  101.025772  c1 crashes
  101.025772  > start second third
@@ -68,7 +68,7 @@ run 1s
  103.445494  b1 truncates metadata: leo 31 → 18
  103.465249  b2 learns that c3 leads the quorum
  103.466028  b2 truncates metadata: leo 31 → 18
- 103.466807    -- The old leader returns with the longest log.
+ 103.466807    -- The new leader's log goes on without the topic.
  103.466807  > start old
  103.466807  c1 starts
  103.467657  c1 is follower in quorum epoch 2

@@ -32,7 +32,7 @@ expect refunds-0 leader=2 isr=2,3
 list-topics
 run 1s
 ---
-   0.000000    -- Both standbys crash just before a topic is created.
+   0.000000    -- Both standbys will crash just before a topic is created.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes

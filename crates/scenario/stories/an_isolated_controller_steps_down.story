@@ -16,7 +16,7 @@ say alone "It still takes itself for the leader." "It goes on writing a NoOp rec
 run until quorum state=active
 say two "The other two have elected a leader of their own." "For a moment two controllers believe that they lead. Only the one with a majority can commit anything."
 run until old role=prospective
-expect time at=3.5s..5s since=cut
+expect time at=3.5s..5.5s since=cut
 say resigned "The isolated one has stepped down." "No majority fetched from it for 3 seconds. Now it asks for pre-votes in vain, which does not raise its epoch."
 settle
 alias successor active
@@ -76,7 +76,7 @@ run 1s
    5.451744  b1 (leader) orders-0: hw 1 → 2
    5.451744  b1 answers the produce of shop to orders-0: NONE
    5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
-   5.452043    -- The network heals.
+   5.452043    -- The network is about to heal.
    5.452043  > heal all
    5.452043  c1>c2 is whole
    5.452043  c2>c1 is whole

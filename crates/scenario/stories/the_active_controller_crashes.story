@@ -75,7 +75,7 @@ MaxFollowerLag:         20
 MaxFollowerLagTimeMs:   -1
 CurrentVoters:          [{"id": 3001, "endpoints": ["CONTROLLER://c1:9093"]}, {"id": 3002, "endpoints": ["CONTROLLER://c2:9093"]}, {"id": 3003, "endpoints": ["CONTROLLER://c3:9093"]}]
 CurrentObservers:       [{"id": 1, "directoryId": "QQjQYKQoSMJ4mjHBRS6-IQ"}, {"id": 2, "directoryId": "QSEPB-t8qZL9tXO0Z84rHA"}, {"id": 3, "directoryId": "JGYoqzMm8TLDs9gYdj25Jw"}]
-   3.757288    -- The old controller starts again.
+   3.757288    -- The quorum goes on without the old controller.
    3.757288  > start old
    3.757288  c1 starts
    3.757288  c1 is resigned in quorum epoch 1
