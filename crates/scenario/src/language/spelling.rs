@@ -5,7 +5,7 @@
 
 use replication::base::config;
 
-use super::condition::{FactKind, SUBJECTS, Subject};
+use super::condition::{FactKind, FactSpec, SUBJECTS, Subject};
 use super::declared::Declared;
 use super::spec::{Extra, Need, Spec};
 use super::token::{Token, is_invisible};
@@ -46,17 +46,24 @@ fn keys(spec: &Spec) -> Vec<(&'static str, Expected)> {
             SUBJECTS
                 .iter()
                 .flat_map(|(_, _, facts)| *facts)
-                .map(|fact| (fact.name, if fact.kind == FactKind::Text { Expected::FreeText } else { Expected::Fact })),
+                .map(|fact| (fact.name, if is_free_text(fact) { Expected::FreeText } else { Expected::Fact })),
         ),
         Extra::Plan | Extra::Nothing => {}
     }
     keys
 }
 
+/// The others are words of the language, or names that the story has declared.
+fn is_free_text(fact: &FactSpec) -> bool {
+    fact.kind == FactKind::Text
+        && fact.words.is_empty()
+        && !matches!(fact.name, "assigned" | "owner" | "transaction-partitions")
+}
+
 fn argument(name: &str, kind: Kind) -> Expected {
     match (kind, name) {
         // Text to the parser, but the command looks it up in a list.
-        (Kind::Text, "rule" | "invariant") => Expected::Fact,
+        (Kind::Text, "rule" | "invariant" | "of" | "offset") => Expected::Fact,
         (Kind::Text | Kind::Headers, _) => Expected::FreeText,
         _ => Expected::Argument(kind),
     }

@@ -41,7 +41,10 @@ fn unit_apart(word: &str) -> String {
 
 fn en_dashes(words: &str) -> String {
     let has_free_text = words.starts_with("produce ")
-        || ["key=", "value=", "producer=", "log=", "renamed-logs="].iter().any(|key| words.contains(key));
+        || words.starts_with("kafka-transactions describe ")
+        || ["key=", "value=", "producer=", "log=", "renamed-logs=", "transactional.id="]
+            .iter()
+            .any(|key| words.contains(key));
     if has_free_text { words.into() } else { words.replace('-', "–") }
 }
 
