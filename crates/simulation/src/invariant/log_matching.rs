@@ -30,7 +30,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             let logs = (world.cluster.log(*one, partition), world.cluster.log(*other, partition));
             let (Some(x), Some(y)) = logs else { continue };
             let bound = a.high_watermark.min(b.high_watermark);
-            if let Some(offset) = first_difference(x, y, bound) {
+            if let Some(offset) = first_difference(world, partition, x, y, bound) {
                 report.broken(&[*one, *other], &[("offset", offset.0), ("below", bound.0)]);
             }
         }

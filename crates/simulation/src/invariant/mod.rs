@@ -289,8 +289,13 @@ fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partiti
 }
 
 /// The first offset below `bound` at which two logs differ. Offsets that only one of them still has do not count.
-fn first_difference(a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
-    let start = a.log_start_offset().max(b.log_start_offset());
+/// Nor do deleted records that a crash brought back: they have no epochs, so a fork among them is never truncated.
+fn first_difference(world: &World, partition: TopicPartition, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
+    let first = first_difference_from(a.log_start_offset().max(b.log_start_offset()), a, b, bound)?;
+    first_difference_from(first.max(deleted_below(world, partition)), a, b, bound)
+}
+
+fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
     // A log start may lie within a batch.
     let below = |batch: &&Arc<RecordBatch>| batch.base_offset.max(start) < bound;
     let (mut left, mut right) = (a.batches_from(start).take_while(below), b.batches_from(start).take_while(below));

@@ -19,7 +19,7 @@ pub const INVARIANT: Invariant = Invariant {
         let logs = world.cluster.logs(partition);
         let differ = |a: &Log, b: &Log| {
             let bound = a.log_end_offset().min(b.log_end_offset());
-            first_difference(a, b, bound).is_some()
+            first_difference(world, partition, a, b, bound).is_some()
         };
         logs.iter().enumerate().any(|(n, (_, a))| logs[n + 1..].iter().any(|(_, b)| differ(a, b)))
     },
@@ -33,7 +33,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     for (n, (one, a)) in logs.iter().enumerate() {
         for (other, b) in &logs[n + 1..] {
             let agreed = last_common(a, b);
-            if let Some(offset) = agreed.and_then(|end| first_difference(a, b, end)) {
+            if let Some(offset) = agreed.and_then(|end| first_difference(world, partition, a, b, end)) {
                 report.broken(&[*one, *other], &[("offset", offset.0)]);
             }
         }

@@ -58,7 +58,7 @@ pub fn holds_committed(
     for member in members.filter(|member| *member != leader && !is_lossy_unknown(world, known, *member, partition)) {
         let missing = match world.cluster.log(member, partition) {
             None => (high_watermark > Offset::ZERO).then_some(Offset::ZERO),
-            Some(log) => first_difference(of_leader, log, high_watermark),
+            Some(log) => first_difference(world, partition, of_leader, log, high_watermark),
         };
         if let Some(offset) = missing {
             report.broken(&[leader, member], &[("offset", offset.0), ("high_watermark", high_watermark.0)]);
