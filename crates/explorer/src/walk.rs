@@ -222,6 +222,9 @@ impl Walk {
     }
 
     fn slow_consumers(&mut self) {
+        if self.transactions == Some(txn::Kind::Copying) {
+            txn::APPLICATIONS.iter().for_each(|(_, name)| self.run_line(format!("slow {name} by=50ms")));
+        }
         if self.group.is_some() {
             group::MEMBERS.iter().for_each(|name| self.run_line(format!("slow {name} by=50ms")));
         }

@@ -8,7 +8,7 @@ use crate::walk::Walk;
 
 const GROUP: &str = "copiers";
 /// Producer and consumer of each application.
-const APPLICATIONS: [(&str, &str); 2] = [("pay", "pay-reader"), ("ship", "ship-reader")];
+pub(crate) const APPLICATIONS: [(&str, &str); 2] = [("pay", "pay-reader"), ("ship", "ship-reader")];
 
 pub(super) fn set_up(walk: &mut Walk) {
     walk.run_line("topic source assignment=1,2,3 min.insync.replicas=2".into());

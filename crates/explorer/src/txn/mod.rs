@@ -13,6 +13,7 @@ use simulation::invariant::{contract_is_void, coordinator_has_forgotten};
 use simulation::txn;
 use simulation::world::World;
 
+pub(crate) use self::copy::APPLICATIONS;
 pub(crate) use self::gambit::gambit;
 use crate::walk::Walk;
 

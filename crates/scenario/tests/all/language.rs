@@ -53,7 +53,7 @@ fn every_mistake_has_its_code_and_place() {
         ("topic x replication-factor=4", Code::OutOfBounds, 28),
         ("cluster brokers=3", Code::ClusterTwice, 1),
         ("crash b9", Code::UnknownBroker, 7),
-        ("crash order-service", Code::UnknownBroker, 7),
+        ("lose-disk order-service", Code::UnknownBroker, 11),
         ("topic x assignment=1,4", Code::UnknownBroker, 20),
         ("expect b9.orders.placed-0 leo=1", Code::UnknownBroker, 8),
         ("pause c2", Code::UnknownNode, 7),
@@ -139,7 +139,7 @@ fn sentences_say_what_would_be_right() {
             "expect orders.placed-0 lag=1",
             "line 7, column 24: lag cannot be asked about this subject; one can ask leader, epoch, partition-epoch, isr, elr, \
              last-known-elr, replicas, adding, removing, leo, hw, last-stable-offset, last-stable-offset-held-by, log, \
-             recovery about orders.placed-0",
+             recovery, read-committed about orders.placed-0",
         ),
         (
             "crash",
