@@ -40,3 +40,70 @@ run until app.orders-0 position=3
 say aborted "An operator writes an abort marker, and app goes on." "The tool can only abort. So p1 is left out, although its producer was told that it had committed."
 expect orders-0 log=p1,o1,abort read-committed=o1
 run 20ms
+---
+   0.000000    -- Both replicas have p1. Its transaction is open.
+   0.020000  > transaction commit pay
+   0.020479  b3 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+   0.020682  b1 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+   0.020983  b3 hears that b1 is at 3 of __transaction_state-0 (knew 2)
+   0.020983  b3 (leader) __transaction_state-0: hw 2 → 3
+   0.020983  b3 records transaction pay-1: PrepareCommit, epoch 1
+   0.021236  b1 appends 1 of orders-0: leo 2, hw 2, epoch 0
+   0.021236  b1 (leader) orders-0: hw 1 → 2
+   0.021236  1 of orders-0 is a marker: commit
+   0.021366  pay commitTransaction(): ok
+   0.021439  b3 appends 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+   0.021642  b1 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+   0.021642  b1 (follower) __transaction_state-0: hw 2 → 3
+   0.021943  b3 hears that b1 is at 4 of __transaction_state-0 (knew 3)
+   0.021943  b3 (leader) __transaction_state-0: hw 3 → 4
+   0.021943  b3 records transaction pay-1: CompleteCommit, epoch 1
+   0.021943    -- The transaction commits. Only broker 1 has the marker.
+   0.041943  > stop b1
+   0.042396  c1 lets b1 shut down
+   0.042396  c1 __transaction_state-0: isr 3,1 → 3
+   0.042396  c1 orders-0: isr 1 → none
+   0.042396  c1 orders-0: elr none → 1
+   0.042396  c1 orders-0: leader b1 → none in epoch 1, partition epoch 2
+   0.042758  b1 is offline of orders-0 in epoch 1: leo 2, hw 2
+   2.094026  c1 fences b1
+   2.094388  b1 stops
+   2.094388  > start b2
+   2.094388  b2 starts
+   9.495547  c1 fences b2
+  10.098283  c1 registers b2, broker epoch 23
+  10.110373  b2 is follower of __transaction_state-0 in epoch 0: leo 2, hw 2
+  10.110373  b2 (follower) __transaction_state-0: hw 0 → 2
+  10.110373  b2 is offline of orders-0 in epoch 1: leo 1, hw 1
+  10.110373  b2 (follower) orders-0: hw 0 → 1
+  10.110848  c1 unfences b2
+  10.111046  b2 copies 2..3 of __transaction_state-0: leo 4, hw 4, epoch 0
+  10.111046  b2 (follower) __transaction_state-0: hw 2 → 4
+  10.111430  b3 hears that b2 is at 4 of __transaction_state-0 (knew 2)
+  10.111430  b3 asks for isr 3 → 2,3 of __transaction_state-0
+  10.111846  c1 __transaction_state-0: isr 3 → 2,3
+  10.547306  > elect unclean orders-0
+  10.547767  c1 orders-0: isr none → 2
+  10.547767  c1 orders-0: elr 1 → none
+  10.547767  c1 orders-0: leader none → b2 in epoch 2, partition epoch 3, unclean
+  10.548136  admin has the answer to ElectLeaders
+  10.548147  b2 is leader of orders-0 in epoch 2: leo 1, hw 1
+  11.517615  > consume orders-0 by=app
+  11.517615  > produce orders o1 from=shop
+  11.523868  shop sends 1 record of orders-0 to b2
+  11.524218  b2 appends 1 of orders-0: leo 2, hw 2, epoch 2
+  11.524218  b2 (leader) orders-0: hw 1 → 2
+  11.524218  b2 answers the produce of shop to orders-0: NONE
+  11.524498  shop is told: 1 record acknowledged, from 1 of orders-0
+  11.524498    -- Broker 2 is elected uncleanly. Its log has no marker.
+  11.755547  c1 fences b1
+  36.524498    -- The time-out has long passed, and the transaction hangs.
+  36.524498  > kafka-transactions find-hanging topic=orders max-transaction-timeout=0
+Topic 	Partition	ProducerId	ProducerEpoch	CoordinatorEpoch	StartOffset	LastTimestamp	Duration(min)	
+orders	0        	1000      	0            	-1              	0          	120          	0            	
+  36.544498  > kafka-transactions abort orders-0 start-offset=0
+  36.544751  b2 appends 2 of orders-0: leo 3, hw 3, epoch 2
+  36.544751  b2 (leader) orders-0: hw 2 → 3
+  36.544954  admin has the answer to WriteTxnMarkers
+  36.545044  app reads orders-0 from 0, position 3
+  36.545044    -- An operator writes an abort marker, and app goes on.

@@ -38,3 +38,74 @@ say freed "The marker is replicated, and app goes on." "It is given o2 and o3. p
 expect orders-0 log=o1,p1,o2,o3,abort read-committed=o1,o2,o3 last-stable-offset=5
 expect app received=3
 run 20ms
+---
+   0.000000    -- Two producers share a partition. One uses transactions.
+   0.020000  > transaction begin pay
+   0.020000  pay beginTransaction(): ok
+   0.020000  > produce orders p1 from=pay
+   0.025673  pay sends 1 record of orders-0 to b1
+   0.026436  b2 appends 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026725  b3 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.026770  b1 copies 1 of __transaction_state-0: leo 2, hw 1, epoch 0
+   0.027086  b2 hears that b3 is at 2 of __transaction_state-0 (knew 1)
+   0.027159  b2 hears that b1 is at 2 of __transaction_state-0 (knew 1)
+   0.027159  b2 (leader) __transaction_state-0: hw 1 → 2
+   0.027159  b2 records transaction pay-1: Ongoing, epoch 0
+   0.027493  b1 appends 1 of orders-0: leo 2, hw 1, epoch 0
+   0.027696  b3 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.027827  b2 copies 1 of orders-0: leo 2, hw 1, epoch 0
+   0.027949  b1 hears that b3 is at 2 of orders-0 (knew 1)
+   0.028245  b1 hears that b2 is at 2 of orders-0 (knew 1)
+   0.028245  b1 (leader) orders-0: hw 1 → 2
+   0.028245  b1 answers the produce of pay to orders-0: NONE
+   0.028544  pay is told: 1 record acknowledged, from 1 of orders-0
+   0.028544    -- pay has a transaction open at offset 1.
+   0.048544  > crash pay
+   0.048544  pay crashes
+   0.048544  > produce orders o{n} count=2 first=2 from=shop
+   0.053544  shop sends 2 records of orders-0 to b1
+   0.053887  b1 appends 2..3 of orders-0: leo 4, hw 2, epoch 0
+   0.054090  b3 copies 2..3 of orders-0: leo 4, hw 2, epoch 0
+   0.054090  b3 (follower) orders-0: hw 1 → 2
+   0.054221  b2 copies 2..3 of orders-0: leo 4, hw 2, epoch 0
+   0.054221  b2 (follower) orders-0: hw 1 → 2
+   0.054343  b1 hears that b3 is at 4 of orders-0 (knew 2)
+   0.054639  b1 hears that b2 is at 4 of orders-0 (knew 2)
+   0.054639  b1 (leader) orders-0: hw 2 → 4
+   0.054639  b1 answers the produce of shop to orders-0: NONE
+   0.054913  shop is told: 2 records acknowledged, from 2 of orders-0
+   0.054913    -- pay has crashed, and the shop's records wait behind it.
+   0.527375  b3 (follower) __transaction_state-0: hw 1 → 2
+   0.527493  b1 (follower) __transaction_state-0: hw 1 → 2
+   0.554546  b3 (follower) orders-0: hw 2 → 4
+   0.554973  b2 (follower) orders-0: hw 2 → 4
+   2.054913    -- A lost connection does not end a transaction.
+   2.054913  > kafka-transactions describe pay-1
+CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	TransactionTimeoutMs	CurrentTransactionStartTimeMs	TransactionDurationMs	TopicPartitions	
+2            	pay-1          	1000      	0            	Ongoing         	15000               	645                          	2029                 	orders-0       	
+  19.398455  b2 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+  19.398744  b3 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+  19.398789  b1 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0
+  19.399105  b2 hears that b3 is at 3 of __transaction_state-0 (knew 2)
+  19.399178  b2 hears that b1 is at 3 of __transaction_state-0 (knew 2)
+  19.399178  b2 (leader) __transaction_state-0: hw 2 → 3
+  19.399178  b2 records transaction pay-1: PrepareAbort, epoch 1, timed out
+  19.399178    -- The time is over, and the coordinator aborts.
+  19.399596  b1 appends 4 of orders-0: leo 5, hw 4, epoch 0
+  19.399596  4 of orders-0 is a marker: abort
+  19.399799  b3 copies 4 of orders-0: leo 5, hw 4, epoch 0
+  19.399930  b2 copies 4 of orders-0: leo 5, hw 4, epoch 0
+  19.400052  b1 hears that b3 is at 5 of orders-0 (knew 4)
+  19.400348  b1 hears that b2 is at 5 of orders-0 (knew 4)
+  19.400348  b1 (leader) orders-0: hw 4 → 5
+  19.400621  app reads orders-0 from 1, position 5
+  19.400621    -- The marker is replicated, and app goes on.
+  19.400682  b2 appends 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+  19.400971  b3 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+  19.400971  b3 (follower) __transaction_state-0: hw 2 → 3
+  19.401016  b1 copies 3 of __transaction_state-0: leo 4, hw 3, epoch 0
+  19.401016  b1 (follower) __transaction_state-0: hw 2 → 3
+  19.401332  b2 hears that b3 is at 4 of __transaction_state-0 (knew 3)
+  19.401405  b2 hears that b1 is at 4 of __transaction_state-0 (knew 3)
+  19.401405  b2 (leader) __transaction_state-0: hw 3 → 4
+  19.401405  b2 records transaction pay-1: CompleteAbort, epoch 1
