@@ -61,7 +61,7 @@ function brokerRow({ id, state }, partitions) {
 function controllerRows({ members }) {
   const first = Math.max(...members.map(({ batches }) => batches[0]?.index ?? 0));
   return members.map(({ node, role, batches }) => {
-    const records = batches.map((batch) => ({ ...batch, offset: batch.index }));
+    const records = batches.map((batch) => ({ ...batch, offset: batch.index, epoch: Math.max(0, batch.epoch - 1) }));
     const last = batches.findLast(({ committed }) => committed);
     const log = panel(
       { role, records, highWatermark: last === undefined ? null : last.index + 1 },

@@ -127,7 +127,8 @@ class Focus {
   constructor(timeline: Timeline, open: string | null) {
     this.#timeline = timeline;
     this.#byHand = timeline.acts.filter(({ byHand }) => byHand);
-    this.#partitions = new Set(timeline.partitions);
+    // A group commits every few seconds. Following each commit to its replicas would take minutes.
+    this.#partitions = new Set(timeline.partitions.filter((name) => !isInternal(name)));
     this.#open = open !== null && hasManyRows(timeline) ? new Set([open]) : null;
     this.#rows = this.#open;
   }

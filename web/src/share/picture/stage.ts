@@ -199,7 +199,7 @@ class StagePen {
   extension({ quorum, groups, marks }: ExtendedScene): Markup[] {
     const title = ({ x, y }: Rect, name: string, facts: string) => [
       this.#text(name, { x: x + 12, y: y + LINE }, { fill: 'ink', bold: true }),
-      this.#text(facts, { x: x + 28 + lengthOf(name, SMALL, { bold: true }), y: y + LINE }, {}),
+      this.#text(facts, { x: x + 24 + 1.2 * lengthOf(name, SMALL, { bold: true }), y: y + LINE }, {}),
     ];
     return [
       ...(quorum === null
