@@ -143,7 +143,7 @@ fn sentences_say_what_would_be_right() {
         ),
         (
             "crash",
-            "line 7, column 1: nothing follows crash; process is needed: a broker or controller such as b1 or c1",
+            "line 7, column 1: nothing follows crash; process is needed: a broker, controller or client, such as b1 or c1",
         ),
         ("start b1 b9", "line 7, column 10: unknown broker b9; this cluster has b1, b2, b3"),
         (
