@@ -292,7 +292,8 @@ fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partiti
 /// Nor do deleted records that a crash brought back: they have no epochs, so a fork among them is never truncated.
 fn first_difference(world: &World, partition: TopicPartition, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
     let first = first_difference_from(a.log_start_offset().max(b.log_start_offset()), a, b, bound)?;
-    first_difference_from(first.max(deleted_below(world, partition)), a, b, bound)
+    let deleted = deleted_below(world, partition);
+    if first >= deleted { Some(first) } else { first_difference_from(deleted, a, b, bound) }
 }
 
 fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
