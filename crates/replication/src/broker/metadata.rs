@@ -1,8 +1,9 @@
 //! How a broker follows the metadata log, and does what it says.
 //!
 //! A broker pulls records and applies them to its image; then to its replicas, in a fixed order: partitions it lost, partitions
-//! it leads, partitions it follows, and only then the topics' settings. Until the controller has said, once after its start,
-//! that it has caught up, it does nothing with it.
+//! it leads, partitions it follows, and only then the topics' settings. It does none of that before it has caught up.
+//!
+//! Differs: with the default single controller, a starting broker also waits until it is registered. Kafka does not.
 //!
 //! Source: MetadataLoader, BrokerMetadataPublisher, ReplicaManager.applyDelta; TopicsDelta.localChanges.
 
@@ -144,10 +145,8 @@ impl Broker {
         }
     }
 
-    /// The first image, once the controller has said that this process, registered by now, has caught up: the logs are opened;
-    /// those of partitions that are not assigned here any more go.
-    /// Source: BrokerServer.startup (initialCatchUpFuture, then installPublishers); BrokerMetadataPublisher.initializeManagers,
-    /// LogManager.isStrayKraftReplica.
+    /// Opens the logs and applies the first image. Logs of partitions that are no longer assigned here are set aside.
+    /// Source: BrokerMetadataPublisher.initializeManagers, LogManager.isStrayKraftReplica.
     pub(super) fn publish_first(&mut self, context: &mut Context<'_>) {
         self.metadata.published = true;
         self.metadata.published_at = context.at;
