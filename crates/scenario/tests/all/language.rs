@@ -148,7 +148,7 @@ fn sentences_say_what_would_be_right() {
         ("start b1 b9", "line 7, column 10: unknown broker b9; this cluster has b1, b2, b3"),
         (
             "commit orders.placed-0 42",
-            "line 7, column 24: one word too many: 42; write commit PARTITION [offset=…] [by=…]",
+            "line 7, column 24: one word too many: 42; write commit [PARTITION] [offset=…] [by=…] [mode=…]",
         ),
         (
             "producer p acks=1 enable.idempotence=true",
