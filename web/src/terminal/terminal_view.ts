@@ -44,6 +44,12 @@ export class TerminalView {
     if (matchMedia('(pointer: fine)').matches) this.#focus();
   }
 
+  /** The panel's script may arrive after this one. The page is then drawn again with the same state. */
+  update(): void {
+    if (this.#place === null && this.#store.state.console !== null && this.#root.querySelector('.terminal'))
+      this.open();
+  }
+
   close(): void {
     this.#place = null;
   }
