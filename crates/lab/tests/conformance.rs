@@ -13,10 +13,11 @@ const LAB: &str = env!("CARGO_MANIFEST_DIR");
 /// Begins the README's line.
 const MARK: &str = "**Compared with Kafka:** ";
 
-fn outcomes() -> Vec<Outcome> {
+/// Of the recordings whose text has this in it.
+fn outcomes(containing: &str) -> Vec<Outcome> {
     let parsed =
         |(name, text): (String, String)| Recording::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-    recordings().into_iter().map(parsed).map(Outcome::of).collect()
+    recordings().into_iter().filter(|(_, text)| text.contains(containing)).map(parsed).map(Outcome::of).collect()
 }
 
 fn is_kept(file: &str, as_it_should_be: impl Fn(&str) -> String) {
@@ -32,7 +33,7 @@ fn is_kept(file: &str, as_it_should_be: impl Fn(&str) -> String) {
 
 #[test]
 fn page_and_readme_say_what_the_recordings_say() {
-    let outcomes = outcomes();
+    let outcomes = outcomes("");
     is_kept("web/conformance.html", |_| page(&outcomes));
     is_kept("README.md", |readme| {
         assert!(readme.contains(MARK), "the README has a line that begins with {MARK}");
@@ -47,7 +48,7 @@ fn page_and_readme_say_what_the_recordings_say() {
 /// A page that could not show a difference would prove nothing.
 #[test]
 fn a_difference_stands_on_the_page_with_both_values() {
-    let mut outcomes = outcomes();
+    let mut outcomes = outcomes("the_life_of_a_batch");
     let comparison = outcomes[0].compared.as_mut().expect("the engine plays it");
     comparison.differences.push(lab::compare::Difference {
         story: "a <story>".into(),
@@ -64,7 +65,7 @@ fn a_difference_stands_on_the_page_with_both_values() {
 /// What cannot be exact is shown, and not counted as agreeing.
 #[test]
 fn a_story_that_pauses_a_process_is_shown_as_not_compared() {
-    let paused: Vec<Outcome> = outcomes()
+    let paused: Vec<Outcome> = outcomes(r#""do":"pause""#)
         .into_iter()
         .filter(|outcome| outcome.compared.as_ref().is_ok_and(|comparison| !comparison.is_exact()))
         .collect();

@@ -4,7 +4,7 @@ mod kept;
 
 use kept::recordings;
 use lab::compare::with_engine;
-use lab::recording::Recording;
+use lab::recording::{Line, Recording, Wait, Want};
 use replication::base::rule::Rule;
 
 /// Rules whose absence makes a recording differ.
@@ -19,6 +19,12 @@ const NOTICED: &[(&str, Rule)] = &[
     ("a_pending_expansion_holds_the_high_watermark", Rule::JoiningMemberHoldsHighWatermark),
     ("a_pending_shrink_does_not_move_the_high_watermark", Rule::LeavingMemberHoldsHighWatermark),
     ("a_new_leader_with_an_older_high_watermark", Rule::UnknownFollowerHoldsHighWatermark),
+    ("three_controllers_commit_a_topic_that_timed_out", Rule::CommitNeedsMajority),
+    ("a_consumer_protocol_group_commits_below_min_isr", Rule::CommitWaitsForHighWatermark),
+    ("a_transaction_commits_and_the_next_aborts", Rule::ReadCommittedStopsAtOpen),
+    ("a_transaction_commits_and_the_next_aborts", Rule::FetchNamesAborted),
+    ("a_second_producer_fences_the_first", Rule::CoordinatorFencesOldEpochs),
+    ("a_new_coordinator_finishes_a_commit", Rule::NewCoordinatorResendsMarkers),
 ];
 
 #[test]
@@ -84,4 +90,18 @@ fn every_story_of_the_lab_can_be_read() {
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+/// Matching controllers by role must not excuse every winner.
+#[test]
+fn a_winner_with_the_shorter_log_is_a_difference() {
+    let text = include_str!("../recordings/three_controllers_commit_a_topic_that_timed_out.jsonl");
+    let mut recording = Recording::parse(text).expect("a recording");
+    let last_winner = recording.lines.iter_mut().rev().find_map(|line| match line {
+        Line::Wait(Wait { want: Want::Quorum { active }, .. }) => Some(active),
+        _ => None,
+    });
+    assert_eq!(last_winner.expect("an election").replace(102), Some(100));
+    let differences = with_engine(&recording, None).expect("the engine plays it").differences;
+    assert_eq!(Vec::from_iter(differences.iter().map(|difference| &difference.field)), ["what was waited for"]);
 }

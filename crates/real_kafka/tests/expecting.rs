@@ -77,7 +77,7 @@ fn judged(text: &str, recording: &Recording) -> Vec<Expect> {
 #[test]
 fn what_stories_expect_is_so_in_the_recordings() {
     let (mut all, mut wrong) = (Vec::new(), Vec::new());
-    for (name, text, recording) in recorded() {
+    for (name, text, recording) in recorded().into_iter().filter(|(_, text, _)| text.contains("expect ")) {
         let judged = judged(&text, &recording);
         let not_so = judged.iter().filter(|expect| expect.failed());
         wrong.extend(not_so.map(|expect| format!("{name}, {expect}")));

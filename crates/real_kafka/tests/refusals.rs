@@ -87,3 +87,12 @@ fn every_mistake_of_a_story_has_its_place() {
     assert!(lines[1].starts_with("mine: line 5, column 12: leadr cannot be asked"), "{}", lines[1]);
     assert!(lines[2].starts_with("mine: line 6, Act: {\"do\":\"crush\"}: unknown variant"), "{}", lines[2]);
 }
+
+#[test]
+fn a_group_needs_a_placed_offsets_topic_and_a_quorum_begins_with_c1() {
+    let refused = |text: &str| refusals(&Story::parse(text).expect("a story without mistakes")).join("\n");
+    let (cluster, member) = ("cluster brokers=1 offsets.topic.num.partitions=1", "consumer a group.id=g\ncrash a");
+    assert!(refused(&format!("{cluster}\n{member}")).contains("create them first, with assignment="));
+    assert_eq!(refused(&format!("{cluster}\ntopic __consumer_offsets assignment=1\n{member}")), "");
+    assert!(refused("cluster brokers=1 controllers=3 active=2").contains("led by c1"));
+}
