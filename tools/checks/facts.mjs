@@ -65,6 +65,13 @@ const allowed = {
     ['offset === base', found],
     ['Math.max(LEAST_TEXT', drawn],
   ],
+  'web/src/scene/stage/extended/marks.ts': [['const isCrowded =', drawn]],
+  'web/src/text/group_because.ts': [
+    ['highWatermark - committed', 'how many lie between two offsets that the answer names'],
+  ],
+  'web/src/text/txn_because.ts': [
+    ['fact.lastStableOffset < fact.highWatermark', 'two numbers that are the same are said once'],
+  ],
   'web/src/scene/stage/waits.ts': [['const isLast =', drawn]],
   'web/src/scene/replica.ts': [['readsFrom === broker', found]],
   'web/src/scene/window.ts': [

@@ -6,7 +6,7 @@ import { roomOf } from '../engine/recorded';
 import { readReel } from '../engine/reel';
 import type { Stored } from '../engine/stored';
 import type { StoryListing } from '../engine/view';
-import { fetchBeyond } from '../text/beyond';
+import { fetchBeyond, needsBeyond } from '../text/beyond';
 
 /** A reel that the element began to fetch before this script was loaded. */
 export interface Coming {
@@ -40,7 +40,11 @@ export class Supply {
     const story = name ?? this.#stored.first;
     const asked = this.#coming?.story === story ? this.#coming.reel : this.#stored.fetch(`${story}.reel`);
     const text = await asked;
-    return text === null ? null : roomOf(readReel(text), this.#stories, this.#receiver);
+    if (text === null) return null;
+    const reel = readReel(text);
+    // If they do not come, loading the engine tries again and reports the failure.
+    const lacksWords = needsBeyond(reel.text) && (await fetchBeyond().catch(() => true));
+    return lacksWords ? null : roomOf(reel, this.#stories, this.#receiver);
   }
 
   /** The cards of all shipped stories; empty if the server does not have them. */

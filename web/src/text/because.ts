@@ -2,7 +2,6 @@
 // watermark, which reels can explain. The rest loads with the engine (because_beyond.ts).
 
 import type { Because, CountedAs, LinkState, Position, ProcessState, Unelected } from '../engine/view';
-import { quorumFactSentence } from './because_raft';
 import { beyond } from './beyond';
 import { brokers, duration, nodeName, plural, sentenceCase } from './quantity';
 
@@ -83,7 +82,7 @@ export function becauseSentence(because: Because): string {
     case 'link-is':
       return `The connection from ${nodeName(because.from)} to ${nodeName(because.to)} is ${linkState(because.state)}.`;
     case 'quorum':
-      return quorumFactSentence(because.fact);
+      return beyond().quorumFactSentence(because.fact);
     case 'process-is':
       return `${sentenceCase(nodeName(because.node))} ${processState(because.state)}.`;
     case 'gives-up':

@@ -323,3 +323,9 @@ function producerFault({ partition, producerId, epoch, sequence, fault }: Of<'pr
       return `The marker came from an earlier coordinator than the one that wrote in ${partition} before, of epoch ${fault.known}. Nothing was written.`;
   }
 }
+
+// The first picture of a plain cluster needs none of these either.
+export { quorumFactSentence } from './because_raft';
+export { groupEventSentence } from './group_events';
+export { quorumSentence } from './raft';
+export { txnSentence } from './txn_happened';

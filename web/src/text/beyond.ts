@@ -11,6 +11,10 @@ export async function fetchBeyond(): Promise<void> {
   loaded = { ...because, ...narration };
 }
 
+/** Whether a story has a quorum, groups or transactions. Its reel then needs these sentences too. */
+export const needsBeyond = (story: string): boolean =>
+  /\b(controllers|controller-ids|group\.id|transactional(\.id)?)=/.test(story);
+
 export function beyond(): Beyond {
   if (loaded === null) throw new Error('The engine has answered before its words were there.');
   return loaded;

@@ -1,11 +1,9 @@
 // What happened, as sentences: past tense, numbers with their change, then the consequence if there is one.
 
 import type { Event, Happened } from '../engine/view';
+import { beyond } from './beyond';
 import { errorSentence } from './error_code';
-import { groupEventSentence } from './group_events';
 import { brokers, duration, nodeName, offsets, plural, sentenceCase } from './quantity';
-import { quorumSentence } from './raft';
-import { txnSentence } from './txn_happened';
 
 export function happenedSentence(event: Event): string {
   switch (event.kind) {
@@ -125,7 +123,7 @@ export function happenedSentence(event: Event): string {
     case 'commit-failed':
     case 'poll-interval-exceeded':
     case 'poll-failed':
-      return groupEventSentence(event);
+      return beyond().groupEventSentence(event);
     case 'position-reset':
       return `${event.consumer} jumped: position ${event.from} → ${event.to}. The leader's log does not have its position, so auto.offset.reset decided.`;
     case 'txn-call-ended':
@@ -133,7 +131,7 @@ export function happenedSentence(event: Event): string {
     case 'txn-marker-written':
     case 'txn-markers-resumed':
     case 'txn-not-verified':
-      return txnSentence(event);
+      return beyond().txnSentence(event);
     case 'log-removed':
       return `Broker ${event.broker} removed the directory of its deleted replica of ${event.partition}. The disk space is free now.`;
     case 'stray-log-found':
@@ -160,7 +158,7 @@ export function happenedSentence(event: Event): string {
     case 'controller-found':
     case 'not-controller':
     case 'raft-halted':
-      return quorumSentence(event);
+      return beyond().quorumSentence(event);
     case 'finding':
       return `A rule that must hold did not, ${event.invariant}: ${event.text}`;
   }

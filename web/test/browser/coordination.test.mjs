@@ -112,7 +112,7 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
   }));
 
 test('at their key moments, stories show every log and nothing covers anything', async () => {
-  for (const [story, sign] of [
+  for (const [story, sign = ''] of [
     ['a_controller_returns_with_a_longer_log&at=returns', '.st-batch[data-doomed]'],
     ['combined_nodes_lose_two_of_three&at=stuck', '.st-voter[data-state="down"]'],
     ['a_group_reads_again_what_it_could_not_commit&at=unnoticed', '.st-mark[data-mark="saved"]'],

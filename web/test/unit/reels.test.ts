@@ -12,6 +12,8 @@ import { groupsOf } from '../../src/model/grouping';
 import { eventCourse } from '../../src/model/pacing';
 import { storyHash } from '../../src/share/story_hash';
 import { becauseSentence } from '../../src/text/because';
+import { needsBeyond } from '../../src/text/beyond';
+import { logLines } from '../../src/text/happened';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 import { seen } from '../fixtures/seen';
@@ -50,13 +52,16 @@ it('no reel is larger than a picture in a document', () => {
   expect(large).toEqual([]);
 });
 
-it('what a reel answers is said without the words that come with the engine', async () => {
+it('what a reel answers is said without the words that come with the engine, unless its story asks for them', async () => {
   const said = ({ because, branches }: Cause): string[] => [
     becauseSentence(because),
     ...branches.flatMap(({ chain }) => chain.flatMap(said)),
   ];
   for (const { name } of engine.stories()) {
-    for (const { why } of (await reelOf(name)).frames) Object.values(why).flat().flatMap(said);
+    const { text, happened, frames } = await reelOf(name);
+    if (needsBeyond(text)) continue;
+    logLines(happened);
+    for (const { why } of frames) Object.values(why).flat().flatMap(said);
   }
   const asked: Cause = { because: { kind: 'none-refused', node: 'b1', amongLast: null }, branches: [] };
   expect(() => said(asked)).toThrow(/before its words were there/);

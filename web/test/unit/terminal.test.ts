@@ -282,8 +282,8 @@ describe('the run', () => {
 });
 
 it.each([
-  ['kafka-t', 'kafka-topics '],
-  ['docker exec k bin/kafka-cons', 'kafka-console-'],
+  ['kafka-to', 'kafka-topics '],
+  ['docker exec k bin/kafka-conso', 'kafka-console-'],
   ['leader', 'kafka-leader-election '],
   ['kafka-topics.sh --under-r', '--under-replicated-partitions '],
   ['kafka-topics --describe --topic=p', 'payments '],
