@@ -12,6 +12,7 @@ crash b1 b2
 say crashed "Two nodes are gone, and two votes with them." "Broker 3 is in the ISR. Watch whether it is elected."
 run 15s
 say stuck "The dead broker is still the leader." "Only an active controller could elect broker 3, and one voter of three is no majority."
+focus b1 c3
 expect quorum state=no-majority
 expect orders-0 leader=1 epoch=0 isr=1,2,3
 request produce b3 orders-0 value=b acks=1 as=refused

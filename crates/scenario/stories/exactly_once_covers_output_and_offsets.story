@@ -45,7 +45,7 @@ expect invoices-0 log=o1,abort,o1,commit read-committed=o1
 expect billing.orders-0 saved=1
 run 20ms
 say covers "Exactly-once covers what is written to this Kafka cluster." "Output records and input offsets commit together. It needs read_committed downstream, and partitions that lose nothing."
-focus invoices-0 orders-0
+focus invoices-0 __consumer_offsets-0
 run 20ms
 ---
    0.000000    -- One application turns orders into invoices.

@@ -35,7 +35,7 @@ test('by keyboard: completion, history, undo, and a record from producer to cons
       await page.keyboard.insertText(text);
       await page.keyboard.press(key);
     };
-    await type('kafka-t', 'Tab');
+    await type('kafka-to', 'Tab');
     await type('--cr', 'Tab');
     await type('\\');
     await type('--topic payments');

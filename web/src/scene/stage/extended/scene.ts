@@ -91,6 +91,10 @@ export function extendedScene(frame: Frame, room: Room): ExtendedScene {
     rows,
     quorum,
     marks,
+    // The last stable offset's flag has the place of these words.
+    waits: plain.waits.map((wait) =>
+      wait.kind === 'produce' && marks.some(({ kind }) => kind === 'stable') ? { ...wait, label: '' } : wait,
+    ),
     wires: wiresOf(board, quorum, em),
     movers: [...plain.movers, ...coordinationMovers(frame, plain, quorum)],
   };
