@@ -6,6 +6,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { must, root, script } from './command.mjs';
+import { deferredModules } from './deferred_modules.mjs';
 import { keepsEngine, setup, wasmTools } from './setup.mjs';
 
 const node = process.execPath;
@@ -13,11 +14,13 @@ const node = process.execPath;
 const quick = process.env.HIGHWATER_QUICK === '1';
 const profile = quick ? 'quick' : 'release';
 const compiled = (crate) => `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`;
+/** The engine is split by function name, so names are kept and deferred functions are not inlined into the core. */
+const keepApart = ['--debuginfo', ...deferredModules.map((name) => `--no-inline=*::${name}*`)];
 const modules = [
   // The page starts a fresh instance of the engine when one has stopped on a mistake of ours.
-  { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'], level: '-O3' },
+  { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'], passes: [...keepApart, '-O3'] },
   // Fetched only for Your cluster, so a quick pass of the optimiser is enough.
-  { name: 'planner', crate: 'planner_bindings', glue: [], level: '-O1' },
+  { name: 'planner', crate: 'planner_bindings', glue: [], passes: ['-O1'] },
 ];
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */
@@ -54,19 +57,22 @@ export function buildEngine() {
   const hash = createHash('sha256')
     .update(wasm)
     .update(readFileSync(join(root, 'package-lock.json')))
+    .update(readFileSync(join(root, 'tools/split_engine.mjs')))
+    .update(JSON.stringify(modules))
     .digest('hex');
   const stamp = join(root, 'web/engine/.built-from');
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return;
 
   rmSync(join(root, 'web/engine'), { recursive: true, force: true });
   mkdirSync(join(root, 'web/engine'));
-  for (const { name, crate, glue, level } of modules) {
+  for (const { name, crate, glue, passes } of modules) {
     const output = ['--out-dir', 'web/engine', '--out-name', name];
     must(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled(crate)]);
     const module = `web/engine/${name}_bg.wasm`;
-    const optimise = ['node_modules/binaryen/bin/wasm-opt', level, '--low-memory-unused', ...features];
+    const optimise = ['node_modules/binaryen/bin/wasm-opt', ...passes, '--low-memory-unused', ...features];
     if (!quick) must(node, [...optimise, module, '-o', module]);
   }
+  must(node, ['tools/split_engine.mjs']);
   writeFileSync(stamp, hash);
 }
 
@@ -87,7 +93,7 @@ export function build() {
   cpSync(join(root, 'dist'), join(root, 'crates/bindings/dist'), { recursive: true });
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1]).href) {
+if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {
   await script(() => {
     setup();
     build();

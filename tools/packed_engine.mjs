@@ -1,23 +1,33 @@
 // @ts-check
-// A Vite plugin that adds an xz copy of the engine to the site and names it in index.html; see web/src/engine/module.ts.
+// A Vite plugin that adds the two halves of the engine to the site, and lets the glue link them. See split_engine.mjs.
 
+import { readFileSync } from 'node:fs';
 import SevenZip from '7z-wasm';
 
-const fileName = 'highwater-playground.wasm.xz';
+/** @param {string} half */
+const read = (half) => readFileSync(new URL(`../web/engine/engine_${half}.wasm`, import.meta.url));
 
 /** @returns {import('vite').Plugin} */
 export function packedEngine() {
   return {
     name: 'packed-engine',
     apply: 'build',
-    async generateBundle(_, { 'index.html': page, 'highwater-playground.wasm': module }) {
-      if (page?.type !== 'asset' || module?.type !== 'asset')
-        throw new Error('The page and the engine must be emitted first');
-      this.emitFile({ type: 'asset', fileName, source: await xz(Buffer.from(module.source)) });
-      const meta = `<meta name="highwater-packed-engine" content="./${fileName}">`;
-      page.source = Buffer.from(page.source).toString().replace('<title>', `${meta}\n    <title>`);
+    transform(code, id) {
+      if (!id.endsWith('/web/engine/engine.js')) return undefined;
+      return { code: `import { withDeferred } from '../src/engine/deferred';\n${withLinkedImports(code)}`, map: null };
+    },
+    async generateBundle() {
+      this.emitFile({ type: 'asset', fileName: 'highwater-playground.wasm.xz', source: await xz(read('core')) });
+      this.emitFile({ type: 'asset', fileName: 'highwater-playground.deferred.wasm', source: read('deferred') });
     },
   };
+}
+
+/** Makes the glue pass its imports through `withDeferred`. @param {string} code */
+export function withLinkedImports(code) {
+      const linked = code.replace(/(?<!function )__wbg_get_imports\(\)/g, 'withDeferred($&, () => wasm)');
+      if (linked === code) throw new Error('wasm-bindgen no longer builds its imports as expected');
+return linked;
 }
 
 /** @param {Uint8Array} bytes */

@@ -37,7 +37,7 @@ const steps = [
   { part: 'web', name: 'Web unit tests', command: 'vitest run --config web/vite.config.mjs', built: true },
   { part: 'browser', name: 'The built page in Chromium', command: nodeTests('web/test/browser'), built: true },
   { part: 'repo', name: 'Rooms use only rooms before them', command: 'node tools/checks/rooms.mjs', quick: true },
-  { part: 'repo', name: 'What the papers name exists', command: 'node tools/checks/papers.mjs', quick: true },
+  { part: 'repo', name: 'Paths and scripts in the docs exist', command: 'node tools/checks/docs.mjs', quick: true },
   { part: 'repo', name: 'Nothing cites outside papers', command: 'node tools/checks/references.mjs', quick: true },
   { part: 'repo', name: 'No text of the page decides a fact', command: 'node tools/checks/facts.mjs', quick: true },
   {

@@ -49,7 +49,7 @@ async function measure(site, body, seen) {
   const tab = await site.newTab();
   let engines = 0;
   tab.on('request', (request) => {
-    if (request.url().endsWith('.wasm')) engines += 1;
+    if (request.url().includes('playground.wasm')) engines += 1;
   });
   // The browser does not count the engine's memory with the page's.
   await tab.addInitScript(() => {

@@ -175,6 +175,7 @@ export class Mounted {
     }
     const { room } = engine;
     const opened = await this.#linking.read(link, room.engine);
+    if ('text' in opened) await this.#supply.engineFor({ text: `${opened.text}\n${opened.linked.byHand}` });
     if (load !== this.#loads) return;
     this.#store ??= this.#makeStore(room);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
@@ -218,7 +219,7 @@ export class Mounted {
   /** Without a reel there is nothing to show before the engine is there. */
   async #loadEngine(load: number, wanted: Wanted, at: string | null): Promise<void> {
     if (this.#store === null) render(html`<slot></slot>${loading()}`, this.#root);
-    const engine = await this.#supply.engine();
+    const engine = await this.#supply.engineFor(wanted);
     if (load !== this.#loads) return;
     if ('room' in engine) this.#begin(engine.room, wanted, at);
     else if (this.#store === null) this.#refuse(engine.failed);
@@ -228,7 +229,8 @@ export class Mounted {
   /** To take over from the reel. Called again after a failure, it tries again. */
   async #bringEngine(): Promise<void> {
     const load = this.#loads;
-    const engine = await this.#supply.engine();
+    const name = this.#store?.state.story?.name;
+    const engine = await this.#supply.engineFor(name ? { name } : null);
     if (load !== this.#loads) return;
     if ('room' in engine) this.#store?.engineIsThere(engine.room);
     else this.#store?.engineIsMissing(engine.failed);

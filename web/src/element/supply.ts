@@ -1,11 +1,13 @@
 // Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
 
+import { loadDeferred, mayUseDeferred } from '../engine/deferred';
 import type { EngineRoom } from '../engine/engine';
-import { type EngineLoad, loadEngine } from '../engine/load';
+import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
 import { roomOf } from '../engine/recorded';
 import { readReel } from '../engine/reel';
 import type { Stored } from '../engine/stored';
 import type { StoryListing } from '../engine/view';
+import type { Wanted } from '../model/opening';
 import { fetchBeyond, needsBeyond } from '../text/beyond';
 
 /** A reel that the element began to fetch before this script was loaded. */
@@ -64,15 +66,21 @@ export class Supply {
     });
     return this.#engine;
   }
+
+  /** The engine, with its deferred part if this story uses that. */
+  async engineFor(wanted: Wanted): Promise<EngineLoad> {
+    const load = await this.engine();
+    if ('failed' in load || wanted === null) return load;
+    const { engine } = load.room;
+    if ('name' in wanted && !engine.stories().some(({ name }) => name === wanted.name)) return load;
+    const text = 'text' in wanted ? wanted.text : engine.storyText(wanted.name);
+    return mayUseDeferred(text) ? loadDeferred().then(() => load, failedLoad) : load;
+  }
 }
 
 /** Loads the engine together with the sentences for the answers that only it gives. */
 async function engineAndWords(): Promise<EngineLoad> {
-  const words = fetchBeyond().then(
-    () => null,
-    (error: unknown) => (error instanceof Error ? error.message : String(error)),
-  );
+  const words = fetchBeyond().then(() => null, failedLoad);
   const load = await loadEngine();
-  const detail = await words;
-  return detail === null || 'failed' in load ? load : { failed: { kind: 'engine-did-not-load', detail } };
+  return 'failed' in load ? load : ((await words) ?? load);
 }

@@ -1,5 +1,6 @@
 // Loads the WebAssembly module and its glue once per page, for all elements, and restarts it after a panic.
 
+import { loadDeferred } from './deferred';
 import type { Engine, EngineRoom } from './engine';
 import { engineModule } from './module';
 
@@ -17,12 +18,14 @@ export async function loadEngine(): Promise<EngineLoad> {
     (room) => ({ room }),
     (error: unknown) => {
       loading = undefined;
-      return {
-        failed: { kind: 'engine-did-not-load', detail: error instanceof Error ? error.message : String(error) },
-      };
+      return failedLoad(error);
     },
   );
   return loading;
+}
+
+export function failedLoad(error: unknown): EngineLoad {
+  return { failed: { kind: 'engine-did-not-load', detail: error instanceof Error ? error.message : String(error) } };
 }
 
 async function start(): Promise<EngineRoom> {
@@ -31,6 +34,8 @@ async function start(): Promise<EngineRoom> {
   answer.catch(() => {});
   const glue = await import('../../engine/engine.js');
   await glue.default({ module_or_path: answer });
+  // Whoever needs it asks again, and hears of a failure then.
+  loadDeferred().catch(() => {});
   return {
     engine: glue as unknown as Engine,
     restart() {

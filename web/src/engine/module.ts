@@ -1,10 +1,14 @@
 // The engine's module as it comes over the network: a file beside the script. The one-file form of the script has it built in
 // (web/one_file.config.mjs).
 
-/** A page may name a copy packed with xz, which is a quarter smaller than what a server's gzip makes of the module. */
+import { beside, hasPageBeside } from './beside';
+
+/**
+ * The package's folder has the engine's core packed with xz, a quarter smaller than with a server's gzip. A bundler
+ * publishes only the plain file, which is the whole engine.
+ */
 export function engineModule(): Promise<Response> {
-  const packed = document.querySelector<HTMLMetaElement>('meta[name="highwater-packed-engine"]');
-  return packed === null ? plainModule() : unpacked(packed.content).catch(plainModule);
+  return hasPageBeside ? unpacked(beside('highwater-playground.wasm.xz')).catch(plainModule) : plainModule();
 }
 
 function plainModule(): Promise<Response> {

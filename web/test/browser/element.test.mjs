@@ -30,7 +30,7 @@ test('two elements on one page share one module', async () => {
   await page.locator('highwater-playground').nth(1).scrollIntoViewIfNeeded();
   await shown(page, 1);
   await Promise.all([engineThere(page, 0), engineThere(page, 1)]);
-  assert.equal(asked.filter((file) => file.endsWith('.wasm')).length, 1);
+  assert.equal(asked.filter((file) => file.includes('playground.wasm')).length, 1);
   assert.deepEqual(problems, []);
   await page.close();
 });
@@ -333,7 +333,7 @@ test('an element with the least controls needs no engine to play its story', asy
   await slider(page).press('Home');
   assert.equal(await of(page, 'position'), begin);
   assert.deepEqual(
-    asked.filter((file) => file.endsWith('.wasm')),
+    asked.filter((file) => file.includes('.wasm')),
     [],
   );
   assert.deepEqual(problems, []);

@@ -161,5 +161,5 @@ test('the gallery has every story, loads only what is looked at, and plays them 
   await shown(page, names.length - 1);
   assert.equal(await elements.last().evaluate((one) => getComputedStyle(one).colorScheme), 'dark');
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
-  assert.deepEqual([asked.filter((file) => file.endsWith('.wasm')), problems], [[], []]);
+  assert.deepEqual([asked.filter((file) => file.includes('.wasm')), problems], [[], []]);
 });

@@ -3,7 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
-import { engineThere, openPage, openSite } from './site.mjs';
+import { crashBroker, desktop, runText } from './controls.mjs';
+import { engineThere, of, openEmbed, openPage, openSite } from './site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -17,7 +18,7 @@ for (const { name, answer, fetched } of [
     const { page } = await openPage(site);
     /** @type {string[]} */
     const endings = [];
-    page.on('request', (request) => endings.push(...(request.url().match(/(?<=\.)(?:xz|wasm)$/) ?? [])));
+    page.on('request', (request) => endings.push(...(request.url().match(/(?<=\.)xz$|(?<=playground\.)wasm$/) ?? [])));
     if (answer !== null) await page.route('**/*.xz', (route) => route.fulfill(answer));
     await page.goto(site.firstStory);
     await engineThere(page);
@@ -25,3 +26,42 @@ for (const { name, answer, fetched } of [
     await page.close();
   });
 }
+
+test('free play runs while the deferred part is still on its way', async () => {
+  const { page, problems } = await openPage(site, desktop);
+  /** @type {string[]} */
+  const kinds = [];
+  await page.route('**/*.deferred.wasm', (route) => void kinds.push(route.request().resourceType()));
+  await page.goto(site.address);
+  await engineThere(page);
+  await crashBroker(page, 1);
+  assert.match(await of(page, 'text'), /crash b1/);
+  assert.deepEqual([kinds, problems], [['fetch'], []]);
+  await page.close();
+});
+
+test('a story with a quorum says so when the deferred part is missing, and opens once it is there', async () => {
+  const { page } = await openEmbed(site, '');
+  await page.route('**/*.deferred.wasm', (route) => route.fulfill({ status: 404 }));
+  await page.evaluate(() => {
+    const story = '<script type="text/x-highwater">cluster brokers=1 controllers=3</script>';
+    document.body.innerHTML = `<highwater-playground>${story}</highwater-playground>`;
+  });
+  await page.getByText(/status 404 for .*deferred\.wasm/).waitFor();
+  await page.unroute('**/*.deferred.wasm');
+  await page.getByRole('button', { name: /again/ }).click();
+  await engineThere(page);
+  await page.close();
+});
+
+test('a deferred function that is needed without warning is loaded on the spot', async () => {
+  const { page } = await openPage(site, desktop);
+  await page.route('**/*.deferred.wasm', (route) =>
+    route.request().resourceType() === 'xhr' ? route.continue() : route.abort(),
+  );
+  await page.goto(site.firstStory);
+  await engineThere(page);
+  await runText(page, 'cluster brokers=1 controllers=3');
+  await page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('controllers=3'));
+  await page.close();
+});

@@ -7,20 +7,20 @@ import { dirname, join } from 'node:path';
 import { root } from '../command.mjs';
 import { files, place, read, report } from './files.mjs';
 
-const papers = files('README.md', 'docs').filter((file) => file.endsWith('.md'));
+const pages = files('README.md', 'docs').filter((file) => file.endsWith('.md'));
 const { scripts } = JSON.parse(read('package.json'));
 const sources = readdirSync(join(root, 'crates'))
   .filter((crate) => existsSync(join(root, 'crates', crate, 'src')))
   .map((crate) => `crates/${crate}/src`);
 
-report(papers.flatMap((paper) => missing(paper, read(paper))));
+report(pages.flatMap((page) => missing(page, read(page))));
 
-function missing(paper, text) {
+function missing(page, text) {
   const found = (pattern) =>
-    [...text.matchAll(pattern)].map((match) => ({ name: match[1], at: place(paper, text, match.index) }));
+    [...text.matchAll(pattern)].map((match) => ({ name: match[1], at: place(page, text, match.index) }));
   const paths = [...found(/`([\w.-]*\/[\w./-]*)`/g), ...found(/\]\((?!\w+:|#)([^)#\s]+)/g)];
   return [
-    ...paths.filter(({ name }) => !exists(paper, name)).map(({ name, at }) => `${at}: there is no ${name}`),
+    ...paths.filter(({ name }) => !exists(page, name)).map(({ name, at }) => `${at}: there is no ${name}`),
     ...found(/npm (?:run )?(start|test|(?<=run )[\w:]+)/g)
       .filter(({ name }) => !(name in scripts))
       .map(({ name, at }) => `${at}: package.json has no script ${name}`),
@@ -30,13 +30,13 @@ function missing(paper, text) {
   ];
 }
 
-function exists(paper, name) {
-  const folders = ['', 'crates', 'web', dirname(paper), ...sources];
+function exists(page, name) {
+  const folders = ['', 'crates', 'web', dirname(page), ...sources];
   const written = folders.flatMap((folder) => [join(folder, name), join(folder, `${name}.rs`)]);
   return written.some((path) => existsSync(join(root, path))) || isBuilt(name);
 }
 
-/** Build output is named in papers but is not there before a build: what git ignores counts as existing. */
+/** Build output is named in pages but is not there before a build: what git ignores counts as existing. */
 function isBuilt(name) {
   try {
     execFileSync('git', ['-c', 'safe.directory=*', 'check-ignore', '--quiet', '--no-index', name], { cwd: root });
