@@ -29,7 +29,7 @@ pub(crate) fn settings(walk: &mut Walk) -> String {
 }
 
 pub(crate) fn set_up(walk: &mut Walk) {
-    let shared = Vec::from_iter(walk.picture_of(0).record.replicas.iter().map(|id| id.0.to_string())).join(",");
+    let shared = Vec::from_iter(walk.state_of(0).record.replicas.iter().map(|id| id.0.to_string())).join(",");
     let (replicas, min_isr) = (walk.dice.pick(&[&*shared, &shared, "3,1,2"]), walk.dice.pick(&[1, 2, 2]));
     walk.run_line(format!("topic {OFFSETS_TOPIC} assignment={replicas} min.insync.replicas={min_isr}"));
     walk.run_line("topic jobs assignment=1/2".into());

@@ -12,7 +12,7 @@ use simulation::world::World;
 
 use crate::group;
 use crate::txn;
-use crate::walk::Walk;
+use crate::walk::{PartitionState, Walk};
 
 /// Ends all harm and waits.
 pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
@@ -34,19 +34,22 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
         start_those_down(walk);
     }
     // A reassignment that was changed midway may add and remove the same broker, as in Kafka. It can only be cancelled.
-    for picture in walk.pictures() {
-        let record = &picture.record;
+    for picked in walk.partition_states() {
+        let record = &picked.record;
         if record.adding_replicas.iter().any(|broker| record.removing_replicas.contains(broker)) {
-            walk.run_line(format!("reassign cancel {}", picture.name()));
+            walk.run_line(format!("reassign cancel {}", picked.name()));
         }
     }
     // No replica is known to be complete: the partition stays offline until an operator forces an election.
-    for picture in walk.pictures() {
-        let record = &picture.record;
+    for picked in walk.partition_states() {
+        let record = &picked.record;
         let last_known = record.elr.is_empty() && !record.last_known_elr.is_empty();
         if record.leader.is_none() && candidates(record).next().is_none() && !last_known {
-            walk.run_line(format!("elect unclean {}", picture.name()));
+            walk.run_line(format!("elect unclean {}", picked.name()));
         }
+    }
+    for picked in walk.partition_states() {
+        free_stuck_followers(walk, &picked);
     }
     if walk.transactions.is_some() {
         txn::await_leaders(walk);
@@ -56,13 +59,33 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
     }
     walk.try_line("settle max=5min".into())?;
     // A broker that came back on a new disk is not elected when it is unfenced, but by the next preferred-leader check.
-    for picture in walk.pictures() {
-        if picture.leader().is_none() && walk.lossy {
-            walk.run_to(300_000_000, |walk, world| walk.leader_in(world, picture.partition).is_some());
+    for picked in walk.partition_states() {
+        if picked.leader().is_none() && walk.lossy {
+            walk.run_to(300_000_000, |walk, world| walk.leader_in(world, picked.partition).is_some());
         }
     }
     txn::await_timeouts(walk);
     walk.try_line("settle max=5min".into())
+}
+
+/// Deleted records that a crash brought back have lost their epochs, so a leader cannot tell that a follower diverges among
+/// them. If that follower's log ends inside one of the leader's batches, each append fails (UnifiedLog.append,
+/// UnexpectedAppendOffsetException) until an operator deletes the records again and restarts it.
+fn free_stuck_followers(walk: &mut Walk, state: &PartitionState) {
+    let (Some(leader), Some(id)) = (state.leader(), walk.world().cluster.partition_named("t", state.partition as i32))
+    else {
+        return;
+    };
+    let logs = walk.world().cluster.logs(id);
+    let deleted = logs.iter().map(|(_, log)| log.highest_start_offset().0).max().unwrap_or(0);
+    let ends = walk.batch_ends(leader, state.partition);
+    let is_stuck = |end: i64| 0 < end && end < deleted && !ends.contains(&end);
+    let stuck = logs.iter().filter(|(broker, log)| *broker != leader && is_stuck(log.log_end_offset().0));
+    for broker in Vec::from_iter(stuck.map(|(broker, _)| *broker)) {
+        walk.run_line(format!("request delete-records {leader} {} timeout=2s", state.name()));
+        walk.run_line(format!("crash {broker}"));
+        walk.run_line(format!("start {broker}"));
+    }
 }
 
 /// Who may lead. The ELR can name a broker that is no replica any more: nobody waits for that one.

@@ -53,12 +53,12 @@ pub(crate) struct Walk {
 
 /// A partition as the controller has it.
 #[derive(Clone, Debug)]
-pub(crate) struct Picture {
+pub(crate) struct PartitionState {
     pub partition: u64,
     pub record: PartitionRegistration,
 }
 
-impl Picture {
+impl PartitionState {
     pub fn leader(&self) -> Option<BrokerId> {
         self.record.leader
     }
@@ -325,19 +325,19 @@ impl Walk {
     }
 
     /// A partition to play with.
-    pub fn picture(&mut self) -> Picture {
+    pub fn pick_partition(&mut self) -> PartitionState {
         let partition = self.dice.between(0, self.partitions - 1);
-        self.picture_of(partition)
+        self.state_of(partition)
     }
 
     /// All of them.
-    pub fn pictures(&self) -> Vec<Picture> {
-        (0..self.partitions).map(|partition| self.picture_of(partition)).collect()
+    pub fn partition_states(&self) -> Vec<PartitionState> {
+        (0..self.partitions).map(|partition| self.state_of(partition)).collect()
     }
 
-    pub fn picture_of(&self, partition: u64) -> Picture {
+    pub fn state_of(&self, partition: u64) -> PartitionState {
         let record = self.record_in(self.world(), partition).clone();
-        Picture { partition, record }
+        PartitionState { partition, record }
     }
 
     pub fn leader_in(&self, world: &World, partition: u64) -> Option<BrokerId> {

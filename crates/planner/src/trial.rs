@@ -8,7 +8,7 @@ use replication::message::reassignment::{AlterPartitionReassignmentsRequest, Rea
 use replication::message::{Request, admin::NamedPartition};
 use simulation::act::{Act, Operation};
 use simulation::chooser::by_seed;
-use simulation::lens::image_of;
+use simulation::queries::image_of;
 use simulation::restore::WRITER;
 use simulation::settle::is_settled;
 use simulation::world::World;

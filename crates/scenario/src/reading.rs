@@ -16,8 +16,8 @@ use replication::node::Node;
 use simulation::cluster::Cluster;
 use simulation::ghost::Outcome;
 use simulation::history::{History, Position};
-use simulation::lens::Role;
 pub use simulation::names::{node_name, partition_name, role, send_error};
+use simulation::queries::Role;
 use simulation::world::World;
 
 use crate::group_facts;

@@ -91,7 +91,7 @@ pub struct BatchGhost {
     /// To whom it was sent last.
     pub sent_to: Option<BrokerId>,
     /// With acks=0: the last broker that silently refused the batch.
-    pub turned_away: Option<TurnedAway>,
+    pub turned_away: Option<Rejection>,
     /// A raw request with the numbers of an earlier batch: the leader answered for that one and wrote nothing.
     pub is_raw_copy: bool,
     pub told: Option<Told>,
@@ -105,7 +105,7 @@ pub struct BatchGhost {
 
 /// A broker read a batch and wrote nothing.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct TurnedAway {
+pub struct Rejection {
     pub broker: BrokerId,
     /// It believed that it led the partition.
     pub led: bool,

@@ -13,7 +13,7 @@ use crate::checkpoints::Checkpoints;
 use crate::chooser::scripted;
 use crate::diff::Before;
 use crate::event::Step;
-use crate::invariant::{Glances, check_all, check_closely, check_step};
+use crate::invariant::{PartitionSnapshots, check_all, check_closely, check_step};
 use crate::observe::Change;
 use crate::track::{LeaderPoint, Track, moments_of};
 use crate::watch::Notes;
@@ -82,7 +82,7 @@ pub struct History {
     begin: Position,
     end: Position,
     /// Set in a run that only checks invariants and keeps no checkpoints.
-    checks: Option<Glances>,
+    checks: Option<PartitionSnapshots>,
 }
 
 impl History {
@@ -108,7 +108,7 @@ impl History {
     /// Switches to check-only mode: invariants are checked on what each step touches, and periodically on everything.
     /// Violations go to `Track::findings`. Seeking back is no longer possible.
     pub fn check_every_step(&mut self) {
-        self.checks = Some(Glances::default());
+        self.checks = Some(PartitionSnapshots::default());
     }
 
     /// The world at the current position.

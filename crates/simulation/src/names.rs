@@ -7,7 +7,7 @@ use replication::message::Purpose;
 use replication::message::application::SendError;
 
 use crate::cluster::Cluster;
-use crate::lens::Role;
+use crate::queries::Role;
 
 /// An id that has a name in a cluster.
 pub trait Label {

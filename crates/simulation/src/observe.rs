@@ -35,9 +35,9 @@ use self::words::{completion_text, condition_text, ids, leader_text, path_text, 
 use crate::cluster::Cluster;
 use crate::cluster::End;
 use crate::group::changes::assignment_text;
-use crate::lens::Role;
 use crate::names::{self, Label, committer, print_duration};
 use crate::network::{Condition, Path};
+use crate::queries::Role;
 
 events! {
     with cluster;

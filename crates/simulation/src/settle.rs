@@ -10,8 +10,8 @@ use replication::message::admin::NamedPartition;
 use replication::node::Node;
 use replication::quorum::image::MetadataImage;
 
-use crate::lens::{Role, image_of};
 use crate::network::Link;
+use crate::queries::{Role, image_of};
 use crate::txn;
 use crate::world::World;
 

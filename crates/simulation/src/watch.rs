@@ -26,9 +26,9 @@ use replication::quorum::image::MetadataImage;
 use crate::cluster::{End, Moment, Watch};
 use crate::ghost::{
     Append, BatchGhost, Election, Ended, Ghosts, Harm, Jump, Loss, LossCause, Outcome, PartitionGhost, Read,
-    RecordGhost, Sender, Term, Told, TurnedAway,
+    RecordGhost, Rejection, Sender, Term, Told,
 };
-use crate::lens::{Leading, Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
+use crate::queries::{Leading, Replica, Role, accepts_requests, image_of, leading_of, proposes, replica_of};
 
 /// By-products of the last step, and buffers that are reused from step to step.
 #[derive(Clone, Debug, Default)]
@@ -379,7 +379,7 @@ impl Watching<'_> {
                 {
                     let replica = replica_of(node, disk, *partition);
                     let led = replica.is_some_and(|replica| replica.role == Role::Leader);
-                    ghost.turned_away = Some(TurnedAway { broker, led });
+                    ghost.turned_away = Some(Rejection { broker, led });
                 }
             }
         }

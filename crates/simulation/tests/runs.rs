@@ -18,7 +18,7 @@ use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::chooser::by_seed;
 use simulation::diff::diff;
 use simulation::history::History;
-use simulation::invariant::{Glances, Seen, check_all, check_step, check_touched};
+use simulation::invariant::{PartitionSnapshots, Seen, check_all, check_step, check_touched};
 use simulation::observe::Change;
 use simulation::settle::settled;
 use simulation::track::MomentKind;
@@ -345,14 +345,14 @@ fn findings(kind: fn(Shape) -> Workload, without: Rule) -> BTreeSet<&'static str
     for seed in 1..4 {
         let run = kind(Shape { without: Some(without), ..seed_of(seed) });
         let mut world = World::new(seed);
-        let mut glances = Glances::default();
+        let mut snapshots = PartitionSnapshots::default();
         while world.cluster.steps < run.history.end() {
             let before = world.clone();
             let act = run.history.act_at(world.cluster.steps);
             let step = world.apply(&act, &mut by_seed(seed), &mut Notes::default());
             let findings = check_touched(&before, &world);
             // Without a copy of the world before it, the same is found.
-            assert_eq!(check_step(&mut glances, &step, &world), findings, "{step:?}");
+            assert_eq!(check_step(&mut snapshots, &step, &world), findings, "{step:?}");
             found.extend(findings.iter().map(|finding| finding.invariant));
         }
         found.extend(check_all(&world).iter().map(|finding| finding.invariant));

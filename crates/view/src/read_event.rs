@@ -11,9 +11,9 @@ use simulation::event::Happening;
 use simulation::ghost::Ghosts;
 use simulation::history::Observed;
 use simulation::invariant::Finding;
-use simulation::lens::Role;
 use simulation::network::{Condition, Path};
 use simulation::observe::Change;
+use simulation::queries::Role;
 use simulation::world::World;
 
 use crate::event::{Event, Learnt, OutOfSyncView, PlainEvent};

@@ -3,20 +3,20 @@
 
 use super::moves::{elect, end, everyday, hand_over, leader_and_follower, short, slow_to_tell};
 use crate::rest::start_those_down;
-use crate::walk::{Picture, Walk};
+use crate::walk::{PartitionState, Walk};
 
 /// News of an election reaches one or two brokers late, and there is another election meanwhile.
 pub(crate) fn late_news(walk: &mut Walk) {
-    let picture = walk.picture();
-    let replicas = picture.record.replicas.clone();
+    let picked = walk.pick_partition();
+    let replicas = picked.record.replicas.clone();
     let behind = walk.dice.pick(&replicas);
     walk.run_line(format!("hold {}>{behind}:metadata", walk.controller));
     if walk.dice.percent(40) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
     }
     short(walk);
     for round in 0..walk.dice.between(1, 3) {
-        let now = walk.picture();
+        let now = walk.pick_partition();
         let Some(leader) = now.leader().filter(|leader| walk.is_up(*leader)) else {
             break;
         };
@@ -41,7 +41,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         }
         short(walk);
         if walk.dice.percent(70) {
-            walk.produce(picture.partition);
+            walk.produce(picked.partition);
             short(walk);
         }
     }
@@ -56,7 +56,7 @@ pub(crate) fn late_news(walk: &mut Walk) {
         }
     }
     short(walk);
-    let now = walk.picture();
+    let now = walk.pick_partition();
     if let Some(leader) = now.leader().filter(|leader| walk.is_up(*leader))
         && walk.dice.percent(60)
     {
@@ -73,16 +73,16 @@ pub(crate) fn late_news(walk: &mut Walk) {
 /// Two elections in two seconds. One broker hears of neither and another only of the first, so each knows a different
 /// epoch. Then the first broker hears of the first election and follows a deposed leader.
 pub(crate) fn old_epochs(walk: &mut Walk) {
-    let picture = walk.picture();
-    let partition = picture.partition;
-    let [preferred, _, others @ ..] = &picture.record.replicas[..] else {
+    let picked = walk.pick_partition();
+    let partition = picked.partition;
+    let [preferred, _, others @ ..] = &picked.record.replicas[..] else {
         return everyday(walk);
     };
     let (preferred, behind) = (*preferred, walk.dice.maybe(others));
     let Some(behind) = behind.filter(|behind| walk.is_up(*behind) && walk.is_up(preferred)) else {
         return everyday(walk);
     };
-    walk.run_line(format!("elect preferred {}", picture.name()));
+    walk.run_line(format!("elect preferred {}", picked.name()));
     short(walk);
     walk.run_line(format!("cut {preferred}-{}", walk.controller));
     let at_most = walk.session + 2_000_000;
@@ -90,9 +90,9 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
     walk.run_line(format!("hold {}>{behind}:metadata", walk.controller));
     walk.run_line(format!("heal {preferred}-{}", walk.controller));
     walk.run_to(1_500_000, |walk, world| walk.isr_in(world, partition).contains(&preferred));
-    if let Some(between) = walk.picture_of(partition).leader() {
+    if let Some(between) = walk.state_of(partition).leader() {
         walk.run_line(format!("hold {}>{between}:metadata", walk.controller));
-        walk.run_line(format!("elect preferred {}", picture.name()));
+        walk.run_line(format!("elect preferred {}", picked.name()));
         // With a short lag time, replicas that do not follow the new leader leave its ISR.
         walk.run_to(1_200_000, |walk, world| !walk.isr_in(world, partition).contains(&between));
     }
@@ -106,7 +106,7 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
         short(walk);
     }
     if walk.is_up(preferred) && walk.dice.percent(70) {
-        hand_over(walk, &picture, preferred);
+        hand_over(walk, &picked, preferred);
         let wait = walk.session + 500_000;
         walk.run(wait);
         walk.run_line("release all".into());
@@ -116,79 +116,79 @@ pub(crate) fn old_epochs(walk: &mut Walk) {
 
 /// The leader fails, and its successor fails too before any follower has fetched from it.
 pub(crate) fn new_leader_in_trouble(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, _)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, _)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
     if walk.dice.percent(60) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         short(walk);
     }
     if walk.dice.percent(25) {
         walk.run_line(format!("isolate {leader}"));
     } else {
-        hand_over(walk, &picture, leader);
+        hand_over(walk, &picked, leader);
     }
-    slow_to_tell(walk, &picture, leader);
+    slow_to_tell(walk, &picked, leader);
     let wait = walk.session + walk.dice.between(0, 700_000);
     walk.run(wait);
-    walk.produce(picture.partition);
+    walk.produce(picked.partition);
     walk.pause();
-    let next = walk.picture();
+    let next = walk.pick_partition();
     if let Some(next_leader) = next.leader().filter(|next| walk.is_up(*next)) {
         hand_over(walk, &next, next_leader);
         let wait = walk.session + 500_000;
         walk.run(wait);
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
     }
     walk.pause();
 }
 
 /// All replicas of a partition go down one by one and return in another order.
 pub(crate) fn everybody_down(walk: &mut Walk) {
-    let picture = walk.picture();
-    let mut replicas = picture.record.replicas.clone();
+    let picked = walk.pick_partition();
+    let mut replicas = picked.record.replicas.clone();
     while let Some(broker) = walk.dice.maybe(&replicas) {
         replicas.retain(|other| *other != broker);
         if walk.is_up(broker) {
             end(walk, broker);
             walk.pause();
             if walk.dice.percent(50) {
-                walk.produce(picture.partition);
+                walk.produce(picked.partition);
                 short(walk);
             }
         }
     }
-    let mut replicas = picture.record.replicas.clone();
+    let mut replicas = picked.record.replicas.clone();
     while let Some(broker) = walk.dice.maybe(&replicas) {
         replicas.retain(|other| *other != broker);
         if walk.is_down(broker) && walk.dice.percent(85) {
             walk.run_line(format!("start {broker}"));
             walk.pause();
             if walk.dice.percent(50) {
-                walk.produce(picture.partition);
+                walk.produce(picked.partition);
             }
         }
     }
     if walk.dice.percent(30) {
-        walk.run_line(format!("elect unclean {}", picture.name()));
+        walk.run_line(format!("elect unclean {}", picked.name()));
     }
     walk.pause();
 }
 
 /// Two replicas lead in turn, each without the other: two histories from one offset on.
 pub(crate) fn fork(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
     walk.run_line(format!("hold {leader}>{follower}:fetch"));
     short(walk);
-    let partition = picture.partition;
+    let partition = picked.partition;
     let one = |walk: &mut Walk| walk.produce(partition);
     one(walk);
     short(walk);
-    for broker in picture.record.replicas.iter().filter(|broker| **broker != follower) {
+    for broker in picked.record.replicas.iter().filter(|broker| **broker != follower) {
         if walk.is_up(*broker) {
             end(walk, *broker);
         }
@@ -196,13 +196,13 @@ pub(crate) fn fork(walk: &mut Walk) {
     walk.run_line("release all".into());
     let wait = walk.session + 500_000;
     walk.run(wait);
-    let unclean = |walk: &mut Walk, picture: &Picture| {
+    let unclean = |walk: &mut Walk, picked: &PartitionState| {
         if walk.dice.percent(70) {
-            walk.run_line(format!("elect unclean {}", picture.name()));
+            walk.run_line(format!("elect unclean {}", picked.name()));
             short(walk);
         }
     };
-    unclean(walk, &picture);
+    unclean(walk, &picked);
     one(walk);
     short(walk);
     if walk.is_up(follower) {
@@ -213,7 +213,7 @@ pub(crate) fn fork(walk: &mut Walk) {
         walk.run_line(format!("start {leader}"));
     }
     walk.run(wait);
-    unclean(walk, &picture);
+    unclean(walk, &picked);
     one(walk);
     short(walk);
     start_those_down(walk);
@@ -222,8 +222,8 @@ pub(crate) fn fork(walk: &mut Walk) {
 
 /// A leader is cut off and goes on leading for those who still reach it.
 pub(crate) fn isolated_leader(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
     match walk.dice.between(0, 3) {
@@ -236,12 +236,12 @@ pub(crate) fn isolated_leader(walk: &mut Walk) {
         }
     }
     for _ in 0..walk.dice.between(1, 3) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         walk.pause();
     }
     let wait = walk.session + 500_000;
     walk.run(wait);
-    walk.produce(picture.partition);
+    walk.produce(picked.partition);
     if walk.is_paused(leader) {
         walk.run_line(format!("resume {leader}"));
     }

@@ -6,8 +6,8 @@ use crate::walk::Walk;
 
 /// A follower falls behind, leaves the ISR and comes back while messages about it are on their way.
 pub(crate) fn lagging_follower(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
     walk.run_line(format!("hold {follower}>{leader}:fetch"));
@@ -18,11 +18,11 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
         let early = walk.dice.between(100_000, walk.lag + 100_000);
         walk.run(early);
     }
-    walk.produce(picture.partition);
+    walk.produce(picked.partition);
     let late = walk.lag + walk.dice.between(0, walk.lag);
     walk.run(late);
     if walk.dice.percent(50) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         walk.pause();
     }
     for link in [
@@ -41,18 +41,18 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
         walk.run_line(format!("hold {leader}>{follower}:fetch"));
     }
     if walk.dice.percent(70) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
     }
     walk.pause();
     if walk.dice.percent(75) {
-        hand_over(walk, &picture, leader);
+        hand_over(walk, &picked, leader);
         if walk.dice.percent(50) {
-            slow_to_tell(walk, &picture, leader);
+            slow_to_tell(walk, &picked, leader);
         }
         let wait = walk.session + 500_000;
         walk.run(wait);
         if walk.dice.percent(40) {
-            let next = walk.picture();
+            let next = walk.pick_partition();
             if let Some(leader) = next.leader().filter(|leader| walk.is_up(*leader)) {
                 hand_over(walk, &next, leader);
                 walk.run(wait);
@@ -63,15 +63,15 @@ pub(crate) fn lagging_follower(walk: &mut Walk) {
 
 /// A broker restarts, perhaps without its last records, while a proposal about it is on its way.
 pub(crate) fn restart_in_the_middle(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
     if walk.dice.percent(60) {
         // Out of the ISR first, so that there is a proposal to take it in again.
         walk.run_line(format!("hold {follower}>{leader}:fetch"));
         let wait = walk.lag + walk.dice.between(0, walk.lag);
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         walk.run(wait);
     }
     if walk.dice.percent(70) {
@@ -100,11 +100,11 @@ pub(crate) fn restart_in_the_middle(walk: &mut Walk) {
     walk.run_line(format!("release {leader}>{}:alter-partition", walk.controller));
     short(walk);
     if walk.dice.percent(50) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         short(walk);
     }
     if walk.is_up(leader) && walk.dice.percent(70) {
-        hand_over(walk, &picture, leader);
+        hand_over(walk, &picked, leader);
     }
     walk.pause();
 }

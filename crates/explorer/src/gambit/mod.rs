@@ -99,7 +99,7 @@ fn controller_outage(walk: &mut Walk) {
 
 /// A single random operation.
 pub(crate) fn one_thing(walk: &mut Walk) {
-    let picture = walk.picture();
+    let picked = walk.pick_partition();
     match walk.dice.between(0, 9) {
         0 => {
             let up = walk.brokers_that(Walk::is_up);
@@ -120,7 +120,7 @@ pub(crate) fn one_thing(walk: &mut Walk) {
                 walk.run_line(format!("resume {broker}"));
             }
         }
-        4 => elect(walk, &picture),
+        4 => elect(walk, &picked),
         5 => {
             let least = walk.dice.pick(&[1, 1, 2, 2, 3]);
             walk.run_line(format!("config topic t min.insync.replicas={least}"));
@@ -132,7 +132,7 @@ pub(crate) fn one_thing(walk: &mut Walk) {
         }
         _ => {
             let deed = walk.dice.pick(&["cut", "heal", "hold", "release", "reset", "lose", "slow"]);
-            let link = any_link(walk, &picture);
+            let link = any_link(walk, &picked);
             let by = if deed == "slow" { " by=40ms" } else { "" };
             walk.run_line(format!("{deed} {link}{by}"));
         }

@@ -6,8 +6,8 @@ use crate::walk::Walk;
 
 /// Batches are appended, but their responses are late or lost. Then the leader may change.
 pub(crate) fn lost_answer(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
     if walk.dice.percent(40) {
@@ -17,12 +17,12 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
     let answers_only = walk.dice.percent(70);
     let between = if answers_only { ">" } else { "-" };
     if walk.dice.percent(50) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         walk.run(3_000);
     }
     walk.run_line(format!("{deed} {leader}{between}careful"));
     for _ in 0..walk.dice.between(1, 4) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         let wait = walk.dice.pick(&[500, 6_000, 60_000]);
         walk.run(wait);
     }
@@ -36,7 +36,7 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
         _ => short(walk),
     }
     if walk.is_up(leader) && walk.dice.percent(60) {
-        hand_over(walk, &picture, leader);
+        hand_over(walk, &picked, leader);
         let wait = walk.session + 500_000;
         walk.run(wait);
     }
@@ -44,15 +44,15 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
         walk.run_line("release all".into());
         walk.heal_all();
     }
-    walk.produce(picture.partition);
+    walk.produce(picked.partition);
     walk.pause();
     // A new leader, which knows the producer only from its log.
-    let next = walk.picture_of(picture.partition);
+    let next = walk.state_of(picked.partition);
     if let Some(next_leader) = next.leader().filter(|next| walk.is_up(*next))
         && walk.dice.percent(40)
     {
         end(walk, next_leader);
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         let wait = walk.session + 500_000;
         walk.run(wait);
     }
@@ -60,13 +60,13 @@ pub(crate) fn lost_answer(walk: &mut Walk) {
 
 /// The producer is idle until its state expires, then continues with its next sequence number.
 pub(crate) fn long_silence(walk: &mut Walk) {
-    let picture = walk.picture();
-    walk.produce(picture.partition);
+    let picked = walk.pick_partition();
+    walk.produce(picked.partition);
     short(walk);
-    if let Some((leader, _)) = leader_and_follower(walk, &picture)
+    if let Some((leader, _)) = leader_and_follower(walk, &picked)
         && walk.dice.percent(40)
     {
-        hand_over(walk, &picture, leader);
+        hand_over(walk, &picked, leader);
     }
     let Some(remembered) = walk.remembered else {
         return walk.pause();
@@ -74,7 +74,7 @@ pub(crate) fn long_silence(walk: &mut Walk) {
     let silence = remembered + walk.dice.between(0, remembered);
     walk.run(silence);
     for _ in 0..walk.dice.between(1, 2) {
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
         walk.pause();
     }
 }

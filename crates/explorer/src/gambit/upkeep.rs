@@ -4,18 +4,18 @@ use replication::base::id::BrokerId;
 
 use super::moves::{end, everyday, hand_over, leader_and_follower, short};
 use crate::rest::start_those_down;
-use crate::walk::{Picture, Walk};
+use crate::walk::{PartitionState, Walk};
 
 /// Reassigns a partition. Meanwhile the new replica or the leader may be slow or down, and the move may be changed or
 /// cancelled.
 pub(crate) fn move_of_replicas(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, _)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, _)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
-    let target = target(walk, &picture);
+    let target = target(walk, &picked);
     let newcomers: Vec<BrokerId> =
-        (target.iter().copied()).filter(|broker| !picture.record.replicas.contains(broker)).collect();
+        (target.iter().copied()).filter(|broker| !picked.record.replicas.contains(broker)).collect();
     let newcomer = walk.dice.maybe(&newcomers);
     if let Some(newcomer) = newcomer.filter(|_| walk.dice.percent(50)) {
         walk.run_line(format!("hold {newcomer}>{leader}:fetch"));
@@ -26,29 +26,29 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
     if walk.dice.percent(20) {
         walk.run_line(format!("hold {}>{leader}:metadata", walk.controller));
     }
-    reassign(walk, &picture, &target);
+    reassign(walk, &picked, &target);
     short(walk);
-    walk.produce(picture.partition);
+    walk.produce(picked.partition);
     short(walk);
     match walk.dice.between(0, 5) {
-        0 => walk.run_line(format!("reassign cancel {}", picture.name())),
+        0 => walk.run_line(format!("reassign cancel {}", picked.name())),
         1 => {
             // A second reassignment before the first has completed.
-            let next = self::target(walk, &picture);
-            reassign(walk, &picture, &next);
+            let next = self::target(walk, &picked);
+            reassign(walk, &picked, &next);
         }
         2 => {
             if let Some(newcomer) = newcomer {
                 end(walk, newcomer);
             }
         }
-        3 => hand_over(walk, &picture, leader),
+        3 => hand_over(walk, &picked, leader),
         _ => {}
     }
     walk.pause();
     if walk.dice.percent(60) {
         walk.run_line("release all".into());
-        walk.produce(picture.partition);
+        walk.produce(picked.partition);
     }
     walk.pause();
 }
@@ -57,16 +57,16 @@ pub(crate) fn move_of_replicas(walk: &mut Walk) {
 /// the others again, who have deleted their logs by now.
 pub(crate) fn move_away_and_back(walk: &mut Walk) {
     super::calm(walk);
-    let picture = walk.picture();
-    let (partition, replicas) = (picture.partition, &picture.record.replicas);
-    let is_whole = picture.record.isr.len() == replicas.len() && picture.record.adding_replicas.is_empty();
+    let picked = walk.pick_partition();
+    let (partition, replicas) = (picked.partition, &picked.record.replicas);
+    let is_whole = picked.record.isr.len() == replicas.len() && picked.record.adding_replicas.is_empty();
     // The controller takes min ISR from the replica count of partition 0, so partitions of unequal size break its promises.
-    let Some(leader) = picture.leader().filter(|_| is_whole && walk.pictures().len() == 1) else {
+    let Some(leader) = picked.leader().filter(|_| is_whole && walk.partition_states().len() == 1) else {
         return everyday(walk);
     };
     walk.produce(partition);
     short(walk);
-    reassign(walk, &picture, &[leader]);
+    reassign(walk, &picked, &[leader]);
     walk.run(walk.session);
     if walk.is_up(leader) {
         walk.run_line(format!("stop {leader}"));
@@ -76,25 +76,25 @@ pub(crate) fn move_away_and_back(walk: &mut Walk) {
     let is_active = |broker: &BrokerId| {
         walk.is_up(*broker) && walk.world().cluster.metadata().is_some_and(|image| image.is_active(*broker))
     };
-    if walk.picture_of(partition).record.elr.iter().any(is_active) {
-        reassign(walk, &picture, replicas);
+    if walk.state_of(partition).record.elr.iter().any(is_active) {
+        reassign(walk, &picked, replicas);
         short(walk);
     }
     start_those_down(walk);
     walk.run_to(3 * walk.session, |walk, world| walk.leader_in(world, partition).is_some());
-    if walk.picture_of(partition).leader().is_some() {
-        reassign(walk, &picture, replicas);
+    if walk.state_of(partition).leader().is_some() {
+        reassign(walk, &picked, replicas);
     }
     walk.pause();
 }
 
 /// Other replicas, two to four, or the same in another order.
-fn target(walk: &mut Walk, picture: &Picture) -> Vec<BrokerId> {
+fn target(walk: &mut Walk, picked: &PartitionState) -> Vec<BrokerId> {
     let mut from = match walk.dice.percent(20) {
-        true => picture.record.replicas.clone(),
+        true => picked.record.replicas.clone(),
         false => walk.brokers(),
     };
-    let replicas = picture.record.replicas.len().clamp(2, 4).min(from.len());
+    let replicas = picked.record.replicas.len().clamp(2, 4).min(from.len());
     let mut target = Vec::new();
     while target.len() < replicas {
         let one = walk.dice.pick(&from);
@@ -104,35 +104,35 @@ fn target(walk: &mut Walk, picture: &Picture) -> Vec<BrokerId> {
     target
 }
 
-fn reassign(walk: &mut Walk, picture: &Picture, target: &[BrokerId]) {
+fn reassign(walk: &mut Walk, picked: &PartitionState, target: &[BrokerId]) {
     let target: Vec<String> = target.iter().map(|broker| broker.0.to_string()).collect();
-    walk.run_line(format!("reassign {} replicas={}", picture.name(), target.join(",")));
+    walk.run_line(format!("reassign {} replicas={}", picked.name(), target.join(",")));
 }
 
 /// Records are deleted from the start, by request or by the age of one replica's segments.
 pub(crate) fn deletion(walk: &mut Walk) {
-    let picture = walk.picture();
-    let Some((leader, follower)) = leader_and_follower(walk, &picture) else {
+    let picked = walk.pick_partition();
+    let Some((leader, follower)) = leader_and_follower(walk, &picked) else {
         return everyday(walk);
     };
-    walk.produce(picture.partition);
+    walk.produce(picked.partition);
     short(walk);
     if walk.dice.percent(30) {
         walk.run_line(format!("hold {follower}>{leader}:fetch"));
     }
-    let name = picture.name();
+    let name = picked.name();
     if walk.dice.percent(50) {
         walk.run_line(format!("request delete-records {leader} {name} timeout=2s"));
     } else {
         let broker = walk.dice.pick(&[leader, follower]);
-        let ends = walk.batch_ends(broker, picture.partition);
+        let ends = walk.batch_ends(broker, picked.partition);
         if let Some(below) = walk.dice.maybe(&ends).filter(|_| walk.is_up(broker)) {
             walk.run_line(format!("retention {broker} {name} below={below}"));
         }
     }
     short(walk);
     if walk.dice.percent(40) {
-        hand_over(walk, &picture, leader);
+        hand_over(walk, &picked, leader);
     }
     walk.pause();
     if walk.dice.percent(50) {

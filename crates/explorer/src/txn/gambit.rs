@@ -56,7 +56,7 @@ fn zombie(walk: &mut Walk) {
 
 /// A leader's question, or its answer, arrives when the transaction may be over.
 fn late_verification(walk: &mut Walk) {
-    let ends = txn::coordinator(&walk.world().cluster, "pay").zip(walk.picture().leader());
+    let ends = txn::coordinator(&walk.world().cluster, "pay").zip(walk.pick_partition().leader());
     let Some((coordinator, leader)) = ends.filter(|(coordinator, leader)| coordinator != leader) else { return };
     let (from, to) = walk.dice.pick(&[(coordinator, leader), (leader, coordinator)]);
     walk.run_line(format!("hold {from}>{to}:txn-verification"));

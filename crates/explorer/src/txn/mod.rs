@@ -95,7 +95,7 @@ fn write(walk: &mut Walk, name: &str) -> bool {
     if state == SessionState::Ready && !(walk.transactions == Some(Kind::Copying) && copy::begin(walk, name)) {
         walk.run_line(format!("transaction begin {name}"));
     }
-    let (partition, count) = (walk.picture().partition, walk.dice.between(1, 2));
+    let (partition, count) = (walk.pick_partition().partition, walk.dice.between(1, 2));
     walk.run_line(format!("produce t x count={count} partition={partition} from={name}"));
     if walk.dice.percent(60) {
         walk.run_line(format!("produce u x from={name}"));

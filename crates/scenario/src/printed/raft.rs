@@ -19,7 +19,7 @@ use replication::quorum::raft::Progress;
 use simulation::act::Act;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
-use simulation::lens::image_of;
+use simulation::queries::image_of;
 use simulation::world::World;
 
 use super::admin::{cancelled_call, execution_failure, timed_out_call};

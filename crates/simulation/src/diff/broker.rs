@@ -11,8 +11,8 @@ use replication::node::Node;
 use replication::partition::{Leader, Partition};
 
 use crate::cluster::Slot;
-use crate::lens::{Role, replica_of};
 use crate::observe::Change;
+use crate::queries::{Role, replica_of};
 
 /// What is compared of a broker, as it was before a step.
 pub(super) struct BrokerBefore {

@@ -4,7 +4,7 @@
 use replication::base::id::{BrokerId, TopicPartition};
 
 use super::{Check, Invariant, Report, candidates, contract_is_void, is_lossy_unknown};
-use crate::lens::Role;
+use crate::queries::Role;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {

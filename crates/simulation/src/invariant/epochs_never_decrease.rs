@@ -4,8 +4,8 @@
 use replication::base::id::TopicPartition;
 use replication::log::metadata_record::PartitionRegistration;
 
-use super::{Check, Glance, Invariant, Report};
-use crate::lens::Role;
+use super::{Check, Invariant, PartitionSnapshot, Report};
+use crate::queries::Role;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -17,7 +17,7 @@ pub const INVARIANT: Invariant = Invariant {
     seen: |world, partition| world.cluster.registration(partition).is_some_and(|r| r.leader_epoch.0 > 0),
 };
 
-fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut Report) {
+fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
     if let (Some(old), Some(new)) = (before.registration(), after.cluster.registration(partition)) {
         let epochs = [
             ("leader_epoch_before", i64::from(old.leader_epoch.0)),

@@ -2,8 +2,8 @@
 
 use replication::base::id::TopicPartition;
 
-use super::{Check, Glance, Invariant, Report};
-use crate::lens::{Leading, Role};
+use super::{Check, Invariant, PartitionSnapshot, Report};
+use crate::queries::{Leading, Role};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -20,7 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
     },
 };
 
-fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut Report) {
+fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
     for (broker, new) in after.cluster.replicas(partition) {
         let Some(old) = before.replica(broker) else {
             continue;

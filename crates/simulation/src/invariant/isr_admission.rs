@@ -4,7 +4,7 @@
 
 use replication::base::id::{BrokerId, TopicPartition};
 
-use super::{Check, Glance, Invariant, Report};
+use super::{Check, Invariant, PartitionSnapshot, Report};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -20,7 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
     },
 };
 
-fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut Report) {
+fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
     // As the leader judged it, when it made the proposal.
     if let Some((leader, replica)) = after.cluster.acting_leader(partition)
         && let Some(leading) = after.cluster.leading(leader, partition)

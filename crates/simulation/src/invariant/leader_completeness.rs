@@ -4,8 +4,8 @@
 use replication::base::id::TopicPartition;
 
 use super::acknowledged_is_kept::acknowledged;
-use super::{Check, Glance, Invariant, Report, contract_is_void, deleted_below};
-use crate::lens::Role;
+use super::{Check, Invariant, PartitionSnapshot, Report, contract_is_void, deleted_below};
+use crate::queries::Role;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -20,7 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
     },
 };
 
-fn check(before: &Glance, after: &World, partition: TopicPartition, report: &mut Report) {
+fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, report: &mut Report) {
     let Some((leader, replica)) = after.cluster.acting_leader(partition) else {
         return;
     };

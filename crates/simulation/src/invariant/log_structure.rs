@@ -40,7 +40,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 &[("base_offset", batch.base_offset.0), ("leader_epoch", i64::from(batch.leader_epoch.0))],
             );
             next = Some(batch.next_offset());
-            epoch = Some(batch.leader_epoch);
+            // Deleted records that a crash brought back have no entries in the epoch cache, so a divergent one is not
+            // truncated, and the leader's next batch may be of an older epoch (LogLoader.load).
+            epoch = Some(batch.leader_epoch).filter(|_| batch.next_offset() > deleted);
         }
         let end = log.log_end_offset();
         report.expect(

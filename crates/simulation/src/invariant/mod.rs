@@ -14,7 +14,6 @@ mod epoch_cache;
 mod epochs_never_decrease;
 mod error_honesty;
 mod fenced_do_not_lead;
-mod glance;
 mod high_watermark_freeze;
 mod isr_admission;
 mod last_stable_offset;
@@ -31,6 +30,7 @@ mod quorum_superset;
 mod raft;
 mod record_structure;
 mod role_matches_metadata;
+mod snapshot;
 mod strong_isr;
 mod transactions;
 mod txn;
@@ -51,7 +51,7 @@ use crate::event::Step;
 use crate::ghost::{Election, LossCause};
 use crate::raft::Quorum;
 use crate::world::World;
-pub use glance::{Glance, Glances};
+pub use snapshot::{PartitionSnapshot, PartitionSnapshots};
 pub use txn::coordinator_has_forgotten;
 
 /// One line of the registry.
@@ -75,7 +75,7 @@ pub enum Check {
     /// A property of one state. It reads whole logs, so only the full check runs it.
     Whole(fn(&World, TopicPartition, &mut Report)),
     /// A property of two consecutive states.
-    Step(fn(&Glance, &World, TopicPartition, &mut Report)),
+    Step(fn(&PartitionSnapshot, &World, TopicPartition, &mut Report)),
     /// A property of the controller quorum.
     Quorum(fn(&Cluster, &Quorum, &mut Report)),
 }
@@ -137,7 +137,7 @@ pub struct Report {
 
 impl Report {
     /// Runs every applicable invariant on a partition.
-    fn look(&mut self, before: Option<&Glance>, after: &World, partition: TopicPartition, whole_logs: bool) {
+    fn look(&mut self, before: Option<&PartitionSnapshot>, after: &World, partition: TopicPartition, whole_logs: bool) {
         // Kafka promises nothing about the records of a deleted topic.
         if after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.deleted_at.is_some()) {
             return;
@@ -189,16 +189,16 @@ impl Finding {
 
 /// Checks what differs between two worlds a step apart, apart from what reads whole logs.
 pub fn check_touched(before: &World, after: &World) -> Vec<Finding> {
-    check(glance::touched(before, after), after, false, true)
+    check(snapshot::touched(before, after), after, false, true)
 }
 
 /// Checks what differs between two worlds a step apart, whole logs as well: for short runs in which something is to be found.
 pub fn check_closely(before: &World, after: &World) -> Vec<Finding> {
-    check(glance::touched(before, after), after, true, true)
+    check(snapshot::touched(before, after), after, true, true)
 }
 
 /// As `check_touched`, of a step that a run took, with what is kept of the world before it.
-pub fn check_step(before: &mut Glances, step: &Step, after: &World) -> Vec<Finding> {
+pub fn check_step(before: &mut PartitionSnapshots, step: &Step, after: &World) -> Vec<Finding> {
     // What a broker applies too early shows at the next step of a controller.
     let with_quorum = step.actor().is_none_or(|actor| actor.controller().is_some());
     check(before.go_on(step, after), after, false, with_quorum)
@@ -216,7 +216,12 @@ pub fn check_all(world: &World) -> Vec<Finding> {
     report.findings
 }
 
-fn check(touched: Vec<(TopicPartition, Glance)>, after: &World, whole_logs: bool, with_quorum: bool) -> Vec<Finding> {
+fn check(
+    touched: Vec<(TopicPartition, PartitionSnapshot)>,
+    after: &World,
+    whole_logs: bool,
+    with_quorum: bool,
+) -> Vec<Finding> {
     let mut report = Report::default();
     if with_quorum && after.cluster.quorum.is_some() {
         raft::check(&after.cluster, &mut report);

@@ -35,7 +35,10 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let ghost = world.ghosts.partitions.get(&partition);
     let stands_at = Some((replica.leader_epoch, replica.partition_epoch));
     let overtaken = ghost.is_some_and(|ghost| ghost.overtaken == stands_at);
-    if !leading.under_min_isr && !overtaken {
+    // A leader that has not heard of a raised min ISR still commits, while the controller already fills the ELR: an
+    // AlterPartition does not carry the setting (PartitionChangeBuilder.maybePopulateTargetElr).
+    let min_isr = world.cluster.metadata().map_or(0, |image| image.effective_min_insync_replicas(partition));
+    if !leading.under_min_isr && leading.isr.len() as i32 >= min_isr && !overtaken {
         for member in candidates(record) {
             report.expect(leading.maximal_isr.contains(member), &[leader, *member], &[epoch]);
         }

@@ -5,7 +5,7 @@ use replication::base::raft::{METADATA_PARTITION, majority};
 
 use super::{Check, INVARIANTS, Invariant, Report};
 use crate::cluster::Cluster;
-use crate::lens::image_of;
+use crate::queries::image_of;
 use crate::raft::Quorum;
 
 pub const ONE_LEADER: Invariant = Invariant {

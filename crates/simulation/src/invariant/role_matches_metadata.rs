@@ -4,7 +4,7 @@
 use replication::base::id::{NodeId, TopicPartition};
 
 use super::{Check, Invariant, Report};
-use crate::lens::{Role, fetches_from, image_of, is_running};
+use crate::queries::{Role, fetches_from, image_of, is_running};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {

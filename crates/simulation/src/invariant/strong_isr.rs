@@ -5,7 +5,7 @@ use replication::base::id::TopicPartition;
 
 use super::weak_isr::holds_committed;
 use super::{Check, Invariant, Report, contract_is_void};
-use crate::lens::Role;
+use crate::queries::Role;
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {

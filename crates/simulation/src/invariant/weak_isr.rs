@@ -9,7 +9,7 @@ use replication::base::offset::Offset;
 use replication::quorum::image::MetadataImage;
 
 use super::{Check, Invariant, Report, contract_is_void, first_difference, is_lossy_unknown};
-use crate::lens::{Role, image_of};
+use crate::queries::{Role, image_of};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {

@@ -15,7 +15,7 @@ use replication::base::time::SimTime;
 
 use super::{Ledger, Removal, places};
 use crate::cluster::End;
-use crate::ghost::{Append, BatchGhost, Election, LossCause, Term, TurnedAway};
+use crate::ghost::{Append, BatchGhost, Election, LossCause, Rejection, Term};
 
 /// A record that is lost.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -35,7 +35,7 @@ pub enum Cause {
     /// acks=0: no leader ever appended it.
     NeverAppended {
         sent_to: Option<BrokerId>,
-        turned_away: Option<TurnedAway>,
+        turned_away: Option<Rejection>,
     },
     /// Its leader was replaced before the next one had copied it.
     NotCopied {

@@ -20,8 +20,8 @@ use replication::message::{Body, Request};
 
 use crate::act::Direction;
 use crate::ghost::{Append, BatchGhost, LossCause, Outcome, PartitionGhost};
-use crate::lens::{Replica, Role};
 use crate::network::Content;
+use crate::queries::{Replica, Role};
 use crate::track::Track;
 use crate::world::World;
 

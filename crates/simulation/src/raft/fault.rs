@@ -129,7 +129,7 @@ impl Cluster {
     pub fn forwarding_broker(&self) -> Option<NodeId> {
         let leader = self.latest_leader().map(NodeId::Controller);
         let best = self.brokers().min_by_key(|(id, slot)| {
-            let serves = !slot.paused && slot.node().is_some_and(crate::lens::is_running);
+            let serves = !slot.paused && slot.node().is_some_and(crate::queries::is_running);
             (!serves, !leader.is_some_and(|leader| self.can_talk(NodeId::Broker(*id), leader, Purpose::Forwarding)))
         });
         best.map(|(id, _)| NodeId::Broker(id))

@@ -5,7 +5,7 @@
 
 pub(crate) mod changes;
 mod fault;
-mod lens;
+mod queries;
 pub(crate) mod settle;
 
 use std::sync::Arc;
@@ -18,7 +18,7 @@ use replication::log::raft::RaftLog;
 use replication::quorum::image::MetadataImage;
 
 pub use self::fault::DiskFault;
-pub use self::lens::ROLES;
+pub use self::queries::ROLES;
 use crate::cluster::{Cluster, Doing, Watch};
 
 /// How the disks of a quorum are formatted.

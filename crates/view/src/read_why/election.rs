@@ -6,7 +6,7 @@ use replication::base::why::{ElectionGround, NotElected, Why};
 use replication::controller::why_leader;
 use simulation::ghost::{Election, Ghosts, Term};
 use simulation::history::History;
-use simulation::lens::Role;
+use simulation::queries::Role;
 
 use super::{Asking, Chain, Past, branch, one};
 use crate::name::{self, numbers};
@@ -111,7 +111,7 @@ impl Asking<'_> {
 
     /// Brokers that believe they lead, and have not heard that they do not.
     fn others_that_act(self, id: TopicPartition, leader: BrokerId) -> Vec<Chain> {
-        let acts = |(broker, replica): &(BrokerId, simulation::lens::Replica)| {
+        let acts = |(broker, replica): &(BrokerId, simulation::queries::Replica)| {
             *broker != leader && replica.role == Role::Leader
         };
         let others = self.cluster.replicas(id).into_iter().filter(acts);

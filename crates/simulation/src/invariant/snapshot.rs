@@ -17,32 +17,32 @@ use replication::partition::Partition;
 
 use crate::cluster::{Cluster, Slot};
 use crate::event::{Happening, Step};
-use crate::lens::{Leading, Replica, leading_in, replica_in};
+use crate::queries::{Leading, Replica, leading_in, replica_in};
 use crate::world::World;
 
 /// A partition as it was before a step.
 #[derive(Clone, Debug, Default)]
-pub struct Glance {
+pub struct PartitionSnapshot {
     registration: Option<Arc<PartitionRegistration>>,
     true_high_watermark: Option<Offset>,
-    replicas: Vec<(BrokerId, Held)>,
+    replicas: Vec<(BrokerId, ReplicaSnapshot)>,
 }
 
 /// A replica: on its disk, and in its process while that runs.
 #[derive(Clone, Debug, Default)]
-struct Held {
+struct ReplicaSnapshot {
     log: Option<Arc<Log>>,
     replica: Option<Arc<Partition>>,
     /// The record that the process has applied.
     applied: Option<Arc<PartitionRegistration>>,
 }
 
-impl Held {
-    fn of(slot: &Slot, partition: TopicPartition) -> Held {
+impl ReplicaSnapshot {
+    fn of(slot: &Slot, partition: TopicPartition) -> ReplicaSnapshot {
         let Some(Node::Broker(broker)) = slot.node() else {
-            return Held { log: slot.disk.logs.get(&partition).cloned(), ..Held::default() };
+            return ReplicaSnapshot { log: slot.disk.logs.get(&partition).cloned(), ..ReplicaSnapshot::default() };
         };
-        Held {
+        ReplicaSnapshot {
             log: slot.disk.logs.get(&partition).cloned(),
             replica: broker.partitions.get(&partition).cloned(),
             applied: broker.metadata.image.partitions.get(&partition).cloned(),
@@ -62,8 +62,8 @@ impl Held {
     }
 
     /// Whether the fields that invariants read are unchanged.
-    fn reads_like(&self, old: &Held) -> bool {
-        let facts = |held: &Held| (held.replica(), held.leading());
+    fn reads_like(&self, old: &ReplicaSnapshot) -> bool {
+        let facts = |held: &ReplicaSnapshot| (held.replica(), held.leading());
         same(self.log.as_ref(), old.log.as_ref())
             && same(self.applied.as_ref(), old.applied.as_ref())
             && facts(self) == facts(old)
@@ -82,11 +82,11 @@ fn same<T>(one: Option<&Arc<T>>, other: Option<&Arc<T>>) -> bool {
     one.map(Arc::as_ptr) == other.map(Arc::as_ptr)
 }
 
-impl Glance {
-    pub fn of(world: &World, partition: TopicPartition) -> Glance {
+impl PartitionSnapshot {
+    pub fn of(world: &World, partition: TopicPartition) -> PartitionSnapshot {
         let image = world.cluster.metadata();
-        let held = |(broker, slot): (BrokerId, &Slot)| (broker, Held::of(slot, partition));
-        Glance {
+        let held = |(broker, slot): (BrokerId, &Slot)| (broker, ReplicaSnapshot::of(slot, partition));
+        PartitionSnapshot {
             registration: image.and_then(|image| image.partitions.get(&partition)).cloned(),
             true_high_watermark: true_high_watermark(world, partition),
             replicas: world.cluster.brokers().map(held).collect(),
@@ -112,13 +112,15 @@ impl Glance {
         self.held(broker)?.leading()
     }
 
-    fn held(&self, broker: BrokerId) -> Option<&Held> {
+    fn held(&self, broker: BrokerId) -> Option<&ReplicaSnapshot> {
         let of_broker = self.replicas.iter().find(|(other, _)| *other == broker);
         of_broker.map(|(_, held)| held)
     }
 
-    fn reads_like(&self, old: &Glance) -> bool {
-        let alike = |(new, old): (&(BrokerId, Held), &(BrokerId, Held))| new.0 == old.0 && new.1.reads_like(&old.1);
+    fn reads_like(&self, old: &PartitionSnapshot) -> bool {
+        let alike = |(new, old): (&(BrokerId, ReplicaSnapshot), &(BrokerId, ReplicaSnapshot))| {
+            new.0 == old.0 && new.1.reads_like(&old.1)
+        };
         same(self.registration.as_ref(), old.registration.as_ref())
             && self.replicas.len() == old.replicas.len()
             && self.replicas.iter().zip(&old.replicas).all(alike)
@@ -131,9 +133,9 @@ fn true_high_watermark(world: &World, partition: TopicPartition) -> Option<Offse
 }
 
 /// Partitions of which a broker, its disk or the controller's record reads differently, as they were before.
-pub(super) fn touched(before: &World, after: &World) -> Vec<(TopicPartition, Glance)> {
+pub(super) fn touched(before: &World, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
     let of = |partition| {
-        let (old, new) = (Glance::of(before, partition), Glance::of(after, partition));
+        let (old, new) = (PartitionSnapshot::of(before, partition), PartitionSnapshot::of(after, partition));
         let brokers = |world: &World| registered(&world.cluster);
         (!new.reads_like(&old) || brokers(before) != brokers(after)).then_some((partition, old))
     };
@@ -146,15 +148,15 @@ fn registered(cluster: &Cluster) -> Option<Map<BrokerId, BrokerRegistration>> {
 
 /// All partitions of a run as they were after its last step.
 #[derive(Clone, Debug, Default)]
-pub struct Glances {
-    partitions: Map<TopicPartition, Glance>,
+pub struct PartitionSnapshots {
+    partitions: Map<TopicPartition, PartitionSnapshot>,
     /// Records of the controller's metadata log.
     metadata_end: i64,
 }
 
-impl Glances {
+impl PartitionSnapshots {
     /// The partitions that a step touched, as they were before it.
-    pub(super) fn go_on(&mut self, step: &Step, after: &World) -> Vec<(TopicPartition, Glance)> {
+    pub(super) fn go_on(&mut self, step: &Step, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
         match step.actor() {
             Some(NodeId::Client(_)) => Vec::new(),
             Some(NodeId::Broker(broker)) => self.broker_acted(broker, after),
@@ -172,36 +174,36 @@ impl Glances {
         }
     }
 
-    fn broker_acted(&mut self, broker: BrokerId, after: &World) -> Vec<(TopicPartition, Glance)> {
+    fn broker_acted(&mut self, broker: BrokerId, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
         let Some(slot) = after.cluster.slot(NodeId::Broker(broker)) else {
             return Vec::new();
         };
         let mut touched = Vec::new();
-        for (partition, glance) in &mut self.partitions {
-            let Some(place) = glance.replicas.iter().position(|(other, _)| *other == broker) else {
+        for (partition, snapshot) in &mut self.partitions {
+            let Some(place) = snapshot.replicas.iter().position(|(other, _)| *other == broker) else {
                 continue;
             };
-            let old = &glance.replicas[place].1;
+            let old = &snapshot.replicas[place].1;
             if old.is_still(slot, *partition) {
                 continue;
             }
-            let new = Held::of(slot, *partition);
+            let new = ReplicaSnapshot::of(slot, *partition);
             if !new.reads_like(old) {
-                touched.push((*partition, glance.clone()));
-                glance.true_high_watermark = true_high_watermark(after, *partition);
+                touched.push((*partition, snapshot.clone()));
+                snapshot.true_high_watermark = true_high_watermark(after, *partition);
             }
-            glance.replicas[place].1 = new;
+            snapshot.replicas[place].1 = new;
         }
         touched
     }
 
     /// Who is registered, fenced or stopping concerns every partition.
-    fn anybody_acted(&mut self, after: &World) -> Vec<(TopicPartition, Glance)> {
+    fn anybody_acted(&mut self, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
         let news = self.metadata_end != after.cluster.metadata_changed_at();
         self.metadata_end = after.cluster.metadata_changed_at();
         let mut touched = Vec::new();
         for partition in after.cluster.partitions() {
-            let new = Glance::of(after, partition);
+            let new = PartitionSnapshot::of(after, partition);
             let old = self.partitions.insert(partition, new.clone()).unwrap_or_default();
             if news || !new.reads_like(&old) {
                 touched.push((partition, old));
