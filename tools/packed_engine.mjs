@@ -25,9 +25,9 @@ export function packedEngine() {
 
 /** Makes the glue pass its imports through `withDeferred`. @param {string} code */
 export function withLinkedImports(code) {
-      const linked = code.replace(/(?<!function )__wbg_get_imports\(\)/g, 'withDeferred($&, () => wasm)');
-      if (linked === code) throw new Error('wasm-bindgen no longer builds its imports as expected');
-return linked;
+  const linked = code.replace(/(?<!function )__wbg_get_imports\(\)/g, 'withDeferred($&, () => wasm)');
+  if (linked === code) throw new Error('wasm-bindgen no longer builds its imports as expected');
+  return linked;
 }
 
 /** @param {Uint8Array} bytes */

@@ -12,7 +12,7 @@ use serde::Serialize;
 use simulation::workload::{Shape, Workload, fast_forward};
 use view::lane::Columns;
 use view::seen::Seen as BoardSeen;
-use view::showing::{self, Showing};
+use view::session_view::{self, SessionView};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -33,7 +33,7 @@ pub fn engine_version() -> String {
 #[wasm_bindgen]
 #[must_use]
 pub fn stories() -> JsValue {
-    out(&showing::stories())
+    out(&session_view::stories())
 }
 
 /// The commands of the story language.
@@ -68,7 +68,7 @@ pub fn configs() -> JsValue {
 #[wasm_bindgen]
 #[must_use]
 pub fn mistakes(text: &str) -> JsValue {
-    out(&showing::mistakes(text))
+    out(&session_view::mistakes(text))
 }
 
 /// Runs a story with its expectations and all invariants, and returns its recorded output. Throws a `StoryError`.
@@ -80,14 +80,14 @@ pub fn check_story(text: &str) -> Result<String, JsValue> {
 /// A story with another setting of the process `whose`, of all when that is empty. Throws a `StoryError`.
 #[wasm_bindgen(js_name = withSetting)]
 pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<String, JsValue> {
-    showing::with_setting(text, whose, name, value).map_err(|mistake| out(&mistake))
+    session_view::with_setting(text, whose, name, value).map_err(|mistake| out(&mistake))
 }
 
 /// A story with its `expect` lines commented out.
 #[wasm_bindgen(js_name = withoutExpectations)]
 #[must_use]
 pub fn without_expectations(text: &str) -> String {
-    showing::without_expectations(text)
+    session_view::without_expectations(text)
 }
 
 /// Every kind of moment, in the order by which a time line speaks of them.
@@ -107,7 +107,7 @@ pub fn purposes() -> JsValue {
 /// The text of a story by its name. Throws a `StoryError` when there is none.
 #[wasm_bindgen(js_name = storyText)]
 pub fn story_text(name: &str) -> Result<String, JsValue> {
-    showing::story_text(name).map_err(|mistake| out(&mistake))
+    session_view::story_text(name).map_err(|mistake| out(&mistake))
 }
 
 /// The load that the engine is measured by: steady produce for so many model seconds. Returns the steps it took.
@@ -123,7 +123,7 @@ pub fn steady_produce(brokers: i32, partitions: i32, seconds: u32) -> f64 {
 #[wasm_bindgen]
 #[derive(Debug)]
 pub struct Session {
-    showing: Showing,
+    showing: SessionView,
 }
 
 #[wasm_bindgen]

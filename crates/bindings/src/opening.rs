@@ -1,6 +1,6 @@
 //! Opening a story and acting in it, at once or in slices.
 
-use view::showing::{self, Showing, Wanted, told};
+use view::session_view::{self, SessionView, Wanted, told};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
@@ -31,7 +31,7 @@ pub fn start_opening(
         until: until.map_or(0, whole),
         most_work: most_work.map(whole),
     };
-    showing::Opening::new(text, wanted).map(Opening).map_err(|mistake| out(&told(&mistake)))
+    session_view::Opening::new(text, wanted).map(Opening).map_err(|mistake| out(&told(&mistake)))
 }
 
 #[wasm_bindgen]
@@ -51,7 +51,7 @@ impl Session {
 
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Opening(showing::Opening);
+pub struct Opening(session_view::Opening);
 
 #[wasm_bindgen]
 impl Opening {
@@ -68,6 +68,6 @@ impl Opening {
 
     /// Plays whatever is left, and frees this object.
     pub fn finish(self) -> Result<Session, JsValue> {
-        Showing::finish(self.0).map(|showing| Session { showing }).map_err(|mistake| out(&mistake))
+        SessionView::finish(self.0).map(|showing| Session { showing }).map_err(|mistake| out(&mistake))
     }
 }

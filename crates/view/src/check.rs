@@ -7,7 +7,7 @@ use scenario::runner::run;
 use scenario::story::Story;
 use simulation::invariant::Seen;
 
-use crate::showing::told;
+use crate::session_view::told;
 use crate::story::StoryError;
 
 /// Runs a story and returns the output to record below its `---` line, or the first thing that fails.

@@ -27,7 +27,7 @@ pub fn event_rules() -> Vec<EventRule> {
 mod tests {
     use super::*;
     use crate::event::Event;
-    use crate::showing::Showing;
+    use crate::session_view::SessionView;
     use replication::base::id::{BrokerId, TopicId, TopicPartition};
     use replication::base::offset::Offset;
     use simulation::world::World;
@@ -48,7 +48,7 @@ mod tests {
     fn an_acknowledgement_follows_the_rule_of_its_acks() {
         for (acks, rule) in [("0", "not-answered"), ("1", "after-write"), ("all", "after-commit")] {
             let story = format!("cluster brokers=1\ntopic t\nbegin\nproduce t k acks={acks}\nsettle");
-            let happened = Showing::open(&story).unwrap().happened(u64::MAX, 100);
+            let happened = SessionView::open(&story).unwrap().happened(u64::MAX, 100);
             let acknowledged = happened.iter().find(|one| matches!(one.event, Event::Acknowledged { .. }));
             assert_eq!(acknowledged.unwrap().rule, rule);
         }

@@ -31,7 +31,7 @@ pub mod read_timeline;
 pub mod read_why;
 pub mod rule;
 pub mod seen;
-pub mod showing;
+pub mod session_view;
 pub mod story;
 pub mod time;
 pub mod timeline;

@@ -4,7 +4,7 @@ use scenario::printed::{Console, Printout, Tool, admin};
 use scenario::session::Session;
 use serde::Serialize;
 
-use crate::showing::told;
+use crate::session_view::told;
 use crate::story::StoryError;
 
 /// Lines of one output that are shown; of a longer one the last.

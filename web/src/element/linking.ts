@@ -1,7 +1,7 @@
 // Opens links, and keeps the page's address at a link to what is shown whenever the picture rests. The code that reads and
 // writes links is loaded on demand.
 
-import type { Engine, EngineRoom } from '../engine/engine';
+import type { Engine, EngineHost } from '../engine/engine';
 import { lastAct } from '../model/branch';
 import { showsPastedNames } from '../model/imported';
 import type { OpenedLink } from '../model/linked';
@@ -20,7 +20,7 @@ export interface LinkedElement extends HTMLElement {
 }
 
 interface OnReel {
-  room: EngineRoom;
+  room: EngineHost;
   opened: OpenedLink;
 }
 
@@ -63,7 +63,7 @@ export class Linking {
   }
 
   /** Like `read`, but on the story's reel. Null if the link needs the engine. */
-  async readOnReel(link: string, reelOf: (story: string) => Promise<EngineRoom | null>): Promise<OnReel | null> {
+  async readOnReel(link: string, reelOf: (story: string) => Promise<EngineHost | null>): Promise<OnReel | null> {
     const share = await import('../share/open').catch(() => null);
     const story = (await share?.storyAsItIs(link)) ?? null;
     const room = story === null ? null : await reelOf(story);

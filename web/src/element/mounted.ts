@@ -1,7 +1,7 @@
 // An element that somebody looks at: its shadow root, store, stage, and the way from one to the other.
 
 import { html, render } from 'lit/html.js';
-import type { EngineRoom } from '../engine/engine';
+import type { EngineHost } from '../engine/engine';
 import type { Stored } from '../engine/stored';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/free_play';
 import type { Intent } from '../model/intent';
@@ -18,16 +18,16 @@ import { trouble } from '../panel/trouble';
 import { sheet } from '../render/sheet';
 import { partMissing, type Trouble, troubleText } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
-import { listenForPastes } from './bringing';
 import { containKeys } from './contain_keys';
 import { type Dialogs, dialogsOf } from './dialogs';
+import { ElementEvents } from './events';
 import { type LinkedElement, Linking } from './linking';
 import { canOpenInFull, openInFull } from './open_in_full';
 import { followPageTheme } from './page_theme';
-import { Picturing } from './picturing';
+import { listenForPastes } from './pastes';
+import { PictureHost } from './picture_host';
 import { rememberDetails, wereDetailsOpen } from './remembered';
 import { type Coming, Supply } from './supply';
-import { Telling } from './telling';
 import { Written } from './written';
 
 /** What the element has already, and this script therefore does not import. */
@@ -53,11 +53,11 @@ export class Mounted {
   readonly #releaseKeys: () => void;
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   #store: Store | null = null;
-  #picturing: Picturing | null = null;
+  #pictureHost: PictureHost | null = null;
   #early: Intent[] = [];
   /** What the element was asked to show is still being computed. */
   #isReadyDue = false;
-  readonly #telling: Telling;
+  readonly #events: ElementEvents;
   /** Counts what was loaded, so that what comes too late is let go. */
   #loads = 0;
   readonly #stopListening = onArrival(() => {
@@ -69,7 +69,7 @@ export class Mounted {
     this.#written = new Written(host, () => this.#open());
     this.#opensFreePlay = opensFreePlay;
     this.#host = host;
-    this.#telling = new Telling(host);
+    this.#events = new ElementEvents(host);
     this.#linking = new Linking(host, () => this.#open());
     this.#root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     // The one that stood for all while nobody looked.
@@ -124,7 +124,7 @@ export class Mounted {
     this.#loads += 1;
     this.#stopListening();
     this.#reducedMotion.removeEventListener('change', this.#motionChanged);
-    this.#picturing?.end();
+    this.#pictureHost?.end();
     this.#written.end();
     this.#host.removeEventListener('fullscreenchange', this.#redraw);
     removeEventListener('keydown', this.#pageKey);
@@ -244,7 +244,7 @@ export class Mounted {
     await fetchPanels();
   }
 
-  #begin(room: EngineRoom, wanted: Wanted, at: string | null): void {
+  #begin(room: EngineHost, wanted: Wanted, at: string | null): void {
     this.#store ??= this.#makeStore(room);
     this.#store.openIn(room, wanted, at);
     this.#ready();
@@ -255,12 +255,12 @@ export class Mounted {
     if (this.#isReadyDue) return;
     this.#linking.isOpening = false;
     const { shown, trouble } = this.#store?.state ?? initialState;
-    if (shown !== null) this.#telling.ready();
+    if (shown !== null) this.#events.ready();
     else if (trouble !== null && !this.#isPage && troubleText(trouble).way === 'first-story') this.#fallBack(trouble);
     for (const intent of this.#early.splice(0)) this.send(intent);
   }
 
-  #makeStore(room: EngineRoom): Store {
+  #makeStore(room: EngineHost): Store {
     return new Store(room, (state) => this.#draw(state), this.#reducedMotion.matches);
   }
 
@@ -274,11 +274,11 @@ export class Mounted {
 
   /** The writer's story cannot be played, and no other takes its place. */
   #fallBack(what: Trouble): void {
-    if (what !== this.#store?.state.trouble) this.#telling.trouble(what);
+    if (what !== this.#store?.state.trouble) this.#events.trouble(what);
     const { title, text } = troubleText(what);
     console.warn(`${title} ${text}`, this.#host);
-    this.#picturing?.end();
-    this.#picturing = null;
+    this.#pictureHost?.end();
+    this.#pictureHost = null;
     this.#store?.close();
     this.#store = null;
     render(fallback(what), this.#root);
@@ -286,7 +286,7 @@ export class Mounted {
 
   /** Nothing can be shown: what happened, and another try. */
   #refuse(what: Trouble): void {
-    this.#telling.trouble(what);
+    this.#events.trouble(what);
     render(
       html`<div class="main">
         ${trouble(what, () => this.#open(), null)}
@@ -322,15 +322,15 @@ export class Mounted {
       this.#linking.shows(state, this.#store);
       for (const dialog of this.#dialogs) dialog.update(state, this.#store);
     }
-    this.#telling.shows(state);
+    this.#events.shows(state);
     if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
-    this.#picturing ??= new Picturing(
+    this.#pictureHost ??= new PictureHost(
       this.#root.querySelector('.board') as HTMLElement,
       this.#store,
       () => !this.#isBare,
     );
-    this.#picturing.draw();
+    this.#pictureHost.draw();
   }
 
   readonly #redraw = () => {

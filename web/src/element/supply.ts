@@ -1,7 +1,7 @@
 // Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
 
 import { loadDeferred, mayUseDeferred } from '../engine/deferred';
-import type { EngineRoom } from '../engine/engine';
+import type { EngineHost } from '../engine/engine';
 import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
 import { roomOf } from '../engine/recorded';
 import { readReel } from '../engine/reel';
@@ -38,7 +38,7 @@ export class Supply {
   }
 
   /** The reel of a shipped story, by default of the first one. Null if there is none. */
-  async reel(name: string | null): Promise<EngineRoom | null> {
+  async reel(name: string | null): Promise<EngineHost | null> {
     const story = name ?? this.#stored.first;
     const asked = this.#coming?.story === story ? this.#coming.reel : this.#stored.fetch(`${story}.reel`);
     const text = await asked;

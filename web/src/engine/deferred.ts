@@ -62,5 +62,5 @@ export function withDeferred(imports: WebAssembly.Imports, core: () => WebAssemb
       return (functions[name] as (...values: unknown[]) => unknown)(...values);
     };
   };
-  return { ...imports, deferred: new Proxy({}, { get }) };
+  return { ...imports, deferred: new Proxy<WebAssembly.ModuleImports>({}, { get }) };
 }

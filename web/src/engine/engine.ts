@@ -198,7 +198,7 @@ export function isStoryError(error: unknown): error is StoryError {
 }
 
 /** An engine, or a reel that stands in for it, with the means to restart it after a panic. */
-export interface EngineRoom {
+export interface EngineHost {
   engine: Engine;
   /** Present while a story plays from its reel. Whatever the reel lacks has to wait for the engine. */
   recorded?: {

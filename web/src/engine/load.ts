@@ -1,11 +1,11 @@
 // Loads the WebAssembly module and its glue once per page, for all elements, and restarts it after a panic.
 
 import { loadDeferred } from './deferred';
-import type { Engine, EngineRoom } from './engine';
+import type { Engine, EngineHost } from './engine';
 import { engineModule } from './module';
 
 export type EngineLoad =
-  | { room: EngineRoom }
+  | { room: EngineHost }
   | { failed: { kind: 'no-webassembly' } | { kind: 'engine-did-not-load'; detail: string } };
 
 let loading: Promise<EngineLoad> | undefined;
@@ -28,7 +28,7 @@ export function failedLoad(error: unknown): EngineLoad {
   return { failed: { kind: 'engine-did-not-load', detail: error instanceof Error ? error.message : String(error) } };
 }
 
-async function start(): Promise<EngineRoom> {
+async function start(): Promise<EngineHost> {
   // Fetch the module while the glue is loading.
   const answer = engineModule();
   answer.catch(() => {});

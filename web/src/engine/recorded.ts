@@ -1,7 +1,7 @@
 // Implements the engine's interface over a reel. That is enough to play one story; everything else waits for the real engine
-// (`EngineRoom.recorded`).
+// (`EngineHost.recorded`).
 
-import type { Engine, EngineRoom, Question, Seen, Session } from './engine';
+import type { Engine, EngineHost, Question, Seen, Session } from './engine';
 import type { Reel, ReelFrame } from './reel';
 import type { Board, Cause, Happened, Lanes, Mark, MetricView, StoryListing, TimelinePart } from './view';
 
@@ -9,8 +9,8 @@ import type { Board, Cause, Happened, Lanes, Mark, MetricView, StoryListing, Tim
 export function roomOf(
   reel: Reel,
   stories: readonly StoryListing[],
-  receiver: NonNullable<EngineRoom['recorded']>,
-): EngineRoom {
+  receiver: NonNullable<EngineHost['recorded']>,
+): EngineHost {
   return {
     engine: engineOf(reel, stories),
     recorded: receiver,

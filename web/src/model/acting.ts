@@ -4,14 +4,14 @@ import { isStoryError } from '../engine/engine';
 import type { Board, Mark, StoryError } from '../engine/view';
 import { produceLine } from '../text/story_line';
 import { isSameStory } from './branch';
+import type { Arrival, Branches } from './branches';
 import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
-import type { Arrival, Futures } from './futures';
 import type { Draft } from './intent';
 import { pictureOf } from './picture';
 import type { Playing } from './playing';
+import type { Presenter } from './presenter';
 import type { PlayedAct, Run, Written } from './run';
-import type { Showing } from './showing';
 import { preparing, type Slices } from './slices';
 import type { StoryHead } from './state';
 import { openedViews } from './state';
@@ -21,37 +21,37 @@ import { atOnce, holding, type Work } from './work';
 type Tried = { played: PlayedAct; at: Mark } | { error: StoryError | null };
 
 export class Acting {
-  readonly #showing: Showing;
+  readonly #presenter: Presenter;
   readonly #playing: Playing;
-  readonly #futures: Futures;
+  readonly #branches: Branches;
   readonly #slices: Slices;
   /** The work under way in the slices is an action. It rests on the branches as they are, so the next action stops it. */
   #isBusy = false;
 
-  constructor(showing: Showing, playing: Playing, futures: Futures, slices: Slices) {
-    this.#showing = showing;
+  constructor(presenter: Presenter, playing: Playing, branches: Branches, slices: Slices) {
+    this.#presenter = presenter;
     this.#playing = playing;
-    this.#futures = futures;
+    this.#branches = branches;
     this.#slices = slices;
   }
 
   /** One record, with the form's key, value and acks. */
   sendRecord(name: string): void {
-    const found = this.#showing.state.shown?.board.partitions.find((partition) => partition.name === name);
+    const found = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
     if (found !== undefined)
       this.produce({ topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' });
   }
 
   produce(instead: Partial<Draft> = {}): void {
-    const { shown, draft: entered } = this.#showing.state;
+    const { shown, draft: entered } = this.#presenter.state;
     const draft = { ...entered, ...instead };
     if (shown === null || draft.topic === '') return;
     const error = this.act(produceLine({ ...draft, from: sender(shown.board, draft.acks) }));
     if (error !== null) {
-      this.#showing.set({ draftError: error, sideOpen: true, tab: 'produce' });
+      this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
       return;
     }
-    this.#showing.set({
+    this.#presenter.set({
       draft: { ...entered, key: nextDraft(draft).key },
       draftError: null,
       tab: 'happened',
@@ -73,7 +73,7 @@ export class Acting {
   #inSlices<T>(work: Work<T>, done: (result: T) => void, stopped?: () => void): boolean {
     if (this.#isBusy) this.#slices.stop();
     const isLong = this.#slices.start(
-      this.#showing.room,
+      this.#presenter.room,
       work,
       (result) => {
         this.#isBusy = false;
@@ -91,8 +91,8 @@ export class Acting {
   }
 
   *#trying(line: string): Work<Tried> {
-    const { run } = this.#showing;
-    const { shown } = this.#showing.state;
+    const { run } = this.#presenter;
+    const { shown } = this.#presenter.state;
     if (run === null || shown === null) return { error: null };
     // In the slow motion of free play, the last step can lie seconds before the time on screen.
     const isBetweenSteps = shown.live && shown.time >= shown.board.time + 1;
@@ -111,32 +111,32 @@ export class Acting {
     if ('error' in tried) return tried.error;
     const { played, at } = tried;
     // The user has looked elsewhere meanwhile.
-    if (this.#showing.state.shown !== at) this.#playing.go(at);
-    const end = this.#futures.parting((run) => run.adopt(played));
+    if (this.#presenter.state.shown !== at) this.#playing.go(at);
+    const end = this.#branches.parting((run) => run.adopt(played));
     // A new topic comes into sight on the stage that the person is looking at.
     const topic = /^topic\s+(\S+)/m.exec(played.line)?.[1];
-    if (topic !== undefined && pictureOf(this.#showing.state) === 'stage')
-      this.#showing.set({ picture: 'stage', openPartition: `${topic}-0` });
-    this.#showing.seen = end.position;
-    this.#showing.retell();
-    this.#showing.place(end);
+    if (topic !== undefined && pictureOf(this.#presenter.state) === 'stage')
+      this.#presenter.set({ picture: 'stage', openPartition: `${topic}-0` });
+    this.#presenter.seen = end.position;
+    this.#presenter.replan();
+    this.#presenter.place(end);
     return null;
   }
 
   /** Goes to another run; the one on screen is kept. */
   returnTo(branch: number): void {
-    this.#switch(branch, () => this.#futures.goTo(branch), true);
+    this.#switch(branch, () => this.#branches.goTo(branch), true);
   }
 
   /** Goes to just before the user's last action. The run with that action is kept as a branch. */
   undo(): void {
     if (this.#isBusy) this.#slices.stop();
-    else this.#switch(this.#futures.undoesTo, () => this.#futures.undo());
+    else this.#switch(this.#branches.undoesTo, () => this.#branches.undo());
   }
 
   /** Restores the action that was undone last. */
   redo(): void {
-    this.#switch(this.#showing.state.undone, () => this.#futures.redo());
+    this.#switch(this.#presenter.state.undone, () => this.#branches.redo());
   }
 
   /** A branch that was left long ago has to be replayed first. Until then the run on screen stays. */
@@ -145,7 +145,7 @@ export class Acting {
       this.#playing.halt();
       this.#arrive(go());
     };
-    const to = this.#futures.destination(branch);
+    const to = this.#branches.destination(branch);
     if (to === null) arrive();
     else this.#inSlices(preparing(to.run, keepsTime ? to.time : 0), arrive);
   }
@@ -161,46 +161,54 @@ export class Acting {
     done: (error: StoryError | null) => void,
   ): void {
     this.#slices.open(
-      this.#showing.room,
+      this.#presenter.room,
       [text, byHand],
       (opened) => {
         if ('error' in opened) return done(opened.error);
         const { run } = opened;
         this.#playing.halt();
-        const time = this.#showing.state.shown?.time ?? 0;
-        this.#showing.set({ ...this.#futures.begin(run, story, true), trouble: null });
+        const time = this.#presenter.state.shown?.time ?? 0;
+        this.#presenter.set({ ...this.#branches.begin(run, story, true), trouble: null });
         this.#arrive({ place: at === 'begin' ? firstPlace(run) : timeIn(run, time), story });
         done(null);
       },
-      at === 'here' ? this.#showing.state.shown?.time : 0,
+      at === 'here' ? this.#presenter.state.shown?.time : 0,
     );
   }
 
   #arrive(arrival: Arrival | null): void {
     if (arrival === null) return;
     const { place, story } = arrival;
-    const isOther = !isSameStory(story, this.#showing.state.story);
+    const isOther = !isSameStory(story, this.#presenter.state.story);
     const selection = isOther
-      ? { selected: null, also: [], openPartition: null, draftError: null, ...openedViews(this.#showing.state) }
+      ? { selected: null, also: [], openPartition: null, draftError: null, ...openedViews(this.#presenter.state) }
       : {};
-    this.#showing.set({ story, ...selection, playing: null, passing: null, stopped: null, menu: null, touched: true });
-    this.#showing.retell();
-    this.#showing.place(place);
-    this.#showing.speak();
+    this.#presenter.set({
+      story,
+      ...selection,
+      playing: null,
+      passing: null,
+      stopped: null,
+      menu: null,
+      touched: true,
+    });
+    this.#presenter.replan();
+    this.#presenter.place(place);
+    this.#presenter.speak();
   }
 
   /** Opens the produce form for one partition. */
   produceTo(name: string): void {
-    const partition = this.#showing.state.shown?.board.partitions.find((partition) => partition.name === name);
+    const partition = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
     if (partition === undefined) return;
-    this.#showing.set({
-      draft: { ...this.#showing.state.draft, topic: partition.topic, partition: partition.partition },
+    this.#presenter.set({
+      draft: { ...this.#presenter.state.draft, topic: partition.topic, partition: partition.partition },
       openPartition: name,
       sideOpen: true,
       tab: 'produce',
       menu: null,
     });
-    this.#showing.ask();
+    this.#presenter.ask();
   }
 }
 

@@ -3,8 +3,8 @@
 
 import type { Mark, Scheduled } from '../engine/view';
 import { groupsOf } from './grouping';
+import type { Presenter } from './presenter';
 import type { Run } from './run';
-import type { Showing } from './showing';
 
 /** Playing stopped at the end of the run. */
 export interface Stopped {
@@ -26,14 +26,14 @@ export function playOnSteadily(run: Run, rate: number): boolean {
 }
 
 /** Searches one more slice for the next moment. */
-export function searchOn(showing: Showing, run: Run): 'found' | 'not-yet' | 'nothing' {
+export function searchOn(presenter: Presenter, run: Run): 'found' | 'not-yet' | 'nothing' {
   const { end } = run.timeline;
   const ahead = run.lookAhead();
   if (ahead === null) {
     run.forgetAhead();
     return 'nothing';
   }
-  const groups = groupsOf(ahead, ahead.end, showing.openRow);
+  const groups = groupsOf(ahead, ahead.end, presenter.openRow);
   if ((groups.at(-1)?.place.position ?? 0) <= end.position) return 'not-yet';
   run.keepAhead();
   return 'found';

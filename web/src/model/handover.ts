@@ -1,11 +1,11 @@
 // The switch from reel to engine. A shipped story plays from its reel at once. Intents that need more are queued until the
 // engine has loaded and taken over at the current position.
 
-import type { EngineRoom } from '../engine/engine';
+import type { EngineHost } from '../engine/engine';
 import type { Trouble } from '../text/trouble';
 import type { Intent } from './intent';
 import { listsOf } from './opening';
-import type { Showing } from './showing';
+import type { Presenter } from './presenter';
 
 /** Intents that a reel can serve. Questions about a selection are answered once the engine has loaded. */
 const ON_REEL: ReadonlySet<Intent['want']> = new Set([
@@ -34,26 +34,26 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
 const BETTER_WITH_ENGINE: ReadonlySet<Intent['want']> = new Set(['select', 'ask', 'pace', 'idle-messages']);
 
 export class Handover {
-  readonly #showing: Showing;
+  readonly #presenter: Presenter;
   #waiting: Intent[] = [];
   /** The loaded engine, waiting for playback to pause. */
-  #next: EngineRoom | null = null;
+  #next: EngineHost | null = null;
 
-  constructor(showing: Showing) {
-    this.#showing = showing;
+  constructor(presenter: Presenter) {
+    this.#presenter = presenter;
   }
 
   /** Queues an intent that needs the engine, and returns whether it did. */
   keeps(intent: Intent): boolean {
-    const { recorded } = this.#showing.room;
+    const { recorded } = this.#presenter.room;
     if (recorded === undefined) return false;
     if (intent.want === 'way-on') {
-      this.#showing.set({ trouble: null });
+      this.#presenter.set({ trouble: null });
       recorded.engineWanted();
       return true;
     }
     if (intent.want === 'story') {
-      this.#showing.set({ waiting: true });
+      this.#presenter.set({ waiting: true });
       recorded.storyWanted(intent.listing.name);
       return true;
     }
@@ -67,36 +67,36 @@ export class Handover {
 
   wait(intent: Intent): void {
     this.#waiting.push(intent);
-    this.#showing.set({ waiting: true });
-    this.#showing.room.recorded?.engineWanted();
+    this.#presenter.set({ waiting: true });
+    this.#presenter.room.recorded?.engineWanted();
   }
 
   /** The engine has loaded. It becomes `due` when playback pauses or an intent needs it. */
-  offer(room: EngineRoom): void {
+  offer(room: EngineHost): void {
     // Each caller that waited for the engine offers it. A second takeover would drop the acts done after the first.
-    if (this.#showing.room.recorded !== undefined) this.#next = room;
+    if (this.#presenter.room.recorded !== undefined) this.#next = room;
   }
 
-  get due(): EngineRoom | null {
-    const { playing, shown } = this.#showing.state;
+  get due(): EngineHost | null {
+    const { playing, shown } = this.#presenter.state;
     // Free play never stands still.
     return playing === null || shown?.live || this.#waiting.length > 0 ? this.#next : null;
   }
 
   /** Moves the run to the engine, at the same position. Returns the queued intents. */
-  takeOver(room: EngineRoom): readonly Intent[] {
-    const showing = this.#showing;
-    const { run } = showing;
-    const { shown, story } = showing.state;
+  takeOver(room: EngineHost): readonly Intent[] {
+    const presenter = this.#presenter;
+    const { run } = presenter;
+    const { shown, story } = presenter.state;
     this.#next = null;
     if (run !== null && shown !== null) {
       run.moveTo(room.engine, story?.name == null ? run.story : room.engine.storyText(story.name));
-      showing.retell();
+      presenter.replan();
     }
     const waited = this.#waiting;
     this.#waiting = [];
-    showing.set({ waiting: false, ...listsOf(room.engine) });
-    showing.refresh();
+    presenter.set({ waiting: false, ...listsOf(room.engine) });
+    presenter.refresh();
     return waited;
   }
 
@@ -104,18 +104,18 @@ export class Handover {
   forget(): void {
     this.#waiting = [];
     this.#next = null;
-    this.#showing.set({ waiting: false });
+    this.#presenter.set({ waiting: false });
   }
 
   /** The engine failed to load. Reports that if an intent was waiting; the reel plays on. */
   refuse(trouble: Trouble): void {
-    if (this.#showing.state.waiting) this.#showing.set({ trouble });
+    if (this.#presenter.state.waiting) this.#presenter.set({ trouble });
     this.#waiting = [];
-    this.#showing.set({ waiting: false });
+    this.#presenter.set({ waiting: false });
   }
 
   #isOnReel(intent: Intent): boolean {
-    const { run, state } = this.#showing;
+    const { run, state } = this.#presenter;
     if (intent.want === 'step') return run?.holds((state.shown?.position ?? 0) + intent.by) ?? false;
     if (intent.want === 'go') return run?.holds(intent.position) ?? false;
     return ON_REEL.has(intent.want);

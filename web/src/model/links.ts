@@ -1,14 +1,14 @@
 // Opens links. A run that the user acted in is kept as a branch, and a bad link leaves it on screen.
 
-import type { Engine, EngineRoom } from '../engine/engine';
+import type { Engine, EngineHost } from '../engine/engine';
 import type { Mark } from '../engine/view';
 import type { TroubleText } from '../text/trouble';
-import type { Futures } from './futures';
+import type { Branches } from './branches';
 import { type Linked, type OpenedLink, placeOf } from './linked';
 import { listsOf, type Opening } from './opening';
 import type { Playing } from './playing';
+import type { Presenter } from './presenter';
 import { Run } from './run';
-import type { Showing } from './showing';
 import type { Slices } from './slices';
 import { initialState, openedViews } from './state';
 
@@ -16,36 +16,36 @@ import { initialState, openedViews } from './state';
 export const LINK_WORK = 150_000;
 
 export class Links {
-  readonly #showing: Showing;
+  readonly #presenter: Presenter;
   readonly #playing: Playing;
   readonly #opening: Opening;
-  readonly #futures: Futures;
+  readonly #branches: Branches;
   readonly #slices: Slices;
   /** Opens the link that was refused, however long it takes. */
   #waiting: (() => void) | null = null;
   #unjudged: { link: OpenedLink; place: number } | null = null;
 
-  constructor(showing: Showing, playing: Playing, opening: Opening, futures: Futures, slices: Slices) {
-    this.#showing = showing;
+  constructor(presenter: Presenter, playing: Playing, opening: Opening, branches: Branches, slices: Slices) {
+    this.#presenter = presenter;
     this.#playing = playing;
     this.#opening = opening;
-    this.#futures = futures;
+    this.#branches = branches;
     this.#slices = slices;
   }
 
   /** Whether the user is being asked to confirm a long run. */
   get asks(): boolean {
-    const { trouble } = this.#showing.state;
+    const { trouble } = this.#presenter.state;
     return this.#waiting !== null && trouble?.kind === 'link' && trouble.words.way === 'play-anyway';
   }
 
   playAnyway(): void {
-    this.#showing.set({ trouble: null });
+    this.#presenter.set({ trouble: null });
     this.#waiting?.();
   }
 
   /** `found` is called before anything changes on screen. */
-  open(room: EngineRoom, link: OpenedLink, found: () => void, mostWork: number | undefined = LINK_WORK): void {
+  open(room: EngineHost, link: OpenedLink, found: () => void, mostWork: number | undefined = LINK_WORK): void {
     const { linked, text, broken } = link;
     this.#waiting = null;
     this.#unjudged = null;
@@ -73,28 +73,28 @@ export class Links {
     if (run.within(last, time) < time || !run.holds(last - linked.at.back)) return false;
     found();
     this.#show(run, link);
-    this.#unjudged = { link, place: this.#showing.state.shown?.position ?? 0 };
+    this.#unjudged = { link, place: this.#presenter.state.shown?.position ?? 0 };
     return true;
   }
 
   /** Checks the link's outcome once the engine has taken over, unless the user has moved on. */
   settle(): void {
-    const { run, state } = this.#showing;
+    const { run, state } = this.#presenter;
     const unjudged = this.#unjudged;
     this.#unjudged = null;
     if (unjudged === null || run === null || state.shown?.position !== unjudged.place) return;
     const words = unjudged.link.judge(run.outcomeAt(state.shown).outcome);
-    if (words !== null) this.#showing.set({ trouble: { kind: 'link', words } });
+    if (words !== null) this.#presenter.set({ trouble: { kind: 'link', words } });
   }
 
   #show(run: Run, { linked, head, judge }: OpenedLink): void {
-    const { room } = this.#showing;
-    const { pace, reducedMotion } = this.#showing.state;
+    const { room } = this.#presenter;
+    const { pace, reducedMotion } = this.#presenter.state;
     this.#playing.halt();
-    const branches = this.#futures.begin(run, head);
-    this.#showing.state = {
+    const branches = this.#branches.begin(run, head);
+    this.#presenter.state = {
       ...initialState,
-      ...openedViews(this.#showing.state),
+      ...openedViews(this.#presenter.state),
       ...(linked.selected !== null && { sideOpen: true }),
       ...listsOf(room.engine),
       reducedMotion,
@@ -110,29 +110,29 @@ export class Links {
     const place = this.#goTo(run, linked);
     this.#opening.prefill();
     const words = room.recorded === undefined ? judge(run.outcomeAt(place).outcome) : null;
-    this.#showing.set({ trouble: words === null ? null : { kind: 'link', words } });
+    this.#presenter.set({ trouble: words === null ? null : { kind: 'link', words } });
   }
 
   /** Reports a bad link, above the current run if there is one. */
   refuse(words: TroubleText): void {
-    if (this.#showing.run === null) {
-      this.#showing.set(listsOf(this.#showing.room.engine));
+    if (this.#presenter.run === null) {
+      this.#presenter.set(listsOf(this.#presenter.room.engine));
       this.#opening.broken({ kind: 'link', words });
       return;
     }
     // Do not offer the first story while a run is on screen.
     const way = words.way === 'first-story' ? null : words.way;
-    this.#showing.set({ trouble: { kind: 'link', words: { ...words, way } } });
+    this.#presenter.set({ trouble: { kind: 'link', words: { ...words, way } } });
   }
 
   #goTo(run: Run, linked: Linked): Mark {
-    const { engine } = this.#showing.room;
+    const { engine } = this.#presenter.room;
     const { position, time } = placeOf(linked, run.timeline, engine.engineVersion());
-    this.#showing.retell();
+    this.#presenter.replan();
     const { begin, end } = run.timeline;
     const last = run.positionAt(time, begin.position, end.position);
     const place = { position: position ?? Math.max(begin.position, last - linked.at.back), time };
-    this.#showing.place(place);
+    this.#presenter.place(place);
     return place;
   }
 }

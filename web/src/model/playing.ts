@@ -6,10 +6,10 @@ import { type Leg, type Place, placeAt, wallOf } from './course';
 import { horizon, hurry } from './free_play';
 import { eventSpeeds, glide, type Pace, ROUTINE, routineCourse, steadyRates } from './pacing';
 import { type Direction, Frames, Playback } from './playback';
+import { momentBeside, nextStop, stopBefore } from './playback_plan';
+import type { Presenter } from './presenter';
 import type { Run } from './run';
-import type { Showing } from './showing';
 import type { Shown, State } from './state';
-import { momentBeside, nextStop, stopBefore } from './telling';
 
 /** Where motion is not wanted steady pace jumps, and no more often than this (ms). */
 const STILL = 250;
@@ -21,7 +21,7 @@ const atRest: Partial<State> = { playing: null, passing: null, stopped: null };
 const LONGEST_STEP = 7000;
 
 export class Playing {
-  readonly #showing: Showing;
+  readonly #presenter: Presenter;
   readonly #playback = new Playback();
   readonly #frames: Frames;
   /** Playing is to go to the end of the run and beyond, not to a place before it. */
@@ -42,15 +42,15 @@ export class Playing {
    * `guarded` does the work of a frame, and sees to the engine if it stops there. `beyond` is called at the end of the run
    * when it is to go on.
    */
-  constructor(showing: Showing, guarded: (work: () => void) => void, beyond: () => void) {
-    this.#showing = showing;
+  constructor(presenter: Presenter, guarded: (work: () => void) => void, beyond: () => void) {
+    this.#presenter = presenter;
     this.#beyond = beyond;
     this.#frames = new Frames((now) => guarded(() => this.#frame(now)));
   }
 
   play(direction: Direction, until?: Mark): void {
-    const { shown } = this.#showing.state;
-    if (shown === null || this.#showing.run === null) return;
+    const { shown } = this.#presenter.state;
+    if (shown === null || this.#presenter.run === null) return;
     const from = { position: shown.position, time: shown.time };
     this.#searching = false;
     this.#toEnd = direction === 'forwards' && until === undefined;
@@ -59,7 +59,7 @@ export class Playing {
     this.#mustMove = this.#toEnd && nextStop(shown, shown.position) === null;
     this.#showsRoutine = false;
     this.#haste = until === undefined ? 1 : Math.max(1, (wallOf(shown.course, until) - wall) / LONGEST_STEP);
-    this.#showing.set({ playing: direction, stopped: null, touched: true });
+    this.#presenter.set({ playing: direction, stopped: null, touched: true });
     if (isAtEnd) {
       this.#playback.stop();
       this.#beyond();
@@ -71,96 +71,96 @@ export class Playing {
 
   pause(): void {
     this.halt();
-    this.#showing.set({ playing: null, passing: null });
-    this.#showing.speak();
+    this.#presenter.set({ playing: null, passing: null });
+    this.#presenter.speak();
   }
 
   halt(): void {
     this.#playback.stop();
     this.#searching = false;
     this.#haste = 1;
-    this.#showing.run?.forgetAhead();
+    this.#presenter.run?.forgetAhead();
   }
 
   go(place: Mark): void {
     this.halt();
-    this.#showing.set({ ...atRest, touched: true });
-    this.#showing.place(place);
-    this.#showing.speak();
+    this.#presenter.set({ ...atRest, touched: true });
+    this.#presenter.place(place);
+    this.#presenter.speak();
   }
 
   /** To a time beyond the end at which something is scheduled. */
   goAhead(time: number): void {
-    const { run } = this.#showing;
+    const { run } = this.#presenter;
     if (run === null) return;
     const place = playTo(run, time);
-    this.#showing.visited = place;
-    this.#showing.retell();
+    this.#presenter.visited = place;
+    this.#presenter.replan();
     this.go(place);
   }
 
   scrub(wall: number): void {
-    const { shown } = this.#showing.state;
-    if (shown === null || this.#showing.run === null) return;
+    const { shown } = this.#presenter.state;
+    if (shown === null || this.#presenter.run === null) return;
     const place = placeAt(shown.course, wall);
     if (place === undefined) return;
     this.halt();
-    this.#showing.set({ ...atRest, touched: true });
-    this.#showing.place({
-      position: this.#showing.run.positionAt(place.time, place.least, place.most),
+    this.#presenter.set({ ...atRest, touched: true });
+    this.#presenter.place({
+      position: this.#presenter.run.positionAt(place.time, place.least, place.most),
       time: place.time,
     });
   }
 
   step(by: 1 | -1): void {
-    const { shown } = this.#showing.state;
-    const { run } = this.#showing;
+    const { shown } = this.#presenter.state;
+    const { run } = this.#presenter;
     if (shown === null || run === null) return;
     const position = shown.position + by;
     if (position < run.timeline.begin.position) return;
     run.reach(position);
     if (position > run.timeline.end.position) {
-      this.#showing.set({ stopped: stoppedAt(run, shown) });
+      this.#presenter.set({ stopped: stoppedAt(run, shown) });
       return;
     }
-    const to = { position, time: this.#showing.timeOf(position) };
+    const to = { position, time: this.#presenter.timeOf(position) };
     if (position > shown.end.position) {
-      this.#showing.visited = to;
-      this.#showing.retell();
+      this.#presenter.visited = to;
+      this.#presenter.replan();
     }
     // Paused between two positions, the first step back is to the position itself.
     const target = by < 0 && shown.time > shown.board.time ? { position: shown.position, time: shown.board.time } : to;
-    if (by < 0 || this.#showing.state.reducedMotion || this.#showing.state.playing !== null) {
+    if (by < 0 || this.#presenter.state.reducedMotion || this.#presenter.state.playing !== null) {
       this.go(target);
       return;
     }
     this.#playback.start(glide({ position: shown.position, time: shown.time }, target), shown, 'forwards');
-    this.#showing.set({ ...atRest, touched: true });
+    this.#presenter.set({ ...atRest, touched: true });
     this.#frames.ask();
   }
 
   toMoment(by: 1 | -1): void {
-    const { shown } = this.#showing.state;
+    const { shown } = this.#presenter.state;
     if (shown !== null) this.go(momentBeside(shown, shown, by));
   }
 
   /** Plays to the next caption, or where there is none to the next moment; pressed again on the way, it jumps there. */
   next(): void {
-    const { shown } = this.#showing.state;
+    const { shown } = this.#presenter.state;
     if (shown === null) return;
     const target = nextStop(shown, shown.position);
     if (target === null) this.play('forwards');
-    else if (this.#showing.state.playing === null) this.play('forwards', target);
+    else if (this.#presenter.state.playing === null) this.play('forwards', target);
     else this.go(target);
   }
 
   back(): void {
-    const { shown } = this.#showing.state;
+    const { shown } = this.#presenter.state;
     if (shown !== null) this.go(stopBefore(shown, shown));
   }
 
   changePace(by: 1 | -1): void {
-    const { pace } = this.#showing.state;
+    const { pace } = this.#presenter.state;
     const [all, now] = pace.kind === 'event' ? [eventSpeeds, pace.speed] : [steadyRates, pace.rate];
     const next = all[all.indexOf(now) + by];
     if (next !== undefined)
@@ -168,12 +168,12 @@ export class Playing {
   }
 
   setPace(pace: Pace): void {
-    this.#showing.set({ pace });
-    this.#showing.retell();
-    const { shown } = this.#showing.state;
+    this.#presenter.set({ pace });
+    this.#presenter.replan();
+    const { shown } = this.#presenter.state;
     if (shown === null) return;
-    this.#showing.place({ position: shown.position, time: shown.time });
-    if (this.#showing.telling !== null) this.#playback.follow(this.#showing.telling.course, shown);
+    this.#presenter.place({ position: shown.position, time: shown.time });
+    if (this.#presenter.plan !== null) this.#playback.follow(this.#presenter.plan.course, shown);
   }
 
   #frame(now: number): void {
@@ -181,11 +181,11 @@ export class Playing {
       this.#goOn();
       return;
     }
-    const { pace, shown, reducedMotion } = this.#showing.state;
+    const { pace, shown, reducedMotion } = this.#presenter.state;
     this.#playback.speed = pace.kind === 'event' ? pace.speed * (shown?.live ? hurry(shown.board) : this.#haste) : 1;
     const step = this.#playback.advance(now);
-    if (step === null || this.#showing.run === null) {
-      if (this.#showing.state.playing !== null) this.#showing.set({ playing: null });
+    if (step === null || this.#presenter.run === null) {
+      if (this.#presenter.state.playing !== null) this.#presenter.set({ playing: null });
       return;
     }
     const { place, ended } = step;
@@ -194,40 +194,40 @@ export class Playing {
     else if (pace.kind === 'event' && !shown?.live) this.#placeAt(place.leg.from.time, place);
     else if (now - this.#jumped >= STILL) {
       this.#jumped = now;
-      const position = this.#showing.run.positionAt(place.time, place.least, place.most);
-      this.#showing.place({ position, time: shown?.live ? place.time : this.#showing.timeOf(position) });
+      const position = this.#presenter.run.positionAt(place.time, place.least, place.most);
+      this.#presenter.place({ position, time: shown?.live ? place.time : this.#presenter.timeOf(position) });
     }
     if (!ended) this.#frames.ask();
     else this.#arrived();
   }
 
   #placeAt(time: number, { least, most }: Place): void {
-    const position = this.#showing.run?.positionAt(time, least, most);
-    if (position !== undefined) this.#showing.place({ position, time });
+    const position = this.#presenter.run?.positionAt(time, least, most);
+    if (position !== undefined) this.#presenter.place({ position, time });
   }
 
   /** Says what is passed over: a wait, or what happens several times and is shown once. */
   #pass({ gait, from, to, group }: Leg): void {
-    const before = this.#showing.state.passing;
+    const before = this.#presenter.state.passing;
     const [fold, crowd] = [gait === 'fold' ? to.time - from.time : null, group ?? null];
     if (fold === (before?.fold ?? null) && crowd === (before?.crowd ?? null)) return;
-    this.#showing.set({ passing: fold === null && crowd === null ? null : { fold, crowd } });
+    this.#presenter.set({ passing: fold === null && crowd === null ? null : { fold, crowd } });
   }
 
   /** Playing has come to the end of its course: at the end of the run it goes on if the run does, else it stops. */
   #arrived(): void {
-    const { shown, playing } = this.#showing.state;
+    const { shown, playing } = this.#presenter.state;
     if (playing === 'forwards' && shown !== null && this.#toEnd) {
       this.#beyond();
       return;
     }
-    this.#showing.set({ playing: null, passing: null });
-    this.#showing.speak();
+    this.#presenter.set({ playing: null, passing: null });
+    this.#presenter.speak();
   }
 
   /** Plays on beyond the end of the run. */
   on(): void {
-    const { shown, playing } = this.#showing.state;
+    const { shown, playing } = this.#presenter.state;
     if (shown === null || playing !== 'forwards') return;
     this.#searching = true;
     this.#frames.ask();
@@ -235,33 +235,33 @@ export class Playing {
 
   /** One piece of the run for a frame, so that the page stays awake, until there is something to go to. */
   #goOn(): void {
-    const { shown } = this.#showing.state;
-    const { run } = this.#showing;
+    const { shown } = this.#presenter.state;
+    const { run } = this.#presenter;
     if (run === null || shown === null) return;
     const found = this.#showsRoutine ? 'nothing' : this.#search(run, shown);
     if (found === 'nothing' && this.#mustMove && this.#playRoutine(run, shown)) return;
     if (found === 'nothing') {
       this.#searching = false;
-      this.#showing.set({ playing: null, passing: null, stopped: stoppedAt(run, shown) });
-      this.#showing.refresh();
-      this.#showing.speak();
+      this.#presenter.set({ playing: null, passing: null, stopped: stoppedAt(run, shown) });
+      this.#presenter.refresh();
+      this.#presenter.speak();
       return;
     }
     if (found === 'found') {
-      this.#showing.retell();
-      this.#showing.place({ position: shown.position, time: shown.time });
+      this.#presenter.replan();
+      this.#presenter.place({ position: shown.position, time: shown.time });
       this.play('forwards');
     }
     this.#frames.ask();
   }
 
   #search(run: Run, shown: Shown): ReturnType<typeof searchOn> {
-    const { pace } = this.#showing.state;
+    const { pace } = this.#presenter.state;
     if (pace.kind === 'steady') return playOnSteadily(run, pace.rate) ? 'found' : 'nothing';
-    if (!shown.live) return searchOn(this.#showing, run);
+    if (!shown.live) return searchOn(this.#presenter, run);
     const missing = Math.ceil(shown.time + horizon(shown.board) - run.timeline.end.time);
     if (missing > 0) run.playOn(missing);
-    this.#showing.visited = { position: shown.position, time: shown.time };
+    this.#presenter.visited = { position: shown.position, time: shown.time };
     return run.timeline.end.time > shown.time ? 'found' : 'nothing';
   }
 
@@ -271,9 +271,9 @@ export class Playing {
     const timer = stopped.scheduled.find(({ kind }) => kind === 'delayed-fetch') ?? stopped.scheduled[0];
     if (timer === undefined || stopped.looked === null) return false;
     const to = playTo(run, timer.time + ROUTINE);
-    this.#showing.visited = to;
-    this.#showing.retell();
-    this.#showing.set({ stopped });
+    this.#presenter.visited = to;
+    this.#presenter.replan();
+    this.#presenter.set({ stopped });
     this.#searching = false;
     this.#showsRoutine = true;
     this.#playback.start(routineCourse({ position, time }, timer.time, to), { position, time }, 'forwards');

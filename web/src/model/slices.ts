@@ -1,6 +1,6 @@
 // Does long work of the engine in slices, so that the page keeps answering, shows the progress and can be stopped.
 
-import { type Engine, type EngineRoom, isStoryError } from '../engine/engine';
+import { type Engine, type EngineHost, isStoryError } from '../engine/engine';
 import type { StoryError } from '../engine/view';
 import { groupsOf } from './grouping';
 import { Run } from './run';
@@ -23,25 +23,25 @@ interface Job {
 
 export class Slices {
   readonly #report: (percent: number | null) => void;
-  readonly #guarded: (work: () => void, room: EngineRoom) => void;
+  readonly #guarded: (work: () => void, room: EngineHost) => void;
   #job: Job | null = null;
   #last: Parameters<Slices['open']> | null = null;
 
   /** `report` gets null when no work is under way any more. */
-  constructor(report: (percent: number | null) => void, guarded: (work: () => void, room: EngineRoom) => void) {
+  constructor(report: (percent: number | null) => void, guarded: (work: () => void, room: EngineHost) => void) {
     this.#report = report;
     this.#guarded = guarded;
   }
 
   /** Opens a run and plays it on to `time` (µs), in place of any work under way. */
-  open(room: EngineRoom, request: Parameters<Engine['open']>, done: (opened: Opened) => void, time = 0): void {
+  open(room: EngineHost, request: Parameters<Engine['open']>, done: (opened: Opened) => void, time = 0): void {
     this.stop();
     this.#last = [room, request, done, time];
     this.start(room, openingRun(room.engine, request, time), done);
   }
 
   /** Short work is done at once. Long work takes the place of any that is under way, and true is returned. */
-  start<T>(room: EngineRoom, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
+  start<T>(room: EngineHost, work: Work<T>, done: (result: T) => void, stopped = () => {}): boolean {
     const first = firstSlice(work);
     if (first.done) {
       done(first.value);
@@ -76,7 +76,7 @@ export class Slices {
     return job;
   }
 
-  #nextSlice(room: EngineRoom, job: Job): void {
+  #nextSlice(room: EngineHost, job: Job): void {
     const slice = job.slices.next();
     if (slice.done) return;
     this.#report(slice.value);

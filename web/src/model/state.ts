@@ -30,8 +30,8 @@ import type { Narration } from './narration';
 import type { Pace } from './pacing';
 import type { Picture } from './picture';
 import type { Direction } from './playback';
+import type { PlaybackPlan } from './playback_plan';
 import type { Target } from './target';
-import type { Telling } from './telling';
 import type { Thing } from './thing';
 
 export interface StoryHead {
@@ -42,7 +42,7 @@ export interface StoryHead {
 }
 
 /** The run at the position on screen. Absent while loading and when the story is broken. */
-export interface Shown extends Telling {
+export interface Shown extends PlaybackPlan {
   board: Board;
   position: number;
   /** µs, between the time of this position and that of the next. */

@@ -1,13 +1,13 @@
 // The only writer of the state: it passes each intent to the part that handles it and publishes the new state. If the engine
 // panics, it rebuilds the run.
 
-import type { Engine, EngineRoom, Seen } from '../engine/engine';
+import type { Engine, EngineHost, Seen } from '../engine/engine';
 import type { StoryError } from '../engine/view';
 import type { Suggestion } from '../text/suggestion';
 import type { Trouble, TroubleText } from '../text/trouble';
 import { Acting } from './acting';
+import { Branches } from './branches';
 import { FREE_PLAY } from './free_play';
-import { Futures } from './futures';
 import { Handover } from './handover';
 import type { Intent } from './intent';
 import type { OpenedLink } from './linked';
@@ -16,16 +16,16 @@ import { Menus } from './menus';
 import { suggestionAt } from './narration';
 import { Opening, type Wanted } from './opening';
 import { Playing } from './playing';
+import { Presenter } from './presenter';
 import type { Run, Tried, Written } from './run';
-import { Showing } from './showing';
 import { Slices } from './slices';
 import type { State, StoryHead } from './state';
 import { sameThing } from './thing';
 
 export class Store {
-  readonly #showing: Showing;
+  readonly #presenter: Presenter;
   readonly #playing: Playing;
-  readonly #futures: Futures;
+  readonly #branches: Branches;
   readonly #slices: Slices;
   readonly #opening: Opening;
   readonly #links: Links;
@@ -35,45 +35,45 @@ export class Store {
   #stopListening: () => void;
   #tried: Tried | null = null;
 
-  constructor(room: EngineRoom, show: (state: State) => void, reducedMotion = false) {
-    this.#showing = new Showing(room, show, reducedMotion);
-    this.#handover = new Handover(this.#showing);
+  constructor(room: EngineHost, show: (state: State) => void, reducedMotion = false) {
+    this.#presenter = new Presenter(room, show, reducedMotion);
+    this.#handover = new Handover(this.#presenter);
     this.#playing = new Playing(
-      this.#showing,
+      this.#presenter,
       (work) => this.#guarded(work),
       () => this.send({ want: 'play-on' }),
     );
-    this.#futures = new Futures(this.#showing);
+    this.#branches = new Branches(this.#presenter);
     this.#slices = new Slices(
       (opening) => {
-        if (opening !== this.state.opening) this.#showing.set({ opening });
+        if (opening !== this.state.opening) this.#presenter.set({ opening });
       },
       (work, room) => this.#guarded(work, room),
     );
-    this.#opening = new Opening(this.#showing, this.#playing, this.#futures, this.#slices);
-    this.#links = new Links(this.#showing, this.#playing, this.#opening, this.#futures, this.#slices);
-    this.#acting = new Acting(this.#showing, this.#playing, this.#futures, this.#slices);
-    this.#menus = new Menus(this.#showing, this.#playing, this.#acting);
+    this.#opening = new Opening(this.#presenter, this.#playing, this.#branches, this.#slices);
+    this.#links = new Links(this.#presenter, this.#playing, this.#opening, this.#branches, this.#slices);
+    this.#acting = new Acting(this.#presenter, this.#playing, this.#branches, this.#slices);
+    this.#menus = new Menus(this.#presenter, this.#playing, this.#acting);
     this.#stopListening = room.onRestart(() => this.#rebuild());
   }
 
   get state(): State {
-    return this.#showing.state;
+    return this.#presenter.state;
   }
 
   get digest(): string | null {
-    if (this.#showing.room.recorded !== undefined) return null;
-    return this.#guarded(() => this.#showing.run?.digest() ?? null) ?? null;
+    if (this.#presenter.room.recorded !== undefined) return null;
+    return this.#guarded(() => this.#presenter.run?.digest() ?? null) ?? null;
   }
 
   get storyText(): string | null {
-    return this.#guarded(() => this.#showing.run?.text() ?? null) ?? null;
+    return this.#guarded(() => this.#presenter.run?.text() ?? null) ?? null;
   }
 
   /** The picture needs another part of the board. */
   see(sight: Seen): void {
-    if (this.#showing.sight === sight) return;
-    this.#showing.sight = sight;
+    if (this.#presenter.sight === sight) return;
+    this.#presenter.sight = sight;
     this.refresh();
   }
 
@@ -82,7 +82,7 @@ export class Store {
   }
 
   /** Opens a story on a reel or in the engine. */
-  openIn(room: EngineRoom, wanted: Wanted, at: string | null = null): void {
+  openIn(room: EngineHost, wanted: Wanted, at: string | null = null): void {
     this.#enter(room);
     this.#guarded(() => {
       this.#handover.forget();
@@ -92,11 +92,11 @@ export class Store {
 
   /** Sets the list of stories while a reel is playing. */
   set stories(stories: State['stories']) {
-    if (this.#showing.room.recorded !== undefined) this.#showing.set({ stories });
+    if (this.#presenter.room.recorded !== undefined) this.#presenter.set({ stories });
   }
 
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */
-  openLink(room: EngineRoom, link: OpenedLink): void {
+  openLink(room: EngineHost, link: OpenedLink): void {
     const found = () => {
       this.#enter(room);
       this.#handover.forget();
@@ -105,7 +105,7 @@ export class Store {
   }
 
   /** Shows a link on its story's reel. If the reel lacks that moment, returns false and changes nothing. */
-  openLinkOnReel(room: EngineRoom, link: OpenedLink): boolean {
+  openLinkOnReel(room: EngineHost, link: OpenedLink): boolean {
     const found = () => {
       this.#enter(room);
       this.#handover.forget();
@@ -123,12 +123,12 @@ export class Store {
   }
 
   set faultLink(faultLink: string) {
-    this.#showing.set({ faultLink });
+    this.#presenter.set({ faultLink });
   }
 
   /** Queries the current run directly. Null while there is no run or no engine. */
   read<T>(work: (run: Run, state: State) => T): T | null {
-    const { run, room, state } = this.#showing;
+    const { run, room, state } = this.#presenter;
     if (run === null || room.recorded !== undefined) return null;
     return this.#guarded(() => work(run, state)) ?? null;
   }
@@ -149,7 +149,7 @@ export class Store {
   }
 
   get engine(): Engine {
-    return this.#showing.room.engine;
+    return this.#presenter.room.engine;
   }
 
   send(intent: Intent): void {
@@ -159,11 +159,11 @@ export class Store {
   }
 
   setReducedMotion(reducedMotion: boolean): void {
-    this.#showing.set({ reducedMotion });
+    this.#presenter.set({ reducedMotion });
   }
 
   /** The engine has loaded. It takes over from the reel when playback pauses. */
-  engineIsThere(room: EngineRoom): void {
+  engineIsThere(room: EngineHost): void {
     this.#handover.offer(room);
     this.#takeOver();
   }
@@ -175,21 +175,21 @@ export class Store {
 
   /** Reads the current position from the engine again. */
   refresh(): void {
-    this.#guarded(() => this.#showing.refresh());
+    this.#guarded(() => this.#presenter.refresh());
   }
 
   close(): void {
     this.#slices.stop();
     this.#stopListening();
     this.#playing.end();
-    this.#futures.free();
+    this.#branches.free();
   }
 
   // ── intents ──
 
   #handle(intent: Intent): void {
-    const showing = this.#showing;
-    const { run, state } = showing;
+    const presenter = this.#presenter;
+    const { run, state } = presenter;
     switch (intent.want) {
       case 'play':
         this.#playing.play(intent.direction);
@@ -213,7 +213,7 @@ export class Store {
         this.#playing.back();
         return;
       case 'go':
-        this.#playing.go({ position: intent.position, time: intent.time ?? showing.timeOf(intent.position) });
+        this.#playing.go({ position: intent.position, time: intent.time ?? presenter.timeOf(intent.position) });
         return;
       case 'go-ahead':
         this.#playing.goAhead(intent.time);
@@ -240,16 +240,16 @@ export class Store {
         this.#playing.setPace(intent.pace);
         return;
       case 'select':
-        if (intent.thing !== null && !intent.add) showing.set({ sideOpen: true });
-        if (intent.add && intent.thing !== null) showing.selectAlso(intent.thing);
-        else showing.select(sameThing(intent.thing, state.selected) && state.also.length === 0 ? null : intent.thing);
+        if (intent.thing !== null && !intent.add) presenter.set({ sideOpen: true });
+        if (intent.add && intent.thing !== null) presenter.selectAlso(intent.thing);
+        else presenter.select(sameThing(intent.thing, state.selected) && state.also.length === 0 ? null : intent.thing);
         return;
       case 'select-more':
-        showing.set({ adding: true, menu: null });
+        presenter.set({ adding: true, menu: null });
         return;
       case 'ask':
-        showing.set({ asked: intent.question, tab: 'why', sideOpen: true });
-        showing.ask();
+        presenter.set({ asked: intent.question, tab: 'why', sideOpen: true });
+        presenter.ask();
         return;
       case 'menu':
         this.#menus.open(intent);
@@ -267,32 +267,32 @@ export class Store {
         this.#menus.rewrite(intent.edit);
         return;
       case 'console':
-        showing.set({ console: intent.of, menu: null });
-        showing.refresh();
+        presenter.set({ console: intent.of, menu: null });
+        presenter.refresh();
         return;
       case 'console-says':
-        if (state.console !== null) showing.set({ console: { ...state.console, said: intent.words } });
+        if (state.console !== null) presenter.set({ console: { ...state.console, said: intent.words } });
         return;
       case 'close-console':
-        showing.set({ console: null });
-        showing.refresh();
+        presenter.set({ console: null });
+        presenter.refresh();
         return;
       case 'ledger':
-        showing.set({ ledger: intent.open ? { part: 'records', row: null } : null });
-        showing.refresh();
+        presenter.set({ ledger: intent.open ? { part: 'records', row: null } : null });
+        presenter.refresh();
         return;
       case 'ledger-part':
-        if (state.ledger !== null) showing.set({ ledger: { ...state.ledger, part: intent.part } });
+        if (state.ledger !== null) presenter.set({ ledger: { ...state.ledger, part: intent.part } });
         return;
       case 'ledger-row':
-        if (state.ledger !== null) showing.set({ ledger: { ...state.ledger, row: intent.row } });
-        if (intent.row !== null && !sameThing(intent.record, state.selected)) showing.select(intent.record);
+        if (state.ledger !== null) presenter.set({ ledger: { ...state.ledger, row: intent.row } });
+        if (intent.row !== null && !sameThing(intent.record, state.selected)) presenter.select(intent.record);
         return;
       case 'return-to':
         this.#acting.returnTo(intent.branch);
         return;
       case 'rename':
-        this.#futures.rename(intent.branch, intent.title);
+        this.#branches.rename(intent.branch, intent.title);
         return;
       case 'undo':
         this.#acting.undo();
@@ -301,15 +301,15 @@ export class Store {
         this.#acting.redo();
         return;
       case 'lane-rows':
-        showing.set({ firstLane: intent.first });
-        showing.refresh();
+        presenter.set({ firstLane: intent.first });
+        presenter.refresh();
         return;
       case 'details':
-        showing.set({ lanesOpen: intent.open, sideOpen: intent.open });
-        showing.ask();
+        presenter.set({ lanesOpen: intent.open, sideOpen: intent.open });
+        presenter.ask();
         return;
       case 'picture':
-        showing.set({ picture: intent.picture });
+        presenter.set({ picture: intent.picture });
         return;
       case 'free-play':
         this.#opening.open({ text: FREE_PLAY });
@@ -318,12 +318,12 @@ export class Store {
         this.#acting.sendRecord(intent.partition);
         return;
       case 'open-partition':
-        showing.set({ openPartition: intent.partition });
-        showing.ask();
+        presenter.set({ openPartition: intent.partition });
+        presenter.ask();
         return;
       case 'draft':
-        showing.set({ draft: { ...state.draft, ...intent.change }, draftError: null });
-        showing.refresh();
+        presenter.set({ draft: { ...state.draft, ...intent.change }, draftError: null });
+        presenter.refresh();
         return;
       case 'produce':
         this.#acting.produce();
@@ -335,45 +335,45 @@ export class Store {
         this.#opening.open({ name: intent.listing.name });
         return;
       case 'tab':
-        showing.set({ tab: intent.tab, sideOpen: true });
-        showing.ask();
+        presenter.set({ tab: intent.tab, sideOpen: true });
+        presenter.ask();
         return;
       case 'rule':
-        showing.set({ rule: intent.rule });
+        presenter.set({ rule: intent.rule });
         return;
       case 'help':
-        showing.set({ helpOpen: intent.open });
+        presenter.set({ helpOpen: intent.open });
         return;
       case 'metrics':
         if (intent.open) this.#playing.pause();
-        showing.set({ metricsOpen: intent.open });
+        presenter.set({ metricsOpen: intent.open });
         return;
       case 'find-story':
-        showing.set({ finding: intent.open });
+        presenter.set({ finding: intent.open });
         return;
       case 'your-cluster':
         if (intent.open) this.#playing.pause();
-        showing.set({ clusterOpen: intent.open, brought: intent.brought ?? null });
+        presenter.set({ clusterOpen: intent.open, brought: intent.brought ?? null });
         return;
       case 'own-story':
         this.#opening.open(intent);
         return;
       case 'edit':
         if (intent.editing !== null) this.#playing.pause();
-        showing.set({ editing: intent.editing, menu: null });
+        presenter.set({ editing: intent.editing, menu: null });
         return;
       case 'share':
         if (intent.open && state.playing !== null) this.#playing.pause();
-        showing.set({ sharing: intent.open, menu: null });
+        presenter.set({ sharing: intent.open, menu: null });
         return;
       case 'idle-messages':
-        showing.set({ idleMessages: intent.shown });
+        presenter.set({ idleMessages: intent.shown });
         return;
       case 'disk-layer':
-        showing.set({ diskLayer: intent.shown });
+        presenter.set({ diskLayer: intent.shown });
         return;
       case 'dismiss':
-        showing.set({ trouble: null, stopped: null });
+        presenter.set({ trouble: null, stopped: null });
         return;
       case 'stop-opening':
         this.#opening.stop();
@@ -388,7 +388,7 @@ export class Store {
     if (does === 'stories') this.send({ want: 'find-story', open: true });
     else if ('line' in does) this.#menus.act(does.line);
     else {
-      this.#showing.set({ draft: { ...this.state.draft, acks: does.acks } });
+      this.#presenter.set({ draft: { ...this.state.draft, acks: does.acks } });
       this.#acting.sendRecord(does.partition);
     }
   }
@@ -404,14 +404,14 @@ export class Store {
       this.#playing.next();
       return;
     }
-    const following = this.#showing.storyAfter();
+    const following = this.#presenter.storyAfter();
     if (following !== undefined) this.send({ want: 'story', listing: following });
   }
 
-  #enter(room: EngineRoom): void {
+  #enter(room: EngineHost): void {
     this.#stopListening();
     this.#stopListening = room.onRestart(() => this.#rebuild());
-    this.#showing.room = room;
+    this.#presenter.room = room;
   }
 
   #takeOver(): void {
@@ -428,19 +428,19 @@ export class Store {
 
   // ── when the engine stops ──
 
-  #guarded<T>(work: () => T, room = this.#showing.room): T | undefined {
+  #guarded<T>(work: () => T, room = this.#presenter.room): T | undefined {
     try {
-      const result = this.#showing.together(work);
+      const result = this.#presenter.together(work);
       this.#takeOver();
       return result;
     } catch (error) {
       if (!room.isDead(error)) throw error;
       const position = this.state.shown?.position ?? 0;
-      this.#tried = this.#showing.run?.tried ?? null;
+      this.#tried = this.#presenter.run?.tried ?? null;
       room.restart();
       if (this.state.shown !== null) {
         const { position: rebuilt } = this.state.shown;
-        this.#showing.set({ trouble: { kind: 'engine-stopped', position, rebuilt }, faultLink: null });
+        this.#presenter.set({ trouble: { kind: 'engine-stopped', position, rebuilt }, faultLink: null });
       }
       return undefined;
     }
@@ -448,9 +448,9 @@ export class Store {
 
   /** Builds the run again in a fresh engine, at the place that was shown. */
   #rebuild(): void {
-    const showing = this.#showing;
-    const { run } = showing;
-    const { shown } = showing.state;
+    const presenter = this.#presenter;
+    const { run } = presenter;
+    const { shown } = presenter.state;
     this.#playing.end();
     if (run === null || shown === null) {
       this.#opening.broken({ kind: 'engine-stopped-for-good' });
@@ -459,12 +459,12 @@ export class Store {
     try {
       run.rebuild();
       run.reach(shown.position);
-      showing.set({ playing: null, passing: null });
-      showing.retell();
-      showing.place({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
+      presenter.set({ playing: null, passing: null });
+      presenter.replan();
+      presenter.place({ position: Math.min(shown.position, run.timeline.end.position), time: shown.time });
     } catch (error) {
-      if (!showing.room.isDead(error)) throw error;
-      showing.run = null;
+      if (!presenter.room.isDead(error)) throw error;
+      presenter.run = null;
       this.#opening.broken({ kind: 'engine-stopped-for-good' });
     }
   }

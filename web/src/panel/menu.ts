@@ -20,7 +20,7 @@ import {
   type Section,
 } from '../model/menu';
 import { MOST_TO_CHOOSE } from '../model/partition_name';
-import { isServer } from '../model/showing';
+import { isServer } from '../model/presenter';
 import type { ConfigOf, Editing, OpenMenu, State } from '../model/state';
 import type { Target } from '../model/target';
 import type { Thing } from '../model/thing';

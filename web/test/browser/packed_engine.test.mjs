@@ -35,7 +35,7 @@ test('free play runs while the deferred part is still on its way', async () => {
   await page.goto(site.address);
   await engineThere(page);
   await crashBroker(page, 1);
-  assert.match(await of(page, 'text'), /crash b1/);
+  assert.match((await of(page, 'text')) ?? '', /crash b1/);
   assert.deepEqual([kinds, problems], [['fetch'], []]);
   await page.close();
 });

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { mayUseDeferred } from '../../src/engine/deferred';
 import type { Engine } from '../../src/engine/engine';
 import { FREE_PLAY } from '../../src/model/free_play';
-import { seen } from '../fixtures/seen';
 // @ts-expect-error: a script without types.
 import { startEngine, startSplitEngine } from '../fixtures/engine_in_node.mjs';
+import { seen } from '../fixtures/seen';
 
 const whole: Engine = startEngine();
 const called = new Set<string>();
@@ -26,7 +26,7 @@ function play(engine: Engine, text: string) {
 
 const stories = whole.stories().map(({ name }) => [name, whole.storyText(name)] as const);
 
-test.each([['free play', FREE_PLAY], ...stories])('%s plays on the two halves as on the whole', (_, text) => {
+test.each([['free play', FREE_PLAY] as const, ...stories])('%s plays on the two halves as on the whole', (_, text) => {
   called.clear();
   expect(play(split, text)).toBe(play(whole, text));
   if (!mayUseDeferred(text)) expect([...called]).toEqual([]);

@@ -4,17 +4,17 @@ use simulation::observe::field::{Fields, Value};
 use view::board::{Board, ReplicaRole};
 use view::event::{Event, PlainEvent};
 use view::seen::Seen;
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 use view::why::{Because, Question};
 
 const PARTITION: &str = "orders.placed-0";
 
-fn open(name: &str) -> Showing {
-    Showing::open(&story_text(name).unwrap()).unwrap()
+fn open(name: &str) -> SessionView {
+    SessionView::open(&story_text(name).unwrap()).unwrap()
 }
 
 /// Goes to the first position at which a board is as wanted.
-fn go_to(showing: &mut Showing, wanted: impl Fn(&Board) -> bool) -> Board {
+fn go_to(showing: &mut SessionView, wanted: impl Fn(&Board) -> bool) -> Board {
     let timeline = showing.timeline(0);
     let mut positions = timeline.begin.position..=timeline.end.position;
     positions
@@ -39,7 +39,7 @@ fn describe_prints_the_position_looked_at() {
     let mut showing = open("the_life_of_a_batch");
     let begin = showing.timeline(0).begin.position;
     showing.board(begin, &Seen::default());
-    let print = |showing: &mut Showing, line: &str| showing.print(line).unwrap().remove(0).output;
+    let print = |showing: &mut SessionView, line: &str| showing.print(line).unwrap().remove(0).output;
     assert!(print(&mut showing, "describe").contains("\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3\t"));
     go_to(&mut showing, |board| board.partitions[0].leader == Some(2));
     assert!(print(&mut showing, "describe orders.placed").contains("\tPartition: 0\tLeader: 2\t"));
@@ -66,7 +66,7 @@ fn a_fork_goes_its_own_way() {
 #[test]
 fn what_no_longer_holds_is_an_event_and_a_moment_and_goes_with_its_future() {
     let mut showing = open("without_the_epoch_in_the_answer_a_fork_stays_in_the_logs");
-    let findings = |showing: &mut Showing| -> Vec<u64> {
+    let findings = |showing: &mut SessionView| -> Vec<u64> {
         let findings = showing.timeline(0).findings;
         findings.iter().map(|finding| finding.position).collect()
     };
@@ -95,7 +95,7 @@ run 500ms
 produce t key=b value=v2
 run 500ms
 ";
-    let mut showing = Showing::open(story).unwrap();
+    let mut showing = SessionView::open(story).unwrap();
     let end = showing.timeline(0).end.position;
     let acts: Vec<u64> = showing.timeline(0).acts.iter().map(|act| act.position).collect();
     let begin = showing.timeline(0).begin.position;
@@ -145,7 +145,7 @@ start b3
 run 15s
 expect b3 state=running
 ";
-    let mut showing = Showing::open(story).unwrap();
+    let mut showing = SessionView::open(story).unwrap();
     let end = showing.timeline(0).end.position;
     let happened = showing.happened(end, 200);
     let told = |event: &Event| happened.iter().any(|happened| happened.event == *event);

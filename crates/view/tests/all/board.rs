@@ -2,7 +2,7 @@
 
 use view::board::{Board, PartitionView, ReplicaView, Standing};
 use view::seen::Seen;
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 
 const LARGE: &str = "
 cluster brokers=3
@@ -15,8 +15,8 @@ crash b3
 run 15s
 ";
 
-fn at_end(story: &str) -> (Showing, u64) {
-    let mut showing = Showing::open(story).unwrap_or_else(|mistake| panic!("{}", mistake.message));
+fn at_end(story: &str) -> (SessionView, u64) {
+    let mut showing = SessionView::open(story).unwrap_or_else(|mistake| panic!("{}", mistake.message));
     let end = showing.timeline(0).end.position;
     (showing, end)
 }
@@ -83,7 +83,7 @@ fn what_is_sought_is_numbered_by_itself_and_unfolded() {
 
 #[test]
 fn only_of_open_partitions_records_are_read() {
-    let mut showing = Showing::open(&story_text("the_life_of_a_batch").unwrap()).unwrap();
+    let mut showing = SessionView::open(&story_text("the_life_of_a_batch").unwrap()).unwrap();
     let begin = showing.timeline(0).begin.position;
     let seen = Seen { records: 5, open: vec!["orders.placed-0".into()], ..Seen::default() };
     let board = showing.board(begin, &seen);
@@ -120,7 +120,7 @@ fn a_member_of_the_isr_that_is_behind_has_until_its_lag_time_is_over() {
 
 #[test]
 fn a_log_diverges_from_the_first_record_that_the_leader_does_not_have() {
-    let mut showing = Showing::open(&story_text("old_leader_truncates_its_divergent_tail").unwrap()).unwrap();
+    let mut showing = SessionView::open(&story_text("old_leader_truncates_its_divergent_tail").unwrap()).unwrap();
     let timeline = showing.timeline(0);
     let at = |id: &str| timeline.captions.iter().find(|caption| caption.id == id).unwrap().position;
     let diverges = |board: &Board| -> Vec<Option<i64>> {
@@ -147,9 +147,9 @@ fn a_consumer_says_whom_it_reads_from_a_follower_where_its_leader_has_sent_it_to
 
 #[test]
 fn idle_messages_are_left_out_unless_asked_for_and_a_new_high_watermark_is_not_idle() {
-    let mut showing = Showing::open(&story_text("the_life_of_a_batch").unwrap()).unwrap();
+    let mut showing = SessionView::open(&story_text("the_life_of_a_batch").unwrap()).unwrap();
     let timeline = showing.timeline(0);
-    let idle = |showing: &mut Showing, position, idle| -> usize {
+    let idle = |showing: &mut SessionView, position, idle| -> usize {
         let seen = Seen { idle, ..Seen::default() };
         let messages = showing.board(position, &seen).messages;
         messages.iter().filter(|message| message.idle).count()

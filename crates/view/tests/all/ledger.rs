@@ -4,23 +4,23 @@
 use view::board::Board;
 use view::ledger::{Fate, Ledger, LedgerRow, LossCause, ProcessEnd, RemovedBy, SettingValue, Told};
 use view::seen::Seen;
-use view::showing::{Showing, stories, story_text};
+use view::session_view::{SessionView, stories, story_text};
 
 const ALL: usize = 10_000;
 
-fn shipped(name: &str) -> Showing {
-    Showing::open(&story_text(name).unwrap()).unwrap()
+fn shipped(name: &str) -> SessionView {
+    SessionView::open(&story_text(name).unwrap()).unwrap()
 }
 
 /// The ledger at the end of a story.
-fn at_end(showing: &mut Showing) -> Ledger {
+fn at_end(showing: &mut SessionView) -> Ledger {
     let end = showing.timeline(0).end.position;
     showing.board(end, &Seen::default());
     showing.ledger(ALL)
 }
 
 /// At the caption of this name.
-fn at_caption(showing: &mut Showing, id: &str) -> Ledger {
+fn at_caption(showing: &mut SessionView, id: &str) -> Ledger {
     let captions = showing.timeline(0).captions;
     let caption = captions.iter().find(|caption| caption.id == id).expect("a caption");
     showing.board(caption.position, &Seen::default());
@@ -218,7 +218,7 @@ fn each_acks_has_its_price_in_time_and_in_bytes() {
 
 /// Plays a story of these lines and gives the row of `key` at its end.
 fn row_of(lines: &str, key: &str) -> LedgerRow {
-    let mut showing = Showing::open(lines).unwrap_or_else(|mistake| panic!("{}\n{lines}", mistake.message));
+    let mut showing = SessionView::open(lines).unwrap_or_else(|mistake| panic!("{}\n{lines}", mistake.message));
     of_key(&at_end(&mut showing), key).clone()
 }
 
@@ -381,7 +381,7 @@ fn a_record_sent_again_is_there_twice_for_want_of_idempotence_which_asks_for_ack
 #[test]
 fn the_newest_records_have_rows_and_the_harmed_of_the_others() {
     let then = "hold b1>b2:fetch\nhold b1>b3:fetch\nrun 600ms\nproduce t k1 from=p\nrun 20ms\ncrash b1\nrelease all\nrun 30s\nproduce t m{n} first=0 count=300 from=p\nrun 30s";
-    let mut showing = Showing::open(&cluster("assignment=1,2,3", "acks=1", then)).unwrap();
+    let mut showing = SessionView::open(&cluster("assignment=1,2,3", "acks=1", then)).unwrap();
     at_end(&mut showing);
     let ledger = showing.ledger(200);
     assert_eq!((ledger.counts.sent, ledger.rows.len(), ledger.folded, ledger.folded_harmed), (302, 201, 101, 0));

@@ -1,12 +1,12 @@
 //! What is told of idempotent producers: copies, gaps, epochs.
 
 use view::event::{Event, Happened};
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 use view::why::{Because, ProducerFaultView, Question};
 
 /// A story at its end, with everything that happened in it.
-fn told(name: &str) -> (Showing, Vec<Happened>) {
-    let mut showing = Showing::open(&story_text(name).unwrap()).unwrap();
+fn told(name: &str) -> (SessionView, Vec<Happened>) {
+    let mut showing = SessionView::open(&story_text(name).unwrap()).unwrap();
     let end = showing.timeline(0).end.position;
     let happened = showing.happened(end, 10_000);
     (showing, happened)

@@ -3,7 +3,7 @@
 use view::lane::{ClientMark, Columns, Lanes};
 use view::read_timeline::moment_kinds;
 use view::seen::Seen;
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 use view::timeline::{Scheduled, TimelinePart};
 
 const HEAD: &str = "\
@@ -15,26 +15,26 @@ producer p acks=all enable.idempotence=false retries=3 delivery.timeout.ms=31000
 begin
 ";
 
-fn open(lines: &str) -> Showing {
-    Showing::open(&format!("{HEAD}{lines}")).unwrap_or_else(|mistake| panic!("{}", mistake.message))
+fn open(lines: &str) -> SessionView {
+    SessionView::open(&format!("{HEAD}{lines}")).unwrap_or_else(|mistake| panic!("{}", mistake.message))
 }
 
-fn shipped(name: &str) -> Showing {
-    Showing::open(&story_text(name).unwrap()).unwrap()
+fn shipped(name: &str) -> SessionView {
+    SessionView::open(&story_text(name).unwrap()).unwrap()
 }
 
 /// Everything, without columns.
-fn all_lanes(showing: &mut Showing) -> Lanes {
+fn all_lanes(showing: &mut SessionView) -> Lanes {
     let partitions: Vec<u32> = (0..showing.timeline(0).partitions.len() as u32).collect();
     showing.lanes(&Columns::default(), &partitions, &[])
 }
 
-fn marks(showing: &mut Showing, sign: &str) -> Vec<ClientMark> {
+fn marks(showing: &mut SessionView, sign: &str) -> Vec<ClientMark> {
     let marks = all_lanes(showing).clients;
     marks.into_iter().filter(|mark| mark.sign == sign).collect()
 }
 
-fn next(showing: &mut Showing, position: u64, kind: &str) -> Scheduled {
+fn next(showing: &mut SessionView, position: u64, kind: &str) -> Scheduled {
     showing.board(position, &Seen::default());
     let scheduled = showing.scheduled();
     assert!(scheduled.is_sorted_by_key(|entry| entry.time), "{scheduled:?}");

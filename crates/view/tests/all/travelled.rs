@@ -2,11 +2,11 @@
 
 use view::board::MessageKind;
 use view::seen::Seen;
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 use view::travelled::Travelled;
 
-fn open(name: &str) -> (Showing, u64, u64) {
-    let mut showing = Showing::open(&story_text(name).unwrap()).unwrap();
+fn open(name: &str) -> (SessionView, u64, u64) {
+    let mut showing = SessionView::open(&story_text(name).unwrap()).unwrap();
     let timeline = showing.timeline(0);
     (showing, timeline.begin.position, timeline.end.position)
 }

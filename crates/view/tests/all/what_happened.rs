@@ -1,7 +1,7 @@
 //! The log of what happened, as it slides over a run.
 
 use view::event::Event;
-use view::showing::Showing;
+use view::session_view::SessionView;
 
 const STORY: &str = "\
 cluster brokers=3
@@ -18,8 +18,8 @@ produce t e
 run 200ms
 ";
 
-fn open() -> (Showing, u64) {
-    let mut showing = Showing::open(STORY).unwrap_or_else(|mistake| panic!("{}", mistake.message));
+fn open() -> (SessionView, u64) {
+    let mut showing = SessionView::open(STORY).unwrap_or_else(|mistake| panic!("{}", mistake.message));
     let end = showing.timeline(0).end.position;
     (showing, end)
 }

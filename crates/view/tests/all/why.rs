@@ -3,17 +3,17 @@
 use view::board::{Board, LinkState, ProcessState};
 use view::event::Event;
 use view::seen::Seen;
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 use view::why::{Because, Cause, Ground, Question, Unelected};
 
 const PARTITION: &str = "orders.placed-0";
 
-fn open(name: &str) -> Showing {
-    Showing::open(&story_text(name).unwrap()).unwrap()
+fn open(name: &str) -> SessionView {
+    SessionView::open(&story_text(name).unwrap()).unwrap()
 }
 
 /// Goes to where a caption stands.
-fn at_caption(showing: &mut Showing, id: &str) -> Board {
+fn at_caption(showing: &mut SessionView, id: &str) -> Board {
     let captions = showing.timeline(0).captions;
     let caption = captions.iter().find(|caption| caption.id == id);
     let position = caption.expect("the story has this caption").position;
@@ -21,7 +21,7 @@ fn at_caption(showing: &mut Showing, id: &str) -> Board {
 }
 
 /// Goes on from a position to the first one at which a board is as wanted.
-fn go_on(showing: &mut Showing, from: u64, wanted: impl Fn(&Board) -> bool) -> Board {
+fn go_on(showing: &mut SessionView, from: u64, wanted: impl Fn(&Board) -> bool) -> Board {
     let end = showing.timeline(0).end.position;
     (from..=end)
         .find_map(|position| Some(showing.board(position, &Seen::default())).filter(&wanted))
@@ -29,7 +29,7 @@ fn go_on(showing: &mut Showing, from: u64, wanted: impl Fn(&Board) -> bool) -> B
 }
 
 /// When an event happened first after a position.
-fn when(showing: &mut Showing, after: u64, wanted: impl Fn(&Event) -> bool) -> i64 {
+fn when(showing: &mut SessionView, after: u64, wanted: impl Fn(&Event) -> bool) -> i64 {
     let end = showing.timeline(0).end.position;
     let happened = showing.happened(end, 10_000);
     let found = happened.iter().find(|one| one.position > after && wanted(&one.event));
@@ -312,7 +312,7 @@ fn an_unanswered_produce_waits_for_the_followers_that_have_not_asked_yet() {
 #[test]
 fn with_the_controller_down_the_board_stands_and_leadership_is_told_to_hang_on_it() {
     let text = "cluster brokers=3\ntopic orders.placed assignment=1,2,3\nsettle\nbegin\ncrash c1\nrun 20ms\ncrash b1\nrun 2s\n";
-    let mut showing = Showing::open(text).unwrap();
+    let mut showing = SessionView::open(text).unwrap();
     let end = showing.timeline(0).end.position;
     let board = showing.board(end, &Seen::default());
     assert_eq!(board.partitions[0].leader, Some(1), "nobody is left to change the record");

@@ -1,7 +1,7 @@
 //! Chains about consumer groups lead to the cause that the story has set up.
 
 use view::seen::Seen;
-use view::showing::Showing;
+use view::session_view::SessionView;
 use view::why::Question;
 
 const GROUP: &str = "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t assignment=1\n\
@@ -11,7 +11,7 @@ const GROUP: &str = "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t a
 
 /// The answer at the end of the story has these parts, in this order.
 fn check(lines: &str, question: &Question, parts: &[&str]) {
-    let mut showing = Showing::open(&format!("{GROUP}{lines}")).unwrap();
+    let mut showing = SessionView::open(&format!("{GROUP}{lines}")).unwrap();
     let end = showing.timeline(0).end.position;
     showing.board(end, &Seen::default());
     let answer = format!("{:?}", showing.why(question));

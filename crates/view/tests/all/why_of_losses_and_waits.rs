@@ -4,19 +4,19 @@ use view::board::{LinkState, ProcessState};
 use view::event::Event;
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
 use view::seen::Seen;
-use view::showing::{Showing, story_text};
+use view::session_view::{SessionView, story_text};
 use view::why::{Because, Question};
 
 /// At the end of a story of three brokers, of which broker 1 leads `t-0`.
-fn at_end(lines: &str) -> Showing {
+fn at_end(lines: &str) -> SessionView {
     let story = format!("cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\n{lines}");
-    let mut showing = Showing::open(&story).unwrap_or_else(|mistake| panic!("{}", mistake.message));
+    let mut showing = SessionView::open(&story).unwrap_or_else(|mistake| panic!("{}", mistake.message));
     let end = showing.timeline(0).end.position;
     showing.board(end, &Seen::default());
     showing
 }
 
-fn why(showing: &mut Showing, question: &Question) -> Vec<Because> {
+fn why(showing: &mut SessionView, question: &Question) -> Vec<Because> {
     let chain = showing.why(question);
     chain.into_iter().map(|cause| cause.because).collect()
 }
@@ -46,7 +46,7 @@ fn a_batch_that_lingers_says_what_it_will_wait_for_when_it_is_sent() {
 }
 
 /// The followers' next fetches are held, so that nobody copies the record before its leader crashes.
-fn lost_with_its_leader(acks: &str) -> Showing {
+fn lost_with_its_leader(acks: &str) -> SessionView {
     at_end(&format!(
         "producer p acks={acks}\nproduce t one from=p\nsettle\nbegin\nhold b2>b1:fetch\nhold b3>b1:fetch\nrun 1s\n\
          produce t two from=p\nrun 20ms\ncrash b1\nrun until t-0 leader=2 max=60s\nrun 1s\n"
@@ -145,7 +145,7 @@ fn a_next_fetch_that_does_not_arrive_is_told_with_its_way_and_when_the_isr_goes_
 }
 
 /// When a line of the story was done.
-fn showing_time(showing: &mut Showing, begins: &str) -> i64 {
+fn showing_time(showing: &mut SessionView, begins: &str) -> i64 {
     let acts = showing.timeline(0).acts;
     acts.iter().find(|act| act.line.starts_with(begins)).unwrap().time
 }
@@ -191,7 +191,7 @@ fn a_paused_leader_is_named_where_nothing_else_holds_the_high_watermark() {
 #[test]
 fn a_record_behind_an_open_transaction_is_committed_and_not_stable() {
     let text = story_text("read_committed_stops_at_the_last_stable_offset").unwrap();
-    let mut showing = Showing::open(&text).unwrap();
+    let mut showing = SessionView::open(&text).unwrap();
     let captions = showing.timeline(0).captions;
     let open = captions.iter().find(|caption| caption.id == "open").unwrap().position;
     showing.board(open, &Seen::default());

@@ -2,12 +2,12 @@
 
 use view::raft_fact::QuorumFact;
 use view::seen::Seen;
-use view::showing::Showing;
+use view::session_view::SessionView;
 use view::why::{Because, Cause, Question};
 
-fn at_the_end(lines: &str) -> Showing {
+fn at_the_end(lines: &str) -> SessionView {
     let mut showing =
-        Showing::open(&format!("cluster brokers=3 controllers=3\ntopic t assignment=1,2,3/3,1,2\nbegin\n{lines}"))
+        SessionView::open(&format!("cluster brokers=3 controllers=3\ntopic t assignment=1,2,3/3,1,2\nbegin\n{lines}"))
             .unwrap();
     let end = showing.timeline(0).end.position;
     showing.board(end, &Seen::default());

@@ -1,7 +1,7 @@
 //! "Why?" and the ledger in stories with transactions.
 
 use view::seen::Seen;
-use view::showing::Showing;
+use view::session_view::SessionView;
 use view::txn_fact::TxnFact::{self, *};
 use view::why::{Because, Question};
 
@@ -19,9 +19,9 @@ produce t a partition=0 from=p
 settle
 ";
 
-fn after(lines: &str) -> Showing {
+fn after(lines: &str) -> SessionView {
     let mut showing =
-        Showing::open(&format!("{OPEN}{lines}\nrun 1s")).unwrap_or_else(|error| panic!("{}", error.message));
+        SessionView::open(&format!("{OPEN}{lines}\nrun 1s")).unwrap_or_else(|error| panic!("{}", error.message));
     let end = showing.timeline(0).end.position;
     showing.board(end, &Seen::default());
     showing

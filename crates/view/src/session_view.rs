@@ -46,7 +46,7 @@ const BACK: usize = 64;
 
 /// An open story and the current position. Clones are independent.
 #[derive(Clone, Debug)]
-pub struct Showing {
+pub struct SessionView {
     session: Session,
     clock: Clock,
     /// Bytes transferred before the story's `begin`.
@@ -88,23 +88,23 @@ pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<
     rebuild::with_setting(text, whose, name, value).map_err(|mistake| told(&mistake))
 }
 
-impl Showing {
+impl SessionView {
     /// Plays a story to its end and looks at its begin.
-    pub fn open(text: &str) -> Result<Showing, StoryError> {
-        Showing::open_with(text, Wanted::default())
+    pub fn open(text: &str) -> Result<SessionView, StoryError> {
+        SessionView::open_with(text, Wanted::default())
     }
 
     /// The same, with what a person did in the story.
-    pub fn open_with(text: &str, wanted: Wanted<'_>) -> Result<Showing, StoryError> {
-        Showing::finish(Opening::new(text, wanted).map_err(|mistake| told(&mistake))?)
+    pub fn open_with(text: &str, wanted: Wanted<'_>) -> Result<SessionView, StoryError> {
+        SessionView::finish(Opening::new(text, wanted).map_err(|mistake| told(&mistake))?)
     }
 
     /// Plays what is left of a story that was opened in slices.
-    pub fn finish(opening: Opening) -> Result<Showing, StoryError> {
+    pub fn finish(opening: Opening) -> Result<SessionView, StoryError> {
         let mut session = opening.finish().map_err(|mistake| told(&mistake))?;
         let begin = session.begin();
         session.history_mut().seek(begin.position);
-        Ok(Showing {
+        Ok(SessionView {
             carried: session.history().world().ghosts.traffic.clone(),
             clock: Clock { begin: SimTime(begin.time) },
             session,

@@ -14,7 +14,7 @@ import { boardText } from '../text/board';
 import { nodeName } from '../text/quantity';
 import { partMissing } from '../text/trouble';
 
-export class Picturing {
+export class PictureHost {
   readonly #place: HTMLElement;
   readonly #store: Store;
   readonly #canAct: () => boolean;

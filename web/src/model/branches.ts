@@ -2,11 +2,11 @@
 // Switching keeps the time, so that branches can be compared. Old branches free their memory in the engine and are replayed
 // from their story and actions when needed.
 
-import type { EngineRoom } from '../engine/engine';
+import type { EngineHost } from '../engine/engine';
 import type { ActMark, Mark } from '../engine/view';
 import { actsAfter, type Branch, isSameStory, isWorthKeeping, lastAct, type Parting } from './branch';
+import type { Presenter } from './presenter';
 import type { Run } from './run';
-import type { Showing } from './showing';
 import type { State, StoryHead } from './state';
 
 /** How many runs, besides the one on screen, stay in the engine's memory. */
@@ -35,8 +35,8 @@ export interface Arrival {
   story: StoryHead | null;
 }
 
-export class Futures {
-  readonly #showing: Showing;
+export class Branches {
+  readonly #presenter: Presenter;
   /** Includes the run on screen. The most recently shown comes last. */
   #all: Kept[] = [];
   #current: Kept | null = null;
@@ -44,10 +44,10 @@ export class Futures {
   /** The redo stack: ids of the runs whose last action was undone. */
   #undone: number[] = [];
   /** A run belongs to the engine it was started in, so each engine is watched for restarts. */
-  readonly #listening = new Map<EngineRoom, () => void>();
+  readonly #listening = new Map<EngineHost, () => void>();
 
-  constructor(showing: Showing) {
-    this.#showing = showing;
+  constructor(presenter: Presenter) {
+    this.#presenter = presenter;
   }
 
   /** Puts a new run on screen. The previous one is kept if the user acted in it, or if `keepsBefore` is set. */
@@ -61,9 +61,9 @@ export class Futures {
       before.run = run;
       this.#current = before;
     }
-    this.#showing.run = run;
-    this.#showing.seen = 0;
-    this.#showing.visited = null;
+    this.#presenter.run = run;
+    this.#presenter.seen = 0;
+    this.#presenter.visited = null;
     return this.listed();
   }
 
@@ -73,7 +73,7 @@ export class Futures {
     this.#forgetUndone();
     this.#savePlace();
     this.#current = null;
-    this.#showing.run = null;
+    this.#presenter.run = null;
     if (here === null) return;
     const isParent = this.#all.some(({ parted }) => parted?.from === here.id);
     if ((here.isPrefix || isUntouched(here)) && !isParent && !isKept) this.#drop(here);
@@ -83,7 +83,7 @@ export class Futures {
 
   /** Changes the run at the current position, and keeps its old future as a branch. If `change` throws, nothing changes. */
   parting<T>(change: (run: Run) => T): T {
-    const { run, seen, state } = this.#showing;
+    const { run, seen, state } = this.#presenter;
     const here = this.#current;
     if (run === null || here === null || state.shown === null) throw new Error('There is no run to act in.');
     const { position, time } = state.shown;
@@ -105,8 +105,8 @@ export class Futures {
       this.#current = this.#add(run, here.story, { position, time, from: here.id });
       this.#sleepOldRuns();
     }
-    this.#showing.visited = null;
-    this.#showing.set(this.listed());
+    this.#presenter.visited = null;
+    this.#presenter.set(this.listed());
     return result;
   }
 
@@ -114,7 +114,7 @@ export class Futures {
   destination(id: number | null): { run: Run; time: number } | null {
     const to = this.#all.find((one) => one.id === id);
     if (to === undefined || to === this.#current) return null;
-    const time = this.#showing.state.shown?.time ?? 0;
+    const time = this.#presenter.state.shown?.time ?? 0;
     const keepsTime = this.#current !== null && isSameStory(this.#current.story, to.story) && to.at.time !== time;
     return { run: to.run, time: keepsTime ? time : 0 };
   }
@@ -131,7 +131,7 @@ export class Futures {
     const to = this.#all.find((one) => one.id === id);
     const here = this.#current;
     if (to === undefined || to === here) return null;
-    const { shown } = this.#showing.state;
+    const { shown } = this.#presenter.state;
     const isSame = here !== null && isSameStory(here.story, to.story);
     this.leave();
     return this.#arrive(to, isSame && shown !== null ? placeIn(to, here, shown) : to.at);
@@ -165,7 +165,7 @@ export class Futures {
     const part = this.#current;
     const arrival = this.#arrive(whole, act);
     if (part?.isPrefix) this.#drop(part);
-    this.#showing.set(this.listed());
+    this.#presenter.set(this.listed());
     return arrival;
   }
 
@@ -174,7 +174,7 @@ export class Futures {
     if (named === undefined) return;
     const trimmed = title.trim().slice(0, 80);
     named.title = trimmed === '' ? null : trimmed;
-    this.#showing.set(this.listed());
+    this.#presenter.set(this.listed());
   }
 
   /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
@@ -188,7 +188,7 @@ export class Futures {
     for (const { run } of this.#all) run.free();
     this.#all = [];
     this.#current = null;
-    this.#showing.run = null;
+    this.#presenter.run = null;
   }
 
   listed(): Listed {
@@ -205,7 +205,7 @@ export class Futures {
   }
 
   #add(run: Run, story: StoryHead | null, parted: Parting | null): Kept {
-    const { room } = this.#showing;
+    const { room } = this.#presenter;
     if (!this.#listening.has(room))
       this.#listening.set(
         room,
@@ -222,20 +222,20 @@ export class Futures {
   #arrive(to: Kept, place: Mark): Arrival {
     this.#current = to;
     this.#all = [...this.#all.filter((one) => one !== to), to];
-    this.#showing.run = to.run;
-    this.#showing.seen = Math.max(to.seen, place.position);
-    this.#showing.visited = place;
+    this.#presenter.run = to.run;
+    this.#presenter.seen = Math.max(to.seen, place.position);
+    this.#presenter.visited = place;
     this.#sleepOldRuns();
-    this.#showing.set(this.listed());
+    this.#presenter.set(this.listed());
     return { place, story: to.story };
   }
 
   #savePlace(): void {
     const here = this.#current;
-    const { shown } = this.#showing.state;
+    const { shown } = this.#presenter.state;
     if (here === null || shown === null) return;
     here.at = { position: shown.position, time: shown.time };
-    here.seen = this.#showing.seen;
+    here.seen = this.#presenter.seen;
     here.acts = actsAfter(here.run.timeline, here.parted?.position);
   }
 

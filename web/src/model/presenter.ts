@@ -1,6 +1,6 @@
 // Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
 
-import type { EngineRoom, Question, Seen } from '../engine/engine';
+import type { EngineHost, Question, Seen } from '../engine/engine';
 import { nothingSeen } from '../engine/sight';
 import type { Board, Ledger, Mark, MetricView, Printed, StoryListing } from '../engine/view';
 import { spokenMoment } from '../text/spoken';
@@ -11,10 +11,10 @@ import { captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { ROWS } from './ledger';
 import { narrationAt } from './narration';
+import { nextStop, type PlaybackPlan, tell } from './playback_plan';
 import { partitionInView, questionFor } from './question';
 import type { Run } from './run';
 import { initialState, type Shown, type State } from './state';
-import { nextStop, type Telling, tell } from './telling';
 import { sameThing, type Thing } from './thing';
 
 /** Lines of the running log. */
@@ -23,24 +23,24 @@ const LOG_LINES = 12;
 /** Used until the picture has said what it needs. */
 const firstSight: Seen = { ...nothingSeen, records: 16, whole: 40, fields: 8 };
 
-export class Showing {
-  room: EngineRoom;
+export class Presenter {
+  room: EngineHost;
   readonly #show: (state: State) => void;
   #together = 0;
   #isDue = false;
   state: State;
   run: Run | null = null;
-  telling: Telling | null = null;
+  plan: PlaybackPlan | null = null;
   /** The last position of this run that was ever shown. */
   seen = 0;
   #furthest: Mark = { position: 0, time: 0 };
   /** The last place that the user went to. It stays on the time line even if nothing happens there. */
   visited: Mark | null = null;
-  #drawn: (Pick<Shown, 'rows' | 'lanes'> & { telling: Telling; open: string | null; first: number }) | null = null;
+  #drawn: (Pick<Shown, 'rows' | 'lanes'> & { plan: PlaybackPlan; open: string | null; first: number }) | null = null;
   /** The part of the board that the picture needs. Compared by identity. */
   sight: Seen = firstSight;
 
-  constructor(room: EngineRoom, show: (state: State) => void, reducedMotion: boolean) {
+  constructor(room: EngineHost, show: (state: State) => void, reducedMotion: boolean) {
     this.room = room;
     this.state = { ...initialState, reducedMotion };
     this.#show = show;
@@ -66,9 +66,9 @@ export class Showing {
     }
   }
 
-  retell(): void {
+  replan(): void {
     if (this.run === null) return;
-    this.telling = tell(this.run, this.state.pace, this.openRow, this.visited);
+    this.plan = tell(this.run, this.state.pace, this.openRow, this.visited);
     this.state = { ...this.state, draft: aimedAt(this.state.draft, this.run.timeline.partitions) };
   }
 
@@ -80,38 +80,38 @@ export class Showing {
 
   place({ position, time }: Mark): void {
     const run = this.run;
-    const telling = this.telling;
-    if (run === null || telling === null) return;
+    const plan = this.plan;
+    if (run === null || plan === null) return;
     const board = run.board(position, this.sight);
     this.seen = Math.max(this.seen, position);
     const before = this.state.shown;
     const isNew = before === null || before.board !== board;
     const seenAt = Math.max(run.within(position, time), board.time);
-    const focus = focusAt(telling.timeline, position);
-    const { rows, lanes } = this.#lanes(run, telling, board, focus);
-    const narration = isNew ? narrationAt(run, telling.timeline, board, focus) : before.narration;
+    const focus = focusAt(plan.timeline, position);
+    const { rows, lanes } = this.#lanes(run, plan, board, focus);
+    const narration = isNew ? narrationAt(run, plan.timeline, board, focus) : before.narration;
     if (position >= this.seen) this.#furthest = { position, time };
     const shown: Shown = {
-      ...telling,
-      end: telling.end.position < position ? { position, time } : telling.end,
+      ...plan,
+      end: plan.end.position < position ? { position, time } : plan.end,
       board,
       position,
       time: seenAt,
-      wall: wallOf(telling.course, { position, time }),
+      wall: wallOf(plan.course, { position, time }),
       rows,
       lanes,
-      reached: wallOf(telling.course, this.#furthest),
+      reached: wallOf(plan.course, this.#furthest),
       narration,
-      caption: narration?.caption ?? captionAt(telling.timeline, position),
+      caption: narration?.caption ?? captionAt(plan.timeline, position),
       focus,
       happened: isNew ? run.happened(position, LOG_LINES) : before.happened,
       ...(isNew
         ? this.#answer(board, position)
         : { question: before.question, chain: before.chain, metrics: before.metrics }),
-      printed: this.#printed(telling, board, position),
+      printed: this.#printed(plan, board, position),
       aim: this.#aim(run),
       ledger: this.#ledger(isNew ? null : before.ledger),
-      next: this.#nextKind(telling, position),
+      next: this.#nextKind(plan, position),
     };
     this.set({ shown });
     // While it plays, the story of one's own act is told to a screen reader as well.
@@ -121,13 +121,13 @@ export class Showing {
   }
 
   /** Cached until the course or the visible rows change. */
-  #lanes(run: Run, telling: Telling, board: Board, focus: readonly string[]): Pick<Shown, 'rows' | 'lanes'> {
+  #lanes(run: Run, plan: PlaybackPlan, board: Board, focus: readonly string[]): Pick<Shown, 'rows' | 'lanes'> {
     const { selected, openPartition, firstLane } = this.state;
     const open = partitionInView(board, selected, openPartition, focus)?.name ?? null;
     const before = this.#drawn;
-    if (before?.telling === telling && before.open === open && before.first === firstLane) return before;
-    const rows = rowsOf(telling.timeline.partitions, open, firstLane);
-    this.#drawn = { telling, open, first: firstLane, rows, lanes: lanesOf(run, telling.course, rows) };
+    if (before?.plan === plan && before.open === open && before.first === firstLane) return before;
+    const rows = rowsOf(plan.timeline.partitions, open, firstLane);
+    this.#drawn = { plan, open, first: firstLane, rows, lanes: lanesOf(run, plan.course, rows) };
     return this.#drawn;
   }
 
@@ -160,15 +160,15 @@ export class Showing {
 
   /** Updates answers and lanes after the selection or the question changed. */
   ask(): void {
-    const { run, telling } = this;
+    const { run, plan } = this;
     const { shown } = this.state;
-    if (shown === null || run === null || telling === null) return;
+    if (shown === null || run === null || plan === null) return;
     const { board, focus, position } = shown;
-    const { rows, lanes } = this.#lanes(run, telling, board, focus);
+    const { rows, lanes } = this.#lanes(run, plan, board, focus);
     this.set({ shown: { ...shown, rows, lanes, ...this.#answer(board, position) } });
-    if (telling.open !== this.openRow && hasManyRows(telling.timeline)) {
+    if (plan.open !== this.openRow && hasManyRows(plan.timeline)) {
       // With many rows only the open one is paced, so the course depends on it.
-      this.retell();
+      this.replan();
       this.refresh();
     }
   }
@@ -197,7 +197,7 @@ export class Showing {
   }
 
   /** At the position that the board was asked for last. */
-  #printed({ timeline }: Telling, board: Board, position: number): Printed[] | null {
+  #printed({ timeline }: PlaybackPlan, board: Board, position: number): Printed[] | null {
     const { console } = this.state;
     if (console === null || this.run === null) return null;
     const acts = timeline.acts.filter((act) => act.position <= position);
@@ -210,9 +210,9 @@ export class Showing {
     return this.state.ledger === null || this.run === null ? null : (known ?? this.run.ledger(ROWS));
   }
 
-  #nextKind(telling: Telling, position: number): Shown['next'] {
-    if (nextStop(telling, position) !== null) return 'step';
-    const byHand = telling.timeline.acts.some(({ byHand }) => byHand);
+  #nextKind(plan: PlaybackPlan, position: number): Shown['next'] {
+    if (nextStop(plan, position) !== null) return 'step';
+    const byHand = plan.timeline.acts.some(({ byHand }) => byHand);
     return !byHand && this.storyAfter() !== undefined ? 'story' : 'play-on';
   }
 
@@ -220,7 +220,7 @@ export class Showing {
     const { selected, asked, openPartition, sideOpen } = this.state;
     if (!sideOpen) return { question: null, chain: [], metrics: [] };
     const run = this.run;
-    const focus = this.telling === null ? [] : focusAt(this.telling.timeline, position);
+    const focus = this.plan === null ? [] : focusAt(this.plan.timeline, position);
     const open = partitionInView(board, selected, openPartition, focus);
     const question = asked ?? questionFor(board, selected, open);
     const metrics = run === null ? [] : metricsOf(run, selected);

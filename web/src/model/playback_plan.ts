@@ -10,7 +10,7 @@ import { eventCourse, type Pace, steadyCourse } from './pacing';
 import type { Run } from './run';
 import { firstWhere } from './sorted';
 
-export interface Telling {
+export interface PlaybackPlan {
   timeline: Timeline;
   /** The end of the part worth showing. */
   end: Mark;
@@ -26,7 +26,7 @@ export interface Telling {
 const TAIL = 5_000;
 
 /** `open` is the row that is open on the board, `visited` the last place that somebody went to. */
-export function tell(run: Run, pace: Pace, open: string | null, visited: Mark | null): Telling {
+export function tell(run: Run, pace: Pace, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const live = isFreePlay(timeline);
   if (live && pace.kind === 'event') return tellLive(run, open, visited);
@@ -41,7 +41,7 @@ const LIVE_TAIL = 1_500_000;
 /** Lighter moments, such as a lost connection, do not interrupt a shortened wait. */
 const LIVE_WEIGHT = 4;
 
-function tellLive(run: Run, open: string | null, visited: Mark | null): Telling {
+function tellLive(run: Run, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const { begin } = timeline;
   const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= LIVE_WEIGHT);
@@ -63,34 +63,34 @@ function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timelin
 }
 
 /** Where "next" leads from a position: to the next caption, or where there is none to the next moment. */
-export function nextStop({ timeline, groups }: Telling, position: number): Mark | null {
+export function nextStop({ timeline, groups }: PlaybackPlan, position: number): Mark | null {
   const caption = timeline.captions.find((caption) => caption.position > position);
   if (caption !== undefined) return { position: caption.position, time: caption.time };
   return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? null;
 }
 
 /** The story's actions up to the next stop. */
-export function actsAhead(telling: Telling, position: number): readonly ActMark[] {
-  const stop = nextStop(telling, position);
+export function actsAhead(plan: PlaybackPlan, position: number): readonly ActMark[] {
+  const stop = nextStop(plan, position);
   if (stop === null) return [];
-  return telling.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
+  return plan.timeline.acts.filter((act) => !act.byHand && act.position > position && act.position <= stop.position);
 }
 
 /**
  * The story's actions after the next stop. They are offered only after the first acknowledgement, so as not to distract from
  * it.
  */
-export function actsBeyond(telling: Telling, position: number): readonly ActMark[] {
-  const { acts, begin, moments } = telling.timeline;
+export function actsBeyond(plan: PlaybackPlan, position: number): readonly ActMark[] {
+  const { acts, begin, moments } = plan.timeline;
   const isTold = moments.some(
     ({ kind, position: at }) => kind === 'acknowledged' && at > begin.position && at <= position,
   );
-  const stop = nextStop(telling, position);
+  const stop = nextStop(plan, position);
   return isTold && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
 }
 
 /** The moment after a place, or before it. */
-export function momentBeside({ timeline, end, groups }: Telling, { position, time }: Mark, by: 1 | -1): Mark {
+export function momentBeside({ timeline, end, groups }: PlaybackPlan, { position, time }: Mark, by: 1 | -1): Mark {
   if (by > 0) return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? end;
   const before = (place: Mark) =>
     place.position < position || (place.position === position && place.time < Math.floor(time));
@@ -98,10 +98,10 @@ export function momentBeside({ timeline, end, groups }: Telling, { position, tim
 }
 
 /** Where "back" leads: to the caption before, or after a person's own act to the moment before. */
-export function stopBefore(telling: Telling, place: Mark): Mark {
-  const { captions, acts, begin } = telling.timeline;
+export function stopBefore(plan: PlaybackPlan, place: Mark): Mark {
+  const { captions, acts, begin } = plan.timeline;
   const isOwn = captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
   return isOwn
-    ? momentBeside(telling, place, -1)
+    ? momentBeside(plan, place, -1)
     : (captions.findLast(({ position }) => position < place.position && position >= begin.position) ?? begin);
 }

@@ -3,7 +3,7 @@
 import type { State } from '../model/state';
 import { type Trouble, troubleText } from '../text/trouble';
 
-export class Telling {
+export class ElementEvents {
   readonly #host: HTMLElement;
   #position: number | null = null;
   #trouble: State['trouble'] = null;
