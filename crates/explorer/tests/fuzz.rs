@@ -32,6 +32,14 @@ fn seeds_151_to_200_find_nothing() {
     clean(151, 50);
 }
 
+/// A consumer that spins, deleted records that return without epochs, and a min ISR that a leader has not heard of.
+#[test]
+fn seeds_that_reach_rare_corners_find_nothing() {
+    for seed in [1123, 1595, 2968, 3417, 7853, 7896] {
+        clean(seed, 1);
+    }
+}
+
 /// Twenty seeds of one model minute. WebAssembly must give the same digests.
 #[test]
 fn twenty_seeds_come_to_the_digests_on_record() {

@@ -173,6 +173,8 @@ pub struct PartitionGhost {
     /// its high watermark, as before KIP-101: it may cut committed records, or keep records that differ from the leader's.
     /// Source: LogLoader.load, AbstractFetcherThread.partitionFetchState.
     pub lost_epochs: bool,
+    /// The highest log start offset that any replica has had, even if its disk has been lost since.
+    pub deleted_below: Offset,
     /// When the controller deleted its topic.
     pub deleted_at: Option<SimTime>,
     /// The controller's record as last written.

@@ -239,6 +239,11 @@ impl Watching<'_> {
             }
         }
         let old_high_watermark = before.map(|replica| replica.high_watermark);
+        if before.is_some_and(|before| before.log_start_offset < after.log_start_offset)
+            && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)
+        {
+            Arc::make_mut(ghost).deleted_below = ghost.deleted_below.max(after.log_start_offset);
+        }
         // Loading a log and truncating it can be one step, so a log that was wholly deleted and then cut counts too.
         let has_records = |log: &Log| log.log_start_offset() < log.log_end_offset();
         let was_cut_on_loading =
@@ -714,6 +719,7 @@ impl Ghosts {
                     overtaken: None,
                     overslept: false,
                     lost_epochs: false,
+                    deleted_below: Offset::ZERO,
                     deleted_at: None,
                     registration,
                 };

@@ -3,7 +3,7 @@
 
 use replication::base::id::TopicPartition;
 
-use super::{Check, Invariant, Report};
+use super::{Check, Invariant, Report, deleted_below};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -37,8 +37,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             );
         }
         let mut previous = None;
-        // Records that a crash brought back have no entries any more.
-        let from = log.highest_start_offset();
+        // Records that a crash brought back have no entries any more, and a follower that copies them may lose some of its own.
+        let from = deleted_below(world, partition);
         for batch in log.batches_from(from) {
             if previous != Some(batch.leader_epoch) {
                 let first = batch.base_offset.max(from);

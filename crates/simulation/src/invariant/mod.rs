@@ -266,7 +266,8 @@ pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
 /// Source: LeaderEpochFileCache.endOffsetFor, truncateFromStartAsyncFlush.
 fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
     let starts = world.cluster.logs(partition).into_iter().map(|(_, log)| log.highest_start_offset());
-    starts.max().unwrap_or(Offset::ZERO)
+    let remembered = world.ghosts.partitions.get(&partition).map(|ghost| ghost.deleted_below);
+    starts.chain(remembered).max().unwrap_or(Offset::ZERO)
 }
 
 /// Whom the controller may elect: members of ISR and ELR. One that a reassignment has removed may stay in the ELR (as seen on
