@@ -238,6 +238,9 @@ impl Watching<'_> {
                 self.ghosts.led_on(partition, broker, led.leader_epoch, &leading);
             }
         }
+        if let Some(ghosts) = self.ghosts.txn.as_mut().filter(|_| is_leader && !accepts_requests(node)) {
+            crate::txn::ghost::note_starting_leader(ghosts, partition, after.leader_epoch, new_end);
+        }
         let old_high_watermark = before.map(|replica| replica.high_watermark);
         if before.is_some_and(|before| before.log_start_offset < after.log_start_offset)
             && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)

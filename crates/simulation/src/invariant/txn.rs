@@ -108,10 +108,18 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
 
 /// Whether a record that a coordinator may have acted on is gone. Besides the usual losses, that happens when a leader
 /// begins with a shorter log than one before it: a coordinator loads records that are not replicated yet.
-/// Source: TransactionStateManager.loadTransactionMetadata.
+/// A restarted broker that the metadata still names as leader does so too, and sends markers before it is registered.
+/// Source: TransactionStateManager.loadTransactionMetadata, BrokerServer.startup.
 pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition) -> bool {
     let terms = world.ghosts.partitions.get(&state_partition).into_iter().flat_map(|ghost| &ghost.terms);
-    contract_is_void(world, state_partition) || !terms.filter_map(|term| term.start_offset).is_sorted()
+    let mut restarts = world.ghosts.txn.iter().flat_map(|ghosts| ghosts.led_at_startup.iter());
+    let lost_after_restart = restarts.any(|&(partition, epoch, end)| {
+        partition == state_partition
+            && terms.clone().any(|term| term.epoch > epoch && term.start_offset.is_some_and(|start| start < end))
+    });
+    contract_is_void(world, state_partition)
+        || lost_after_restart
+        || !terms.filter_map(|term| term.start_offset).is_sorted()
 }
 
 fn bumps_epochs(world: &World) -> bool {

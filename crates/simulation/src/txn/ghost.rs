@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use replication::base::config::Isolation;
+use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
@@ -28,6 +29,8 @@ pub struct TxnGhosts {
     pub ended_by_hand: Set<i64>,
     /// Consumers that have fetched with read_uncommitted; a story may change the setting later.
     pub read_uncommitted: Set<ClientId>,
+    /// Log ends of restarted brokers that took up their old leadership before they accepted requests.
+    pub led_at_startup: Set<(TopicPartition, LeaderEpoch, Offset)>,
 }
 
 impl TxnGhosts {
@@ -41,6 +44,16 @@ impl TxnGhosts {
     pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
         self.skipped.contains(&(consumer, partition, base_offset))
     }
+}
+
+#[inline(never)]
+pub(crate) fn note_starting_leader(
+    ghosts: &mut Arc<TxnGhosts>,
+    partition: TopicPartition,
+    epoch: LeaderEpoch,
+    end: Offset,
+) {
+    Arc::make_mut(ghosts).led_at_startup.insert((partition, epoch, end));
 }
 
 /// Notes an effect of a client that concerns transactions.
