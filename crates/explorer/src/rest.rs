@@ -53,6 +53,7 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
     }
     if walk.transactions.is_some() {
         txn::await_leaders(walk);
+        txn::abort_hanging_offsets(walk);
     }
     if walk.group.is_some() {
         group::repair(walk)?;

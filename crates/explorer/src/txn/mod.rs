@@ -132,6 +132,30 @@ pub(crate) fn await_timeouts(walk: &mut Walk) {
     }
 }
 
+/// A transaction that hangs in `__consumer_offsets` keeps its offsets pending, and a new member gets
+/// UNSTABLE_OFFSET_COMMIT until an operator aborts it (OffsetMetadataManager.fetchOffsets). Only a loss excuses that.
+pub(crate) fn abort_hanging_offsets(walk: &mut Walk) {
+    let holder_after_loss = |world: &World| {
+        let cluster = &world.cluster;
+        let offsets = cluster.partition_named("__consumer_offsets", 0)?;
+        let has_lost =
+            contract_is_void(world, offsets) || coordinator_has_forgotten(world, txn::state_partition(cluster, "pay")?);
+        txn::holder(cluster, cluster.acting_leader(offsets)?.0, offsets).filter(|_| has_lost)
+    };
+    let mut previous = None;
+    while let Some(holder) = holder_after_loss(walk.world()).filter(|holder| previous.as_ref() != Some(holder)) {
+        if holder.hold == txn::Hold::Hanging {
+            walk.run_line(format!(
+                "kafka-transactions abort __consumer_offsets-0 start-offset={}",
+                holder.first_offset.0
+            ));
+        }
+        // One that times out by itself may hide another that hangs.
+        walk.run((LONGEST_TIMEOUT_MS + 2 * CHECK_INTERVAL_MS) * 1_000);
+        previous = Some(holder);
+    }
+}
+
 /// If no partition lost anything, every transaction has ended and every record was copied once.
 pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
