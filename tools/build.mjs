@@ -14,8 +14,12 @@ const node = process.execPath;
 const quick = process.env.HIGHWATER_QUICK === '1';
 const profile = quick ? 'quick' : 'release';
 const compiled = (crate) => `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`;
-/** The engine is split by function name, so names are kept and deferred functions are not inlined into the core. */
-const keepApart = ['--debuginfo', ...deferredModules.map((name) => `--no-inline=*::${name}*`)];
+/** The split goes by function name: keep the names, and see that deferred functions are neither inlined into the core nor merged with it. */
+const keepApart = [
+  '--debuginfo',
+  '--skip-pass=duplicate-function-elimination',
+  ...deferredModules.map((name) => `--no-inline=*${name}*`),
+];
 const modules = [
   // The page starts a fresh instance of the engine when one has stopped on a mistake of ours.
   { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'], passes: [...keepApart, '-O3'] },

@@ -12,7 +12,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import binaryen from 'binaryen';
 import { deferredModules } from './deferred_modules.mjs';
 
-const deferredPath = new RegExp(`::(${deferredModules.join('|')})[a-z_]*::`);
+const deferredPath = new RegExp(`(${deferredModules.join('|')})[a-z_]*::`);
 /** Any story may need the parser. */
 const corePath = /^scenario::language::/;
 
@@ -33,13 +33,14 @@ function split(bytes) {
   binaryen.setDebugInfo(false);
   const core = read(bytes);
   const whole = core.emitBinary();
+  const deferred = read(bytes);
+  // First, because Binaryen empties the functions of an unexported table that the core itself never calls.
+  shareState(core, deferred, createHash('sha256').update(whole).digest('hex').slice(0, 8));
   const entries = importFunctions(core, 'deferred', isDeferred);
   const inCore = new Set(definedFunctions(core).map(({ name }) => name));
 
-  const deferred = read(bytes);
   for (const { name } of exportsOf(deferred)) deferred.removeExport(name);
   for (const { name, base } of entries) deferred.addFunctionExport(name, base);
-  shareState(core, deferred, createHash('sha256').update(whole).digest('hex').slice(0, 8));
   for (const { name, base } of importFunctions(deferred, 'core', (name) => inCore.has(name)))
     core.addFunctionExport(name, base);
   return { whole, core: core.emitBinary(), deferred: deferred.emitBinary() };

@@ -230,7 +230,7 @@ export class Mounted {
   async #bringEngine(): Promise<void> {
     const load = this.#loads;
     const name = this.#store?.state.story?.name;
-    const engine = await this.#supply.engineFor(name ? { name } : null);
+    const engine = await this.#supply.engineFor(name ? { name } : null, this.#store?.state.sideOpen);
     if (load !== this.#loads) return;
     if ('room' in engine) this.#store?.engineIsThere(engine.room);
     else this.#store?.engineIsMissing(engine.failed);

@@ -1,7 +1,7 @@
 // Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
 
 import { loadDeferred, mayUseDeferred } from '../engine/deferred';
-import type { EngineHost } from '../engine/engine';
+import type { Engine, EngineHost } from '../engine/engine';
 import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
 import { roomOf } from '../engine/recorded';
 import { readReel } from '../engine/reel';
@@ -67,15 +67,20 @@ export class Supply {
     return this.#engine;
   }
 
-  /** The engine, with its deferred part if this story uses that. */
-  async engineFor(wanted: Wanted): Promise<EngineLoad> {
+  /** The engine, with its deferred part if this story or the details beside it use that. */
+  async engineFor(wanted: Wanted, showsDetails = false): Promise<EngineLoad> {
     const load = await this.engine();
-    if ('failed' in load || wanted === null) return load;
-    const { engine } = load.room;
-    if ('name' in wanted && !engine.stories().some(({ name }) => name === wanted.name)) return load;
-    const text = 'text' in wanted ? wanted.text : engine.storyText(wanted.name);
-    return mayUseDeferred(text) ? loadDeferred().then(() => load, failedLoad) : load;
+    if ('failed' in load) return load;
+    return showsDetails || mayUseDeferred(textOf(wanted, load.room.engine))
+      ? loadDeferred().then(() => load, failedLoad)
+      : load;
   }
+}
+
+function textOf(wanted: Wanted, engine: Engine): string {
+  if (wanted === null) return '';
+  if ('text' in wanted) return wanted.text;
+  return engine.stories().some(({ name }) => name === wanted.name) ? engine.storyText(wanted.name) : '';
 }
 
 /** Loads the engine together with the sentences for the answers that only it gives. */

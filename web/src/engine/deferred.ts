@@ -1,4 +1,4 @@
-// Links the engine's core with its deferred part: the code for quorums, groups, transactions and the output of tools.
+// Links the engine's core with its deferred part: the code for quorums, groups, transactions, tools, invariants and Why?
 // tools/split_engine.mjs cuts the two apart. The deferred part downloads as soon as the core runs.
 
 import { beside } from './beside';
@@ -12,7 +12,7 @@ let loading: Promise<void> | undefined;
 
 /** Whether a story should wait for the deferred part. A wrong guess costs only time: see `loadBlocking`. */
 export function mayUseDeferred(story: string): boolean {
-  return /^(?!\s*(#|say\b)).*(controllers|process\.roles|quorum|group|transaction|print|describe|offsets|console|list|reassign)/im.test(
+  return /^(?!\s*(#|say\b)).*(controllers|process\.roles|quorum|group|transaction|print|describe|offsets|console|list|reassign|rule|restore)/im.test(
     story,
   );
 }
