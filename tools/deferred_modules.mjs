@@ -5,5 +5,5 @@ export const deferredModules = [
   ...['::raft', '::group', '::txn', '::coordinator'],
   ...['scenario::printed', 'scenario::rebuild', 'scenario::checking', 'scenario::recording'],
   ...['simulation::invariant', 'simulation::restore'],
-  ...['view::why', 'view::read_why', 'view::travelled', 'view::printed', 'view::check'],
+  ...['view::why', 'view::read_why', 'view::travelled', 'view::check'],
 ];

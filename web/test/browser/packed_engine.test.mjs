@@ -62,6 +62,10 @@ test('a deferred function that is needed without warning is loaded on the spot',
   await page.goto(site.firstStory);
   await engineThere(page);
   await runText(page, 'cluster brokers=1 controllers=3');
-  await page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('controllers=3'));
+  await page.waitForFunction(
+    () => document.querySelector('highwater-playground')?.text?.includes('controllers=3'),
+    null,
+    { polling: 100 },
+  );
   await page.close();
 });
