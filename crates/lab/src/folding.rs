@@ -1,4 +1,4 @@
-//! Delta encoding of looks: each stores only what changed since the previous one.
+//! Delta encoding of looks (snapshots of a real cluster): each stores only what changed since the previous one.
 //!
 //! An omitted field is unchanged, and a removed replica is null. A changed log is its first `kept` entries followed by
 //! `log`.
@@ -7,35 +7,35 @@ use serde_json::{Map, Value, json};
 
 type Fields = Map<String, Value>;
 
-/// What is new in `now`, against the look before.
+/// The delta from `before` to `now`.
 pub fn folded(before: &Fields, now: &Fields) -> Fields {
-    each(before, now, |before, now| {
-        let mut told = Fields::new();
+    diff_by_name(before, now, |before, now| {
+        let mut delta = Fields::new();
         for (name, value) in now {
             match (name.as_str(), before.get(name)) {
                 ("on", Some(Value::Object(replicas_before))) => {
-                    let replicas = value.as_object().map(|now| each(replicas_before, now, replica_folded));
+                    let replicas = value.as_object().map(|now| diff_by_name(replicas_before, now, replica_folded));
                     let replicas = replicas.filter(|replicas| !replicas.is_empty());
-                    told.extend(replicas.map(|replicas| (name.clone(), replicas.into())));
+                    delta.extend(replicas.map(|replicas| (name.clone(), replicas.into())));
                 }
                 (_, Some(same)) if same == value => {}
                 _ => {
-                    told.insert(name.clone(), value.clone());
+                    delta.insert(name.clone(), value.clone());
                 }
             }
         }
-        told
+        delta
     })
 }
 
-/// The look whole again.
-pub fn unfolded(before: &Fields, told: &Fields) -> Fields {
-    over(before, told, |before, told| {
+/// Applies a delta.
+pub fn unfolded(before: &Fields, delta: &Fields) -> Fields {
+    apply_by_name(before, delta, |before, delta| {
         let mut whole = before.clone();
-        for (name, value) in told {
+        for (name, value) in delta {
             match (name.as_str(), before.get(name), value) {
                 ("on", Some(Value::Object(replicas_before)), Value::Object(replicas)) => {
-                    whole.insert(name.clone(), over(replicas_before, replicas, replica_unfolded).into());
+                    whole.insert(name.clone(), apply_by_name(replicas_before, replicas, replica_unfolded).into());
                 }
                 _ => {
                     whole.insert(name.clone(), value.clone());
@@ -48,21 +48,21 @@ pub fn unfolded(before: &Fields, told: &Fields) -> Fields {
 
 fn replica_folded(before: &Fields, now: &Fields) -> Fields {
     let changed = now.iter().filter(|(name, value)| before.get(*name) != Some(value));
-    let mut told: Fields = changed.map(|(name, value)| (name.clone(), value.clone())).collect();
-    if let (Some(Value::Array(old)), Some(Value::Array(log))) = (before.get("log"), told.get("log")) {
+    let mut delta: Fields = changed.map(|(name, value)| (name.clone(), value.clone())).collect();
+    if let (Some(Value::Array(old)), Some(Value::Array(log))) = (before.get("log"), delta.get("log")) {
         let kept = old.iter().zip(log).take_while(|(old, new)| old == new).count();
         let rest = log[kept..].to_vec();
-        told.insert("kept".into(), json!(kept));
-        told.insert("log".into(), rest.into());
+        delta.insert("kept".into(), json!(kept));
+        delta.insert("log".into(), rest.into());
     }
-    told
+    delta
 }
 
-fn replica_unfolded(before: &Fields, told: &Fields) -> Fields {
+fn replica_unfolded(before: &Fields, delta: &Fields) -> Fields {
     let mut whole = before.clone();
-    whole.extend(told.clone());
+    whole.extend(delta.clone());
     if let Some(kept) = whole.remove("kept").and_then(|kept| kept.as_u64())
-        && let (Some(Value::Array(old)), Some(Value::Array(rest))) = (before.get("log"), told.get("log"))
+        && let (Some(Value::Array(old)), Some(Value::Array(rest))) = (before.get("log"), delta.get("log"))
     {
         let log: Vec<Value> = old.iter().take(kept as usize).chain(rest).cloned().collect();
         whole.insert("log".into(), log.into());
@@ -70,9 +70,9 @@ fn replica_unfolded(before: &Fields, told: &Fields) -> Fields {
     whole
 }
 
-/// By name, what is new of each; null for what is gone.
-fn each(before: &Fields, now: &Fields, fold: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
-    let mut told: Fields =
+/// The delta of each entry that changed; null for one that was removed.
+fn diff_by_name(before: &Fields, now: &Fields, fold: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
+    let mut delta: Fields =
         before.keys().filter(|name| !now.contains_key(*name)).map(|name| (name.clone(), Value::Null)).collect();
     for (name, value) in now {
         let new = match (before.get(name), value) {
@@ -80,22 +80,22 @@ fn each(before: &Fields, now: &Fields, fold: impl Fn(&Fields, &Fields) -> Fields
             _ => value.clone(),
         };
         if new.as_object().is_none_or(|fields| !fields.is_empty()) {
-            told.insert(name.clone(), new);
+            delta.insert(name.clone(), new);
         }
     }
-    told
+    delta
 }
 
-/// The inverse of `each`.
-fn over(before: &Fields, told: &Fields, unfold: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
+/// The inverse of `diff_by_name`.
+fn apply_by_name(before: &Fields, delta: &Fields, unfold: impl Fn(&Fields, &Fields) -> Fields) -> Fields {
     let mut whole = before.clone();
-    for (name, value) in told {
+    for (name, value) in delta {
         match (before.get(name), value) {
             (_, Value::Null) => {
                 whole.remove(name);
             }
-            (Some(Value::Object(before)), Value::Object(told)) => {
-                whole.insert(name.clone(), unfold(before, told).into());
+            (Some(Value::Object(before)), Value::Object(delta)) => {
+                whole.insert(name.clone(), unfold(before, delta).into());
             }
             _ => {
                 whole.insert(name.clone(), value.clone());
@@ -130,9 +130,9 @@ mod tests {
         let replica = |log: Value, hw: Value| json!({"state": "up", "log": log, "hw": hw});
         let before = partition(&[1, 2], json!({"1": replica(json!([[0, 0], [1, 0]]), json!(2))}));
         let now = partition(&[1], json!({"1": replica(json!([[0, 0], [1, 1]]), Value::Null)}));
-        let told = fields(json!({"t-0": {"isr": [1], "on": {"1": {"kept": 1, "log": [[1, 1]], "hw": null}}}}));
-        assert_eq!(folded(&before, &now), told);
-        assert_eq!(unfolded(&before, &told), now);
+        let delta = fields(json!({"t-0": {"isr": [1], "on": {"1": {"kept": 1, "log": [[1, 1]], "hw": null}}}}));
+        assert_eq!(folded(&before, &now), delta);
+        assert_eq!(unfolded(&before, &delta), now);
     }
 
     #[test]
@@ -140,8 +140,8 @@ mod tests {
         let replica = json!({"state": "up", "log": [], "hw": 0});
         let before = partition(&[1], json!({"1": replica, "2": replica}));
         let now = partition(&[1], json!({"1": replica, "3": replica}));
-        let told = fields(json!({"t-0": {"on": {"2": null, "3": replica}}}));
-        assert_eq!(folded(&before, &now), told);
-        assert_eq!(unfolded(&before, &told), now);
+        let delta = fields(json!({"t-0": {"on": {"2": null, "3": replica}}}));
+        assert_eq!(folded(&before, &now), delta);
+        assert_eq!(unfolded(&before, &delta), now);
     }
 }

@@ -1,4 +1,4 @@
-//! What playing a run costs whoever opens it, so that a run by a stranger can be held to a bound before it takes long.
+//! A work limit for untrusted runs, such as a stranger's link.
 //!
 //! Counted and not timed: the same run costs the same on every machine. A unit is a step of a small cluster. A step of a
 //! large one counts for more, since its checkpoints and its pictures cost more.
@@ -12,11 +12,11 @@ const LINKS: u64 = 150;
 const REPLICAS: u64 = 100;
 const PENDING: u64 = 50;
 /// The cost of a step is recomputed at this interval.
-const LOOK: u64 = 32;
+const RECOUNT_STEPS: u64 = 32;
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Effort {
-    /// Units that may still be spent; no bound when none.
+    /// Units that may still be spent; unlimited if `None`.
     left: Option<u64>,
     /// Units of one step, as the cluster is now.
     step: u64,
@@ -27,10 +27,10 @@ impl Effort {
         Effort { left: most, step: 1 }
     }
 
-    /// Spends one step. Says how much that is when it is more than is left.
+    /// Charges one step. Fails, with the step's cost, if that exceeds what is left.
     pub fn spend(&mut self, cluster: &Cluster) -> Result<(), Exhausted> {
         let Some(left) = self.left else { return Ok(()) };
-        if cluster.steps.is_multiple_of(LOOK) {
+        if cluster.steps.is_multiple_of(RECOUNT_STEPS) {
             self.step = units(cluster);
         }
         match left.checked_sub(self.step) {

@@ -17,11 +17,11 @@ pub struct Travelled {
     pub message: MessageView,
     /// The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.
     pub ended: Option<u64>,
-    /// It went with its connection.
+    /// Whether it was dropped when its connection closed.
     pub lost: bool,
 }
 
-/// What is on its way at `from`, or sent after it and up to `to`, oldest first, at most so many. Idle fetches and heartbeats
+/// Up to `most` messages that are in flight at `from` or sent by `to`, oldest first. Idle fetches and heartbeats
 /// only when asked for. The history stays where it is.
 pub fn travelled(history: &mut History, clock: Clock, from: u64, to: u64, idle: bool, most: usize) -> Vec<Travelled> {
     let here = history.position();
@@ -42,7 +42,7 @@ pub fn travelled(history: &mut History, clock: Clock, from: u64, to: u64, idle: 
 #[derive(Default)]
 struct Interval {
     list: Vec<Travelled>,
-    /// Places in the list of what has not ended.
+    /// Index in `list` of each message in flight, by key.
     under_way: Map<String, usize>,
 }
 
@@ -56,7 +56,7 @@ impl Interval {
         }
     }
 
-    /// Connections that a step does not touch are shared by the clusters before and after it.
+    /// Finds what one step sent and ended. Untouched connections are shared by both clusters, and skipped by pointer.
     fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, idle: bool, most: usize) {
         let mut earlier = before.network.links();
         let (seen, shown) = (Seen::default(), Shown::everything());
@@ -84,6 +84,7 @@ impl Interval {
         };
         let now = clock.time(after.now);
         self.list[place].ended = Some(after.steps);
+        // A message that disappears before its arrival time, or while held, was not delivered.
         self.list[place].lost = message.deliver_at.is_none_or(|at| now < at);
     }
 }

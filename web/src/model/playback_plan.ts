@@ -26,22 +26,22 @@ export interface PlaybackPlan {
 const TAIL = 5_000;
 
 /** `open` is the row that is open on the board, `visited` the last place that somebody went to. */
-export function tell(run: Run, pace: Pace, open: string | null, visited: Mark | null): PlaybackPlan {
+export function planPlayback(run: Run, pace: Pace, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const live = isFreePlay(timeline);
-  if (live && pace.kind === 'event') return tellLive(run, open, visited);
+  if (live && pace.kind === 'event') return planFreePlay(run, open, visited);
   const end = pace.kind === 'steady' ? timeline.end : worthShowing(run, timeline, visited);
   const groups = groupsOf(timeline, end, open);
   const course = pace.kind === 'event' ? eventCourse(timeline, end, groups) : steadyCourse(timeline, end, pace.rate);
   return { timeline, end, course, groups, open, live };
 }
 
-/** Free play is told this far (µs) beyond the last thing that happens, and then told anew. */
+/** Free play is planned this far (µs) beyond the last thing that happens, and then planned again. */
 const LIVE_TAIL = 1_500_000;
 /** Lighter moments, such as a lost connection, do not interrupt a shortened wait. */
 const LIVE_WEIGHT = 4;
 
-function tellLive(run: Run, open: string | null, visited: Mark | null): PlaybackPlan {
+function planFreePlay(run: Run, open: string | null, visited: Mark | null): PlaybackPlan {
   const { timeline } = run;
   const { begin } = timeline;
   const groups = groupsOf(timeline, timeline.end, open).filter(({ weight }) => weight >= LIVE_WEIGHT);
@@ -82,11 +82,11 @@ export function actsAhead(plan: PlaybackPlan, position: number): readonly ActMar
  */
 export function actsBeyond(plan: PlaybackPlan, position: number): readonly ActMark[] {
   const { acts, begin, moments } = plan.timeline;
-  const isTold = moments.some(
+  const isAcknowledged = moments.some(
     ({ kind, position: at }) => kind === 'acknowledged' && at > begin.position && at <= position,
   );
   const stop = nextStop(plan, position);
-  return isTold && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
+  return isAcknowledged && stop !== null ? acts.filter((act) => !act.byHand && act.position > stop.position) : [];
 }
 
 /** The moment after a place, or before it. */

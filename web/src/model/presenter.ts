@@ -11,7 +11,7 @@ import { captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { ROWS } from './ledger';
 import { narrationAt } from './narration';
-import { nextStop, type PlaybackPlan, tell } from './playback_plan';
+import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView, questionFor } from './question';
 import type { Run } from './run';
 import { initialState, type Shown, type State } from './state';
@@ -68,7 +68,7 @@ export class Presenter {
 
   replan(): void {
     if (this.run === null) return;
-    this.plan = tell(this.run, this.state.pace, this.openRow, this.visited);
+    this.plan = planPlayback(this.run, this.state.pace, this.openRow, this.visited);
     this.state = { ...this.state, draft: aimedAt(this.state.draft, this.run.timeline.partitions) };
   }
 

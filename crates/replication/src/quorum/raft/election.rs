@@ -129,6 +129,7 @@ impl RaftClient {
         match self.role {
             _ if self.is_stopping => {}
             Role::Leader(_) if context.stored().voters().len() == 1 => context.restart_check_quorum(),
+            // Check-quorum: no majority has fetched in time, so another leader may exist by now.
             Role::Leader(_) => self.resign(context),
             Role::Prospective(_) if leader.is_some() => self.become_follower(context),
             // Others still name it as the leader of this epoch. It frees them by moving to the next.
@@ -228,6 +229,8 @@ impl RaftClient {
     /// Source: canGrantVote of each state.
     fn verdict(&self, request: &VoteRequest, context: &RaftContext<'_>) -> Verdict {
         let Election { leader, voted_for, .. } = context.stored().election;
+        // A follower that has fetched from its leader knows it to be alive, and refuses even a pre-vote. One that has only
+        // heard of a leader grants pre-votes: otherwise two followers of a dead leader could refuse each other for ever.
         let has_leader = match self.role {
             Role::Leader(_) | Role::Follower { has_fetched: true } => true,
             _ => leader.is_some() && !request.pre_vote,
