@@ -58,6 +58,7 @@ const meanings: Record<string, Record<string, string>> = {
     PreferredReplicaImbalanceCount: 'Partitions not led by the first replica of their assignment.',
     ActiveBrokerCount: 'Registered brokers that are not fenced.',
     FencedBrokerCount: 'Registered brokers that are fenced: they lead nothing and join no ISR.',
+    ActiveControllerCount: '1 on the active controller and 0 on the others. A sum of 0 means that none is active.',
     GlobalTopicCount: 'Topics of the cluster.',
     GlobalPartitionCount: 'Partitions of the cluster.',
   },
