@@ -173,6 +173,9 @@ pub struct PartitionGhost {
     /// its high watermark, as before KIP-101: it may cut committed records, or keep records that differ from the leader's.
     /// Source: LogLoader.load, AbstractFetcherThread.partitionFetchState.
     pub lost_epochs: bool,
+    /// A leader lost the end of its log and restarted before it was fenced. It resumed its epoch with its port still closed,
+    /// and its own coordinator wrote other records at the lost offsets. Source: BrokerMetadataPublisher.initializeManagers.
+    pub reused_offsets: bool,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.
     pub deleted_below: Offset,
     /// When the controller deleted its topic.
@@ -269,6 +272,12 @@ pub struct Ended {
 }
 
 impl Ghosts {
+    /// Whether a power loss or a lost disk has ever taken records from this replica.
+    pub fn disk_lost_records(&self, broker: BrokerId, partition: TopicPartition) -> bool {
+        let mut losses = self.losses.iter().filter(|loss| loss.cause != LossCause::Truncation);
+        losses.any(|loss| loss.broker == broker && loss.partition == partition)
+    }
+
     /// Whether a consumer left this batch out as aborted.
     pub fn has_skipped(&self, consumer: ClientId, partition: TopicPartition, base_offset: Offset) -> bool {
         self.txn.as_ref().is_some_and(|txn| txn.has_skipped(consumer, partition, base_offset))

@@ -262,6 +262,12 @@ impl Watching<'_> {
         }
         if is_leader && new_end > old_end.max(log.log_start_offset()) {
             self.ghosts.appended(moment, broker, log, old_end);
+            if !accepts_requests(node)
+                && self.ghosts.disk_lost_records(broker, partition)
+                && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)
+            {
+                Arc::make_mut(ghost).reused_offsets = true;
+            }
         }
         if is_leader && after.high_watermark != old_high_watermark.unwrap_or(Offset::ZERO) {
             self.ghosts.committed(moment, partition, log, after.high_watermark);
@@ -722,6 +728,7 @@ impl Ghosts {
                     overtaken: None,
                     overslept: false,
                     lost_epochs: false,
+                    reused_offsets: false,
                     deleted_below: Offset::ZERO,
                     deleted_at: None,
                     registration,

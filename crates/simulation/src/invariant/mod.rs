@@ -253,6 +253,7 @@ pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
     elected(Election::Unclean)
         || ghost.overslept
         || ghost.lost_epochs
+        || ghost.reused_offsets
         || lossy
             && (elected(Election::LastKnownLeader)
                 || min_isr == 1
