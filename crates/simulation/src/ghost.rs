@@ -176,6 +176,9 @@ pub struct PartitionGhost {
     /// A leader lost the end of its log and restarted before it was fenced. It resumed its epoch with its port still closed,
     /// and its own coordinator wrote other records at the lost offsets. Source: BrokerMetadataPublisher.initializeManagers.
     pub reused_offsets: bool,
+    /// A replica that a reassignment was still adding was elected from the ELR. It may be there from an earlier assignment,
+    /// and have deleted its log since. Source: observed on 4.3.1.
+    pub elected_while_added: bool,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.
     pub deleted_below: Offset,
     /// When the controller deleted its topic.

@@ -55,6 +55,8 @@ pub struct Leading {
     pub maximal_isr: Set<BrokerId>,
     /// The ISR that was asked for, while the controller has not answered.
     pub proposed_isr: Option<Set<BrokerId>>,
+    /// Members that the proposal names without a broker epoch.
+    pub proposed_without_epoch: Set<BrokerId>,
     pub under_min_isr: bool,
     pub epoch_start_offset: Offset,
     pub followers: Vec<FollowerState>,
@@ -107,10 +109,15 @@ pub(crate) fn leading_in(held: &Partition) -> Option<Leading> {
         log_end_offset: replica.log_end_offset,
         broker_epoch: replica.broker_epoch.filter(|epoch| *epoch != BrokerEpoch::UNKNOWN),
     };
+    let proposed = leader.isr_state.sent().into_iter().flat_map(|sent| &sent.new_isr);
     Some(Leading {
         isr: leader.isr_state.isr().clone(),
         maximal_isr: leader.isr_state.maximal_isr(),
         proposed_isr: leader.isr_state.sent().map(|sent| sent.new_isr.iter().map(|(broker, _)| *broker).collect()),
+        proposed_without_epoch: proposed
+            .filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN)
+            .map(|(broker, _)| *broker)
+            .collect(),
         under_min_isr: held.is_under_min_isr(leader),
         epoch_start_offset: leader.epoch_start_offset,
         followers: leader.remote_replicas.iter().map(follower).collect(),

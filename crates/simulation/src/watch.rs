@@ -729,6 +729,7 @@ impl Ghosts {
                     overslept: false,
                     lost_epochs: false,
                     reused_offsets: false,
+                    elected_while_added: false,
                     deleted_below: Offset::ZERO,
                     deleted_at: None,
                     registration,
@@ -736,6 +737,13 @@ impl Ghosts {
                 Arc::make_mut(&mut self.partitions).insert(partition, Arc::new(ghost));
             }
             Some(ghost) => {
+                let old = &ghost.registration;
+                if registration
+                    .leader
+                    .is_some_and(|leader| old.adding_replicas.contains(&leader) && old.elr.contains(&leader))
+                {
+                    Arc::make_mut(ghost).elected_while_added = true;
+                }
                 let ghost = Arc::make_mut(ghost);
                 let newer = ghost.terms.last().is_none_or(|last| last.epoch < term.epoch);
                 ghost.registration = registration;

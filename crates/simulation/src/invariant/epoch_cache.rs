@@ -36,6 +36,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 &[("start_offset", last.start_offset.0), ("log_end_offset", end.0)],
             );
         }
+        if world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.reused_offsets) {
+            continue;
+        }
         let mut previous = None;
         // Records that a crash brought back have no entries any more, and a follower that copies them may lose some of its own.
         let from = deleted_below(world, partition);

@@ -58,6 +58,9 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         // The leader whose proposal it is knows as which process the member fetched.
         let registered = image.brokers.get(member).map(|registration| registration.broker_epoch);
         let leading = new.leader.and_then(|leader| before.leading(leader));
+        // A broker that fetched before it had registered is proposed with epoch -1, which the controller does not check
+        // (ReplicationControlManager.ineligibleReplicasForIsr).
+        let leading = leading.filter(|leading| !leading.proposed_without_epoch.contains(member));
         let mut followers = leading.iter().flat_map(|leading| &leading.followers);
         let fetched = followers.find(|follower| follower.broker == *member);
         if let (Some(registered), Some(fetched)) = (registered, fetched.and_then(|follower| follower.broker_epoch)) {

@@ -22,6 +22,7 @@ pub const INVARIANT: Invariant = Invariant {
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let logs = world.cluster.logs(partition);
     let deleted = deleted_below(world, partition);
+    let reused_offsets = world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.reused_offsets);
     let follows = |next: Option<Offset>, offset: Offset| {
         next.is_none_or(|next| next == offset || next < offset && offset <= deleted)
     };
@@ -42,7 +43,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             next = Some(batch.next_offset());
             // Deleted records that a crash brought back have no entries in the epoch cache, so a divergent one is not
             // truncated, and the leader's next batch may be of an older epoch (LogLoader.load).
-            epoch = Some(batch.leader_epoch).filter(|_| batch.next_offset() > deleted);
+            epoch = Some(batch.leader_epoch).filter(|_| batch.next_offset() > deleted && !reused_offsets);
         }
         let end = log.log_end_offset();
         report.expect(

@@ -254,6 +254,7 @@ pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
         || ghost.overslept
         || ghost.lost_epochs
         || ghost.reused_offsets
+        || ghost.elected_while_added
         || lossy
             && (elected(Election::LastKnownLeader)
                 || min_isr == 1

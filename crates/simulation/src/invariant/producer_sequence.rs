@@ -1,15 +1,17 @@
 //! I-23: no sequence number of a producer is in a log twice, and within an epoch there is no gap.
 //!
 //! Exempt where acks=all no longer protects the partition, and where the producer's state had expired: Kafka then
-//! accepts any sequence. A batch resent in a later epoch has a new sequence.
+//! accepts any sequence. A batch resent in a later epoch has a new sequence. Deleted records that a crash brought
+//! back are skipped.
 
 use replication::base::id::{ProducerIdAndEpoch, TopicPartition};
 use replication::base::map::Map;
+use replication::base::offset::Offset;
 use replication::base::time::{Millis, SimTime};
 use replication::log::log::Log;
 use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, increment_sequence};
 
-use super::{Check, Invariant, Report, contract_is_void};
+use super::{Check, Invariant, Report, contract_is_void, deleted_below};
 use crate::ghost::{BatchGhost, Outcome};
 use crate::world::World;
 
@@ -41,7 +43,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
     let expiration = shortest_expiration(world);
     for (broker, log) in world.cluster.logs(partition) {
-        if let Some(broken) = first_break(world, log, expiration) {
+        if let Some(broken) = first_break(world, log, deleted_below(world, partition), expiration) {
             let producer = broken.producer.map_or(-1, |producer| producer.id);
             let facts = [
                 ("offset", broken.base_offset.0),
@@ -53,9 +55,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     }
 }
 
-fn first_break<'a>(world: &World, log: &'a Log, expiration: Millis) -> Option<&'a RecordBatch> {
+fn first_break<'a>(world: &World, log: &'a Log, from: Offset, expiration: Millis) -> Option<&'a RecordBatch> {
     let mut known: Map<ProducerIdAndEpoch, Last> = Map::new();
-    for batch in log.batches() {
+    for batch in log.batches_from(from) {
         let Some(producer) = batch.producer.filter(|_| batch.base_sequence != NO_SEQUENCE) else {
             continue;
         };
