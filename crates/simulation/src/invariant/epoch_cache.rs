@@ -50,7 +50,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 let fits = entry.is_some_and(|entry| entry.start_offset == first || entry.start_offset < from);
                 // A leader that lost its tail notes its epoch at the new log end. When it then copies the rest of an older
                 // epoch, that epoch's entry is replaced by a later one (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries).
-                let is_late = entry.is_some_and(|entry| entry.start_offset > first);
+                // A further truncation removes that one too.
+                let is_late = entry.is_none_or(|entry| entry.start_offset > first);
                 let fits = fits || is_late && world.ghosts.disk_lost_records(broker, partition);
                 report.expect(
                     fits,
