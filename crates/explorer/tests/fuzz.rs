@@ -100,3 +100,12 @@ fn groups_keep_their_invariants_and_need_each_of_their_rules() {
         assert_eq!(found.map(|found| found.what), Some(invariant), "{:?}", mutation.rules);
     }
 }
+
+/// Brokers that act before they have registered, and transactions that lose their state.
+#[test]
+fn rare_corners_of_quorum_groups_and_transactions_together_find_nothing() {
+    let plan = Plan { controllers: Some(3), groups: true, transactions: true, length: 120_000_000, ..Plan::default() };
+    for seed in [170, 536, 1072, 1728, 3156, 3625, 5323, 8808] {
+        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+    }
+}
