@@ -4,7 +4,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
 import { clusterWords } from '../text/cluster';
-import { recipeWords } from '../text/recipes';
+import { recipeWords } from '../text/recipe_words';
 import { button, errorNote } from './controls';
 import type { Inquiry, Result } from './inquiry';
 

@@ -5,7 +5,7 @@ import type { Send } from '../model/intent';
 import { addMember, addTransactionalProducer, withControllers } from '../model/recipes';
 import type { Shown } from '../model/state';
 import type { Target } from '../model/target';
-import { recipeWords as words } from '../text/recipes';
+import { recipeWords as words } from '../text/recipe_words';
 
 const QUORUMS = [
   { count: 1, combined: false },

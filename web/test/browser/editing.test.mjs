@@ -83,7 +83,9 @@ test('a setting that is read at the start makes the run anew, at the same time; 
 test('what the story expects of its run does not stand in the way of another setting', async () => {
   await withDetails(site, desktop, async (page) => {
     await fromCluster(page, /^Settings/);
-    await dialog(page).getByLabel(/^\s*linger\.ms/).fill('50');
+    await dialog(page)
+      .getByLabel(/^\s*linger\.ms/)
+      .fill('50');
     await button(page, 'Run again with it').click();
     await state(page, /without what the story expects of it/);
     assert.match(await of(page, 'text'), /^producer order-service .*linger\.ms=50/m);
