@@ -32,7 +32,7 @@ test('free play runs while the deferred part is still on its way', async () => {
   /** @type {string[]} */
   const kinds = [];
   await page.route('**/*.deferred.wasm', (route) => void kinds.push(route.request().resourceType()));
-  await page.goto(site.address);
+  await page.goto(`${site.address}`);
   await engineThere(page);
   await crashBroker(page, 1);
   assert.match((await of(page, 'text')) ?? '', /crash b1/);
