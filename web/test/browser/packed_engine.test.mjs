@@ -59,7 +59,7 @@ test('a deferred function that is needed without warning is loaded on the spot',
   await page.route('**/*.deferred.wasm', (route) =>
     route.request().resourceType() === 'xhr' ? route.continue() : route.abort(),
   );
-  await page.goto(site.firstStory);
+  await page.goto(`${site.address}`);
   await engineThere(page);
   await runText(page, 'cluster brokers=1 controllers=3');
   await page.waitForFunction(
