@@ -463,7 +463,7 @@ export type Travelled = { message: MessageView,
  */
 ended: number | null, 
 /**
- * It went with its connection.
+ * Whether it was dropped when its connection closed.
  */
 lost: boolean, };
 
