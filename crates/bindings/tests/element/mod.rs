@@ -32,11 +32,14 @@ fn next_event(target: &Element, names: &[&str]) -> impl Future<Output = Event> +
 /// Puts an element with this story into the page, and waits until it is ready or reports trouble.
 async fn embed(story: &str) -> (Element, Event) {
     let body = document().body().unwrap();
-    let script = document().create_element("script").unwrap();
-    script.set_attribute("type", "module").unwrap();
-    script.set_attribute("src", "/dist/highwater-playground.js").unwrap();
-    body.append_child(&script).unwrap();
-    assert_eq!(next_event(&script, &["load", "error"]).await.type_(), "load", "run `npm run build` first");
+    // One after the other: with many requests at once to the test runner's server, this test sometimes never ends.
+    for part in ["", ".mounted", ".engine", ".xz-decompress", ".beyond"] {
+        let script = document().create_element("script").unwrap();
+        script.set_attribute("type", "module").unwrap();
+        script.set_attribute("src", &format!("/dist/highwater-playground{part}.js")).unwrap();
+        body.append_child(&script).unwrap();
+        assert_eq!(next_event(&script, &["load", "error"]).await.type_(), "load", "run `npm run build` first");
+    }
 
     let element = document().create_element("highwater-playground").unwrap();
     element.set_inner_html(&format!("<script type=\"text/x-highwater\">{story}</script>"));
