@@ -1,6 +1,7 @@
 //! The command line as a user runs it, and the examples of its page in the manual.
 
 use std::io::Write;
+use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
 use scenario::catalog::STORIES;
@@ -118,6 +119,12 @@ fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
 #[test]
 fn the_commands_on_the_other_pages_of_the_manual_run() {
     let program = format!("'{}' ", env!("CARGO_BIN_EXE_highwater"));
+    // A folder of its own, emptied first: a command must not pass on a file that another test or an earlier run has saved.
+    let folder = Path::new(concat!(env!("CARGO_TARGET_TMPDIR"), "/other_pages"));
+    std::fs::remove_dir_all(folder).ok();
+    std::fs::create_dir(folder).unwrap();
+    let first_story = fences(include_str!("../../../docs/stories.md"), "highwater")[0];
+    std::fs::write(folder.join("failover.story"), first_story).unwrap();
     let mut script = String::from(
         "echo 'Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3' > topics.txt
         echo min.insync.replicas=2 > server.properties\n",
@@ -136,6 +143,6 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
         }
     }
     assert!(script.contains(" plan ") && script.contains(" trace "), "{script}");
-    let output = Command::new("sh").args(["-exc", &script]).current_dir(env!("CARGO_TARGET_TMPDIR")).output().unwrap();
+    let output = Command::new("sh").args(["-exc", &script]).current_dir(folder).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
