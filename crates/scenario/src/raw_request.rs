@@ -6,7 +6,8 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ClientId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::Millis;
-use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch};
+use replication::log::record::{Payload, Record};
+use replication::log::record_batch::{NO_SEQUENCE, RecordBatch};
 use replication::message::Request;
 use replication::message::delete_records::DeleteRecordsRequest;
 use replication::message::fetch::{FetchPartition, FetchRequest, Reader};
@@ -96,12 +97,8 @@ pub fn raw_request(world: &World, sender: ClientId, partition: TopicPartition, r
 /// The records in one batch, numbered after what this client sent before.
 fn batch(world: &World, sender: ClientId, records: &Records, timestamp: i64) -> RecordBatch {
     let sent = world.ghosts.senders.get(&sender).map_or(0, |sender| sender.records.len() as u32);
-    let records = (sent..).zip(records.texts()).map(|(n, (key, value))| Record {
-        id: RecordId { producer: sender, n },
-        key: key.map(Arc::from),
-        value: value.map(Arc::from),
-        headers: Vec::new(),
-        timestamp,
+    let records = (sent..).zip(records.texts()).map(|(n, (key, value))| {
+        Record::new(RecordId { producer: sender, n }, timestamp, Payload::new(key.as_deref(), value.as_deref()))
     });
     RecordBatch::of(records.collect())
 }

@@ -9,7 +9,8 @@ use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::client::producer::transaction_manager::TransactionManager;
 use replication::log::metadata_record::LeaderRecoveryState;
-use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch, TransactionResult, increment_sequence};
+use replication::log::record::Record;
+use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, TransactionResult, increment_sequence};
 use replication::message::Response;
 use replication::message::application::Answer;
 use replication::node::Node;
@@ -191,7 +192,9 @@ fn keys<'a>(batches: impl Iterator<Item = &'a std::sync::Arc<RecordBatch>>, from
     let keys = batches.flat_map(|batch| {
         let marker = batch.control.map(|marker| transaction_result(marker.result));
         let records = batch.records.iter().skip((from.0 - batch.base_offset.0).max(0) as usize);
-        records.map(move |record| marker.or(record.key.as_deref()).or(record.value.as_deref()).unwrap_or_default())
+        records.map(move |record| {
+            marker.map(Into::into).or_else(|| record.key()).or_else(|| record.value()).unwrap_or_default()
+        })
     });
     Found::Text(Vec::from_iter(keys).join(","))
 }
@@ -359,8 +362,8 @@ fn record_fact(
     let (batch, record) = record_at(cluster, broker, partition, wanted)?;
     let text = |text: &Option<std::sync::Arc<str>>| text.as_ref().map(|text| Found::Text(text.to_string()));
     match name {
-        "key" => text(&record.key),
-        "value" => text(&record.value),
+        "key" => text(&record.key()),
+        "value" => text(&record.value()),
         "epoch" => Some(Found::Number(i64::from(batch.leader_epoch.0))),
         "producer" => Some(Found::Text(node_name(cluster, NodeId::Client(record.id.producer)))),
         "batch" => Some(offset(batch.base_offset)),

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use replication::base::id::{ClientId, NodeId, RecordId};
 use replication::base::time::Micros;
 use replication::input::Input;
-use replication::log::record_batch::Header;
+use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 
 use crate::cluster::{Cluster, Doing, Watch};
@@ -19,16 +19,12 @@ use crate::schedule::Due;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Feed {
     pub topic: Arc<str>,
-    /// In key and value `{n}` stands for the number of the record.
-    pub key: Option<Arc<str>>,
-    pub value: Option<Arc<str>>,
-    pub headers: Vec<Header>,
+    /// Of all its records.
+    pub payload: Arc<Payload>,
     /// By explicit choice of the application.
     pub partition: Option<i32>,
     /// Number of the next record.
     pub next: i64,
-    /// Numbers are padded with zeros to this width.
-    pub digits: u8,
     /// Records still to be sent; at least one.
     pub left: u64,
     /// From one record to the next; `None` while it stands still.
@@ -44,27 +40,13 @@ pub struct Feeding {
     due: Option<Due>,
 }
 
-/// A text with its number put in, padded with zeros to `digits`.
-pub fn numbered(text: &str, n: i64, digits: u8) -> String {
-    text.replace("{n}", &format!("{n:00$}", usize::from(digits)))
-}
-
 impl Feed {
-    fn record(&self, producer: ClientId, n: u32) -> RecordToSend {
-        // Records without a number in their text share it, however many they are.
-        let text = |text: &Option<Arc<str>>| {
-            text.as_ref().map(|text| match text.contains("{n}") {
-                true => numbered(text, self.next, self.digits).into(),
-                false => Arc::clone(text),
-            })
-        };
-        RecordToSend {
-            id: RecordId { producer, n },
-            key: text(&self.key),
-            value: text(&self.value),
-            headers: self.headers.clone(),
-            partition: self.partition,
-        }
+    fn next_record(&mut self, id: RecordId) -> RecordToSend {
+        // The producer may have sent other records since the last one of this feed.
+        self.payload.renumber(id, self.next);
+        self.next += 1;
+        self.left = self.left.saturating_sub(1);
+        RecordToSend { id, payload: self.payload.clone(), partition: self.partition }
     }
 }
 
@@ -108,10 +90,8 @@ impl Cluster {
             return Happening::Waited;
         }
         let feed = Arc::make_mut(&mut feeding.feed);
-        let records = vec![feed.record(client, self.sent_by(client))];
+        let records = vec![feed.next_record(RecordId { producer: client, n: self.sent_by(client) })];
         let topic = feed.topic.clone();
-        feed.next += 1;
-        feed.left = feed.left.saturating_sub(1);
         feeding.due = None;
         if feed.left > 0 {
             self.feeds.insert(number, feeding);

@@ -110,7 +110,7 @@ impl World {
                                 .map(|record| {
                                     let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().map(String::from);
                                     let sender = self.client_name(record.id.producer.0);
-                                    (sender, record.id.n, text(&record.key), text(&record.value))
+                                    (sender, record.id.n, text(&record.key()), text(&record.value()))
                                 })
                                 .collect(),
                         })

@@ -12,7 +12,8 @@ use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicId, Topic
 use replication::base::map::Map;
 use replication::base::time::Millis;
 use replication::log::metadata_record::{LeaderRecoveryState, MetadataRecord, PartitionChange, PartitionRegistration};
-use replication::log::record_batch::{Record, RecordBatch};
+use replication::log::record::{Payload, Record};
+use replication::log::record_batch::RecordBatch;
 use replication::message::Request;
 use replication::message::application::Command;
 use replication::message::produce::ProduceRequest;
@@ -184,7 +185,7 @@ fn produce(partitions: &Partitions<'_>, keys: &[&str], next: &mut RecordId, time
     let mut record = |key: &&str| {
         let id = *next;
         next.n += 1;
-        Record { id, key: Some((*key).into()), value: Some("assumed".into()), headers: Vec::new(), timestamp }
+        Record::new(id, timestamp, Payload::new(Some(key), Some("assumed")))
     };
     let request = |(leader, led): (BrokerId, Vec<TopicPartition>)| {
         let batches = led.into_iter().map(|id| (id, RecordBatch::of(keys.iter().map(&mut record).collect()))).collect();

@@ -9,6 +9,7 @@ use replication::base::config::{Acks, BrokerConfig, ConsumerConfig, ControllerCo
 use replication::base::id::{BrokerId, ClientId, ControllerId, NodeId, RecordId};
 use replication::base::rule::Rule;
 use replication::base::time::{Micros, SimTime};
+use replication::log::record::Payload;
 use replication::message::Request;
 use replication::message::admin::{CreatableTopic, CreateTopicsRequest, Placement};
 use replication::message::application::{Command, Completion, RecordToSend, SendOutcome, StartPosition};
@@ -70,7 +71,7 @@ pub struct SteadyProduce {
     producer: ClientId,
     partitions: i32,
     topic: Arc<str>,
-    value: Arc<str>,
+    payload: Arc<Payload>,
     sent: u32,
     next_send: SimTime,
 }
@@ -85,7 +86,7 @@ impl SteadyProduce {
             producer,
             partitions,
             topic: TOPIC.into(),
-            value: "v".repeat(100).into(),
+            payload: Payload::new(None, Some(&"v".repeat(100))).into(),
             sent: 0,
             next_send: begin,
         }
@@ -116,9 +117,7 @@ impl SteadyProduce {
         self.sent += records;
         let record = |n| RecordToSend {
             id: RecordId { producer: self.producer, n },
-            key: None,
-            value: Some(self.value.clone()),
-            headers: Vec::new(),
+            payload: self.payload.clone(),
             partition: Some(partition),
         };
         Command::Send { topic: self.topic.clone(), records: (first..self.sent).map(record).collect() }

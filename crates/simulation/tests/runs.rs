@@ -8,7 +8,8 @@ use replication::base::id::{BrokerId, ClientId, NodeId, ProducerIdAndEpoch, Reco
 use replication::base::offset::Offset;
 use replication::base::rule::Rule;
 use replication::base::time::{Micros, Millis, SimTime};
-use replication::log::record_batch::{EndTransactionMarker, Record, RecordBatch, TransactionResult};
+use replication::log::record::{Payload, Record};
+use replication::log::record_batch::{EndTransactionMarker, RecordBatch, TransactionResult};
 use replication::message::Request;
 use replication::message::application::{Command, RecordToSend};
 use replication::message::produce::ProduceRequest;
@@ -211,13 +212,11 @@ fn lossy_run(shape: Shape) -> Workload {
 
 /// One record of an application that writes its own requests.
 fn raw_batch(value: &str) -> RecordBatch {
-    RecordBatch::of(Arc::new([Record {
-        id: RecordId { producer: ClientId(0), n: 0 },
-        key: None,
-        value: Some(value.into()),
-        headers: Vec::new(),
-        timestamp: 0,
-    }]))
+    RecordBatch::of(Arc::new([Record::new(
+        RecordId { producer: ClientId(0), n: 0 },
+        0,
+        Payload::new(None, Some(value)),
+    )]))
 }
 
 fn request(run: &mut Workload, to: NodeId, request: Request) {
@@ -302,8 +301,7 @@ fn transactional_run(shape: Shape) -> Workload {
     }
     let config = ProducerConfig { transactional_id: Some("pay".into()), ..ProducerConfig::default() };
     run.operate(Operation::AddClient { name: "pay".into(), kind: ClientKind::Producer(config) });
-    let record =
-        RecordToSend { id: RecordId { producer, n: 0 }, key: None, value: None, headers: Vec::new(), partition: None };
+    let record = RecordToSend { id: RecordId { producer, n: 0 }, payload: Payload::default().into(), partition: None };
     run.command(producer, Command::Txn(TxnCall::Begin));
     run.command(producer, Command::Send { topic: TOPIC.into(), records: vec![record] });
     run.run_for(SECOND);

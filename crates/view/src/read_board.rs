@@ -330,14 +330,14 @@ impl Reading<'_> {
                 CoordinatorRecords::Transaction(_, metadata) => txn::gist(metadata.state),
             }),
             epoch: batch.leader_epoch.0,
-            key: record.key.as_ref().map(ToString::to_string),
-            value: record.value.as_ref().map(ToString::to_string),
+            key: record.key().as_ref().map(ToString::to_string),
+            value: record.value().as_ref().map(ToString::to_string),
             headers: record
-                .headers
+                .headers()
                 .iter()
                 .map(|header| HeaderView { key: header.key.to_string(), value: header.value.to_string() })
                 .collect(),
-            timestamp: record.timestamp - self.clock.begin.as_millis(),
+            timestamp: record.timestamp() - self.clock.begin.as_millis(),
             producer: if record.id == RecordId::CONTROL {
                 String::new()
             } else {

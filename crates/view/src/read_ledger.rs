@@ -12,6 +12,7 @@ use replication::base::offset::Offset;
 use replication::base::rule::Rule;
 use replication::base::set::Set;
 use replication::base::time::SimTime;
+use replication::log::record::Payload;
 use replication::message::Request;
 use replication::message::application::{Command, SendError};
 use replication::quorum::image::MetadataImage;
@@ -359,22 +360,22 @@ fn texts(history: &History, ids: Set<RecordId>) -> Map<RecordId, Text> {
         let Act::Operate(Operation::Command { command, .. }) = &choice.act else {
             continue;
         };
-        let mut add = |id, topic: Option<&Arc<str>>, key: &Option<Arc<str>>, value: &Option<Arc<str>>| {
+        let mut add = |id, topic: Option<&Arc<str>>, payload: &Payload| {
             if ids.contains(&id) {
-                let text = Text { topic: topic.cloned(), key: key.clone(), value: value.clone() };
+                let text = Text { topic: topic.cloned(), key: payload.key_of(id), value: payload.value_of(id) };
                 texts.insert(id, text);
             }
         };
         match command {
             Command::Send { topic, records } => {
                 for record in records {
-                    add(record.id, Some(topic), &record.key, &record.value);
+                    add(record.id, Some(topic), &record.payload);
                 }
             }
             Command::Request { request, .. } => {
                 if let Request::Produce(produce) = &**request {
                     let records = produce.batches.iter().flat_map(|(_, batch)| batch.records.iter());
-                    records.for_each(|record| add(record.id, None, &record.key, &record.value));
+                    records.for_each(|record| add(record.id, None, &record.payload));
                 }
             }
             Command::Txn(_) | Command::Group(_) | Command::Assign { .. } | Command::Save { .. } => {}

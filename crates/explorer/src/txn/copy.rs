@@ -48,7 +48,7 @@ pub(super) fn verdict(cluster: &Cluster) -> Option<String> {
         let log = cluster.log(cluster.acting_leader(partition)?.0, partition)?;
         let records =
             log.batches().filter(|batch| txn::is_delivered(log, batch)).flat_map(|batch| batch.records.iter());
-        Some(Vec::from_iter(records.map(|record| &record.key)))
+        Some(Vec::from_iter(records.map(|record| record.key())))
     };
     let (source, sink) = (keys("source")?, keys("sink")?);
     let committed = cluster.group(GROUP)?.offsets.values().next().map_or(0, |committed| committed.offset.0);

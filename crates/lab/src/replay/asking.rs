@@ -6,7 +6,8 @@ use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{ClientId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::base::time::Millis;
-use replication::log::record_batch::{NO_SEQUENCE, Record, RecordBatch};
+use replication::log::record::{Payload, Record};
+use replication::log::record_batch::{NO_SEQUENCE, RecordBatch};
 use replication::message::application::{Answer, Command};
 use replication::message::delete_records::DeleteRecordsRequest;
 use replication::message::fetch::{FetchPartition, FetchRequest, Reader};
@@ -199,13 +200,7 @@ impl Replay {
         let record = |(key, value): &(Option<String>, Option<String>)| {
             let n = self.records;
             self.records += 1;
-            Record {
-                id: RecordId { producer, n },
-                key: key.as_deref().map(Into::into),
-                value: value.as_deref().map(Into::into),
-                headers: Vec::new(),
-                timestamp: 0,
-            }
+            Record::new(RecordId { producer, n }, 0, Payload::new(key.as_deref(), value.as_deref()))
         };
         let records = records.iter().map(record).collect();
         RecordBatch {

@@ -28,9 +28,10 @@ impl Replay {
             return (None, Some(if marker.result == TransactionResult::Commit { "commit" } else { "abort" }.into()));
         }
         match batch.coordinator.as_deref() {
-            None => {
-                (batch.records[n].key.as_deref().map(String::from), batch.records[n].value.as_deref().map(String::from))
-            }
+            None => (
+                batch.records[n].key().as_deref().map(String::from),
+                batch.records[n].value().as_deref().map(String::from),
+            ),
             Some(CoordinatorRecords::Group(records)) => match &records[n].entry {
                 GroupEntry::Offset(of, committed) => (
                     Some(offset_key(&records[n].group, &of.topic, of.partition)),

@@ -22,7 +22,8 @@ use crate::input::Input;
 use crate::log::disk::Disk;
 use crate::log::log::Log;
 use crate::log::metadata_record::*;
-use crate::log::record_batch::{EndTransactionMarker, Record, RecordBatch, TransactionResult};
+use crate::log::record::{Payload, Record};
+use crate::log::record_batch::{EndTransactionMarker, RecordBatch, TransactionResult};
 use crate::message::alter_partition::*;
 use crate::message::broker_lifecycle::*;
 use crate::message::fetch::*;
@@ -48,13 +49,7 @@ pub fn batch(base: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
 }
 
 fn batch_at(base: i64, records: u32, epoch: i32, timestamp: i64) -> RecordBatch {
-    let record = |n| Record {
-        id: RecordId { producer: ClientId(0), n },
-        key: None,
-        value: Some("v".into()),
-        headers: Vec::new(),
-        timestamp,
-    };
+    let record = |n| Record::new(RecordId { producer: ClientId(0), n }, timestamp, Payload::new(None, Some("v")));
     RecordBatch {
         base_offset: Offset(base),
         leader_epoch: LeaderEpoch(epoch),

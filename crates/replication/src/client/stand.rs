@@ -1,8 +1,6 @@
 //! A test harness for clients. A scripted cluster answers ApiVersions and Metadata, the test answers everything else,
 //! and timers take their longest delay.
 
-use std::sync::Arc;
-
 use crate::base::config::{ConsumerConfig, NodeConfig, ProcessConfig, ProducerConfig};
 use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
@@ -15,6 +13,7 @@ use crate::base::why::Why;
 use crate::client::consumer::Consumer;
 use crate::client::producer::Producer;
 use crate::input::Input;
+use crate::log::record::Payload;
 use crate::message::api_versions::ApiVersionsResponse;
 use crate::message::application::{Command, Completion, RecordToSend};
 use crate::message::metadata::{MetadataResponse, PartitionMetadata, TopicMetadata};
@@ -79,9 +78,7 @@ impl Stand<Producer> {
     pub fn send(&mut self, partition: i32, values: &[&str]) {
         let record = |(n, value): (usize, &&str)| RecordToSend {
             id: RecordId { producer: ME, n: n as u32 },
-            key: None,
-            value: Some(Arc::from(*value)),
-            headers: Vec::new(),
+            payload: Payload::new(None, Some(value)).into(),
             partition: Some(partition),
         };
         self.input(Input::Command(&Command::Send {

@@ -6,7 +6,8 @@
 use std::sync::Arc;
 
 use super::group_record::GroupRecord;
-use super::record_batch::{Record, RecordBatch};
+use super::record::{Payload, Record};
+use super::record_batch::RecordBatch;
 use super::txn_metadata::TxnMetadata;
 use crate::base::id::RecordId;
 
@@ -36,13 +37,10 @@ impl RecordBatch {
     }
 
     pub fn of_coordinator(content: CoordinatorRecords, timestamp: i64) -> Self {
-        let records = content.texts().into_iter().map(|(key, value)| Record {
-            id: RecordId::CONTROL,
-            key: Some(key.into()),
-            value: value.map(Arc::from),
-            headers: Vec::new(),
-            timestamp,
-        });
+        let records = content
+            .texts()
+            .into_iter()
+            .map(|(key, value)| Record::new(RecordId::CONTROL, timestamp, Payload::new(Some(&key), value.as_deref())));
         RecordBatch { coordinator: Some(Arc::new(content)), ..RecordBatch::of(records.collect()) }
     }
 }

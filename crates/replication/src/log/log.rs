@@ -10,7 +10,8 @@ use std::sync::Arc;
 
 use super::leader_epoch_cache::LeaderEpochCache;
 use super::producer_state_manager::{NOTHING_EXPIRES, ProducerStateManager};
-use super::record_batch::{BATCH_OVERHEAD, RecordBatch, TransactionResult};
+use super::record::BATCH_OVERHEAD;
+use super::record_batch::{RecordBatch, TransactionResult};
 use super::transaction_index::TransactionIndex;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::offset::Offset;
@@ -338,16 +339,10 @@ fn count_before<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> usize {
 mod tests {
     use super::*;
     use crate::base::id::{ClientId, RecordId};
-    use crate::log::record_batch::Record;
+    use crate::log::record::{Payload, Record};
 
     fn batch(base: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
-        let record = |n| Record {
-            id: RecordId { producer: ClientId(0), n },
-            key: None,
-            value: Some("v".into()),
-            headers: Vec::new(),
-            timestamp: 0,
-        };
+        let record = |n| Record::new(RecordId { producer: ClientId(0), n }, 0, Payload::new(None, Some("v")));
         Arc::new(RecordBatch {
             base_offset: Offset(base),
             leader_epoch: LeaderEpoch(epoch),

@@ -10,6 +10,7 @@ pub mod metadata_record;
 pub mod producer_state;
 pub mod producer_state_manager;
 pub mod raft;
+pub mod record;
 pub mod record_batch;
 pub mod transaction_index;
 pub mod txn_metadata;

@@ -1,37 +1,19 @@
-//! Records and the batches they travel in.
+//! The batches in which records travel.
 //!
 //! A batch is written by the producer, given its base offset and leader epoch by the leader, and copied unchanged by the
 //! followers. A control batch is written by a transaction coordinator: it ends a transaction, and no application sees it.
 //! Simplified: bytes are counted by Kafka's v2 layout without compression or varint savings; checksums are not
 //! modelled, since nothing in the model corrupts a byte.
 //!
-//! Source: DefaultRecordBatch, DefaultRecord, EndTransactionMarker.
+//! Source: DefaultRecordBatch, EndTransactionMarker.
 
 use std::sync::Arc;
 
 use super::coordinator_record::CoordinatorRecords;
+use super::record::{BATCH_OVERHEAD, Payload, Record};
 use crate::base::epoch::LeaderEpoch;
 use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::offset::Offset;
-
-/// One header of a record.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Header {
-    pub key: Arc<str>,
-    pub value: Arc<str>,
-}
-
-/// What an application sends. Keys and values are text here; Kafka sees bytes.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Record {
-    pub id: RecordId,
-    pub key: Option<Arc<str>>,
-    /// `None` is a tombstone.
-    pub value: Option<Arc<str>>,
-    pub headers: Vec<Header>,
-    /// CreateTime, in ms since the run began.
-    pub timestamp: i64,
-}
 
 /// A batch: the unit of append, copy and truncation.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -84,35 +66,6 @@ pub fn increment_sequence(sequence: i32, by: i32) -> i32 {
     }
 }
 
-/// Size of a v2 batch header, in bytes. Source: DefaultRecordBatch.RECORD_BATCH_OVERHEAD.
-pub const BATCH_OVERHEAD: i64 = 61;
-/// Upper bound of what a v2 record adds to its key, value and headers, in bytes. Source: DefaultRecord.MAX_RECORD_OVERHEAD.
-pub const RECORD_OVERHEAD: i64 = 21;
-
-impl Record {
-    /// What a producer compares with `max.request.size`: the most that a batch of this record alone can take.
-    /// Source: DefaultRecordBatch.estimateBatchSizeUpperBound.
-    pub fn batch_size_upper_bound(&self) -> i64 {
-        // A length is a zigzag varint: a sign bit, and seven bits to the byte.
-        let varint = |n: usize| i64::from((2 * n + 1).ilog2() / 7 + 1);
-        let field = |text: &str| varint(text.len()) + text.len() as i64;
-        let nullable = |text: &Option<Arc<str>>| text.as_deref().map_or(1, field);
-        let headers: i64 = self.headers.iter().map(|header| field(&header.key) + field(&header.value)).sum();
-        BATCH_OVERHEAD
-            + RECORD_OVERHEAD
-            + nullable(&self.key)
-            + nullable(&self.value)
-            + varint(self.headers.len())
-            + headers
-    }
-
-    pub fn size_in_bytes(&self) -> i64 {
-        let text = |t: &Option<Arc<str>>| t.as_ref().map_or(0, |t| t.len() as i64);
-        let headers: i64 = self.headers.iter().map(|h| (h.key.len() + h.value.len()) as i64 + 2).sum();
-        RECORD_OVERHEAD + text(&self.key) + text(&self.value) + headers
-    }
-}
-
 impl RecordBatch {
     /// A batch as a producer without idempotence sends it first.
     pub fn of(records: Arc<[Record]>) -> Self {
@@ -132,7 +85,7 @@ impl RecordBatch {
 
     /// Source: EndTransactionMarker, MemoryRecords.withEndTransactionMarker.
     pub fn end_transaction(producer: ProducerIdAndEpoch, marker: EndTransactionMarker, timestamp: i64) -> Self {
-        let record = Record { id: RecordId::CONTROL, key: None, value: None, headers: Vec::new(), timestamp };
+        let record = Record::new(RecordId::CONTROL, timestamp, Payload::default());
         RecordBatch {
             producer: Some(producer),
             is_transactional: true,
@@ -163,7 +116,7 @@ impl RecordBatch {
 
     /// Source: RecordBatch.maxTimestamp.
     pub fn max_timestamp(&self) -> i64 {
-        self.records.iter().map(|record| record.timestamp).max().unwrap_or(-1)
+        self.records.iter().map(|record| record.timestamp()).max().unwrap_or(-1)
     }
 }
 

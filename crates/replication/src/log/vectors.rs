@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use super::log::Log;
 use super::producer_state_manager::{AppendOrigin, Examined, NOTHING_EXPIRES};
-use super::record_batch::{EndTransactionMarker, NO_SEQUENCE, Record, RecordBatch, TransactionResult};
+use super::record::{Payload, Record};
+use super::record_batch::{EndTransactionMarker, NO_SEQUENCE, RecordBatch, TransactionResult};
 use super::transaction_index::AbortedTxn;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
@@ -19,13 +20,7 @@ const MARKER_OF_VERSION_2: AppendOrigin = AppendOrigin::Coordinator { transactio
 
 /// A batch as its producer sends it, with records of this age in ms.
 fn aged(id: i64, epoch: i16, base_sequence: i32, records: u32, timestamp: i64) -> RecordBatch {
-    let record = |n| Record {
-        id: RecordId { producer: ClientId(0), n },
-        key: None,
-        value: Some("v".into()),
-        headers: Vec::new(),
-        timestamp,
-    };
+    let record = |n| Record::new(RecordId { producer: ClientId(0), n }, timestamp, Payload::new(None, Some("v")));
     RecordBatch {
         producer: Some(ProducerIdAndEpoch { id, epoch }),
         base_sequence,

@@ -9,7 +9,8 @@ use crate::base::group::Topics;
 use crate::base::id::{NamedPartition, NodeId, RecordId, TopicPartition};
 use crate::base::offset::Offset;
 use crate::base::time::SimTime;
-use crate::log::record_batch::{Header, RecordBatch};
+use crate::log::record::Payload;
+use crate::log::record_batch::RecordBatch;
 
 /// What an application asks of its client.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -31,9 +32,7 @@ pub enum Command {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct RecordToSend {
     pub id: RecordId,
-    pub key: Option<Arc<str>>,
-    pub value: Option<Arc<str>>,
-    pub headers: Vec<Header>,
+    pub payload: Arc<Payload>,
     /// `None` lets the partitioner choose.
     pub partition: Option<i32>,
 }

@@ -312,7 +312,7 @@ fn records(log: &Log) -> impl Iterator<Item = FoundOffset> {
         .flat_map(|batch| {
             batch.records.iter().zip(0..).map(|(record, n)| FoundOffset {
                 offset: batch.base_offset + n,
-                timestamp: record.timestamp,
+                timestamp: record.timestamp(),
                 leader_epoch: batch.leader_epoch,
             })
         })

@@ -12,7 +12,7 @@ use replication::message::list_offsets::OffsetSpec;
 use simulation::raft::Setup;
 use simulation::restore::GivenTopic;
 
-use simulation::feed::numbered;
+use replication::log::record::numbered;
 
 use super::condition::Condition;
 use super::group::GroupCommand;

@@ -8,7 +8,7 @@ use std::fmt::Write;
 
 use replication::base::id::{ClientId, NodeId};
 use replication::base::offset::Offset;
-use replication::log::record_batch::Record;
+use replication::log::record::Record;
 use replication::message::application::Completion;
 use replication::node::Node;
 use simulation::cluster::Cluster;
@@ -120,7 +120,7 @@ pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, coun
 fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset, record: &Record) {
     let mut fields: Vec<String> = Vec::new();
     if formatter.timestamp {
-        fields.push(format!("CreateTime:{}", record.timestamp));
+        fields.push(format!("CreateTime:{}", record.timestamp()));
     }
     if formatter.partition {
         fields.push(format!("Partition:{partition}"));
@@ -133,7 +133,7 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
         fields.push("Epoch:NOT_PRESENT".into());
     }
     if formatter.headers {
-        let headers = record.headers.iter().map(|header| format!("{}:{}", header.key, header.value));
+        let headers = record.headers().iter().map(|header| format!("{}:{}", header.key, header.value));
         let headers: Vec<String> = headers.collect();
         fields.push(match headers.is_empty() {
             true => "NO_HEADERS".into(),
@@ -142,10 +142,10 @@ fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset,
     }
     let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().unwrap_or("null").to_string();
     if formatter.key {
-        fields.push(text(&record.key));
+        fields.push(text(&record.key()));
     }
     if formatter.value {
-        fields.push(text(&record.value));
+        fields.push(text(&record.value()));
     }
     if !fields.is_empty() {
         out.push_str(&fields.join("\t"));

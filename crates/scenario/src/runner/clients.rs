@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use replication::base::id::{ClientId, RecordId};
 use replication::base::time::Micros;
-use replication::log::record_batch::Header;
+use replication::log::record::{Header, Payload};
 use replication::message::application::{Command as ClientCommand, RecordToSend, StartPosition};
 use simulation::act::{ClientKind, Operation};
 use simulation::feed::Feed;
@@ -72,38 +72,21 @@ impl Runner {
     pub(super) fn produce(&mut self, produce: &Produce, at: At) -> Outcome {
         let kind = ClientKind::Producer((*produce.config).clone());
         let id = self.client_or_new(&produce.from, kind, at)?;
-        let text = |text: Option<String>| text.map(Arc::from);
-        let topic: Arc<str> = produce.topic.as_str().into();
-        let headers = produce
-            .records
+        let (topic, partition, records) = (Arc::from(produce.topic.as_str()), produce.partition, &produce.records);
+        let headers = records
             .headers
             .iter()
             .map(|(key, value)| Header { key: key.as_str().into(), value: value.as_str().into() });
-        let headers: Vec<Header> = headers.collect();
+        let first = RecordId { producer: id, n: self.history.world().cluster.sent_by(id) };
+        let payload = Payload::new(records.key.as_deref(), records.value.as_deref()).with_headers(headers.collect());
+        let payload = Arc::new(payload.numbered_from(first, records.first, records.digits));
         if let Some(every) = produce.every {
-            let records = &produce.records;
-            let feed = Feed {
-                topic,
-                key: text(records.key.clone()),
-                value: text(records.value.clone()),
-                headers,
-                partition: produce.partition,
-                next: records.first,
-                digits: records.digits,
-                left: records.count as u64,
-                every: Some(Micros(every)),
-            };
+            let (next, left) = (records.first, records.count as u64);
+            let feed = Feed { topic, payload, partition, next, left, every: Some(Micros(every)) };
             return self.operate(Operation::Feed { client: id, feed }, at);
         }
-        let sent = self.history.world().cluster.sent_by(id);
-        let records = (sent..).zip(produce.records.texts()).map(|(n, (key, value))| RecordToSend {
-            id: RecordId { producer: id, n },
-            key: text(key),
-            value: text(value),
-            headers: headers.clone(),
-            partition: produce.partition,
-        });
-        let records = records.collect();
+        let record = |n| RecordToSend { id: RecordId { n, ..first }, payload: payload.clone(), partition };
+        let records = (first.n..first.n + records.count as u32).map(record).collect();
         self.call(id, ClientCommand::Send { topic, records }, at)
     }
 }

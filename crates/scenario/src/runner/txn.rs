@@ -8,7 +8,7 @@ use std::sync::Arc;
 use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::client::producer::txn::SessionState;
-use replication::log::record_batch::Record;
+use replication::log::record::{Payload, Record};
 use replication::message::application::{Command, RecordToSend};
 use replication::message::group::OffsetCommitRequest;
 use replication::message::txn::TxnCall;
@@ -95,11 +95,11 @@ pub fn copy_calls(
             return Err("the group's offsets are in another transaction, or ahead of this consumer; let time pass");
         }
         let id = cluster.partition_named(&source.topic, source.partition);
-        for Record { key, value, headers, .. } in
-            id.map_or_else(Vec::new, |id| given(world, consumer, id, from..position.offset))
-        {
+        for read in id.map_or_else(Vec::new, |id| given(world, consumer, id, from..position.offset)) {
             let id = RecordId { producer, n: cluster.sent_by(producer) + records.len() as u32 };
-            records.push(RecordToSend { id, key, value, headers, partition: Some(source.partition % partitions) });
+            let payload =
+                Payload::new(read.key().as_deref(), read.value().as_deref()).with_headers(read.headers().to_vec());
+            records.push(RecordToSend { id, payload: payload.into(), partition: Some(source.partition % partitions) });
         }
     }
     if u64::from(cluster.sent_by(producer)) + records.len() as u64 > limits::RECORDS {

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use replication::base::config::{Acks, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
 use replication::base::time::{Micros, SimTime};
+use replication::log::record::Payload;
 use replication::message::application::{Command, RecordToSend};
 use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::history::History;
@@ -141,9 +142,7 @@ impl Run {
         self.sent[place] += count;
         let record = |n| RecordToSend {
             id: RecordId { producer, n },
-            key: None,
-            value: Some(Arc::from("v")),
-            headers: Vec::new(),
+            payload: Payload::new(None, Some("v")).into(),
             partition: Some(partition),
         };
         let records = (first..first + count).map(record).collect();

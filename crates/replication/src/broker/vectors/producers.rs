@@ -7,6 +7,7 @@ use crate::base::offset::Offset;
 use crate::base::timer::Timer;
 use crate::base::why::{ProducerFault, Why};
 use crate::broker::bench::*;
+use crate::log::record::Record;
 use crate::log::record_batch::{NO_SEQUENCE, RecordBatch};
 use crate::message::producer_id::{AllocateProducerIdsResponse, InitProducerIdRequest, ProducerIdsBlock};
 use crate::message::{Purpose, Request, Response};
@@ -120,9 +121,8 @@ fn a_producer_is_forgotten_when_its_newest_record_is_old_enough() {
         leader(&[("producer.id.expiration.ms", "5000"), ("producer.id.expiration.check.interval.ms", "1000")]);
     let fresh = |bench: &Bench| {
         let mut batch = numbered(7, 0, 0, 1);
-        let mut record = batch.records[0].clone();
-        record.timestamp = bench.at.as_millis();
-        batch.records = [record].into();
+        let Record { id, payload, .. } = batch.records[0].clone();
+        batch.records = [Record::new(id, bench.at.as_millis(), payload)].into();
         batch
     };
     let first = fresh(&bench);

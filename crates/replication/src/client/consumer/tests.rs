@@ -8,7 +8,8 @@ use crate::base::id::{ProducerIdAndEpoch, RecordId};
 use crate::base::timer::Timer;
 use crate::base::why::Why;
 use crate::client::stand::{ME, Stand, cluster, partition};
-use crate::log::record_batch::{EndTransactionMarker, Record, RecordBatch, TransactionResult};
+use crate::log::record::{Payload, Record};
+use crate::log::record_batch::{EndTransactionMarker, RecordBatch, TransactionResult};
 use crate::message::Request;
 use crate::message::application::{Completion, ReadError};
 use crate::message::fetch::{AbortedTransaction, FetchResponse, FetchedPartition};
@@ -81,8 +82,7 @@ fn refused(index: i32, error: ErrorCode) -> FetchedPartition {
 }
 
 fn batch(base_offset: i64, records: u32, epoch: i32) -> Arc<RecordBatch> {
-    let record =
-        |n| Record { id: RecordId { producer: ME, n }, key: None, value: None, headers: Vec::new(), timestamp: 0 };
+    let record = |n| Record::new(RecordId { producer: ME, n }, 0, Payload::default());
     Arc::new(RecordBatch {
         base_offset: Offset(base_offset),
         leader_epoch: LeaderEpoch(epoch),

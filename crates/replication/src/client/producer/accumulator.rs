@@ -23,7 +23,7 @@ use crate::base::why::BatchWaits;
 use crate::client::backoff::exponential_backoff;
 use crate::client::metadata::Snapshot;
 use crate::client::partitioner::{Candidates, StickyPartition};
-use crate::log::record_batch::{BATCH_OVERHEAD, Record};
+use crate::log::record::{BATCH_OVERHEAD, Record};
 use crate::outbox::{Delay, Outbox};
 
 /// The batches of one partition that are not in flight; never empty between two inputs.

@@ -7,7 +7,8 @@ use std::sync::Arc;
 use crate::base::epoch::LeaderEpoch;
 use crate::base::id::{ProducerIdAndEpoch, RecordId, TopicPartition};
 use crate::base::time::{Millis, SimTime};
-use crate::log::record_batch::{BATCH_OVERHEAD, Record, RecordBatch, increment_sequence};
+use crate::log::record::{BATCH_OVERHEAD, Record};
+use crate::log::record_batch::{RecordBatch, increment_sequence};
 
 /// The records; closed when no more are taken, at the latest when the batch is sent.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -228,17 +229,13 @@ impl ProducerBatch {
 mod tests {
     use super::*;
     use crate::base::id::{ClientId, TopicId};
+    use crate::log::record::Payload;
 
     fn batch_of(values: &[&str]) -> ProducerBatch {
         let mut batch = ProducerBatch::new(0, TopicPartition::new(TopicId(1), 0), 16_384, SimTime::ZERO);
         for (n, value) in values.iter().enumerate() {
-            let record = Record {
-                id: RecordId { producer: ClientId(0), n: n as u32 },
-                key: None,
-                value: Some(Arc::from(*value)),
-                headers: Vec::new(),
-                timestamp: 0,
-            };
+            let record =
+                Record::new(RecordId { producer: ClientId(0), n: n as u32 }, 0, Payload::new(None, Some(value)));
             batch.try_append(record).expect("room for the record");
         }
         batch

@@ -54,7 +54,7 @@ fn batches(request: &Envelope) -> Vec<Numbered> {
     let Body::Request(Request::Produce(produce)) = &request.body else {
         panic!("{request:?}");
     };
-    let value = |record: &Record| record.value.as_deref().unwrap_or("-").to_string();
+    let value = |record: &Record| record.value().as_deref().unwrap_or("-").to_string();
     let batches = produce.batches.iter().map(|(partition, batch)| {
         let values: Vec<_> = batch.records.iter().map(value).collect();
         let epoch = batch.producer.expect("a numbered batch").epoch;

@@ -43,7 +43,7 @@ use crate::base::time::SimTime;
 use crate::base::timer::Timer;
 use crate::base::why::{BatchWaits, Why};
 use crate::input::Input;
-use crate::log::record_batch::Record;
+use crate::log::record::Record;
 use crate::message::application::{Command, Completion, FailedRecord, RecordToSend, SendError, SendOutcome};
 use crate::outbox::{Delay, Outbox};
 
@@ -303,19 +303,14 @@ impl Producer {
             return;
         };
         let snapshot = self.client.metadata.snapshot();
-        let is_sticky = record.partition.is_none() && record.key.is_none();
-        let index = match (record.partition, &record.key) {
+        let key = record.payload.key_of(record.id);
+        let is_sticky = record.partition.is_none() && key.is_none();
+        let index = match (record.partition, key) {
             (Some(partition), _) => partition,
             (None, Some(key)) => partition_for_key(key.as_bytes(), partitions),
             (None, None) => self.accumulator.sticky_partition(topic, snapshot, config),
         };
-        let record = Record {
-            id: record.id,
-            key: record.key,
-            value: record.value,
-            headers: record.headers,
-            timestamp: at.as_millis(),
-        };
+        let record = Record::new(record.id, at.as_millis(), record.payload);
         if index < 0 {
             // A ProducerRecord with a negative partition cannot be made.
             fail_record(name, &record, SendError::Broker(ErrorCode::InvalidRequest), at, out);
@@ -353,9 +348,7 @@ impl Producer {
     /// The first call ends without having reached the accumulator.
     fn fail_call(&mut self, error: SendError, at: SimTime, out: &mut Outbox) {
         if let Some(call) = self.calls.pop_front() {
-            let RecordToSend { id, key, value, headers, .. } = call.record;
-            let timestamp = at.as_millis();
-            let record = Record { id, key, value, headers, timestamp };
+            let record = Record::new(call.record.id, at.as_millis(), call.record.payload);
             fail_record(call.topic, &record, error, at, out);
         }
     }
@@ -371,14 +364,8 @@ fn fail_record(topic: Arc<str>, record: &Record, error: SendError, at: SimTime, 
 }
 
 fn failed_record(topic: Option<Arc<str>>, record: &Record, created: SimTime) -> FailedRecord {
-    let bytes = |text: &Option<Arc<str>>| text.as_ref().map(|text| text.len() as u32);
-    FailedRecord {
-        topic,
-        key: bytes(&record.key),
-        value: bytes(&record.value),
-        serialized: record.batch_size_upper_bound(),
-        created,
-    }
+    let [key, value] = record.lengths().map(|length| length.map(|bytes| bytes as u32));
+    FailedRecord { topic, key, value, serialized: record.batch_size_upper_bound(), created }
 }
 
 /// What the outside may see.

@@ -34,7 +34,7 @@ fn produced(request: &Envelope) -> Produced {
     let Body::Request(Request::Produce(produce)) = &request.body else {
         panic!("{request:?}");
     };
-    let value = |record: &Record| record.value.as_deref().unwrap_or("-").to_string();
+    let value = |record: &Record| record.value().as_deref().unwrap_or("-").to_string();
     let batches = produce.batches.iter().map(|(partition, batch)| {
         let values: Vec<_> = batch.records.iter().map(value).collect();
         (partition.partition, values.join(" "), batch.attempt)
@@ -449,7 +449,7 @@ fn a_timeout_closes_the_connection_and_reverses_the_queue() {
     stand.advance(1);
     assert_eq!(stand.closed, [to(1)]);
     let queue = stand.client.accumulator().queues()[&partition(0)].batches.iter();
-    let values: Vec<_> = queue.map(|batch| batch.records()[0].value.as_deref().unwrap()).collect();
+    let values: Vec<_> = queue.map(|batch| batch.records()[0].value().unwrap().to_string()).collect();
     assert_eq!(values, ["c", "b", "a"]);
     assert!(stand.client.client().metadata.update_requested());
     let retried = |error| Why::BatchRetried {
