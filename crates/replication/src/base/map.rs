@@ -2,16 +2,20 @@
 //!
 //! The state has many map types, and nearly all maps are small: brokers, partitions, timers, open requests. A `Vec` is
 //! cloned in one piece on copy-on-write, and compiles to a tenth of a tree's code for each type. Lookup is a binary
-//! search. Inserting or removing shifts the tail, so use a `BTreeMap` for thousands of entries that change in the
+//! search, unless `lookup_hints` knows the place.
+//! Inserting or removing shifts the tail, so use a `BTreeMap` for thousands of entries that change in the
 //! middle.
 //!
 //! Differs: Kafka uses hash maps in most of these places; the order by key is what makes a run repeatable.
 
 use std::borrow::Borrow;
 use std::fmt;
+use std::hash::Hash;
 use std::ops::{Bound, Index, RangeBounds};
 use std::slice;
 use std::vec;
+
+use super::lookup_hints;
 
 /// See the file's head.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -20,26 +24,26 @@ pub struct Map<K, V> {
     entries: Vec<(K, V)>,
 }
 
-impl<K: Ord, V> Map<K, V> {
+impl<K: Ord + Hash, V> Map<K, V> {
     pub const fn new() -> Self {
         Map { entries: Vec::new() }
     }
 
-    pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
+    pub fn get<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
         self.place(key).ok().map(|place| &self.entries[place].1)
     }
 
-    pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
+    pub fn get_mut<Q: Ord + Hash + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
         self.place(key).ok().map(|place| &mut self.entries[place].1)
     }
 
-    pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
+    pub fn contains_key<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
@@ -57,7 +61,7 @@ impl<K: Ord, V> Map<K, V> {
         }
     }
 
-    pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
+    pub fn remove<Q: Ord + Hash + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
@@ -90,11 +94,20 @@ impl<K: Ord, V> Map<K, V> {
     }
 
     /// Where the key is, or where it would be.
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn place<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
-        self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key))
+        let search = || self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
+        if !lookup_hints::suit::<K>() {
+            return search();
+        }
+        let slot = lookup_hints::slot(key, self.entries.len());
+        let hint = lookup_hints::get(slot);
+        match self.entries.get(hint) {
+            Some((found, _)) if found.borrow() == key => Ok(hint),
+            _ => search().inspect(|&place| lookup_hints::set(slot, place)),
+        }
     }
 }
 
@@ -180,7 +193,7 @@ impl<K: fmt::Debug, V: fmt::Debug> fmt::Debug for Map<K, V> {
     }
 }
 
-impl<K: Borrow<Q> + Ord, V, Q: Ord + ?Sized> Index<&Q> for Map<K, V> {
+impl<K: Borrow<Q> + Ord + Hash, V, Q: Ord + Hash + ?Sized> Index<&Q> for Map<K, V> {
     type Output = V;
 
     fn index(&self, key: &Q) -> &V {
@@ -188,7 +201,7 @@ impl<K: Borrow<Q> + Ord, V, Q: Ord + ?Sized> Index<&Q> for Map<K, V> {
     }
 }
 
-impl<K: Ord, V> Extend<(K, V)> for Map<K, V> {
+impl<K: Ord + Hash, V> Extend<(K, V)> for Map<K, V> {
     fn extend<I: IntoIterator<Item = (K, V)>>(&mut self, entries: I) {
         for (key, value) in entries {
             // Most maps are collected from sorted input.
@@ -200,7 +213,7 @@ impl<K: Ord, V> Extend<(K, V)> for Map<K, V> {
     }
 }
 
-impl<K: Ord, V> FromIterator<(K, V)> for Map<K, V> {
+impl<K: Ord + Hash, V> FromIterator<(K, V)> for Map<K, V> {
     fn from_iter<I: IntoIterator<Item = (K, V)>>(entries: I) -> Self {
         let mut map = Map::new();
         map.extend(entries);
@@ -208,7 +221,7 @@ impl<K: Ord, V> FromIterator<(K, V)> for Map<K, V> {
     }
 }
 
-impl<K: Ord, V, const N: usize> From<[(K, V); N]> for Map<K, V> {
+impl<K: Ord + Hash, V, const N: usize> From<[(K, V); N]> for Map<K, V> {
     fn from(entries: [(K, V); N]) -> Self {
         entries.into_iter().collect()
     }
@@ -288,6 +301,17 @@ mod tests {
     use std::collections::BTreeMap;
 
     use super::*;
+
+    #[test]
+    fn a_hint_left_by_another_map_of_the_same_length_misleads_no_lookup() {
+        assert!(lookup_hints::suit::<(u32, i32)>());
+        let maps = [0..50, 20..70].map(|keys| (Map::from_iter(keys.clone().map(|n| ((1_u32, n), n))), keys));
+        for n in 0..80 {
+            for (map, keys) in [&maps[0], &maps[0], &maps[1], &maps[0]] {
+                assert_eq!(map.get(&(1, n)), keys.contains(&n).then_some(&n));
+            }
+        }
+    }
 
     /// Compares with a `BTreeMap` over a fixed pseudo-random sequence of operations.
     #[test]

@@ -12,6 +12,7 @@ pub mod group;
 pub mod group_event;
 pub mod id;
 mod iso_duration;
+mod lookup_hints;
 pub mod map;
 pub mod metric;
 pub mod offset;

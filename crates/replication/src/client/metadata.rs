@@ -426,7 +426,9 @@ impl Snapshot {
     /// Partitions of a topic, leaderless ones included; `None` while the topic is not known.
     pub fn partition_count(&self, topic: TopicId) -> i32 {
         // An imported topic may have gaps in its numbers.
-        let last = self.partitions.range(..=TopicPartition::new(topic, i32::MAX)).next_back();
+        let of_newest_topic = self.partitions.last_key_value().filter(|(last, _)| last.topic == topic);
+        let last =
+            of_newest_topic.or_else(|| self.partitions.range(..=TopicPartition::new(topic, i32::MAX)).next_back());
         last.filter(|(last, _)| last.topic == topic).map_or(0, |(last, _)| last.partition + 1)
     }
 

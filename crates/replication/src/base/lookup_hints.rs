@@ -1,0 +1,63 @@
+//! Remembers where a key was last found in a `Map`, so that the next lookup can skip the binary search.
+//!
+//! One step looks the same partition up in a dozen maps. A hash index in each would be copied into every checkpoint, so all
+//! maps of a thread share this one table. A map checks a hint before it uses it: a wrong one costs time and changes no result.
+
+use std::cell::Cell;
+use std::hash::{Hash, Hasher};
+
+const SLOT_BITS: u32 = 13;
+
+thread_local! {
+    static PLACES: [Cell<u16>; 1 << SLOT_BITS] = const { [const { Cell::new(0) }; 1 << SLOT_BITS] };
+}
+
+/// True for keys of two small numbers, such as partitions and nodes. Names cost more to hash than to search for, and 64-bit
+/// counters are seldom looked up twice.
+#[inline(always)]
+pub(super) const fn suit<K>() -> bool {
+    size_of::<K>() == 8 && align_of::<K>() == 4 && !std::mem::needs_drop::<K>()
+}
+
+/// Maps of equal length share their hints, because they mostly have the same keys.
+#[inline(always)]
+pub(super) fn slot(key: &(impl Hash + ?Sized), map_length: usize) -> usize {
+    let mut hasher = SlotHasher(0);
+    hasher.write_u32(map_length as u32);
+    key.hash(&mut hasher);
+    hasher.finish() as usize
+}
+
+#[inline(always)]
+pub(super) fn get(slot: usize) -> usize {
+    PLACES.with(|places| places[slot].get().into())
+}
+
+pub(super) fn set(slot: usize, place: usize) {
+    PLACES.with(|places| places[slot].set(place as u16));
+}
+
+/// Fibonacci hashing, which spreads consecutive numbers evenly.
+struct SlotHasher(u32);
+
+impl Hasher for SlotHasher {
+    #[inline(always)]
+    fn write_u32(&mut self, number: u32) {
+        self.0 = self.0.wrapping_add(number).wrapping_mul(0x9E37_79B9);
+    }
+
+    #[inline(always)]
+    fn write_usize(&mut self, number: usize) {
+        self.write_u32(number as u32);
+    }
+
+    #[inline(always)]
+    fn write(&mut self, bytes: &[u8]) {
+        bytes.iter().for_each(|&byte| self.write_u32(byte.into()));
+    }
+
+    #[inline(always)]
+    fn finish(&self) -> u64 {
+        (self.0 >> (32 - SLOT_BITS)).into()
+    }
+}
