@@ -2,6 +2,7 @@
 
 use replication::base::id::{ClientId, NodeId, TopicId, TopicPartition};
 use replication::base::raft::{METADATA_PARTITION, METADATA_TOPIC};
+use replication::base::sort::sort;
 use replication::log::disk::Disk;
 use replication::message::Purpose;
 use replication::message::application::SendError;
@@ -45,7 +46,7 @@ impl Label for TopicPartition {
 pub fn renamed_logs(cluster: &Cluster, disk: &Disk) -> Vec<String> {
     let deleted = disk.logs_to_delete.iter().map(|(id, _)| id.label(cluster) + "-delete");
     let mut names = Vec::from_iter(deleted.chain(disk.stray_logs.iter().map(|id| id.label(cluster) + "-stray")));
-    names.sort();
+    sort(&mut names);
     names
 }
 

@@ -7,6 +7,7 @@ use std::hash::Hash;
 
 use replication::base::config::Acks;
 use replication::base::id::{BrokerId, TopicPartition};
+use replication::base::sort::sort;
 use replication::message::application::SendError;
 
 use crate::digest::Digest;
@@ -70,7 +71,7 @@ impl World {
     fn partition_outcomes(&self) -> Vec<PartitionOutcome> {
         let sorted = |ids: &[BrokerId]| {
             let mut ids: Vec<i32> = ids.iter().map(|id| id.0).collect();
-            ids.sort_unstable();
+            sort(&mut ids);
             ids
         };
         let registrations = self.cluster.metadata().into_iter().flat_map(|image| &image.partitions);

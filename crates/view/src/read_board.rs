@@ -12,6 +12,7 @@ use replication::base::config::{Acks, Isolation, ProcessConfig};
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::sort::sort;
 use replication::base::time::{Millis, SimTime};
 use replication::broker::Broker;
 use replication::broker::delayed::Requester;
@@ -499,7 +500,7 @@ fn diverges_at(log: &Log, other: &Log) -> Option<Offset> {
     let begins = |log: &Log| log.epochs.entries().iter().map(|entry| entry.start_offset).collect::<Vec<_>>();
     let mut changes: Vec<Offset> = begins(log).into_iter().chain(begins(other)).collect();
     changes.push(start);
-    changes.sort_unstable();
+    sort(&mut changes);
     let mut compared = changes.into_iter().filter(|offset| (start..common_end).contains(offset));
     compared
         .find(|offset| epoch_at(log, *offset) != epoch_at(other, *offset))

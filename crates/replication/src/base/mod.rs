@@ -20,6 +20,7 @@ pub mod queue;
 pub mod raft;
 pub mod rule;
 pub mod set;
+pub mod sort;
 pub mod time;
 pub mod timer;
 pub mod txn;

@@ -9,6 +9,7 @@ use super::Broker;
 use super::lifecycle::BrokerState;
 use crate::base::config::ConfigResource;
 use crate::base::id::TopicPartition;
+use crate::base::sort::sort;
 use crate::base::timer::Timer;
 use crate::input::Input;
 use crate::log::disk::Disk;
@@ -48,7 +49,7 @@ impl Broker {
         {
             reached.extend(coordinators.led.keys());
         }
-        reached.sort_unstable();
+        sort(reached);
         reached.dedup();
     }
 

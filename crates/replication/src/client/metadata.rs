@@ -19,6 +19,7 @@ use crate::base::epoch::LeaderEpoch;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::{BrokerId, TopicId, TopicPartition};
 use crate::base::map::Map;
+use crate::base::sort::sort;
 use crate::base::time::{Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::base::why::Why;
@@ -469,7 +470,7 @@ impl Snapshot {
 
 fn sorted(brokers: &[BrokerId]) -> Vec<BrokerId> {
     let mut nodes = brokers.to_vec();
-    nodes.sort_unstable();
+    sort(&mut nodes);
     nodes.dedup();
     nodes
 }

@@ -13,6 +13,7 @@ use crate::base::epoch::{BrokerEpoch, LeaderEpoch, PartitionEpoch};
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
 use crate::base::rule::{Rule, Rules};
+use crate::base::sort::sort;
 use crate::base::why::{ProposalFault, Why};
 use crate::log::metadata_record::{LeaderRecoveryState, PartitionRegistration};
 use crate::message::alter_partition::{AlterPartitionRequest, AlterPartitionResponse, AlteredPartition, ProposedIsr};
@@ -136,7 +137,7 @@ fn validate_isr(
     let invalid = |fault| Err((ErrorCode::InvalidRequest, fault));
     let mut members: Vec<BrokerId> = proposal.new_isr.iter().map(|(member, _)| *member).collect();
     let proposed = members.len();
-    members.sort();
+    sort(&mut members);
     members.dedup();
     if members.len() != proposed || members.iter().any(|member| !current.replicas.contains(member)) {
         return invalid(ProposalFault::NotReplicas);

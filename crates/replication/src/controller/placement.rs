@@ -13,6 +13,7 @@ use std::sync::Arc;
 
 use crate::base::id::BrokerId;
 use crate::base::map::Map;
+use crate::base::sort::sort;
 
 /// A broker that replicas may be placed on.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -67,7 +68,7 @@ struct BrokerList {
 impl BrokerList {
     fn initialize(&mut self, draw: &mut impl FnMut(u32) -> u32) {
         if !self.brokers.is_empty() {
-            self.brokers.sort();
+            sort(&mut self.brokers);
             self.offset = draw(self.brokers.len() as u32) as usize;
         }
     }

@@ -7,6 +7,7 @@
 //! Source: PartitionReassignmentReplicas, PartitionReassignmentRevert; KIP-455.
 
 use crate::base::id::BrokerId;
+use crate::base::sort::sort;
 
 /// The lists of a partition under change.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,7 +54,7 @@ impl Replicas {
     /// Source: PartitionReassignmentReplicas (constructor), ReplicationControlManager.changePartitionReassignment.
     pub fn started(&self, target: &[BrokerId]) -> Replicas {
         let sorted = |mut list: Vec<BrokerId>| {
-            list.sort();
+            sort(&mut list);
             list
         };
         let removing = sorted(without(&self.assigned, target));

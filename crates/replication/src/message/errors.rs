@@ -2,6 +2,7 @@
 
 use super::Response;
 use crate::base::error_code::ErrorCode;
+use crate::base::sort::sort_by_key;
 
 impl Response {
     /// Every error code with Kafka's message, if the API has one. Real errors come before `NONE`.
@@ -70,7 +71,7 @@ impl Response {
                 Vec::new()
             }
         };
-        errors.sort_by_key(|(error, _)| !error.is_error());
+        sort_by_key(&mut errors, |(error, _)| !error.is_error());
         errors
     }
 

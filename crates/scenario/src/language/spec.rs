@@ -2,6 +2,7 @@
 
 use replication::base::config::{Acks, Isolation, Setting};
 use replication::base::id::BrokerId;
+use replication::base::sort::sort_by_key;
 use replication::message::application::StartPosition;
 
 use super::command::{Command, Group, Lab};
@@ -80,7 +81,7 @@ impl Extra {
         };
         // The rack is set by `racks=`. A setting shared by brokers and controller is listed once.
         settings.retain(|setting| setting.name != "broker.rack");
-        settings.sort_by_key(|setting| setting.name);
+        sort_by_key(&mut settings, |setting| setting.name);
         settings.dedup_by_key(|setting| setting.name);
         settings
     }

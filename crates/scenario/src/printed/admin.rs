@@ -10,6 +10,7 @@ use std::fmt::Write;
 use replication::base::config::{ConfigResource, broker_setting_name};
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId};
+use replication::base::sort::sort;
 use replication::message::admin::{
     AlterConfigsRequest, CreatableTopic, CreatePartitionsRequest, ElectLeadersRequest, ElectLeadersResponse,
     ElectionType, NamedPartition, Placement,
@@ -442,7 +443,7 @@ fn current_assignment(request: &AlterPartitionReassignmentsRequest, before: &Clu
         Some((topic.clone(), *partition, before.registration(id)?.replicas.clone()))
     };
     let mut current: Vec<_> = request.partitions.iter().filter_map(current).collect();
-    current.sort();
+    sort(&mut current);
     let current = current.iter().map(|(topic, partition, replicas)| (&**topic, *partition, &**replicas));
     format!(
         "Current partition replica assignment\n\n{}\n\nSave this to use as the --reassignment-json-file option during rollback\n",
@@ -457,7 +458,7 @@ const NO_MOVES: &str = "None of the specified partition moves are active.";
 fn reassigned(executes: bool, partitions: &[(NamedPartition, ErrorCode, Option<String>)]) -> String {
     let names = |of: &[&(NamedPartition, ErrorCode, Option<String>)]| {
         let mut names: Vec<&NamedPartition> = of.iter().map(|(name, ..)| name).collect();
-        names.sort();
+        sort(&mut names);
         names.into_iter().map(partition_text).collect::<Vec<_>>().join(",")
     };
     // The tool lists reassignments first and does not cancel partitions that have none.

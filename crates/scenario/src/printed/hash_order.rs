@@ -3,6 +3,7 @@
 //! Kafka's tools print topics and brokers in this order. Source: java.util.HashMap of Java 17.
 
 use replication::base::id::{BrokerId, java_hash};
+use replication::base::sort::sort_by_key;
 
 /// Buckets of a set that was made without a size.
 const DEFAULT_BUCKETS: usize = 16;
@@ -11,7 +12,7 @@ const DEFAULT_BUCKETS: usize = 16;
 /// leaves room for one more entry, and the result. Source: KafkaAdminClient.describeTopics, DescribeTopicsResult.all.
 pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
     for size in [names.len() + 1, names.len()] {
-        names.sort_by_key(|name| bucket(string_hash(name), buckets(size)));
+        sort_by_key(&mut names, |name| bucket(string_hash(name), buckets(size)));
     }
     names
 }
@@ -30,7 +31,7 @@ fn set<T: Copy + Ord>(items: impl IntoIterator<Item = T>, hash: fn(T) -> u32) ->
     let mut seen = replication::base::set::Set::new();
     let mut items: Vec<T> = items.into_iter().filter(|item| seen.insert(*item)).collect();
     let buckets = buckets(items.len()).max(DEFAULT_BUCKETS);
-    items.sort_by_key(|item| bucket(hash(*item), buckets));
+    sort_by_key(&mut items, |item| bucket(hash(*item), buckets));
     items
 }
 

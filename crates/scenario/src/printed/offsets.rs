@@ -10,6 +10,7 @@ use std::fmt::Write;
 use replication::base::config::Isolation;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{NodeId, TopicPartition};
+use replication::base::sort::sort;
 use replication::message::fetch::Reader;
 use replication::message::list_offsets::OffsetSpec;
 use replication::node::Node;
@@ -133,7 +134,7 @@ pub fn get_offsets(cluster: &Cluster, wanted: &Wanted) -> String {
     if found.is_empty() {
         return "Error occurred: Could not match any topic-partitions with the specified filters\n".into();
     }
-    found.sort();
+    sort(&mut found);
     // Skipped partitions are reported while the offsets are collected, so before all of them.
     let (mut skipped, mut out) = (String::new(), String::new());
     for (name, topic, id) in found {

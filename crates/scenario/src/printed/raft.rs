@@ -10,6 +10,7 @@ use std::fmt::Write;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, ControllerId, DirectoryId, NodeId};
 use replication::base::raft::Voter;
+use replication::base::sort::sort_by_key;
 use replication::base::time::{Millis, SimTime};
 use replication::client::admin::API_TIMEOUT;
 use replication::message::application::Answer;
@@ -131,7 +132,7 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
     }));
     let number = |replica: &Replica| BrokerId(node_id(cluster, replica.node));
     let order = hash_order::broker_set(voters.iter().map(number));
-    voters.sort_by_key(|voter| order.iter().position(|id| *id == number(voter)));
+    sort_by_key(&mut voters, |voter| order.iter().position(|id| *id == number(voter)));
     let observes = |known: &&Progress| {
         cluster.now < known.last_fetch + OBSERVER_SESSION
             && !stored.voters().iter().any(|voter| voter.is(known.node, known.directory))
@@ -139,7 +140,7 @@ fn of_quorum(cluster: &Cluster) -> Option<Description> {
     let observers =
         state.replicas.iter().filter(observes).map(|known| Replica::of(known.node, Some(known.directory), Some(known)));
     let mut observers = Vec::from_iter(observers);
-    observers.sort_by_key(number);
+    sort_by_key(&mut observers, number);
     Some(Description {
         leader,
         epoch: stored.election.epoch.0,

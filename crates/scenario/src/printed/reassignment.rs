@@ -8,6 +8,7 @@ use std::fmt::Write;
 
 use replication::base::id::BrokerId;
 use replication::base::set::Set;
+use replication::base::sort::sort;
 use replication::log::metadata_record::PartitionRegistration;
 use simulation::cluster::Cluster;
 
@@ -120,7 +121,7 @@ pub fn list(cluster: &Cluster) -> String {
 /// Differs: a broker that is not there keeps the tool waiting for a minute (`default.api.timeout.ms`); here it says so at once.
 pub fn verify(cluster: &Cluster, plan: &[(PartitionName, Vec<i32>)]) -> String {
     let mut plan: Vec<&(PartitionName, Vec<i32>)> = plan.iter().collect();
-    plan.sort();
+    sort(&mut plan);
     let mut out = String::from("Status of partition reassignment:\n");
     let mut brokers = Set::new();
     for (name, target) in &plan {

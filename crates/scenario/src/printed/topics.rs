@@ -11,6 +11,7 @@ use std::fmt::Write;
 use replication::base::config::ConfigResource;
 use replication::base::id::{BrokerId, NodeId, TopicId};
 use replication::base::map::Map;
+use replication::base::sort::sort_by_key;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::node::Node;
 use replication::quorum::image::MetadataImage;
@@ -228,7 +229,7 @@ fn configs(image: &MetadataImage, name: &str) -> String {
     let mut configs: Map<_, _> = of(ConfigResource::Cluster).collect();
     configs.extend(of(ConfigResource::Topic(name.into())));
     let mut configs: Vec<_> = configs.into_iter().collect();
-    configs.sort_by_key(|(name, _)| ORDER.iter().position(|known| **known == ***name));
+    sort_by_key(&mut configs, |(name, _)| ORDER.iter().position(|known| **known == ***name));
     let printed: Vec<String> = configs.iter().map(|(name, value)| format!("{name}={value}")).collect();
     printed.join(",")
 }

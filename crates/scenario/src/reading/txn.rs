@@ -1,6 +1,7 @@
 //! The facts of a transactional producer: its own state, and what the coordinator knows of its `transactional.id`.
 
 use replication::base::id::ClientId;
+use replication::base::sort::sort;
 use replication::log::txn_metadata::TxnMetadata;
 use simulation::cluster::Cluster;
 use simulation::names::Label;
@@ -26,6 +27,6 @@ pub(super) fn producer_fact(cluster: &Cluster, client: ClientId, name: &str) -> 
 /// Sorted.
 pub fn partition_names(cluster: &Cluster, metadata: &TxnMetadata) -> Vec<String> {
     let mut names: Vec<String> = metadata.partitions.iter().map(|partition| partition.label(cluster)).collect();
-    names.sort();
+    sort(&mut names);
     names
 }

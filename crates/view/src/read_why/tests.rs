@@ -1,8 +1,6 @@
 //! In random states, every question has an answer that ends in a root cause, and the answers agree with an independent,
 //! slow reading of the state.
 
-use std::sync::Arc;
-
 use replication::base::config::{Acks, ProducerConfig};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId};
 use replication::base::time::{Micros, SimTime};

@@ -12,6 +12,7 @@ use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::map::Map;
 use crate::base::offset::Offset;
 use crate::base::set::Set;
+use crate::base::sort::sort_by_key;
 use crate::base::time::SimTime;
 use crate::base::why::Why;
 use crate::client::settings::ClientSettings;
@@ -296,7 +297,7 @@ fn take_records(
 /// Source: CompletedFetch.nextFetchedRecord, consumeAbortedTransactionsUpTo; KIP-98.
 fn left_out(fetched: &FetchedPartition) -> Vec<Offset> {
     let mut transactions: Vec<_> = fetched.aborted_transactions.clone();
-    transactions.sort_by_key(|transaction| transaction.first_offset);
+    sort_by_key(&mut transactions, |transaction| transaction.first_offset);
     let mut transactions = transactions.into_iter().peekable();
     let (mut left_out, mut aborted) = (Vec::new(), Set::new());
     for batch in &fetched.records {

@@ -12,6 +12,7 @@ use crate::base::id::{ControllerId, NodeId};
 use crate::base::raft::{RaftEvent, RaftTimer, Verdict, Voter, majority};
 use crate::base::rule::Rule;
 use crate::base::set::Set;
+use crate::base::sort::sort_by_key;
 use crate::base::time::{Micros, Millis};
 use crate::log::raft::Election;
 use crate::message::Request;
@@ -120,7 +121,7 @@ impl RaftClient {
     pub(super) fn resign(&mut self, context: &mut RaftContext<'_>) {
         let Some(leader) = self.as_leader() else { return };
         let mut successors = context.other_voters();
-        successors.sort_by_key(|voter| -leader.end_offset_of(voter));
+        sort_by_key(&mut successors, |voter| -leader.end_offset_of(voter));
         self.become_resigned(successors, context);
     }
 

@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use replication::base::config::GroupProtocol;
 use replication::base::group::{GroupState, MemberId};
 use replication::base::id::NamedPartition;
+use replication::base::sort::sort_by_key;
 use simulation::cluster::Cluster;
 use simulation::digest::Digest;
 use simulation::group::{GroupSummary, MemberSummary};
@@ -58,7 +59,7 @@ fn unless_classic(group: &GroupSummary, value: impl ToString) -> String {
 
 fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
     let mut members = Vec::from_iter(&group.members);
-    members.sort_by_key(|member| Reverse(member.assigned.len()));
+    sort_by_key(&mut members, |member| Reverse(member.assigned.len()));
     let owned = members.into_iter().flat_map(|member| member.assigned.iter().map(move |name| (name, Some(member))));
     let unowned = group.offsets.keys().filter(|name| group.owner(name).is_none()).map(|name| (name, None));
     let rows = Vec::from_iter(owned.chain(unowned).map(|(name, member)| {

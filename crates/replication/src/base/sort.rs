@@ -1,0 +1,60 @@
+//! Stable sorting that adds little to the WebAssembly module.
+//!
+//! The standard sort compiles to some 5 KB for each item type and comparison. Here it is compiled once, for indexes.
+
+use std::cmp::Ordering;
+
+pub fn sort<T: Ord>(items: &mut [T]) {
+    if !items.is_sorted() {
+        sort_by(items, T::cmp);
+    }
+}
+
+pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
+    sort_by(items, |a, b| key(a).cmp(&key(b)));
+}
+
+fn sort_by<T>(items: &mut [T], compare: impl Fn(&T, &T) -> Ordering) {
+    let order = sorted_indexes(items.len(), &|a, b| compare(&items[a], &items[b]));
+    permute(order, &mut |a, b| items.swap(a, b));
+}
+
+#[inline(never)]
+fn sorted_indexes(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<usize> {
+    let mut order = Vec::from_iter(0..length);
+    order.sort_by(|&a, &b| compare(a, b));
+    order
+}
+
+/// Brings the item at `order[n]` to place `n`, one cycle of the permutation after another.
+#[inline(never)]
+fn permute(mut order: Vec<usize>, swap: &mut dyn FnMut(usize, usize)) {
+    for start in 0..order.len() {
+        let mut place = start;
+        while order[place] != start {
+            let source = std::mem::replace(&mut order[place], place);
+            swap(place, source);
+            place = source;
+        }
+        order[place] = place;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_list_of_five_is_sorted_as_by_the_standard_library() {
+        for number in 0..5_u32.pow(5) {
+            let mut ours = Vec::from_iter((0..5).map(|place| (number / 5_u32.pow(place) % 5, place)));
+            let mut standard = ours.clone();
+            standard.sort_by_key(|item| item.0);
+            sort_by_key(&mut ours, |item| item.0);
+            assert_eq!(ours, standard);
+            ours.reverse();
+            sort(&mut ours);
+            assert_eq!(ours, standard);
+        }
+    }
+}
