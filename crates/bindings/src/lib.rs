@@ -16,6 +16,10 @@ use view::session_view::{self, SessionView};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
 
+#[cfg(target_arch = "wasm32")]
+#[global_allocator]
+static ALLOCATOR: talc::wasm::WasmDynamicTalc = talc::wasm::new_wasm_dynamic_allocator();
+
 /// Runs once, when the module is instantiated: a panic then says where it happened in the browser's console.
 #[wasm_bindgen(start)]
 pub fn start() {

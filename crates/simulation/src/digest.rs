@@ -26,6 +26,8 @@ impl Digest {
         digest.finish()
     }
 
+    /// Inlined, it would be repeated for every field of the state.
+    #[inline(never)]
     fn word(&mut self, word: u64) {
         let mixed = (self.0 ^ word).wrapping_mul(MULTIPLIER);
         self.0 = mixed ^ (mixed >> 29);

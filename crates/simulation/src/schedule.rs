@@ -30,15 +30,23 @@ impl Schedule {
     }
 
     pub(crate) fn enter(&mut self, due: Due, event: Event) {
-        let place = self.entries.partition_point(|(other, _)| *other > due);
+        let place = self.place_of(due);
         self.entries.insert(place, (due, event));
     }
 
     pub(crate) fn remove(&mut self, due: Due) {
-        let place = self.entries.partition_point(|(other, _)| *other > due);
+        let place = self.place_of(due);
         if self.entries.get(place).is_some_and(|(other, _)| *other == due) {
             self.entries.remove(place);
         }
+    }
+
+    /// How many entries are due later. Messages arrive within milliseconds, so the last few are tried first.
+    #[inline]
+    fn place_of(&self, due: Due) -> usize {
+        let is_later = |(other, _): &(Due, Event)| *other > due;
+        let (far, near) = self.entries.split_at(self.entries.len().saturating_sub(4));
+        near.iter().rposition(is_later).map_or_else(|| far.partition_point(is_later), |n| far.len() + n + 1)
     }
 
     pub(crate) fn take_next(&mut self) -> Option<(SimTime, Event)> {

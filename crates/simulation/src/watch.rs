@@ -586,8 +586,9 @@ impl Sender {
             copies: Vec::new(),
             committed: None,
         });
+        // The records of a raw request have not been through `send()`. The last has the highest number.
+        self.note_send(ids[ids.len() - 1], moment);
         for id in ids {
-            self.note_send(*id, moment);
             if let Some(record) = self.records.get_mut(id.n as usize) {
                 record.batch = Some(place as u32);
             }

@@ -12,11 +12,11 @@ thread_local! {
     static PLACES: [Cell<u16>; 1 << SLOT_BITS] = const { [const { Cell::new(0) }; 1 << SLOT_BITS] };
 }
 
-/// True for keys of two small numbers, such as partitions and nodes. Names cost more to hash than to search for, and 64-bit
-/// counters are seldom looked up twice.
+/// True for keys made of a few numbers: partitions, nodes, connections, timers. Names cost more to hash than to search for,
+/// and maps with a single number as key are short.
 #[inline(always)]
 pub(super) const fn suit<K>() -> bool {
-    size_of::<K>() == 8 && align_of::<K>() == 4 && !std::mem::needs_drop::<K>()
+    size_of::<K>() > align_of::<K>() && size_of::<K>() <= 16 && !std::mem::needs_drop::<K>()
 }
 
 /// Maps of equal length share their hints, because they mostly have the same keys.
@@ -44,6 +44,11 @@ impl Hasher for SlotHasher {
     #[inline(always)]
     fn write_u32(&mut self, number: u32) {
         self.0 = self.0.wrapping_add(number).wrapping_mul(0x9E37_79B9);
+    }
+
+    #[inline(always)]
+    fn write_u64(&mut self, number: u64) {
+        self.write_u32((number ^ number >> 16) as u32);
     }
 
     #[inline(always)]

@@ -94,20 +94,30 @@ impl<K: Ord + Hash, V> Map<K, V> {
     }
 
     /// Where the key is, or where it would be.
+    #[inline(always)]
     fn place<Q: Ord + Hash + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
-        let search = || self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
         if !lookup_hints::suit::<K>() {
-            return search();
+            return self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
         }
         let slot = lookup_hints::slot(key, self.entries.len());
         let hint = lookup_hints::get(slot);
         match self.entries.get(hint) {
             Some((found, _)) if found.borrow() == key => Ok(hint),
-            _ => search().inspect(|&place| lookup_hints::set(slot, place)),
+            _ => self.search_and_remember(key, slot),
         }
+    }
+
+    #[inline(never)]
+    fn search_and_remember<Q: Ord + ?Sized>(&self, key: &Q, slot: usize) -> Result<usize, usize>
+    where
+        K: Borrow<Q>,
+    {
+        let place = self.entries.binary_search_by(|(other, _)| other.borrow().cmp(key));
+        lookup_hints::set(slot, place.unwrap_or_else(|free| free));
+        place
     }
 }
 

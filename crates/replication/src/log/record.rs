@@ -160,6 +160,7 @@ impl Record {
             + headers
     }
 
+    #[inline]
     pub fn size_in_bytes(&self) -> i64 {
         let [key, value] = self.lengths();
         let headers: usize = self.headers().iter().map(|header| header.key.len() + header.value.len() + 2).sum();
