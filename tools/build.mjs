@@ -6,7 +6,6 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { must, root, script } from './command.mjs';
-import { deferredModules } from './deferred_modules.mjs';
 import { keepsEngine, setup, wasmTools } from './setup.mjs';
 
 const node = process.execPath;
@@ -14,15 +13,20 @@ const node = process.execPath;
 const quick = process.env.HIGHWATER_QUICK === '1';
 const profile = quick ? 'quick' : 'release';
 const compiled = (crate) => `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`;
-/** The split goes by function name: keep the names, and see that deferred functions are neither inlined into the core nor merged with it. */
-const keepApart = [
+/**
+ * The split goes by function name, so names are kept and functions are neither inlined nor merged. That also packs better, and
+ * so does sorting by name, which brings similar functions together.
+ */
+const enginePasses = [
   '--debuginfo',
   '--skip-pass=duplicate-function-elimination',
-  ...deferredModules.map((name) => `--no-inline=*${name}*`),
+  '--skip-pass=inlining-optimizing',
+  '-O2',
+  '--reorder-functions-by-name',
 ];
 const modules = [
   // The page starts a fresh instance of the engine when one has stopped on a mistake of ours.
-  { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'], passes: [...keepApart, '-O3'] },
+  { name: 'engine', crate: 'bindings', glue: ['--experimental-reset-state-function'], passes: enginePasses },
   // Fetched only for Your cluster, so a quick pass of the optimiser is enough.
   { name: 'planner', crate: 'planner_bindings', glue: [], passes: ['-O1'] },
 ];
@@ -62,6 +66,7 @@ export function buildEngine() {
     .update(wasm)
     .update(readFileSync(join(root, 'package-lock.json')))
     .update(readFileSync(join(root, 'tools/split_engine.mjs')))
+    .update(readFileSync(join(root, 'tools/deferred_modules.mjs')))
     .update(JSON.stringify(modules))
     .digest('hex');
   const stamp = join(root, 'web/engine/.built-from');

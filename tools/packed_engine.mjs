@@ -1,11 +1,12 @@
 // @ts-check
-// A Vite plugin that adds the two halves of the engine to the site, and lets the glue link them. See split_engine.mjs.
+// A Vite plugin that adds the parts of the engine to the site, and lets the glue link them. See split_engine.mjs.
 
 import { readFileSync } from 'node:fs';
 import SevenZip from '7z-wasm';
+import { deferredParts } from './deferred_modules.mjs';
 
-/** @param {string} half */
-const read = (half) => readFileSync(new URL(`../web/engine/engine_${half}.wasm`, import.meta.url));
+/** @param {string} part */
+const read = (part) => readFileSync(new URL(`../web/engine/engine_${part}.wasm`, import.meta.url));
 
 /** @returns {import('vite').Plugin} */
 export function packedEngine() {
@@ -18,7 +19,8 @@ export function packedEngine() {
     },
     async generateBundle() {
       this.emitFile({ type: 'asset', fileName: 'highwater-playground.wasm.xz', source: await xz(read('core')) });
-      this.emitFile({ type: 'asset', fileName: 'highwater-playground.deferred.wasm', source: read('deferred') });
+      for (const part of deferredParts)
+        this.emitFile({ type: 'asset', fileName: `highwater-playground.${part}.wasm`, source: read(part) });
     },
   };
 }

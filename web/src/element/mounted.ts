@@ -211,7 +211,7 @@ export class Mounted {
       return;
     }
     // The first picture has all it needs, so the network is free while it is drawn.
-    if (!this.#isBare) void this.#supply.engine();
+    if (!this.#isBare) this.#supply.prefetch(reel);
     this.#begin(reel, wanted, at);
     if (!this.#isBare) whenIdle(() => void this.#bringRest(load));
   }

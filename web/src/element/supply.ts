@@ -1,6 +1,6 @@
 // Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
 
-import { loadDeferred, mayUseDeferred } from '../engine/deferred';
+import { loadDeferred, PARTS, partsFor, prefetchDeferred } from '../engine/deferred';
 import type { Engine, EngineHost } from '../engine/engine';
 import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
 import { roomOf } from '../engine/recorded';
@@ -67,13 +67,19 @@ export class Supply {
     return this.#engine;
   }
 
-  /** The engine, with its deferred part if this story or the details beside it use that. */
+  /** Starts to download what the story on this reel will need. */
+  prefetch(reel: EngineHost): void {
+    void this.engine();
+    prefetchDeferred(partsFor(reel.engine.storyText('')));
+  }
+
+  /** The engine, with the deferred parts that this story or the details beside it use. */
   async engineFor(wanted: Wanted, showsDetails = false): Promise<EngineLoad> {
+    if (wanted !== null && 'text' in wanted) prefetchDeferred(partsFor(wanted.text));
     const load = await this.engine();
     if ('failed' in load) return load;
-    return showsDetails || mayUseDeferred(textOf(wanted, load.room.engine))
-      ? loadDeferred().then(() => load, failedLoad)
-      : load;
+    const parts = showsDetails ? PARTS : partsFor(textOf(wanted, load.room.engine));
+    return loadDeferred(parts).then(() => load, failedLoad);
   }
 }
 

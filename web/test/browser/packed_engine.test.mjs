@@ -27,28 +27,28 @@ for (const { name, answer, fetched } of [
   });
 }
 
-test('free play runs while the deferred part is still on its way', async () => {
+test('free play runs while the deferred parts are still on their way', async () => {
   const { page, problems } = await openPage(site, desktop);
   /** @type {string[]} */
   const kinds = [];
-  await page.route('**/*.deferred.wasm', (route) => void kinds.push(route.request().resourceType()));
+  await page.route('**/*.{tools,checks,extras}.wasm', (route) => void kinds.push(route.request().resourceType()));
   await page.goto(`${site.address}`);
   await engineThere(page);
   await crashBroker(page, 1);
   assert.match((await of(page, 'text')) ?? '', /crash b1/);
-  assert.deepEqual([kinds, problems], [['fetch'], []]);
+  assert.deepEqual([kinds, problems], [['fetch', 'fetch', 'fetch'], []]);
   await page.close();
 });
 
 test('a story with a quorum says so when the deferred part is missing, and opens once it is there', async () => {
   const { page } = await openEmbed(site, '');
-  await page.route('**/*.deferred.wasm', (route) => route.fulfill({ status: 404 }));
+  await page.route('**/*.extras.wasm', (route) => route.fulfill({ status: 404 }));
   await page.evaluate(() => {
     const story = '<script type="text/x-highwater">cluster brokers=1 controllers=3</script>';
     document.body.innerHTML = `<highwater-playground>${story}</highwater-playground>`;
   });
-  await page.getByText(/status 404 for .*deferred\.wasm/).waitFor();
-  await page.unroute('**/*.deferred.wasm');
+  await page.getByText(/status 404 for .*extras\.wasm/).waitFor();
+  await page.unroute('**/*.extras.wasm');
   await page.getByRole('button', { name: /again/ }).click();
   await engineThere(page);
   await page.close();
@@ -56,7 +56,7 @@ test('a story with a quorum says so when the deferred part is missing, and opens
 
 test('a deferred function that is needed without warning is loaded on the spot', async () => {
   const { page } = await openPage(site, desktop);
-  await page.route('**/*.deferred.wasm', (route) =>
+  await page.route('**/*.extras.wasm', (route) =>
     route.request().resourceType() === 'xhr' ? route.continue() : route.abort(),
   );
   await page.goto(`${site.address}`);

@@ -168,7 +168,7 @@ test('plain HTML with the files on another origin, which has no type for the eng
   const elsewhere = readFileSync(join(project, 'second.html'), 'utf8').replace('src="', `src="${other.address}`);
   writeFileSync(join(project, 'elsewhere.html'), elsewhere);
   await visit(project, {}, async (page, address) => {
-    const engine = page.waitForResponse(`${other.address}highwater/highwater-playground.deferred.wasm`);
+    const engine = page.waitForResponse(`${other.address}highwater/highwater-playground.extras.wasm`);
     await page.goto(`${address}elsewhere.html`);
     await Promise.all([engine, playsAStep(page.locator('highwater-playground'))]);
   });

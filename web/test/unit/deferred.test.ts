@@ -1,16 +1,28 @@
-// The engine's core runs every story that the page opens without waiting for the deferred part.
+// Every story plays on the engine's core and the deferred parts that the page waits for.
 
-import { expect, test } from 'vitest';
-import { mayUseDeferred } from '../../src/engine/deferred';
+import { beforeEach, expect, test } from 'vitest';
+import { type Part, partsFor, withDeferred } from '../../src/engine/deferred';
 import type { Engine } from '../../src/engine/engine';
 import { FREE_PLAY } from '../../src/model/free_play';
 // @ts-expect-error: a script without types.
-import { startEngine, startSplitEngine } from '../fixtures/engine_in_node.mjs';
+import { compiledPart, startEngine, startSplitEngine } from '../fixtures/engine_in_node.mjs';
 import { seen } from '../fixtures/seen';
 
 const whole: Engine = startEngine();
-const called = new Set<string>();
-const split: Engine = await startSplitEngine(called);
+const called = new Set<Part>();
+const split: Engine & { __wbg_reset_state(): void } = await startSplitEngine(
+  (glue: WebAssembly.Imports, core: () => WebAssembly.Exports) =>
+    withDeferred(glue, core, (part) => {
+      called.add(part);
+      return compiledPart(part);
+    }),
+);
+
+// A fresh instance has no part linked yet.
+beforeEach(() => {
+  split.__wbg_reset_state();
+  called.clear();
+});
 
 /** What the page asks when it opens a story. */
 function play(engine: Engine, text: string) {
@@ -26,15 +38,13 @@ function play(engine: Engine, text: string) {
 
 const stories = whole.stories().map(({ name }) => [name, whole.storyText(name)] as const);
 
-test.each([['free play', FREE_PLAY] as const, ...stories])('%s plays on the two halves as on the whole', (_, text) => {
-  called.clear();
+test.each([['free play', FREE_PLAY] as const, ...stories])('%s plays on the parts as on the whole', (_, text) => {
   expect(play(split, text)).toBe(play(whole, text));
-  if (!mayUseDeferred(text)) expect([...called]).toEqual([]);
+  expect(partsFor(text)).toEqual(expect.arrayContaining([...called]));
 });
 
 test('free play does not wait, and a quorum is deferred', () => {
-  expect(mayUseDeferred(FREE_PLAY)).toBe(false);
-  called.clear();
+  expect(partsFor(FREE_PLAY)).toEqual([]);
   play(split, 'cluster brokers=1 controllers=3');
-  expect(called.size).toBeGreaterThan(0);
+  expect([...called]).toEqual(['extras']);
 });
