@@ -8,7 +8,8 @@ use std::sync::Arc;
 use crate::history::Position;
 use crate::world::World;
 
-const MAX_CHECKPOINTS: usize = 64;
+/// Each takes some 35 KB in a small busy cluster. Fewer would make seeking in a long run slower.
+const MAX_CHECKPOINTS: usize = 40;
 /// Bounds of the cost between the newest checkpoint and the end of the run. A unit takes about a microsecond.
 const MIN_SPACING: u64 = 400;
 const MAX_SPACING: u64 = 5_000;
