@@ -6,6 +6,7 @@
 //! it, are asked for here.
 
 use replication::base::id::{BrokerId, NodeId};
+use replication::base::set::Set;
 use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::error::StoryError;
 use simulation::world::World;
@@ -33,13 +34,8 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
         walk.run(wait);
         start_those_down(walk);
     }
-    // A reassignment that was changed midway may add and remove the same broker, as in Kafka. It can only be cancelled.
-    for picked in walk.partition_states() {
-        let record = &picked.record;
-        if record.adding_replicas.iter().any(|broker| record.removing_replicas.contains(broker)) {
-            walk.run_line(format!("reassign cancel {}", picked.name()));
-        }
-    }
+    replace_diverged_copies(walk);
+    cancel_contradictory_moves(walk);
     // No replica is known to be complete: the partition stays offline until an operator forces an election.
     for picked in walk.partition_states() {
         let record = &picked.record;
@@ -65,8 +61,42 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
             walk.run_to(300_000_000, |walk, world| walk.leader_in(world, picked.partition).is_some());
         }
     }
+    // A cancellation is refused while it would leave the ISR empty, so the first one may have failed.
+    cancel_contradictory_moves(walk);
     txn::await_timeouts(walk);
     walk.try_line("settle max=5min".into())
+}
+
+/// A reassignment that was changed midway may add and remove the same broker, as in Kafka. It can only be cancelled.
+fn cancel_contradictory_moves(walk: &mut Walk) {
+    for picked in walk.partition_states() {
+        let record = &picked.record;
+        if record.adding_replicas.iter().any(|broker| record.removing_replicas.contains(broker)) {
+            walk.run_line(format!("reassign cancel {}", picked.name()));
+        }
+    }
+}
+
+/// A former leader that reused offsets within its epoch never truncates them. If its log ends inside one of the new leader's
+/// batches, each append fails (UnifiedLog.append, UnexpectedAppendOffsetException) until an operator removes its copy.
+fn replace_diverged_copies(walk: &mut Walk) {
+    let World { cluster, ghosts, .. } = walk.world();
+    let mut stuck = Set::new();
+    for (&id, ghost) in ghosts.partitions.iter().filter(|(_, ghost)| ghost.reused_offsets) {
+        let Some(leaders_log) = ghost.registration.leader.and_then(|leader| cluster.log(leader, id)) else { continue };
+        for (broker, log) in cluster.logs(id) {
+            if leaders_log.batch_at(log.log_end_offset()).is_some_and(|batch| batch.base_offset < log.log_end_offset())
+            {
+                stuck.insert(broker);
+            }
+        }
+    }
+    for broker in &stuck {
+        walk.run_line(format!("lose-disk {broker}"));
+        walk.run(20_000_000);
+        start_those_down(walk);
+        walk.run(20_000_000);
+    }
 }
 
 /// Deleted records that a crash brought back have lost their epochs, so a leader cannot tell that a follower diverges among

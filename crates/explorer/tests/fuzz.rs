@@ -109,3 +109,12 @@ fn rare_corners_of_quorum_groups_and_transactions_together_find_nothing() {
         assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
     }
 }
+
+/// A follower stuck on reused offsets, a raised min ISR, a refused cancellation, and a proposal overtaken by metadata.
+#[test]
+fn rare_corners_of_long_runs_find_nothing() {
+    let plan = Plan { controllers: Some(3), groups: true, transactions: true, ..Plan::default() };
+    for seed in [1043, 3547, 4192, 4529] {
+        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+    }
+}

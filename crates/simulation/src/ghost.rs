@@ -161,6 +161,8 @@ pub struct PartitionGhost {
     pub worst: Harm,
     /// The least effective min ISR that it ever had.
     pub least_min_isr: i32,
+    /// The one that the controller goes by now.
+    pub min_isr: i32,
     /// The leader's state when new metadata made it drop an unanswered proposal. The controller may have accepted the
     /// proposal; until the leader learns that, it does not count the new members.
     /// Source: Partition.makeLeader.
@@ -179,6 +181,10 @@ pub struct PartitionGhost {
     /// A replica that a reassignment was still adding was elected from the ELR. It may be there from an earlier assignment,
     /// and have deleted its log since. Source: observed on 4.3.1.
     pub elected_while_added: bool,
+    /// A leader may have committed without a member of the controller's ISR or ELR, for one of two reasons: it had dropped the proposal
+    /// that added this member (`overtaken`), or it had not yet applied a raised `min.insync.replicas`.
+    /// Source: Partition.makeLeader, PartitionChangeBuilder.maybePopulateTargetElr.
+    pub committed_without_candidate: bool,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.
     pub deleted_below: Offset,
     /// When the controller deleted its topic.

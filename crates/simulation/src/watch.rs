@@ -270,7 +270,7 @@ impl Watching<'_> {
             }
         }
         if is_leader && after.high_watermark != old_high_watermark.unwrap_or(Offset::ZERO) {
-            self.ghosts.committed(moment, partition, log, after.high_watermark);
+            self.ghosts.committed(moment, partition, log, &after);
         }
     }
 
@@ -639,17 +639,25 @@ impl Ghosts {
         }
     }
 
-    /// A leader's high watermark has come to `to`.
-    fn committed(&mut self, moment: &Moment, partition: TopicPartition, log: &Log, to: Offset) {
+    /// A leader's high watermark has moved.
+    fn committed(&mut self, moment: &Moment, partition: TopicPartition, log: &Log, leader: &Replica) {
         let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
             return;
         };
-        let from = ghost.true_high_watermark;
+        let (from, to) = (ghost.true_high_watermark, leader.high_watermark);
         if to <= from {
             return;
         }
         let ghost = Arc::make_mut(ghost);
         ghost.true_high_watermark = to;
+        let record = &ghost.registration;
+        let dropped_proposal_was_accepted = ghost.overtaken == Some((leader.leader_epoch, leader.partition_epoch))
+            && record.leader_epoch == leader.leader_epoch
+            && record.partition_epoch > leader.partition_epoch;
+        // The ISR is large enough for an earlier setting, but not for the current one.
+        let min_isr_was_raised =
+            !record.elr.is_empty() && (ghost.least_min_isr..ghost.min_isr).contains(&(record.isr.len() as i32));
+        ghost.committed_without_candidate |= dropped_proposal_was_accepted || min_isr_was_raised;
         if to == log.log_end_offset() && ghost.registration.isr.len() == ghost.registration.replicas.len() {
             ghost.harm = Harm::default();
         }
@@ -726,11 +734,13 @@ impl Ghosts {
                     harm: Harm::default(),
                     worst: Harm::default(),
                     least_min_isr: i32::MAX,
+                    min_isr: i32::MAX,
                     overtaken: None,
                     overslept: false,
                     lost_epochs: false,
                     reused_offsets: false,
                     elected_while_added: false,
+                    committed_without_candidate: false,
                     deleted_below: Offset::ZERO,
                     deleted_at: None,
                     registration,
@@ -756,11 +766,12 @@ impl Ghosts {
     }
 
     fn min_isr_is(&mut self, partition: TopicPartition, now: i32) {
-        if self.partitions.get(&partition).is_none_or(|ghost| ghost.least_min_isr <= now) {
+        if self.partitions.get(&partition).is_none_or(|ghost| ghost.min_isr == now) {
             return;
         }
         if let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) {
-            Arc::make_mut(ghost).least_min_isr = now;
+            let ghost = Arc::make_mut(ghost);
+            (ghost.least_min_isr, ghost.min_isr) = (ghost.least_min_isr.min(now), now);
         }
     }
 

@@ -378,7 +378,7 @@ fn checkpoints_stay_few_however_long_the_run() {
     for n in 1..=500_000 {
         history.advance(&Act::Wait(SimTime(n)));
     }
-    assert!(history.checkpoints().count() <= 64);
+    assert!(history.checkpoints().count() <= 40);
     history.seek(1_234);
     assert_eq!(history.world().cluster.now, SimTime(1_234));
 }

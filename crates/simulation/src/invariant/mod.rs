@@ -40,6 +40,7 @@ use std::sync::Arc;
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::rule::Rules;
 use replication::base::set::Set;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
@@ -233,7 +234,7 @@ fn check(
 }
 
 /// Whether the contract of acks=all no longer covers a partition: somebody was elected of whom the controller could not be
-/// sure, a leader slept through its deposition or a replica lost its epochs (see `PartitionGhost`),
+/// sure, the run fell into one of Kafka's own gaps (see `PartitionGhost`),
 /// or more was lost at a time than min ISR, ELR and the kind of the losses make good.
 ///
 /// | setting | covered |
@@ -255,6 +256,8 @@ pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
         || ghost.lost_epochs
         || ghost.reused_offsets
         || ghost.elected_while_added
+        // With a rule off, such a commit may be the very effect that is to be shown.
+        || ghost.committed_without_candidate && world.cluster.rules == Rules::default()
         || lossy
             && (elected(Election::LastKnownLeader)
                 || min_isr == 1
