@@ -2,7 +2,7 @@
 //!
 //! A long run holds tens of thousands of records that differ only in a number, such as `k-1`, `k-2`, `k-3`. They share one
 //! `Payload` with the pattern `k-{n}`, and the text is made when somebody reads it.
-//! Simplified: keys and values are text; Kafka sees bytes.
+//! Keys and values are text here; Kafka sees bytes.
 //!
 //! Source: DefaultRecord.
 
