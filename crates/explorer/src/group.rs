@@ -136,13 +136,27 @@ fn revive(walk: &mut Walk) {
     }
 }
 
-/// In a healed cluster: every member runs, polls and is subscribed again.
-pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
+/// Forces an election for each of the group's own partitions that is offline.
+pub(crate) fn elect_leaders(walk: &mut Walk) {
     let cluster = &walk.world().cluster;
     let own = [(OFFSETS_TOPIC, 0), ("jobs", 0), ("jobs", 1)].map(|(topic, n)| cluster.partition_named(topic, n));
     let offline = own.into_iter().flatten().filter(|id| cluster.acting_leader(*id).is_none());
     for name in Vec::from_iter(offline.map(|id| partition_name(cluster, id))) {
         walk.run_line(format!("elect unclean {name}"));
+        walk.run(1_000_000);
+    }
+}
+
+/// In a healed cluster: every member runs, polls and is subscribed again.
+pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
+    // A log that mixes two histories can give two members the same target, and one waits for ever. New processes have new ids.
+    let World { cluster, ghosts, .. } = walk.world();
+    if cluster.group_partition(GROUP).is_some_and(|log| ghosts.partitions[&log].gaps.logs_may_differ()) {
+        for name in MEMBERS {
+            if state_of(walk, name) != "down" {
+                walk.run_line(format!("crash {name}"));
+            }
+        }
     }
     // Twice: one that was closing, or whose group was lost, only finds out in the first round.
     for _ in 0..2 {

@@ -5,7 +5,8 @@
 //! `settle` asks most of that; a reassignment that hangs, and a partition that stays without a leader though somebody could lead
 //! it, are asked for here.
 
-use replication::base::id::{BrokerId, NodeId};
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::metadata_record::PartitionRegistration;
 use scenario::language::error::StoryError;
@@ -47,6 +48,9 @@ pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
     for picked in walk.partition_states() {
         free_stuck_followers(walk, &picked);
     }
+    if walk.group.is_some() {
+        group::elect_leaders(walk);
+    }
     if walk.transactions.is_some() {
         txn::await_leaders(walk);
         txn::abort_hanging_offsets(walk);
@@ -77,19 +81,39 @@ fn cancel_contradictory_moves(walk: &mut Walk) {
     }
 }
 
-/// A former leader that reused offsets within its epoch never truncates them. If its log ends inside one of the new leader's
-/// batches, each append fails (UnifiedLog.append, UnexpectedAppendOffsetException) until an operator removes its copy.
+/// Followers whose log ends inside one of the leader's batches, with that end. Each of their appends fails (UnifiedLog.append,
+/// UnexpectedAppendOffsetException).
+fn stuck_followers(world: &World, id: TopicPartition) -> Vec<(BrokerId, Offset)> {
+    let cluster = &world.cluster;
+    let Some(leaders_log) = cluster.registration(id).and_then(|record| cluster.log(record.leader?, id)) else {
+        return Vec::new();
+    };
+    let ends = cluster.logs(id).into_iter().map(|(broker, log)| (broker, log.log_end_offset()));
+    ends.filter(|(_, end)| leaders_log.batch_at(*end).is_some_and(|batch| batch.base_offset < *end)).collect()
+}
+
+/// A replica that has lost its tail twice can lack the cache entry for the epoch of its last batch
+/// (LeaderEpochFileCache.maybeTruncateNonMonotonicEntries). While it leads and appends nothing, its followers copy that epoch and
+/// are told to truncate it, without a pause.
+pub(crate) fn leaders_without_their_last_epoch(world: &World) -> Set<BrokerId> {
+    let cluster = &world.cluster;
+    let leaders = cluster.partitions().into_iter().filter_map(|id| {
+        let (leader, _) = cluster.acting_leader(id)?;
+        let log = cluster.log(leader, id)?;
+        let last = log.batches_from(world.ghosts.partitions[&id].deleted_below).last()?;
+        let has_entry = log.epochs.entries().iter().any(|entry| entry.epoch == last.leader_epoch);
+        (!has_entry && world.ghosts.disk_lost_records(leader, id)).then_some(leader)
+    });
+    leaders.collect()
+}
+
+/// A follower is never told to truncate where leader epochs do not show that it diverges (see `Gaps`). If it is stuck, an operator
+/// has to remove its copy, as that of a leader which keeps its followers truncating.
 fn replace_diverged_copies(walk: &mut Walk) {
-    let World { cluster, ghosts, .. } = walk.world();
-    let mut stuck = Set::new();
-    for (&id, ghost) in ghosts.partitions.iter().filter(|(_, ghost)| ghost.reused_offsets) {
-        let Some(leaders_log) = ghost.registration.leader.and_then(|leader| cluster.log(leader, id)) else { continue };
-        for (broker, log) in cluster.logs(id) {
-            if leaders_log.batch_at(log.log_end_offset()).is_some_and(|batch| batch.base_offset < log.log_end_offset())
-            {
-                stuck.insert(broker);
-            }
-        }
+    let world = walk.world();
+    let mut stuck = leaders_without_their_last_epoch(world);
+    for (&id, _) in world.ghosts.partitions.iter().filter(|(_, ghost)| ghost.gaps.logs_may_differ()) {
+        stuck.extend(stuck_followers(world, id).into_iter().map(|(broker, _)| broker));
     }
     for broker in &stuck {
         walk.run_line(format!("lose-disk {broker}"));
@@ -100,19 +124,14 @@ fn replace_diverged_copies(walk: &mut Walk) {
 }
 
 /// Deleted records that a crash brought back have lost their epochs, so a leader cannot tell that a follower diverges among
-/// them. If that follower's log ends inside one of the leader's batches, each append fails (UnifiedLog.append,
-/// UnexpectedAppendOffsetException) until an operator deletes the records again and restarts it.
+/// them. If it is stuck, an operator deletes the records again and restarts it.
 fn free_stuck_followers(walk: &mut Walk, state: &PartitionState) {
     let (Some(leader), Some(id)) = (state.leader(), walk.world().cluster.partition_named("t", state.partition as i32))
     else {
         return;
     };
-    let logs = walk.world().cluster.logs(id);
-    let deleted = logs.iter().map(|(_, log)| log.highest_start_offset().0).max().unwrap_or(0);
-    let ends = walk.batch_ends(leader, state.partition);
-    let is_stuck = |end: i64| 0 < end && end < deleted && !ends.contains(&end);
-    let stuck = logs.iter().filter(|(broker, log)| *broker != leader && is_stuck(log.log_end_offset().0));
-    for broker in Vec::from_iter(stuck.map(|(broker, _)| *broker)) {
+    let deleted = walk.world().ghosts.partitions[&id].deleted_below;
+    for (broker, _) in stuck_followers(walk.world(), id).into_iter().filter(|(_, end)| *end < deleted) {
         walk.run_line(format!("request delete-records {leader} {} timeout=2s", state.name()));
         walk.run_line(format!("crash {broker}"));
         walk.run_line(format!("start {broker}"));

@@ -217,6 +217,9 @@ impl Walk {
             left -= piece;
             if self.world().cluster.steps - steps > SPINNING {
                 self.slow_consumers();
+                for leader in crate::rest::leaders_without_their_last_epoch(self.world()) {
+                    self.run_line(format!("slow {leader} by=50ms"));
+                }
             }
         }
     }

@@ -110,11 +110,29 @@ fn rare_corners_of_quorum_groups_and_transactions_together_find_nothing() {
     }
 }
 
-/// A follower stuck on reused offsets, a raised min ISR, a refused cancellation, and a proposal overtaken by metadata.
+/// A follower stuck on reused offsets, a raised min ISR, a cut within a batch, a refused cancellation, and a proposal
+/// overtaken by metadata.
 #[test]
 fn rare_corners_of_long_runs_find_nothing() {
     let plan = Plan { controllers: Some(3), groups: true, transactions: true, ..Plan::default() };
-    for seed in [1043, 3547, 4192, 4529] {
+    for seed in [1043, 3547, 3942, 4192, 4529] {
+        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
+    }
+}
+
+/// A cancelled move that leaves a fenced broker in the ISR, and a follower that loses its log while it is proposed.
+#[test]
+fn gaps_of_the_controller_are_not_reported() {
+    for seed in [636, 7293] {
+        assert_eq!(fuzz(seed, &Plan { controllers: Some(3), ..Plan::default() }).found, None, "seed {seed}");
+    }
+}
+
+/// A producer epoch that is handed out twice, and a transaction that hangs in an offline `__consumer_offsets`.
+#[test]
+fn coordinators_that_lost_records_come_to_rest() {
+    let plan = Plan { groups: true, transactions: true, length: 120_000_000, ..Plan::default() };
+    for seed in [3497, 9721] {
         assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
     }
 }

@@ -21,6 +21,7 @@ use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
 use crate::cluster::End;
+use crate::gaps::Gaps;
 use crate::group::ghost::GroupGhosts;
 use crate::packed::PackedList;
 use crate::txn::ghost::TxnGhosts;
@@ -167,24 +168,9 @@ pub struct PartitionGhost {
     /// proposal; until the leader learns that, it does not count the new members.
     /// Source: Partition.makeLeader.
     pub overtaken: Option<(LeaderEpoch, PartitionEpoch)>,
-    /// A leader was elected again without having heard that another led meanwhile, and kept what it remembered of followers that
-    /// may have cut their logs since. It may take for committed what they do not have. Source: Replica.resetReplicaState, which
-    /// forgets only if the broker did not lead.
-    pub overslept: bool,
-    /// A crash brought deleted records back on a replica whose leader epoch cache was then empty. Such a replica truncates to
-    /// its high watermark, as before KIP-101: it may cut committed records, or keep records that differ from the leader's.
-    /// Source: LogLoader.load, AbstractFetcherThread.partitionFetchState.
-    pub lost_epochs: bool,
-    /// A leader lost the end of its log and restarted before it was fenced. It resumed its epoch with its port still closed,
-    /// and its own coordinator wrote other records at the lost offsets. Source: BrokerMetadataPublisher.initializeManagers.
-    pub reused_offsets: bool,
-    /// A replica that a reassignment was still adding was elected from the ELR. It may be there from an earlier assignment,
-    /// and have deleted its log since. Source: observed on 4.3.1.
-    pub elected_while_added: bool,
-    /// A leader may have committed without a member of the controller's ISR or ELR, for one of two reasons: it had dropped the proposal
-    /// that added this member (`overtaken`), or it had not yet applied a raised `min.insync.replicas`.
-    /// Source: Partition.makeLeader, PartitionChangeBuilder.maybePopulateTargetElr.
-    pub committed_without_candidate: bool,
+    /// Followers that a leader has proposed for the ISR without a broker epoch, since the controller last changed the partition.
+    pub proposed_without_epoch: Set<BrokerId>,
+    pub gaps: Gaps,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.
     pub deleted_below: Offset,
     /// When the controller deleted its topic.

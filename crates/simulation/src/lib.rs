@@ -14,6 +14,7 @@ pub mod digest;
 pub mod event;
 mod fault;
 pub mod feed;
+pub mod gaps;
 pub mod ghost;
 mod ghost_rows;
 pub mod group;

@@ -6,9 +6,10 @@
 use std::sync::Arc;
 
 use replication::base::config::{Acks, ConfigResource};
-use replication::base::epoch::LeaderEpoch;
+use replication::base::epoch::{BrokerEpoch, LeaderEpoch};
 use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::set::Set;
 use replication::base::why::Why;
 use replication::input::Input;
 use replication::log::disk::Disk;
@@ -16,6 +17,7 @@ use replication::log::log::Log;
 use replication::log::metadata_record::{MetadataRecord, PartitionRegistration};
 use replication::log::record_batch::RecordBatch;
 use replication::message::admin::ElectionType;
+use replication::message::alter_partition::AlterPartitionRequest;
 use replication::message::application::{Answer, Command, Completion, SendOutcome};
 use replication::message::produce::ProduceRequest;
 use replication::message::{Body, Connection, Envelope, Request, Response};
@@ -24,6 +26,7 @@ use replication::outbox::Effect;
 use replication::quorum::image::MetadataImage;
 
 use crate::cluster::{End, Moment, Watch};
+use crate::gaps::Gaps;
 use crate::ghost::{
     Append, BatchGhost, Election, Ended, Ghosts, Harm, Jump, Loss, LossCause, Outcome, PartitionGhost, Read,
     RecordGhost, Rejection, Sender, Term, Told,
@@ -185,6 +188,9 @@ impl Watch for Watching<'_> {
             };
             if to < from || cause == LossCause::DiskLoss {
                 self.ghosts.harmed_partition(*partition, |harm| harm.lossy += 1);
+                if let Some(ghost) = self.ghosts.partition_mut(*partition) {
+                    ghost.gaps.lost_while_proposed |= ghost.proposed_without_epoch.contains(&broker);
+                }
                 self.lost(moment, broker, *partition, log, to, cause, None);
             }
         }
@@ -243,9 +249,9 @@ impl Watching<'_> {
         }
         let old_high_watermark = before.map(|replica| replica.high_watermark);
         if before.is_some_and(|before| before.log_start_offset < after.log_start_offset)
-            && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)
+            && let Some(ghost) = self.ghosts.partition_mut(partition)
         {
-            Arc::make_mut(ghost).deleted_below = ghost.deleted_below.max(after.log_start_offset);
+            ghost.deleted_below = ghost.deleted_below.max(after.log_start_offset);
         }
         // Loading a log and truncating it can be one step, so a log that was wholly deleted and then cut counts too.
         let has_records = |log: &Log| log.log_start_offset() < log.log_end_offset();
@@ -253,9 +259,9 @@ impl Watching<'_> {
             before.is_none() && new_end < old_end && old_log.as_deref().is_some_and(|old| !has_records(old));
         if log.latest_epoch().is_none()
             && (has_records(log) || was_cut_on_loading)
-            && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)
+            && let Some(ghost) = self.ghosts.partition_mut(partition)
         {
-            Arc::make_mut(ghost).lost_epochs = true;
+            ghost.gaps.lost_epochs = true;
         }
         if let Some(old) = old_log.filter(|_| new_end < old_end) {
             self.lost(moment, broker, partition, &old, new_end, LossCause::Truncation, old_high_watermark);
@@ -264,9 +270,9 @@ impl Watching<'_> {
             self.ghosts.appended(moment, broker, log, old_end);
             if !accepts_requests(node)
                 && self.ghosts.disk_lost_records(broker, partition)
-                && let Some(ghost) = Arc::make_mut(&mut self.ghosts.partitions).get_mut(&partition)
+                && let Some(ghost) = self.ghosts.partition_mut(partition)
             {
-                Arc::make_mut(ghost).reused_offsets = true;
+                ghost.gaps.reused_offsets = true;
             }
         }
         if is_leader && after.high_watermark != old_high_watermark.unwrap_or(Offset::ZERO) {
@@ -372,6 +378,9 @@ impl Watching<'_> {
                 && let Some(ghost) = self.ghosts.raw_batch(request, *partition)
             {
                 ghost.is_raw_copy = true;
+            }
+            if let Effect::Send(Envelope { body: Body::Request(Request::AlterPartition(request)), .. }) = effect {
+                self.ghosts.proposed(request);
             }
             if let Effect::Send(envelope) = effect
                 && let Body::Response(Response::Fetch(fetch)) = &envelope.body
@@ -598,6 +607,22 @@ impl Sender {
 }
 
 impl Ghosts {
+    fn partition_mut(&mut self, partition: TopicPartition) -> Option<&mut PartitionGhost> {
+        Arc::make_mut(&mut self.partitions).get_mut(&partition).map(Arc::make_mut)
+    }
+
+    fn proposed(&mut self, request: &AlterPartitionRequest) {
+        for proposal in &request.partitions {
+            for (member, _) in proposal.new_isr.iter().filter(|(_, epoch)| *epoch == BrokerEpoch::UNKNOWN) {
+                if let Some(ghost) = self.partition_mut(proposal.partition)
+                    && !ghost.registration.isr.contains(member)
+                {
+                    ghost.proposed_without_epoch.insert(*member);
+                }
+            }
+        }
+    }
+
     /// A batch was put on its way.
     fn carried(&mut self, envelope: &Envelope, bytes: i64) {
         let traffic = Arc::make_mut(&mut self.traffic);
@@ -657,7 +682,7 @@ impl Ghosts {
         // The ISR is large enough for an earlier setting, but not for the current one.
         let min_isr_was_raised =
             !record.elr.is_empty() && (ghost.least_min_isr..ghost.min_isr).contains(&(record.isr.len() as i32));
-        ghost.committed_without_candidate |= dropped_proposal_was_accepted || min_isr_was_raised;
+        ghost.gaps.committed_without_candidate |= dropped_proposal_was_accepted || min_isr_was_raised;
         if to == log.log_end_offset() && ghost.registration.isr.len() == ghost.registration.replicas.len() {
             ghost.harm = Harm::default();
         }
@@ -671,8 +696,8 @@ impl Ghosts {
 
     /// A leader gave up its proposal because of metadata.
     fn overtaken(&mut self, partition: TopicPartition, leader: &Replica) {
-        if let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) {
-            Arc::make_mut(ghost).overtaken = Some((leader.leader_epoch, leader.partition_epoch));
+        if let Some(ghost) = self.partition_mut(partition) {
+            ghost.overtaken = Some((leader.leader_epoch, leader.partition_epoch));
         }
     }
 
@@ -703,7 +728,7 @@ impl Ghosts {
         let least = others.filter_map(|term| term.start_offset).min();
         let most = leading.followers.iter().map(|follower| follower.log_end_offset).max();
         if least.zip(most).is_some_and(|(least, most)| most > least) {
-            Arc::make_mut(ghost).overslept = true;
+            Arc::make_mut(ghost).gaps.overslept = true;
         }
     }
 
@@ -736,11 +761,8 @@ impl Ghosts {
                     least_min_isr: i32::MAX,
                     min_isr: i32::MAX,
                     overtaken: None,
-                    overslept: false,
-                    lost_epochs: false,
-                    reused_offsets: false,
-                    elected_while_added: false,
-                    committed_without_candidate: false,
+                    proposed_without_epoch: Set::new(),
+                    gaps: Gaps::default(),
                     deleted_below: Offset::ZERO,
                     deleted_at: None,
                     registration,
@@ -748,14 +770,16 @@ impl Ghosts {
                 Arc::make_mut(&mut self.partitions).insert(partition, Arc::new(ghost));
             }
             Some(ghost) => {
-                let old = &ghost.registration;
-                if registration
-                    .leader
-                    .is_some_and(|leader| old.adding_replicas.contains(&leader) && old.elr.contains(&leader))
-                {
-                    Arc::make_mut(ghost).elected_while_added = true;
-                }
                 let ghost = Arc::make_mut(ghost);
+                let old = &ghost.registration;
+                ghost.gaps.elected_while_added |= registration
+                    .leader
+                    .is_some_and(|leader| old.adding_replicas.contains(&leader) && old.elr.contains(&leader));
+                let was_moving = !old.adding_replicas.is_empty() || !old.removing_replicas.is_empty();
+                ghost.gaps.reverted_to_fenced |= was_moving
+                    && registration.leader.is_none()
+                    && registration.isr.iter().any(|member| !old.isr.contains(member));
+                ghost.proposed_without_epoch = Set::new();
                 let newer = ghost.terms.last().is_none_or(|last| last.epoch < term.epoch);
                 ghost.registration = registration;
                 if newer {

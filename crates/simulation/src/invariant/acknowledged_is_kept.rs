@@ -6,7 +6,7 @@ use replication::base::config::Acks;
 use replication::base::id::{RecordId, TopicPartition};
 use replication::base::offset::Offset;
 
-use super::{Check, Invariant, Report, contract_is_void, deleted_below};
+use super::{Check, Invariant, Report, contract_is_void, deleted_below, txn};
 use crate::ghost::Outcome;
 use crate::world::World;
 
@@ -28,6 +28,7 @@ pub fn acknowledged(world: &World, partition: TopicPartition) -> Vec<(Offset, Re
             && batch.acks == Some(Acks::All)
             && let Some(told) = batch.told
             && let Outcome::Acknowledged { base_offset: Some(offset) } = told.outcome
+            && !(batch.append.is_none() && world.ghosts.txn.is_some() && txn::may_pass_for_a_duplicate(world, &batch))
         {
             acknowledged.push((offset, batch.first));
         }

@@ -1,6 +1,7 @@
 //! I-05: a broker that is fenced or shutting down is not in an ISR and leads nothing.
 //!
 //! Without ELR the last member of an ISR stays in it when it is fenced, so that it can lead again; then nobody leads.
+//! With ELR, only a cancelled reassignment leaves that state (`Gaps::reverted_to_fenced`).
 
 use replication::base::id::TopicPartition;
 
@@ -28,7 +29,8 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     if let Some(leader) = record.leader {
         report.expect(image.is_active(leader), &[leader], &[epoch]);
     }
-    let last_one_kept = !image.elr_enabled() && record.isr.len() == 1 && record.leader.is_none();
+    let was_reverted = || world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.reverted_to_fenced);
+    let last_one_kept = record.isr.len() == 1 && record.leader.is_none() && (!image.elr_enabled() || was_reverted());
     for member in record.isr.iter().filter(|_| !last_one_kept) {
         report.expect(image.is_active(*member), &[*member], &[epoch]);
     }

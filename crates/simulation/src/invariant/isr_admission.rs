@@ -52,6 +52,11 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     if after.cluster.quorum.is_some() && new.partition_epoch > old.partition_epoch.next() {
         return;
     }
+    if new.leader.is_none()
+        && after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.reverted_to_fenced)
+    {
+        return;
+    }
     for member in new.isr.iter().filter(|member| !old.isr.contains(member)) {
         let epoch = ("partition_epoch", i64::from(new.partition_epoch.0));
         report.expect(image.is_active(*member), &[*member], &[epoch]);

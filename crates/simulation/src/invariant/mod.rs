@@ -40,7 +40,6 @@ use std::sync::Arc;
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
-use replication::base::rule::Rules;
 use replication::base::set::Set;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
@@ -234,7 +233,7 @@ fn check(
 }
 
 /// Whether the contract of acks=all no longer covers a partition: somebody was elected of whom the controller could not be
-/// sure, the run fell into one of Kafka's own gaps (see `PartitionGhost`),
+/// sure, the run fell into one of Kafka's own gaps (see `Gaps`),
 /// or more was lost at a time than min ISR, ELR and the kind of the losses make good.
 ///
 /// | setting | covered |
@@ -252,12 +251,7 @@ pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
     let min_isr = ghost.least_min_isr.max(1) as u32;
     let lossy = ghost.worst.lossy > 0;
     elected(Election::Unclean)
-        || ghost.overslept
-        || ghost.lost_epochs
-        || ghost.reused_offsets
-        || ghost.elected_while_added
-        // With a rule off, such a commit may be the very effect that is to be shown.
-        || ghost.committed_without_candidate && world.cluster.rules == Rules::default()
+        || ghost.gaps.may_lose_committed_records(&world.cluster.rules)
         || lossy
             && (elected(Election::LastKnownLeader)
                 || min_isr == 1
@@ -302,9 +296,10 @@ fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partiti
 /// The first offset below `bound` at which two logs differ. Offsets that only one of them still has do not count.
 /// Nor do deleted records that a crash brought back: they have no epochs, so a fork among them is never truncated.
 fn first_difference(world: &World, partition: TopicPartition, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
-    let first = first_difference_from(a.log_start_offset().max(b.log_start_offset()), a, b, bound)?;
-    let deleted = deleted_below(world, partition);
-    if first >= deleted { Some(first) } else { first_difference_from(deleted, a, b, bound) }
+    let start = a.log_start_offset().max(b.log_start_offset());
+    // Most logs agree, which spares looking up what was deleted.
+    first_difference_from(start, a, b, bound)?;
+    first_difference_from(start.max(deleted_below(world, partition)), a, b, bound)
 }
 
 fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {

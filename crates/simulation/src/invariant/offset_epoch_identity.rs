@@ -1,6 +1,6 @@
 //! I-07: if two replicas hold a record of the same epoch at the same offset, it is the same record, and everything before it
 //! is the same. Holds in every configuration of brokers, also after unclean elections and lost disks, but not once a replica
-//! has lost its leader epochs or reused offsets (see `PartitionGhost`).
+//! has lost its leader epochs or reused offsets (see `Gaps`).
 
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
@@ -26,7 +26,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.lost_epochs || ghost.reused_offsets) {
+    if world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.logs_may_differ()) {
         return;
     }
     let logs = world.cluster.logs(partition);

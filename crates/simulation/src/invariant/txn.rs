@@ -7,6 +7,7 @@ use replication::base::map::Map;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
 
 use super::{Report, contract_is_void};
+use crate::ghost::{self, BatchGhost};
 use crate::txn::settle::reads_committed;
 use crate::txn::{self, Outcome};
 use crate::world::World;
@@ -120,6 +121,21 @@ pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition)
     contract_is_void(world, state_partition)
         || lost_after_restart
         || !terms.filter_map(|term| term.start_offset).is_sorted()
+}
+
+/// Whether a batch that was never appended may have had the epoch and sequence of an earlier one. Kafka then acknowledges it as
+/// a duplicate. There are two ways: a coordinator that has lost records hands out an epoch again, or with
+/// `transaction.version=1` a batch fails during a commit, which frees its sequence without raising the epoch.
+/// Source: TransactionManager.maybeTransitionToErrorState.
+#[inline(never)]
+pub(super) fn may_pass_for_a_duplicate(world: &World, own: &BatchGhost) -> bool {
+    let Some(id) = txn::transactional_id(&world.cluster, own.first.producer) else { return false };
+    let written_one_failed = world.ghosts.senders[&own.first.producer].batches.iter().any(|batch| {
+        let has_failed = batch.told.is_some_and(|told| matches!(told.outcome, ghost::Outcome::Failed(_)));
+        has_failed && batch.append.is_some() && batch.partition == own.partition && batch.first.n < own.first.n
+    });
+    written_one_failed && !bumps_epochs(world)
+        || txn::state_partition(&world.cluster, id).is_some_and(|state| coordinator_has_forgotten(world, state))
 }
 
 fn bumps_epochs(world: &World) -> bool {

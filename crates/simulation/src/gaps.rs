@@ -1,0 +1,45 @@
+//! Situations in which Kafka itself can lose committed records. The engine does as Kafka does, so invariants leave out a
+//! partition that has been in one of them. `watch.rs` notices them.
+
+use replication::base::rule::Rules;
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Gaps {
+    /// A leader was elected again without having heard that another led meanwhile, and kept what it remembered of followers that
+    /// may have cut their logs since. It may take for committed what they do not have. Source: Replica.resetReplicaState, which
+    /// forgets only if the broker did not lead.
+    pub overslept: bool,
+    /// A crash brought deleted records back on a replica whose leader epoch cache was then empty. Such a replica truncates to
+    /// its high watermark, as before KIP-101: it may cut committed records, or keep records that differ from the leader's.
+    /// Source: LogLoader.load, AbstractFetcherThread.partitionFetchState.
+    pub lost_epochs: bool,
+    /// A leader lost the end of its log and restarted before it was fenced. It resumed its epoch with its port still closed,
+    /// and its own coordinator wrote other records at the lost offsets. Source: BrokerMetadataPublisher.initializeManagers.
+    pub reused_offsets: bool,
+    /// A replica that a reassignment was still adding was elected from the ELR. It may be there from an earlier assignment,
+    /// and have deleted its log since. Source: observed on 4.3.1.
+    pub elected_while_added: bool,
+    /// A leader may have committed without a member of the controller's ISR or ELR, for one of two reasons: it had dropped the proposal
+    /// that added this member (`PartitionGhost::overtaken`), or it had not yet applied a raised `min.insync.replicas`.
+    /// Source: Partition.makeLeader, PartitionChangeBuilder.maybePopulateTargetElr.
+    pub committed_without_candidate: bool,
+    /// A follower lost records while a proposal to add it was under way. It had fetched before it registered, so the proposal
+    /// has broker epoch -1, which the controller does not check. Source: ReplicationControlManager.ineligibleReplicasForIsr.
+    pub lost_while_proposed: bool,
+    /// A reassignment was cancelled with no original replica in the ISR, and with unclean elections allowed. The first replica
+    /// became the ISR although it was fenced. Source: PartitionReassignmentRevert.
+    pub reverted_to_fenced: bool,
+}
+
+impl Gaps {
+    pub fn may_lose_committed_records(&self, rules: &Rules) -> bool {
+        // With a rule off, these two may be the very effect that is to be shown.
+        let by_a_race = (self.committed_without_candidate || self.lost_while_proposed) && *rules == Rules::default();
+        by_a_race || self.logs_may_differ() || self.overslept || self.elected_while_added || self.reverted_to_fenced
+    }
+
+    /// Whether replicas may hold different records that no comparison of leader epochs reveals.
+    pub fn logs_may_differ(&self) -> bool {
+        self.lost_epochs || self.reused_offsets
+    }
+}
