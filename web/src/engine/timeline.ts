@@ -41,7 +41,7 @@ export function joined(
     begin,
     end,
     partitions,
-    moments: [...before(known?.moments), ...momentsOf(part, kinds)],
+    moments: before(known?.moments).concat(momentsOf(part, kinds)),
     captions: [...before(known?.captions), ...part.captions],
     acts: [...before(known?.acts), ...part.acts],
     findings: [...before(known?.findings), ...part.findings],

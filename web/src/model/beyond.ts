@@ -2,7 +2,7 @@
 // minutes, playing stops and reports the pending timers. At steady pace time just goes on.
 
 import type { Mark, Scheduled } from '../engine/view';
-import { groupsOf } from './grouping';
+import { groupsOf, mayShowAfter } from './grouping';
 import type { Presenter } from './presenter';
 import type { Run } from './run';
 
@@ -33,6 +33,8 @@ export function searchOn(presenter: Presenter, run: Run): 'found' | 'not-yet' | 
     run.forgetAhead();
     return 'nothing';
   }
+  // Grouping goes through the whole run, and most slices hold only routine.
+  if (!mayShowAfter(ahead, end.position)) return 'not-yet';
   const groups = groupsOf(ahead, ahead.end, presenter.openRow);
   if ((groups.at(-1)?.place.position ?? 0) <= end.position) return 'not-yet';
   run.keepAhead();

@@ -64,6 +64,12 @@ function grouped(timeline: Timeline, end: Mark, open: string | null): Group[] {
   return withCaptions(grouping.groups, timeline);
 }
 
+/** False if no group can lie after this position. */
+export function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
+  const later = moments.slice(firstFrom(moments, position + 1));
+  return later.some(({ weight }) => weight >= LEAST_WEIGHT) || captions.some((caption) => caption.position > position);
+}
+
 export function hasManyRows({ partitions }: Timeline): boolean {
   return partitions.length > FEW_ROWS;
 }
@@ -71,8 +77,7 @@ export function hasManyRows({ partitions }: Timeline): boolean {
 function isSeen({ position, weight, partition }: Moment, begin: Mark, focus: Focus): boolean {
   if (position <= begin.position || weight < LEAST_WEIGHT) return false;
   if (weight >= ALWAYS_SEEN || partition === null) return true;
-  const rows = focus.rowsAt(position);
-  return rows === null ? !isInternal(partition) : rows.has(partition);
+  return focus.rowsAt(position).has(partition);
 }
 
 class Grouping {
@@ -123,6 +128,9 @@ class Focus {
   #rows: ReadonlySet<string> | null;
   /** The rows of the latest action. */
   #acted: ReadonlySet<string> | null = null;
+  /** The rows in focus, up to the position of the next caption or action. */
+  #current: ReadonlySet<string> = new Set();
+  #nextChange = 0;
 
   constructor(timeline: Timeline, open: string | null) {
     this.#timeline = timeline;
@@ -133,8 +141,17 @@ class Focus {
     this.#rows = this.#open;
   }
 
+  rowsAt(position: number): ReadonlySet<string> {
+    if (position >= this.#nextChange) {
+      this.#current = this.#advanceTo(position) ?? this.#partitions;
+      const next = [this.#timeline.captions[this.#caption + 1], this.#byHand[this.#act + 1]];
+      this.#nextChange = Math.min(...next.map((mark) => mark?.position ?? Number.POSITIVE_INFINITY));
+    }
+    return this.#current;
+  }
+
   /** Null means all rows. */
-  rowsAt(position: number): ReadonlySet<string> | null {
+  #advanceTo(position: number): ReadonlySet<string> | null {
     const { captions } = this.#timeline;
     while ((captions[this.#caption + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {
       this.#caption += 1;

@@ -4,6 +4,7 @@ import { guard } from 'lit/directives/guard.js';
 import { html, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';
 import type { Shown } from '../model/state';
+import { styled } from '../render/styled';
 import { type Drawing, stretches, tone } from './lanes';
 
 /** The share of the course that the line spans. Free play is computed ahead, and its line ends at the present. */
@@ -31,6 +32,6 @@ export function rail(shown: Shown, drawing: Drawing, played: number): TemplateRe
   ];
   return html`<div class="rail" aria-hidden="true">
     <svg width="${(100 / spanOf(shown)).toFixed(1)}%" height="100%">${guard([drawing], marks)}</svg>
-    <div class="rail-ahead" .style=${`translate: ${played * 100}%`}></div>
+    <div class="rail-ahead" ${styled(`translate: ${played * 100}%`)}></div>
   </div>`;
 }

@@ -7,6 +7,7 @@ import type { Mark } from '../engine/view';
 import { placeAt } from '../model/course';
 import type { Send } from '../model/intent';
 import type { Shown, State } from '../model/state';
+import { styled } from '../render/styled';
 import { timeWords } from '../text/page';
 import { clock } from '../text/quantity';
 import { legend, lineWords, readout } from '../text/time_line';
@@ -30,7 +31,7 @@ export function timeLine(shown: Shown, state: State, send: Send): TemplateResult
     ${state.lanesOpen ? html`<div class="lanes">${lanes(shown, state, send)}</div>` : rail(shown, drawing, x)}
     <div class="over">
       ${slider(shown, length, send)}
-      <div class="playhead" .style=${`transform: translateX(${x * 100}%)`} aria-hidden="true"></div>
+      <div class="playhead" ${styled(`transform: translateX(${x * 100}%)`)} aria-hidden="true"></div>
       <div class="peek" aria-hidden="true" hidden></div>
     </div>
     ${

@@ -41,7 +41,7 @@ export class Tip {
   }
 
   hide(): void {
-    this.element.hidden = true;
+    this.element.hidden ||= true;
   }
 }
 

@@ -64,7 +64,8 @@ export class TerminalView {
     this.#draw();
     this.#prompt.read();
     this.#focus();
-    this.#place?.querySelector('.transcript')?.scrollTo(0, 0);
+    // Scrolling needs the layout, which would lengthen this task.
+    requestAnimationFrame(() => this.#place?.querySelector('.transcript')?.scrollTo(0, 0));
   }
 
   #showTranscript(): void {

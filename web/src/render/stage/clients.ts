@@ -10,6 +10,7 @@ import type { ClientScene } from '../../scene/stage/clients';
 import type { StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
+import { styled } from '../styled';
 import { box, type Drawing, means } from './parts';
 
 export function clients(scene: StageScene, drawing: Drawing): TemplateResult {
@@ -23,7 +24,7 @@ export function clients(scene: StageScene, drawing: Drawing): TemplateResult {
 }
 
 function client({ kind, node, name, lines, rect, lit, look }: ClientScene, { stops }: Drawing): TemplateResult {
-  return html`<div class="st-client" data-kind=${kind} data-look=${look ?? nothing} .style=${box(rect)}>
+  return html`<div class="st-client" data-kind=${kind} data-look=${look ?? nothing} ${styled(box(rect))}>
     <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${lit} ${means({ thing: { kind, node } }, stops, `${kind}|${node}`)}>
       <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}
     </div>
@@ -38,7 +39,7 @@ function sender({ send: place, headings }: StageScene, { frame, send }: Drawing)
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
   </label>`;
-  return html`<div class="st-sender" ?data-live=${frame.live} .style=${box(place.rect)}>
+  return html`<div class="st-sender" ?data-live=${frame.live} ${styled(box(place.rect))}>
     <span class="st-sender-name">${text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ want: 'send-record', partition })}>${text.send}</button>
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!place.hasAcks}>
@@ -49,6 +50,6 @@ function sender({ send: place, headings }: StageScene, { frame, send }: Drawing)
 
 function outcome(rect: Rect, { frame: { outcome }, send }: Drawing): TemplateResult | typeof nothing {
   if (outcome === null) return nothing;
-  return html`<p class="st-outcome" ?data-warns=${outcome.warns} .style=${box(rect)}>${outcome.words}
+  return html`<p class="st-outcome" ?data-warns=${outcome.warns} ${styled(box(rect))}>${outcome.words}
     <button type="button" class="plain" @click=${() => send({ want: 'ask', question: outcome.question })}>${text.why}</button></p>`;
 }

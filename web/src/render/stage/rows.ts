@@ -9,8 +9,12 @@ import type { PanelScene } from '../../scene/stage/replica';
 import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
+import { styled } from '../styled';
 import { box, type Drawing, means } from './parts';
 import { recordNodes } from './record_nodes';
+
+/** px, as in rows.css. */
+const CELL_MARGIN = 2;
 
 export function rows({ headings, rows, more }: StageScene, drawing: Drawing): TemplateResult {
   return html`<div role="grid" aria-label=${text.stage}>
@@ -35,7 +39,7 @@ function heading(
   { stops, send }: Drawing,
 ): TemplateResult {
   const { name, topic } = partition;
-  return html`<div class="st-heading" role="columnheader" .style=${box(rect)}>
+  return html`<div class="st-heading" role="columnheader" ${styled(box(rect))}>
     <span class="st-partition" role="button" tabindex="-1" title=${name} aria-label=${name} ${means({ thing: { kind: 'partition', name } }, stops, `partition|${name}`)}><span>${topic}</span>-${partition.partition}</span>
     <span class="st-isr" ?data-warns=${warns}>${facts}</span>
     ${more === null ? nothing : html`<button type="button" class="st-more" title=${text.showPartition(more.next)} @click=${() => send({ want: 'open-partition', partition: more.next })}>${text.morePartitions(more.count)}<span class="unseen"> ${text.showPartition(more.next)}</span></button>`}
@@ -49,9 +53,9 @@ function row(
   const { stops } = drawing;
   const thing: Thing = { kind: 'broker', id: broker.id };
   const empty = (column: number, words: string) =>
-    html`<div class="st-empty" role="gridcell" .style=${box(panels[column] as Rect, card)}>${words}</div>`;
-  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${lit} .style=${box(card)}>
-    <div class="st-broker" role="rowheader" aria-selected=${stops.isSelected(thing) || nothing} .style=${box(name, card)}>
+    html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}>${words}</div>`;
+  return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${lit} ${styled(box(card))}>
+    <div class="st-broker" role="rowheader" aria-selected=${stops.isSelected(thing) || nothing} ${styled(box(name, card))}>
       <span class="st-who" role="button" tabindex="-1" aria-haspopup=${verb === null ? nothing : 'dialog'} ${means({ thing }, stops, `broker|${broker.id}`)}>
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state" title=${state}><span class="quiet">${rack}</span> ${state}</span>
@@ -78,24 +82,24 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   const thing: Thing = { kind: 'replica', ...of };
   const at = (x: number) => `translate:${round(x - panel.x)}px`;
   // The width changes with the number of digits. Set on the panel, it would restyle everything in there.
-  const cellAt = (x: number) => `${at(x)};--w:${grid.cellWidth}px`;
+  const cellAt = (x: number) => `${at(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
   const record = ({ offset, tone, state, doomed, said, nature, word }: PanelScene['records'][number]) => {
     const thing: Thing = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} .style=${cellAt(grid.x(offset))} ${means({ thing })}>${offset}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} ${styled(cellAt(grid.x(offset)))} ${means({ thing })}>${offset}</span>`;
   };
   return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}
-    .style=${`${box(panel, card)};${sizes}`} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
+    ${styled(`${box(panel, card)};${sizes}`)} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
     <span class="unseen">${scene.said}</span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
-      <span class="st-role" ?data-warns=${scene.warns} .style=${`--indent:${scene.indent}px`}><b>${scene.role}</b>${scene.marks}</span>
-      ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" .style=${cellAt(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth)}>${offset}</span>`)}
-      ${replica.role === 'leader' ? html`<span class="st-next" .style=${cellAt(grid.x(replica.logEndOffset))}></span>` : nothing}
-      ${scene.stable === null ? nothing : html`<span class="st-stable" .style=${at(scene.stable)}></span>`}
-      ${scene.flag === null ? nothing : html`<span class="st-flag" .style=${at(scene.flag)}></span>`}
-      ${scene.notes.map(({ words, x, ends, warns }) => html`<span class="st-note" ?data-ends=${ends} ?data-warns=${warns} .style=${at(x)}>${words}</span>`)}
+      <span class="st-role" ?data-warns=${scene.warns} ${styled(`--indent:${scene.indent}px`)}><b>${scene.role}</b>${scene.marks}</span>
+      ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" ${styled(cellAt(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth))}>${offset}</span>`)}
+      ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellAt(grid.x(replica.logEndOffset)))}></span>` : nothing}
+      ${scene.stable === null ? nothing : html`<span class="st-stable" ${styled(at(scene.stable))}></span>`}
+      ${scene.flag === null ? nothing : html`<span class="st-flag" ${styled(at(scene.flag))}></span>`}
+      ${scene.notes.map(({ words, x, ends, warns }) => html`<span class="st-note" ?data-ends=${ends} ?data-warns=${warns} ${styled(at(x))}>${words}</span>`)}
     </div>
   </div>`;
 }

@@ -14,6 +14,7 @@ import type { WaitScene } from '../../scene/stage/waits';
 import { remaining } from '../../scene/timer';
 import { stageText as text } from '../../text/stage';
 import { shapeNode } from '../nodes';
+import { styled } from '../styled';
 import { box, type Drawing, means } from './parts';
 import { recycled } from './recycled';
 
@@ -21,7 +22,7 @@ const byKey = ({ key }: { key: string }) => key;
 
 export function arrows({ arrows, movers, layout }: StageScene, { stops }: Drawing): TemplateResult {
   const label = ({ key, label, labelRect, phase, link, thing, said }: ArrowScene) =>
-    html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${said} data-phase=${phase} data-link=${link ?? nothing} .style=${box(labelRect)} ${means({ thing }, stops, `fetch|${key}`)}>${label}</span>`;
+    html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${said} data-phase=${phase} data-link=${link ?? nothing} ${styled(box(labelRect))} ${means({ thing }, stops, `fetch|${key}`)}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
       ${movers.filter(({ hasTrail }) => hasTrail).map(({ way }) => svg`<path class="st-trail" d=${path(way)} />`)}
       ${repeat(arrows, byKey, (one) => arrow(one, layout.em / 16))}
@@ -51,11 +52,11 @@ function mover(scene: MoverScene, layout: StageLayout, { frame, stops }: Drawing
   const left = Math.min(x, scene.edge - Math.max(0, cargo.length - 0.5) * cell.width);
   const thing = { kind: 'message', key: scene.message } as const;
   const records = () =>
-    html`<span class="st-cargo" .style=${`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`}>${cargo.map((words) => html`<span class="st-record" data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;
+    html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`)}>${cargo.map((words) => html`<span class="st-record" data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;
   const sign = () =>
-    html`<svg viewBox="-10 -10 20 20" .style=${glyph === 'request' ? `rotate:${Math.round(turn)}deg` : ''}>${guard([glyph], () => glyphShapes(glyph, 0).map(shapeNode))}</svg>`;
+    html`<svg viewBox="-10 -10 20 20" ${styled(glyph === 'request' ? `rotate:${Math.round(turn)}deg` : '')}>${guard([glyph], () => glyphShapes(glyph, 0).map(shapeNode))}</svg>`;
   return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}
-    .style=${`translate:${round(left)}px ${y}px`} ${means({ thing }, stops, `way|${key}`)}>
+    ${styled(`translate:${round(left)}px ${y}px`)} ${means({ thing }, stops, `way|${key}`)}>
     <span class="unseen">${scene.said}</span>${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
   </span>`;
 }
@@ -63,9 +64,9 @@ function mover(scene: MoverScene, layout: StageLayout, { frame, stops }: Drawing
 function ring(wait: WaitScene, { frame: { time }, stops }: Drawing): TemplateResult {
   const { key, kind, x, y, radius, thing, said } = wait;
   const label = kind === 'timer' ? `${wait.label} ${text.seconds(wait.until - time)}` : wait.label;
-  return html`<span class="st-wait" role="button" tabindex="-1" data-kind=${kind}
-    .style=${box({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius })} ${means({ thing }, stops, `way|${key}`)}>
-    <span class="unseen">${said}</span><svg><circle cx="50%" cy="50%" r="50%" /><circle cx="50%" cy="50%" r="50%" pathLength="100" stroke-dasharray="${Math.round(remaining(wait, time) * 100)} 100" /></svg>
+  return html`<span class="st-wait" role="button" tabindex="-1" aria-label=${`${said} ${label}`} data-kind=${kind}
+    ${styled(box({ x: x - radius, y: y - radius, width: 2 * radius, height: 2 * radius }))} ${means({ thing }, stops, `way|${key}`)}>
+    <svg><circle cx="50%" cy="50%" r="50%" /><circle cx="50%" cy="50%" r="50%" pathLength="100" stroke-dasharray="${Math.round(remaining(wait, time) * 100)} 100" /></svg>
     ${label === '' ? nothing : html`<span class="st-label">${label}</span>`}
   </span>`;
 }

@@ -7,6 +7,7 @@ import type { GroupScene } from '../../../scene/stage/extended/groups';
 import type { MarkScene } from '../../../scene/stage/extended/marks';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { groupText, transactionText } from '../../../text/group_stage';
+import { styled } from '../../styled';
 import { box, type Drawing, means } from '../parts';
 import { why } from './why';
 
@@ -14,13 +15,13 @@ export function groups(scene: ExtendedScene, drawing: Drawing): unknown {
   const { stops, send, frame } = drawing;
   const group = ({ group: { name }, card, head, title, lag, question, status, warns, add }: GroupScene) => {
     const thing: Thing = { kind: 'group', name };
-    return html`<div class="st-group" role="group" aria-label=${title} .style=${box(card)}>
-      <div class="st-group-head" .style=${box(head, card)}>
+    return html`<div class="st-group" role="group" aria-label=${title} ${styled(box(card))}>
+      <div class="st-group-head" ${styled(box(head, card))}>
         <b role="button" tabindex="-1" title=${title} aria-haspopup=${frame.canAct ? 'dialog' : nothing} ?data-selected=${stops.isSelected(thing)} ${means({ thing }, stops, `group|${name}`)}>${title}</b>
         <span class="st-lag">${lag} ${question === undefined ? nothing : why(question, groupText.whyLag(name), drawing)}</span>
         <span class="st-group-status" ?data-warns=${warns}>${status.map((words) => html`<span>${words}</span> `)}</span>
       </div>
-      ${add === null ? nothing : html`<button type="button" class="st-add" .style=${box(add.rect, card)} @click=${() => send({ want: 'act', line: add.lines })}>${groupText.addMember}</button>`}
+      ${add === null ? nothing : html`<button type="button" class="st-add" ${styled(box(add.rect, card))} @click=${() => send({ want: 'act', line: add.lines })}>${groupText.addMember}</button>`}
     </div>`;
   };
   return repeat(scene.groups, (one) => one.group.name, group);
@@ -28,8 +29,8 @@ export function groups(scene: ExtendedScene, drawing: Drawing): unknown {
 
 export function marks(scene: ExtendedScene, { stops, send }: Drawing): unknown {
   const mark = ({ key, kind, words, said, rect, stem, question }: MarkScene) =>
-    html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} .style=${box(stem)}></span>`}
-      <span class="st-mark" role="button" tabindex="-1" aria-label=${said} data-mark=${kind} .style=${box(rect)}
+    html`${stem === null ? nothing : html`<span class="st-stem" data-mark=${kind} ${styled(box(stem))}></span>`}
+      <span class="st-mark" role="button" tabindex="-1" aria-label=${said} data-mark=${kind} ${styled(box(rect))}
         ${means({ acts: () => send({ want: 'ask', question }) }, stops, `mark|${key}`)}>${words}</span>`;
   return repeat(scene.marks, ({ key }) => key, mark);
 }
@@ -37,7 +38,7 @@ export function marks(scene: ExtendedScene, { stops, send }: Drawing): unknown {
 export function transactionButtons({ buttons }: ExtendedScene, { send }: Drawing): unknown {
   return buttons.map(
     ({ node, verbs, rect }) =>
-      html`<div class="st-buttons" .style=${box(rect)}>${verbs.map((verb) => {
+      html`<div class="st-buttons" ${styled(box(rect))}>${verbs.map((verb) => {
         const words = transactionText.verbs[verb];
         return html`<button type="button" class="st-verb" aria-label=${transactionText.verbOn(words, node)} @click=${() => send({ want: 'act', line: `transaction ${verb} ${node}` })}>${words}</button>`;
       })}</div>`,

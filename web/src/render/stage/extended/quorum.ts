@@ -7,6 +7,7 @@ import { right } from '../../../scene/geometry';
 import type { BatchScene, VoterScene } from '../../../scene/stage/extended/quorum';
 import type { ExtendedScene } from '../../../scene/stage/extended/scene';
 import { quorumText as text } from '../../../text/quorum_stage';
+import { styled } from '../../styled';
 import { box, type Drawing, means } from '../parts';
 import { verbButton } from '../rows';
 import { arrow } from '../traffic';
@@ -16,7 +17,7 @@ export function quorum({ quorum, wires, layout }: ExtendedScene, drawing: Drawin
   if (quorum === null) return nothing;
   const { rect, title, facts, warns } = quorum.heading;
   return html`<div class="st-quorum" role="group" aria-label=${text.controllers} data-place=${quorum.place}>
-    <div class="st-heading" .style=${box(rect)}>
+    <div class="st-heading" ${styled(box(rect))}>
       <b>${title}</b> <span class="st-quorum-state" ?data-warns=${warns}>${facts}</span>
       ${warns && drawing.frame.canAct ? why({ kind: 'quorum' }, text.whyState, drawing) : nothing}
     </div>
@@ -35,11 +36,11 @@ function voter(scene: VoterScene, drawing: Drawing): TemplateResult {
   const { stops, frame, send } = drawing;
   const thing: Thing = { kind: 'controller', node };
   const batch = ({ rect, words, tone, state, doomed, said }: BatchScene) =>
-    html`<span class="st-record st-batch epoch-${tone}" data-state=${state} ?data-doomed=${doomed} .style=${box(rect, card)}
+    html`<span class="st-record st-batch epoch-${tone}" data-state=${state} ?data-doomed=${doomed} ${styled(box(rect, card))}
       ${means({ said, acts: () => send({ want: 'select', thing }) })}><span>${words[0]}</span><b>${words[1]}</b></span>`;
   return html`<div class="st-row st-voter epoch-${scene.tone}" data-controller=${node} data-state=${controller.state} data-role=${scene.member.role ?? nothing}
-    ?data-active=${scene.isWorking} ?data-lit=${scene.lit} .style=${box(card)}>
-    <div class="st-voter-head" .style=${box(scene.head, card)}>
+    ?data-active=${scene.isWorking} ?data-lit=${scene.lit} ${styled(box(card))}>
+    <div class="st-voter-head" ${styled(box(scene.head, card))}>
       <span class="st-who" role="button" tabindex="-1" aria-haspopup=${frame.canAct ? 'dialog' : nothing} aria-description=${scene.said}
         ?data-selected=${stops.isSelected(thing)} ${means({ thing }, stops, `controller|${node}`)}>
         <span class="st-name">${scene.name}</span>
@@ -49,8 +50,8 @@ function voter(scene: VoterScene, drawing: Drawing): TemplateResult {
     </div>
     <div aria-hidden="true">
       ${repeat(scene.batches, ({ index }) => index, batch)}
-      ${flagAfter === null ? nothing : html`<span class="st-flag" .style=${`--h:${flagAfter.height}px;--top:${flagAfter.y - card.y}px;translate:${right(flagAfter) + 2 - card.x}px`}></span>`}
-      ${note === null ? nothing : html`<span class="st-voter-note" ?data-warns=${note.warns} .style=${box(note.rect, card)}>${note.words}</span>`}
+      ${flagAfter === null ? nothing : html`<span class="st-flag" ${styled(`--h:${flagAfter.height}px;--top:${flagAfter.y - card.y}px;translate:${right(flagAfter) + 2 - card.x}px`)}></span>`}
+      ${note === null ? nothing : html`<span class="st-voter-note" ?data-warns=${note.warns} ${styled(box(note.rect, card))}>${note.words}</span>`}
     </div>
   </div>`;
 }
