@@ -69,6 +69,13 @@ export class Mounted {
     this.#written = new Written(host, () => this.#open());
     this.#opensFreePlay = opensFreePlay;
     this.#host = host;
+    const receiver = {
+      engineWanted: () => void this.#bringEngine(),
+      storyWanted: (name: string) => void this.#load({ name }, null),
+    };
+    this.#supply = new Supply(stored, receiver, coming);
+    // The network is idle from now on, and an answer takes a round trip to begin.
+    if (this.#isPage && !this.#isBare) void this.#supply.engine();
     this.#events = new ElementEvents(host);
     this.#linking = new Linking(host, () => this.#open());
     this.#root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
@@ -84,11 +91,6 @@ export class Mounted {
     host.addEventListener('fullscreenchange', this.#redraw);
     addEventListener('keydown', this.#pageKey);
     if (this.#isPage && !this.#isBare && wereDetailsOpen()) this.#early.push({ want: 'details', open: true });
-    const receiver = {
-      engineWanted: () => void this.#bringEngine(),
-      storyWanted: (name: string) => void this.#load({ name }, null),
-    };
-    this.#supply = new Supply(stored, receiver, coming);
     this.#open();
   }
 

@@ -3,6 +3,7 @@
 import { loadDeferred } from './deferred';
 import type { Engine, EngineHost } from './engine';
 import { engineModule } from './module';
+import { warmUp } from './warm_up';
 
 export type EngineLoad =
   | { room: EngineHost }
@@ -34,9 +35,7 @@ async function start(): Promise<EngineHost> {
   answer.catch(() => {});
   const glue = await import('../../engine/engine.js');
   await glue.default({ module_or_path: answer });
-  // Whoever needs it asks again, and hears of a failure then.
-  loadDeferred().catch(() => {});
-  return {
+  const host: EngineHost = {
     engine: glue as unknown as Engine,
     restart() {
       glue.__wbg_reset_state();
@@ -50,4 +49,10 @@ async function start(): Promise<EngineHost> {
       return error instanceof WebAssembly.RuntimeError;
     },
   };
+  // Whoever needs a part asks again, and hears of a failure then.
+  loadDeferred().then(
+    () => warmUp(host),
+    () => {},
+  );
+  return host;
 }

@@ -49,6 +49,7 @@ export class Acting {
     const error = this.act(produceLine({ ...draft, from: sender(shown.board, draft.acks) }));
     if (error !== null) {
       this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
+      this.#presenter.ask();
       return;
     }
     this.#presenter.set({

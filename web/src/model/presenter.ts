@@ -13,12 +13,10 @@ import { ROWS } from './ledger';
 import { narrationAt } from './narration';
 import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView, questionFor } from './question';
+import { eventsNeeded, LOG_LINES } from './recent_events';
 import type { Run } from './run';
 import { initialState, type Shown, type State } from './state';
 import { sameThing, type Thing } from './thing';
-
-/** Lines of the running log. */
-const LOG_LINES = 12;
 
 /** Used until the picture has said what it needs. */
 const firstSight: Seen = { ...nothingSeen, records: 16, whole: 40, fields: 8 };
@@ -104,7 +102,9 @@ export class Presenter {
       narration,
       caption: narration?.caption ?? captionAt(plan.timeline, position),
       focus,
-      happened: isNew ? run.happened(position, LOG_LINES) : before.happened,
+      happened: isNew
+        ? run.happened(position, eventsNeeded(plan.timeline, board, this.state.sideOpen))
+        : before.happened,
       ...(isNew
         ? this.#answer(board, position)
         : { question: before.question, chain: before.chain, metrics: before.metrics }),
@@ -158,14 +158,15 @@ export class Presenter {
     this.ask();
   }
 
-  /** Updates answers and lanes after the selection or the question changed. */
+  /** Updates answers, lanes and the running log after the selection or the question changed, or the side opened. */
   ask(): void {
     const { run, plan } = this;
     const { shown } = this.state;
     if (shown === null || run === null || plan === null) return;
     const { board, focus, position } = shown;
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    this.set({ shown: { ...shown, rows, lanes, ...this.#answer(board, position) } });
+    const happened = this.state.sideOpen ? run.happened(position, LOG_LINES) : shown.happened;
+    this.set({ shown: { ...shown, rows, lanes, happened, ...this.#answer(board, position) } });
     if (plan.open !== this.openRow && hasManyRows(plan.timeline)) {
       // With many rows only the open one is paced, so the course depends on it.
       this.replan();

@@ -1,5 +1,6 @@
 // The header: the three ways in, the Tools menu and Share.
 
+import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { closedBefore } from '../model/console';
@@ -10,7 +11,14 @@ import { frameWords } from '../text/frame';
 import { page } from '../text/page';
 import { toolsButtonOf } from './tools_button';
 
-export function header(state: State, send: Send): TemplateResult {
+/** Moving in time changes nothing in it, so it is drawn only when one of its inputs has changed. */
+export function header(state: State, send: Send): unknown {
+  const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer } = state;
+  const inputs = [clusterOpen, story, shown?.live, console, ledger, idleMessages, diskLayer, otherPicture(state)];
+  return guard(inputs, () => content(state, send));
+}
+
+function content(state: State, send: Send): TemplateResult {
   const isOwnCluster = state.clusterOpen || state.story?.title === frameWords.yourCluster;
   const current = isOwnCluster ? 'yourCluster' : state.shown?.live ? 'freePlay' : 'stories';
   const way = (name: 'freePlay' | 'stories' | 'yourCluster', intent: Intent) =>

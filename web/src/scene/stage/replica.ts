@@ -1,6 +1,7 @@
 // One replica's panel on the stage: its role, its records, its flag, and the few words that say what is special about them.
 
 import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
+import { CUT_SHOWN } from '../../model/recent_events';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { epochTones } from '../../tokens/tokens';
@@ -58,9 +59,6 @@ export interface PanelScene extends Placed {
   notes: Note[];
   said: string;
 }
-
-/** Truncated records stay in the picture for so long (µs), or until others take their place. */
-const CUT_SHOWN = 250_000;
 
 export function panelScene(frame: Frame, placed: Placed, subjects: Subjects, em: number): PanelScene {
   const { partition, replica, broker, grid: window } = placed;

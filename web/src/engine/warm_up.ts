@@ -1,0 +1,40 @@
+// Browsers compile a WebAssembly function when it is first called, which adds tens of milliseconds to a person's first action.
+// A small run that nobody sees makes those calls beforehand, while the page is idle.
+
+import type { Engine, EngineHost } from './engine';
+import { nothingSeen } from './sight';
+
+const STORY = 'cluster brokers=3\ntopic t assignment=1,2,3';
+const ACTS = ['produce t k{n} count=2 rate=100', 'crash b1'];
+/** µs; long enough for an election. */
+const AFTER_ACT = 11_000_000;
+
+/** Pauses after each call that may compile much. */
+export function* rehearsal(engine: Engine): Generator<void> {
+  const session = engine.open(STORY, '');
+  let { position } = session.timeline(0).end;
+  for (const line of ACTS) {
+    yield;
+    const started = session.startAct(position, line);
+    while (!started.advance(200));
+    const acted = session.finishAct(position, started);
+    yield;
+    position = session.runOn(AFTER_ACT).end.position;
+    yield;
+    session.board(session.positionAt(acted.time + 6000).position, { ...nothingSeen, records: 4, whole: 1, idle: true });
+    session.happened(position, 40);
+    yield;
+    session.ledger(1);
+    session.fork().free();
+  }
+  session.free();
+}
+
+export function warmUp(host: EngineHost): void {
+  if (!('requestIdleCallback' in globalThis)) return;
+  const calls = rehearsal(host.engine);
+  // The session is lost with the engine's memory.
+  host.onRestart(() => calls.return(undefined));
+  const next = () => void (calls.next().done || requestIdleCallback(next));
+  requestIdleCallback(next);
+}
