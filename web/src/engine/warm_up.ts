@@ -35,6 +35,13 @@ export function warmUp(host: EngineHost): void {
   const calls = rehearsal(host.engine);
   // The session is lost with the engine's memory.
   host.onRestart(() => calls.return(undefined));
-  const next = () => void (calls.next().done || requestIdleCallback(next));
+  const next = () => {
+    try {
+      if (!calls.next().done) requestIdleCallback(next);
+    } catch (error) {
+      if (!host.isDead(error)) throw error;
+      host.restart();
+    }
+  };
   requestIdleCallback(next);
 }

@@ -418,6 +418,8 @@ test('when the engine stops on a mistake of ours, every element of the page is b
   const { page, problems } = await openPage(site, desktop);
   // The first instance traps as a panic does when it is asked to play on; the next one is sound.
   await page.addInitScript(() => {
+    // Without it there is no warm-up, which could meet the trap first.
+    delete globalThis.requestIdleCallback;
     const instantiate = WebAssembly.instantiateStreaming;
     WebAssembly.instantiateStreaming = async (...args) => {
       const { module, instance } = await instantiate(...args);

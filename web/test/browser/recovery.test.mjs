@@ -16,6 +16,8 @@ after(() => site.close());
 /** Once armed, the first engine instance traps on this call like a panic. The next instance works. */
 async function trapWhenArmed(page, what = 'session_runOn') {
   await page.addInitScript((what) => {
+    // Without it there is no warm-up, which could meet the trap first.
+    delete globalThis.requestIdleCallback;
     const instantiate = WebAssembly.instantiateStreaming;
     WebAssembly.instantiateStreaming = async (...args) => {
       const { module, instance } = await instantiate(...args);
@@ -158,3 +160,25 @@ for (const [file, button, dialog] of [
     await page.close();
   });
 }
+
+test('a panic during the warm-up restarts the engine without a word', async () => {
+  const { page, problems } = await openPage(site, desktop);
+  await page.addInitScript(() => {
+    const instantiate = WebAssembly.instantiateStreaming;
+    WebAssembly.instantiateStreaming = async (...args) => {
+      const { module, instance } = await instantiate(...args);
+      const session_runOn = () => {
+        performance.mark('trapped');
+        throw new WebAssembly.RuntimeError('unreachable');
+      };
+      return { module, instance: { exports: { ...instance.exports, session_runOn } } };
+    };
+  });
+  await page.goto(site.firstStory);
+  await page.waitForFunction(() => performance.getEntriesByName('trapped').length > 0, null, { polling: 50 });
+  await control(page, 'Send a record').click();
+  await playUntil(page, page.getByText(/^[1-9]\d* acknowledged$/).first());
+  assert.equal(await page.getByRole('alert').count(), 0);
+  assert.deepEqual(problems, []);
+  await page.close();
+});

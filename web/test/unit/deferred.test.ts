@@ -3,6 +3,7 @@
 import { beforeEach, expect, test } from 'vitest';
 import { type Part, partsFor, withDeferred } from '../../src/engine/deferred';
 import type { Engine } from '../../src/engine/engine';
+import { rehearsal } from '../../src/engine/warm_up';
 import { FREE_PLAY } from '../../src/model/free_play';
 // @ts-expect-error: a script without types.
 import { compiledPart, startEngine, startSplitEngine } from '../fixtures/engine_in_node.mjs';
@@ -47,4 +48,10 @@ test('free play does not wait, and a quorum is deferred', () => {
   expect(partsFor(FREE_PLAY)).toEqual([]);
   play(split, 'cluster brokers=1 controllers=3');
   expect([...called]).toEqual(['extras']);
+});
+
+test('the warm-up needs no deferred part, and leaves no trace in a later run', () => {
+  Array.from(rehearsal(split));
+  expect([...called]).toEqual([]);
+  expect(play(split, FREE_PLAY)).toBe(play(whole, FREE_PLAY));
 });
