@@ -77,7 +77,7 @@ export function hasManyRows({ partitions }: Timeline): boolean {
 function isSeen({ position, weight, partition }: Moment, begin: Mark, focus: Focus): boolean {
   if (position <= begin.position || weight < LEAST_WEIGHT) return false;
   if (weight >= ALWAYS_SEEN || partition === null) return true;
-  return focus.rowsAt(position).has(partition);
+  return focus.rowsAt(position)?.has(partition) ?? !isInternal(partition);
 }
 
 class Grouping {
@@ -129,7 +129,7 @@ class Focus {
   /** The rows of the latest action. */
   #acted: ReadonlySet<string> | null = null;
   /** The rows in focus, up to the position of the next caption or action. */
-  #current: ReadonlySet<string> = new Set();
+  #current: ReadonlySet<string> | null = null;
   #nextChange = 0;
 
   constructor(timeline: Timeline, open: string | null) {
@@ -141,16 +141,16 @@ class Focus {
     this.#rows = this.#open;
   }
 
-  rowsAt(position: number): ReadonlySet<string> {
+  /** Null means all rows. */
+  rowsAt(position: number): ReadonlySet<string> | null {
     if (position >= this.#nextChange) {
-      this.#current = this.#advanceTo(position) ?? this.#partitions;
+      this.#current = this.#advanceTo(position);
       const next = [this.#timeline.captions[this.#caption + 1], this.#byHand[this.#act + 1]];
       this.#nextChange = Math.min(...next.map((mark) => mark?.position ?? Number.POSITIVE_INFINITY));
     }
     return this.#current;
   }
 
-  /** Null means all rows. */
   #advanceTo(position: number): ReadonlySet<string> | null {
     const { captions } = this.#timeline;
     while ((captions[this.#caption + 1]?.position ?? Number.POSITIVE_INFINITY) <= position) {

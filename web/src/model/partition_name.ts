@@ -5,7 +5,7 @@ export const MOST_TO_CHOOSE = 12;
 
 /** Whether it is a partition of one of Kafka's own topics. */
 export const isInternal = (partition: string): boolean =>
-  /^__(consumer_offsets|transaction_state)-\d+$/.test(partition);
+  partition[0] === '_' && /^__(consumer_offsets|transaction_state)-\d+$/.test(partition);
 
 export function topicsOf(partitions: readonly string[]): string[] {
   return [...new Set(partitions.map(topicOf))];

@@ -1,5 +1,6 @@
 // Start, step, play, pace and the scrubber over the lanes. Its keys act while the focus is in it.
 
+import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastAct } from '../model/branch';
 import type { Intent, Send } from '../model/intent';
@@ -22,7 +23,7 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
   const picture = otherPicture(state);
   const isOpen = lanesOpen || (state.sideOpen && !bare);
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
-    <div class="controls">${controls(state, shown, send)}</div>
+    <div class="controls">${guard([state.playing, shown.live, lanesOpen && state], () => controls(state, shown, send))}</div>
     ${timeLine(shown, state, send)}
     <p class="fold-note">${passing(state)}</p>
     <div class="time-way">${primaryButton(state, send)}</div>

@@ -91,7 +91,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       assert.equal(await committed(1, 6).count(), 0, 'the leader has not heard of the copies yet');
       await within(3, committed(1, 6));
       await within(0, headline(page, 'Record 6 is safe.'));
-      assert.match(await rowOf(page, 1).getByRole('gridcell').textContent(), /high watermark 7, log end offset 7/);
+      assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 7, log end offset 7/);
       await within(2, page.getByText('acks=all: done, waited for all in sync.'));
     });
 

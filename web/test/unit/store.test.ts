@@ -315,6 +315,7 @@ describe('acting', () => {
     expect(store.storyText).toContain(
       'produce orders.placed key=ord-7 value="x y" partition=0 acks=1 from=order-service',
     );
+    store.send({ want: 'details', open: true });
     expect(store.state.shown?.happened.map(({ event }) => event.kind)).toEqual(['acted', 'acknowledged']);
     expect(store.state.draft.key).toBe('ord-8');
   });

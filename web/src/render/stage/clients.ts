@@ -1,5 +1,6 @@
 // The clients of the stage, and the button that sends a record.
 
+import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -31,10 +32,16 @@ function client({ kind, node, name, lines, rect, lit, look }: ClientScene, { sto
   </div>`;
 }
 
-function sender({ send: place, headings }: StageScene, { frame, send }: Drawing): TemplateResult | typeof nothing {
+function sender({ send: place, headings }: StageScene, drawing: Drawing): unknown {
+  const { frame } = drawing;
   const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
   const partition = [frame.openPartition, ...frame.focus].find((name) => names.includes(name ?? '')) ?? names[0];
   if (place === null || partition === undefined) return nothing;
+  const inputs = [box(place.rect), place.hasAcks, partition, frame.acks, frame.live];
+  return guard(inputs, () => sendForm(place, partition, drawing));
+}
+
+function sendForm(place: NonNullable<StageScene['send']>, partition: string, { frame, send }: Drawing): TemplateResult {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>

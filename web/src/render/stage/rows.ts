@@ -91,7 +91,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
     data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}
     ${styled(`${box(panel, card)};${sizes}`)} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
-    <span class="unseen">${scene.said}</span>
+    <span class="st-said" role="img" aria-label=${scene.said}></span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns} ${styled(`--indent:${scene.indent}px`)}><b>${scene.role}</b>${scene.marks}</span>

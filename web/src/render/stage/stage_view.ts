@@ -19,7 +19,7 @@ import { rows } from './rows';
 import { arrows, motion } from './traffic';
 
 /** Records are asked for in steps of so many, so that a small change of size asks for nothing new. */
-const RECORDS_STEP = 8;
+const RECORDS_STEP = 4;
 
 /** How a frame becomes a scene, and what is drawn besides brokers and clients. */
 export interface Staging {
@@ -47,6 +47,7 @@ export class StageView {
   #frame: Frame | null = null;
   #scene: StageScene | null = null;
   #sight = '';
+  #records = 1;
   #extended: Staging | null = null;
 
   /** `missing` is called if a script cannot be fetched. */
@@ -128,13 +129,16 @@ export class StageView {
 
   #ask(frame: Frame, { rows, headings }: StageScene): void {
     const cells = rows.flatMap(({ replicas }) =>
-      replicas.map((one) => (one === null ? 0 : one.panel.width / one.grid.cellWidth)),
+      replicas.map((one) =>
+        one === null ? 0 : Math.floor((one.panel.width - one.grid.labelWidth) / one.grid.cellWidth),
+      ),
     );
-    const records = Math.ceil(Math.max(1, ...cells) / RECORDS_STEP) * RECORDS_STEP;
+    // It never asks for fewer again: cells widen and narrow with the offsets, and each change costs a second board.
+    this.#records = Math.ceil(Math.max(this.#records, ...cells) / RECORDS_STEP) * RECORDS_STEP;
     const sight: Seen = {
       ...nothingSeen,
       ...sightOf(frame, [...partitionsOnStage(frame), ...headings.map(({ partition }) => partition.name)]),
-      records,
+      records: this.#records,
       idle: true,
       fields: tipFields,
     };

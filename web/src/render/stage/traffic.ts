@@ -24,7 +24,7 @@ export function arrows({ arrows, movers, layout }: StageScene, { stops }: Drawin
   const label = ({ key, label, labelRect, phase, link, thing, said }: ArrowScene) =>
     html`<span class="st-fetch" role="button" tabindex="-1" aria-label=${said} data-phase=${phase} data-link=${link ?? nothing} ${styled(box(labelRect))} ${means({ thing }, stops, `fetch|${key}`)}>${label}</span>`;
   return html`<svg class="st-lines" aria-hidden="true">
-      ${movers.filter(({ hasTrail }) => hasTrail).map(({ way }) => svg`<path class="st-trail" d=${path(way)} />`)}
+      <path class="st-trail" d=${movers.map(({ hasTrail, way }) => (hasTrail ? path(way) : '')).join('')} />
       ${repeat(arrows, byKey, (one) => arrow(one, layout.em / 16))}
     </svg>
     ${repeat(arrows, byKey, label)}`;
@@ -55,9 +55,9 @@ function mover(scene: MoverScene, layout: StageLayout, { frame, stops }: Drawing
     html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`)}>${cargo.map((words) => html`<span class="st-record" data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;
   const sign = () =>
     html`<svg viewBox="-10 -10 20 20" ${styled(glyph === 'request' ? `rotate:${Math.round(turn)}deg` : '')}>${guard([glyph], () => glyphShapes(glyph, 0).map(shapeNode))}</svg>`;
-  return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}
+  return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" aria-label=${[scene.said, ...cargo, label].join(' ')} data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}
     ${styled(`translate:${round(left)}px ${y}px`)} ${means({ thing }, stops, `way|${key}`)}>
-    <span class="unseen">${scene.said}</span>${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
+    ${cargo.length > 0 ? records() : sign()}${label === '' ? nothing : html`<span class="st-label" ?data-before=${x > Math.max(layout.width / 2, layout.width - 18 * layout.em)}>${label}</span>`}
   </span>`;
 }
 
