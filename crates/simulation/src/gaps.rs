@@ -1,5 +1,5 @@
 //! Situations in which Kafka itself can lose committed records. The engine does as Kafka does, so invariants leave out a
-//! partition that has been in one of them. `watch.rs` notices them.
+//! partition that has been in one of them. `watch.rs` and `ghost_updates.rs` notice them.
 
 use replication::base::rule::Rules;
 

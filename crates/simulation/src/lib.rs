@@ -17,6 +17,7 @@ pub mod feed;
 pub mod gaps;
 pub mod ghost;
 mod ghost_rows;
+mod ghost_updates;
 pub mod group;
 pub mod history;
 pub mod invariant;
