@@ -18,8 +18,11 @@ import type { Drawing } from './parts';
 import { rows } from './rows';
 import { arrows, motion } from './traffic';
 
-/** Records are asked for in steps of so many, so that a small change of size asks for nothing new. */
-const RECORDS_STEP = 4;
+/**
+ * Records are asked for in steps of so many, so that a small change of size asks for nothing new. One step also fills a shared
+ * picture, which is wider than a phone's stage.
+ */
+const RECORDS_STEP = 8;
 
 /** How a frame becomes a scene, and what is drawn besides brokers and clients. */
 export interface Staging {
