@@ -136,3 +136,15 @@ fn coordinators_that_lost_records_come_to_rest() {
         assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
     }
 }
+
+/// A former replica in the ELR that two reassignments add back, and a marker among deleted records.
+#[test]
+fn what_was_deleted_on_purpose_is_not_missed() {
+    for seed in [125, 4620] {
+        assert_eq!(
+            fuzz(seed, &Plan { groups: true, transactions: true, ..Plan::default() }).found,
+            None,
+            "seed {seed}"
+        );
+    }
+}

@@ -16,9 +16,10 @@ pub struct Gaps {
     /// A leader lost the end of its log and restarted before it was fenced. It resumed its epoch with its port still closed,
     /// and its own coordinator wrote other records at the lost offsets. Source: BrokerMetadataPublisher.initializeManagers.
     pub reused_offsets: bool,
-    /// A replica that a reassignment was still adding was elected from the ELR. It may be there from an earlier assignment,
-    /// and have deleted its log since. Source: observed on 4.3.1.
-    pub elected_while_added: bool,
+    /// A replica that a reassignment was still adding was elected from the ELR, or a second reassignment made it an ordinary
+    /// member of the ELR. It may be there from an earlier assignment, and have deleted its log since. Source: the election was
+    /// observed on 4.3.1; PartitionReassignmentReplicas.
+    pub trusted_while_added: bool,
     /// A leader may have committed without a member of the controller's ISR or ELR, for one of two reasons: it had dropped the proposal
     /// that added this member (`PartitionGhost::overtaken`), or it had not yet applied a raised `min.insync.replicas`.
     /// Source: Partition.makeLeader, PartitionChangeBuilder.maybePopulateTargetElr.
@@ -35,7 +36,7 @@ impl Gaps {
     pub fn may_lose_committed_records(&self, rules: &Rules) -> bool {
         // With a rule off, these two may be the very effect that is to be shown.
         let by_a_race = (self.committed_without_candidate || self.lost_while_proposed) && *rules == Rules::default();
-        by_a_race || self.logs_may_differ() || self.overslept || self.elected_while_added || self.reverted_to_fenced
+        by_a_race || self.logs_may_differ() || self.overslept || self.trusted_while_added || self.reverted_to_fenced
     }
 
     /// Whether replicas may hold different records that no comparison of leader epochs reveals.

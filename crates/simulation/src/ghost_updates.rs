@@ -242,9 +242,14 @@ impl Ghosts {
             Some(ghost) => {
                 let ghost = Arc::make_mut(ghost);
                 let old = &ghost.registration;
-                ghost.gaps.elected_while_added |= registration
-                    .leader
-                    .is_some_and(|leader| old.adding_replicas.contains(&leader) && old.elr.contains(&leader));
+                let counts_as_complete = |member: &BrokerId| {
+                    registration.leader == Some(*member)
+                        || registration.elr.contains(member)
+                            && registration.replicas.contains(member)
+                            && !registration.adding_replicas.contains(member)
+                };
+                ghost.gaps.trusted_while_added |=
+                    old.adding_replicas.iter().filter(|member| old.elr.contains(member)).any(counts_as_complete);
                 let was_moving = !old.adding_replicas.is_empty() || !old.removing_replicas.is_empty();
                 ghost.gaps.reverted_to_fenced |= was_moving
                     && registration.leader.is_none()

@@ -6,7 +6,7 @@ use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
 use replication::base::map::Map;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
 
-use super::{Report, contract_is_void};
+use super::{Report, contract_is_void, deleted_below};
 use crate::ghost::{self, BatchGhost};
 use crate::txn::settle::reads_committed;
 use crate::txn::{self, Outcome};
@@ -97,6 +97,10 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
     for open in
         written(world, partition).iter().filter(|written| written.outcome == Outcome::Open && verifies(written.leader))
     {
+        // Deleted records that a crash brought back may lack a marker: it was deleted before this replica could copy it.
+        if open.batch.base_offset < deleted_below(world, partition) {
+            continue;
+        }
         // A raw request has no transactional.id, and is not verified.
         let Some(id) = txn::transactional_id(cluster, open.batch.records[0].id.producer) else { continue };
         let is_intact = txn::state_partition(cluster, id).is_some_and(|state| !coordinator_has_forgotten(world, state));
