@@ -267,6 +267,10 @@ pub struct Ended {
 }
 
 impl Ghosts {
+    pub fn gaps(&self, partition: TopicPartition) -> Gaps {
+        self.partitions.get(&partition).map(|ghost| ghost.gaps).unwrap_or_default()
+    }
+
     /// Whether a power loss or a lost disk has ever taken records from this replica.
     pub fn disk_lost_records(&self, broker: BrokerId, partition: TopicPartition) -> bool {
         let mut losses = self.losses.iter().filter(|loss| loss.cause != LossCause::Truncation);

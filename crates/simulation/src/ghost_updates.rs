@@ -167,11 +167,10 @@ impl Ghosts {
 
     /// A broker took up a leadership. One that the controller gave to somebody outside ISR and ELR starts a new lineage.
     pub(crate) fn term_began(&mut self, partition: TopicPartition, broker: BrokerId, replica: &Replica) {
-        let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
+        let Some(ghost) = self.partition_mut(partition) else {
             return;
         };
         let mine = |term: &&mut Term| term.epoch == replica.leader_epoch && term.leader == Some(broker);
-        let ghost = Arc::make_mut(ghost);
         let Some(term) = ghost.terms.iter_mut().rev().find(mine) else {
             return;
         };
@@ -268,8 +267,7 @@ impl Ghosts {
         if self.partitions.get(&partition).is_none_or(|ghost| ghost.min_isr == now) {
             return;
         }
-        if let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) {
-            let ghost = Arc::make_mut(ghost);
+        if let Some(ghost) = self.partition_mut(partition) {
             (ghost.least_min_isr, ghost.min_isr) = (ghost.least_min_isr.min(now), now);
         }
     }
@@ -284,10 +282,9 @@ impl Ghosts {
     }
 
     pub(crate) fn harmed_partition(&mut self, partition: TopicPartition, count: impl Fn(&mut Harm)) {
-        let Some(ghost) = Arc::make_mut(&mut self.partitions).get_mut(&partition) else {
+        let Some(ghost) = self.partition_mut(partition) else {
             return;
         };
-        let ghost = Arc::make_mut(ghost);
         count(&mut ghost.harm);
         if ghost.harm.lossy > 0 {
             ghost.worst.lossy = ghost.worst.lossy.max(ghost.harm.lossy);

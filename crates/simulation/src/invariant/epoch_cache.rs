@@ -36,7 +36,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 &[("start_offset", last.start_offset.0), ("log_end_offset", end.0)],
             );
         }
-        if world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.reused_offsets) {
+        if world.ghosts.gaps(partition).reused_offsets {
             continue;
         }
         let mut previous = None;

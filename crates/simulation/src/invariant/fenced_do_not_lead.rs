@@ -29,7 +29,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     if let Some(leader) = record.leader {
         report.expect(image.is_active(leader), &[leader], &[epoch]);
     }
-    let was_reverted = || world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.reverted_to_fenced);
+    let was_reverted = || world.ghosts.gaps(partition).reverted_to_fenced;
     let last_one_kept = record.isr.len() == 1 && record.leader.is_none() && (!image.elr_enabled() || was_reverted());
     for member in record.isr.iter().filter(|_| !last_one_kept) {
         report.expect(image.is_active(*member), &[*member], &[epoch]);

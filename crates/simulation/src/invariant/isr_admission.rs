@@ -52,9 +52,7 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     if after.cluster.quorum.is_some() && new.partition_epoch > old.partition_epoch.next() {
         return;
     }
-    if new.leader.is_none()
-        && after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.reverted_to_fenced)
-    {
+    if new.leader.is_none() && after.ghosts.gaps(partition).reverted_to_fenced {
         return;
     }
     for member in new.isr.iter().filter(|member| !old.isr.contains(member)) {

@@ -23,7 +23,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let logs = world.cluster.logs(partition);
     let deleted = deleted_below(world, partition);
     // Batches written over lost offsets do not line up with those of other replicas, so a truncation can fall inside one.
-    let reused_offsets = world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.reused_offsets);
+    let reused_offsets = world.ghosts.gaps(partition).reused_offsets;
     let follows = |next: Option<Offset>, offset: Offset| {
         next.is_none_or(|next| next == offset || next < offset && (offset <= deleted || reused_offsets))
     };

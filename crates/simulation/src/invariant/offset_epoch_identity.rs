@@ -26,7 +26,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if world.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.gaps.logs_may_differ()) {
+    if world.ghosts.gaps(partition).logs_may_differ() {
         return;
     }
     let logs = world.cluster.logs(partition);
