@@ -86,7 +86,7 @@ class Checker {
       this.#result.stories += 1;
       text = this.#engine.storyText(name);
     }
-    if (text !== null && at) this.#place(text, at);
+    if (text !== null && at) this.#checkAtAttribute(text, at);
   }
 
   async #link(link: string): Promise<void> {
@@ -96,7 +96,7 @@ class Checker {
     this.#engine.open(opened.text, opened.linked.byHand).free();
   }
 
-  #place(text: string, at: string): void {
+  #checkAtAttribute(text: string, at: string): void {
     if (/^\d+(\.\d+)?(µs|us|ms|s)$|\{/.test(at)) return;
     const session = this.#engine.open(text);
     const ids = session.timeline(0).captions.map(({ id }) => id);
@@ -164,5 +164,5 @@ function messageOf(error: unknown): string {
   if (isStoryError(error)) return error.message.replace(/^line \d+, column \d+: /, '');
   if (!(error instanceof WebAssembly.RuntimeError)) return error instanceof Error ? error.message : String(error);
   restartEngine();
-  return 'the engine stopped on a mistake of ours while it ran this story';
+  return 'the engine crashed while running this story; this is a bug in Highwater';
 }

@@ -11,11 +11,11 @@ const NOT_SERVED = /^(cli|node_modules|package\.json|custom-elements\.json)$|\.(
 export function copy(folder: string): void {
   const from = fileURLToPath(beside('..'));
   const names = readdirSync(from).filter((name) => !NOT_SERVED.test(name));
-  const isOurs = existsSync(join(folder, 'highwater-playground.wasm'));
-  const taken = names.find((name) => existsSync(join(folder, name)));
-  if (taken !== undefined && !isOurs) {
+  const isEarlierCopy = existsSync(join(folder, 'highwater-playground.wasm'));
+  const existing = names.find((name) => existsSync(join(folder, name)));
+  if (existing !== undefined && !isEarlierCopy) {
     throw new Error(
-      `${join(folder, taken)} would be overwritten. Name a folder of its own, such as ${join(folder, 'highwater')}.`,
+      `${join(folder, existing)} would be overwritten. Use a separate folder, such as ${join(folder, 'highwater')}.`,
     );
   }
   for (const name of names) cpSync(join(from, name), join(folder, name), { recursive: true });

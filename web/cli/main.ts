@@ -13,7 +13,7 @@ const HELP = `Usage:
   highwater-playground copy FOLDER
       Copies the files that a site serves into FOLDER, such as static/highwater.
 
-Exit status: 0 if all is well, 1 if a story fails or none is found, 2 if the command cannot run.`;
+Exit status: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
 
 async function main(): Promise<number> {
   const { values, positionals } = parseArgs({

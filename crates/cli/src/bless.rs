@@ -1,4 +1,4 @@
-//! `highwater bless`: writes the repository's generated files anew. It is run from the top of the repository.
+//! `highwater bless`: regenerates the repository's generated files. It is run from the top of the repository.
 
 use std::fs;
 
@@ -9,7 +9,7 @@ use scenario::story::split_recorded;
 use simulation::invariant::INVARIANTS;
 
 use crate::input::read_text;
-use crate::play::played;
+use crate::play::run_story;
 
 pub fn bless() -> Result<(), String> {
     update("docs/stories.md", &grammar::page())?;
@@ -19,13 +19,13 @@ pub fn bless() -> Result<(), String> {
         let path = format!("crates/scenario/stories/{}.story", listed.name);
         let text = read_text(&path)?;
         let (script, _) = split_recorded(&text);
-        let (story, mut runner) = played(listed.name, script)?;
+        let (story, mut runner) = run_story(listed.name, script)?;
         update(&path, &format!("{}\n---\n{}", script.trim_end(), recording(&mut runner, story.traces_all())))?;
     }
     Ok(())
 }
 
-/// Writes and names a file if its text changes.
+/// Writes the file and prints its path, if its text has changed.
 fn update(path: &str, text: &str) -> Result<(), String> {
     if fs::read_to_string(path).ok().as_deref() != Some(text) {
         fs::write(path, text).map_err(|error| format!("{path}: {error}"))?;

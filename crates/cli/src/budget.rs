@@ -13,12 +13,13 @@ use simulation::workload::{Figures, Shape, Workload, fast_forward};
 
 const SECOND: u64 = 1_000_000;
 /// Each rate is the best of this many samples, since other load can only slow a sample down.
-const STRETCHES: u32 = 5;
+const SAMPLES: u32 = 5;
 /// Approximate steps per sample, the same for every cluster size.
-const STEPS_PER_STRETCH: u64 = 300_000;
+const STEPS_PER_SAMPLE: u64 = 300_000;
 
 /// Runs all benchmarks, printing each result as it is ready.
-pub fn budget(mut line: impl FnMut(String)) {
+pub fn run() -> Result<(), String> {
+    let mut line = |text: String| outln!("{text}");
     // First, so that other benchmarks do not count towards its memory.
     seeks(&mut line);
     let small = rate(3, 3);
@@ -38,6 +39,7 @@ pub fn budget(mut line: impl FnMut(String)) {
         "cost of a step, 32 brokers × 1,024 partitions to 3 × 3\t{:.1} ×\t≤ 2 ×",
         small.per_second / large.per_second
     ));
+    Ok(())
 }
 
 struct Rate {
@@ -53,9 +55,9 @@ fn rate(brokers: i32, partitions: i32) -> Rate {
     let mut world = workload.history.world().clone();
     let mut load = workload.load.clone();
     let probe = fast_forward(&mut world, &mut load, Micros(SECOND));
-    let length = Micros(SECOND * (STEPS_PER_STRETCH / probe.steps.max(1)).max(1));
+    let length = Micros(SECOND * (STEPS_PER_SAMPLE / probe.steps.max(1)).max(1));
     let mut best = Rate { per_second: 0.0, idle_share: 0.0, acknowledged_per_second: 0.0 };
-    for _ in 0..STRETCHES {
+    for _ in 0..SAMPLES {
         let begin = Instant::now();
         let Figures { steps, idle_steps, acknowledged } = fast_forward(&mut world, &mut load, length);
         let seconds = begin.elapsed().as_secs_f64();

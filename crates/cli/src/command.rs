@@ -1,69 +1,89 @@
-//! Which commands there are, and which function runs each.
+//! The list of commands, and the parsing of the command line. Each command's module declares its own arguments.
 
-use scenario::catalog::STORIES;
-use scenario::language::suggest::did_you_mean;
+use std::path::Path;
 
-use crate::bless::bless;
-use crate::play::{check, digests, play};
+use clap::{CommandFactory, FromArgMatches, Parser};
 
-pub const USAGE: &str = "\
-highwater list              print the names of the shipped stories
-highwater run NAME|FILE     play a story and print what changes; - reads standard input
-highwater trace NAME|FILE   play a story and print every step
-highwater check FILE…       play stories and check their expectations and every invariant
-highwater import [FILE…]    turn kafka-topics --describe, settings or log lines into a story; no file reads standard input
-highwater plan [FILE…]      for the same input, print what restarts, failures and reassignments would do
-highwater bless             record the output of every story anew, the grammar and the digests of random walks
-highwater digests           print name, state digest and outcome digest of every story
-highwater fuzz [--seeds N] [--from N] [--minutes N] [--controllers N] [--groups] [--transactions] [--without RULE,…]
-                            random runs with faults; saves each violation as a story that reproduces it
-highwater fuzz mutations [--seeds N] [--controllers N] [--groups] [--transactions]
-                            the same with one rule of Kafka switched off at a time: each must be noticed
-highwater lab run STORY     run a story on a real Kafka cluster and compare the engine with it (Java 17 and Maven);
-                            highwater lab --help says more
-highwater budget            measure the engine natively and print figures beside targets (build with --release)";
+use crate::{bless, budget, completions, fuzz, import, lab, plan, play};
 
-pub fn dispatch(words: &[&str]) -> Result<(), String> {
-    match words {
-        ["help" | "--help" | "-h"] | ["run" | "trace" | "check" | "import" | "plan" | "fuzz", "--help" | "-h"] => {
-            outln!("{USAGE}");
-            Ok(())
+/// Runs stories on a model of Apache Kafka's replication.
+#[derive(Parser)]
+#[command(name = "highwater", bin_name = "highwater", version, args_override_self = true)]
+enum Command {
+    /// Print the names of the shipped stories
+    List,
+    /// Play a story and print what changes
+    Run(play::StoryArgs),
+    /// Play a story and print every message and timer
+    Trace(play::StoryArgs),
+    /// Check the expectations of stories, and every invariant after every step
+    Check(play::CheckArgs),
+    /// Turn the output of Kafka's tools into a story
+    Import(import::Args),
+    /// Print what restarts, failures and reassignments would do to your cluster
+    Plan(plan::Args),
+    /// Run random stories with faults, and save each violation as a story that reproduces it
+    Fuzz(fuzz::Args),
+    /// Run stories on a real Kafka cluster and compare it with the engine
+    Lab(lab::Args),
+    /// Print the state digest and outcome digest of every shipped story
+    Digests,
+    /// Measure the native engine and print the figures beside their targets (build with --release)
+    Budget,
+    /// Regenerate the repository's generated files: story output, reference pages and fuzzer digests
+    Bless,
+    /// Print a completion script for a shell
+    Completions(completions::Args),
+}
+
+/// Runs the command that `arguments` names. The first argument is the program.
+pub fn dispatch(arguments: &[String]) -> Result<(), String> {
+    let command = match parse(arguments) {
+        Ok(command) => command,
+        // Not `error.exit()`: usage errors exit with 1 like all others, where clap would use 2.
+        Err(error) if error.use_stderr() => return Err(error.to_string().trim_end().into()),
+        Err(help_or_version) => {
+            out!("{help_or_version}");
+            return Ok(());
         }
-        ["--version" | "-V"] => {
-            outln!("highwater {}", env!("CARGO_PKG_VERSION"));
-            Ok(())
-        }
-        ["list"] => {
-            STORIES.iter().for_each(|story| outln!("{}", story.name));
-            Ok(())
-        }
-        ["run", story] => play(story, false),
-        ["trace", story] => play(story, true),
-        ["check", files @ ..] if !files.is_empty() => check(files),
-        ["import", files @ ..] => crate::your_cluster::import(files),
-        ["plan", files @ ..] => crate::your_cluster::plan(files),
-        ["bless"] => bless(),
-        ["digests"] => digests(),
-        ["fuzz", "mutations", options @ ..] => crate::fuzz::mutations(options),
-        ["fuzz", options @ ..] => crate::fuzz::fuzz(options),
-        #[cfg(feature = "lab")]
-        ["lab", words @ ..] => crate::lab::lab(words),
-        #[cfg(not(feature = "lab"))]
-        ["lab", ..] => Err("this highwater was built without the lab: cargo run -p cli --features lab -- lab …".into()),
-        ["budget"] => {
-            crate::budget::budget(|line| outln!("{line}"));
-            Ok(())
-        }
-        [typed, ..] => Err(wrong_use(typed)),
-        [] => Err(USAGE.into()),
+    };
+    match command {
+        Command::List => play::list(),
+        Command::Run(args) => play::play(&args.story, false),
+        Command::Trace(args) => play::play(&args.story, true),
+        Command::Check(args) => play::check(&args.stories),
+        Command::Import(args) => import::run(&args),
+        Command::Plan(args) => plan::run(&args),
+        Command::Fuzz(args) => fuzz::run(&args),
+        Command::Lab(args) => lab::run(&args),
+        Command::Digests => play::digests(),
+        Command::Budget => budget::run(),
+        Command::Bless => bless::bless(),
+        Command::Completions(args) => completions::run(&args, Command::command()),
     }
 }
 
-fn wrong_use(typed: &str) -> String {
-    let commands = || USAGE.lines().filter_map(|line| line.strip_prefix("highwater ")?.split(' ').next());
-    if commands().any(|command| command == typed) {
-        return format!("wrong arguments for {typed}\n{USAGE}");
-    }
-    let hint = did_you_mean(typed, commands()).unwrap_or_else(|| "highwater --help lists the commands".into());
-    format!("unknown command {typed}; {hint}")
+fn parse(arguments: &[String]) -> Result<Command, clap::Error> {
+    let is_file_like_option = |word: &String| word.len() > 1 && word.starts_with('-') && Path::new(word).is_file();
+    let matches = Command::command().try_get_matches_from(arguments).or_else(|error| {
+        // A file such as `-draft.story` needs no `--` before it. Allowing hyphens always would take a mistyped option
+        // for a file, so it is only tried when such a file exists.
+        if error.use_stderr() && arguments.iter().any(is_file_like_option) {
+            allow_hyphens_in_files(Command::command()).try_get_matches_from(arguments)
+        } else {
+            Err(error)
+        }
+    })?;
+    Command::from_arg_matches(&matches)
+}
+
+fn allow_hyphens_in_files(command: clap::Command) -> clap::Command {
+    command
+        .mut_args(|arg| if arg.is_positional() { arg.allow_hyphen_values(true) } else { arg })
+        .mut_subcommands(allow_hyphens_in_files)
+}
+
+#[test]
+fn the_argument_definitions_are_consistent() {
+    Command::command().debug_assert();
 }

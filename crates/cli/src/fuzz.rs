@@ -11,83 +11,113 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Instant;
 
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use explorer::{Found, GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_MUTATIONS, fuzz as walk};
+use indicatif::ProgressBar;
 use replication::base::rule::Rule;
 use scenario::language::limits::CONTROLLERS;
 
+use crate::progress;
+
 /// The folder for stories that reproduce a finding.
-const KEPT: &str = "target/fuzz";
+const FINDINGS_FOLDER: &str = "target/fuzz";
+/// A story lasts at most an hour, and the cluster needs time to settle after the faults.
+const MAX_MINUTES: u64 = 50;
 
+#[derive(clap::Args)]
+#[command(args_conflicts_with_subcommands = true, disable_help_subcommand = true)]
+pub struct Args {
+    #[command(subcommand)]
+    command: Option<FuzzCommand>,
+    #[command(flatten)]
+    options: Options,
+}
+
+#[derive(clap::Subcommand)]
+enum FuzzCommand {
+    /// Switch off one of Kafka's rules at a time, and fail if no seed notices
+    #[command(mut_arg("without", |ignored| ignored.hide(true)))]
+    Mutations(Options),
+}
+
+#[derive(clap::Args)]
 struct Options {
-    from: u64,
+    /// How many seeds to run
+    #[arg(long, value_name = "N", default_value_t = 200)]
     seeds: u64,
-    plan: Plan,
+    /// The first seed
+    #[arg(long, value_name = "SEED", default_value_t = 1)]
+    from: u64,
+    /// Model minutes of faults in each run, at most 50
+    #[arg(long, value_name = "N", default_value_t = 10)]
+    minutes: u64,
+    /// Give each cluster a quorum of this many controllers, and add controller faults
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=CONTROLLERS as u64))]
+    controllers: Option<u64>,
+    /// Add a consumer group
+    #[arg(long)]
+    groups: bool,
+    /// Add transactional producers
+    #[arg(long)]
+    transactions: bool,
+    /// Switch off these rules of Kafka, separated by commas
+    #[arg(long, value_name = "RULE", value_delimiter = ',', action = clap::ArgAction::Set, value_parser = rule_parser())]
+    without: Vec<&'static str>,
 }
 
-fn options(words: &[&str]) -> Result<Options, String> {
-    let mut options = Options { from: 1, seeds: 200, plan: Plan::default() };
-    let mut words = words.iter();
-    while let Some(word) = words.next() {
-        if *word == "--groups" {
-            options.plan.groups = true;
-            continue;
+impl Options {
+    fn plan(&self) -> Plan {
+        if self.minutes > MAX_MINUTES {
+            eprintln!("warning: --minutes {} is above the limit; running {MAX_MINUTES} minutes", self.minutes);
         }
-        if *word == "--transactions" {
-            options.plan.transactions = true;
-            continue;
-        }
-        let value = words.next().ok_or(format!("{word} needs a value"))?;
-        let number = || value.parse::<u64>().map_err(|_| format!("{word}: {value} is not a whole number"));
-        match *word {
-            "--seeds" => options.seeds = number()?,
-            "--from" => options.from = number()?,
-            "--minutes" => options.plan.length = number()?.min(50) * 60_000_000,
-            "--controllers" => match number()? {
-                count if (1..=CONTROLLERS as u64).contains(&count) => options.plan.controllers = Some(count),
-                _ => return Err(format!("{word}: expected an integer from 1 to {CONTROLLERS}")),
-            },
-            "--without" => options.plan.without = value.split(',').map(rule).collect::<Result<_, _>>()?,
-            _ => {
-                return Err(format!(
-                    "{word}: expected --seeds, --from, --minutes, --controllers, --groups, --transactions or --without"
-                ));
-            }
+        Plan {
+            length: self.minutes.min(MAX_MINUTES) * 60_000_000,
+            without: self.without.clone(),
+            controllers: self.controllers,
+            groups: self.groups,
+            transactions: self.transactions,
         }
     }
-    Ok(options)
 }
 
-fn rule(name: &str) -> Result<&'static str, String> {
-    let known = Rule::ALL.iter().find(|rule| rule.name() == name);
-    let names = || Rule::ALL.iter().map(|rule| rule.name()).collect::<Vec<_>>().join(", ");
-    known.map(|rule| rule.name()).ok_or_else(|| format!("no rule is called {name}; there are {}", names()))
+fn rule_parser() -> impl TypedValueParser<Value = &'static str> {
+    let names = || Rule::ALL.iter().map(|rule| rule.name());
+    PossibleValuesParser::new(Rule::ALL.iter().map(|rule| PossibleValue::new(rule.name()).help(rule.says())))
+        .map(move |typed| names().find(|name| *name == typed).expect("clap accepts only the names of rules"))
 }
 
-pub fn fuzz(words: &[&str]) -> Result<(), String> {
-    let Options { from, seeds, plan } = options(words)?;
+pub fn run(args: &Args) -> Result<(), String> {
+    match &args.command {
+        Some(FuzzCommand::Mutations(options)) => mutations(options),
+        None => fuzz(&args.options),
+    }
+}
+
+fn fuzz(options: &Options) -> Result<(), String> {
+    let (from, seeds, plan) = (options.from, options.seeds, options.plan());
     let begin = Instant::now();
-    let ran = run(from, seeds, &plan, usize::MAX);
+    let results = run_seeds(from, seeds, &plan, usize::MAX, &progress::bar(seeds, "seeds"));
     let seconds = begin.elapsed().as_secs_f64();
-    for (seed, found) in &ran.found {
+    for (seed, found) in &results.found {
         outln!("seed {seed}, step {}: {}", found.position, found.text);
-        outln!("  {}", keep(*seed, found)?);
+        outln!("  {}", save_story(*seed, found)?);
     }
-    for seed in &ran.panicked {
+    for seed in &results.panicked {
         outln!("seed {seed} panicked");
     }
-    let failed = ran.found.len() + ran.panicked.len();
+    let failed = results.found.len() + results.panicked.len();
     outln!(
         "{} seeds from {from}, {} steps in {seconds:.0} s: {:.1} seeds/s, {:.2} M steps/s, {failed} found something",
-        ran.seeds,
-        ran.steps,
-        ran.seeds as f64 / seconds,
-        ran.steps as f64 / seconds / 1e6,
+        results.seeds,
+        results.steps,
+        results.seeds as f64 / seconds,
+        results.steps as f64 / seconds / 1e6,
     );
-    if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} seeds failed", ran.seeds)) }
+    if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} seeds failed", results.seeds)) }
 }
 
-pub fn mutations(words: &[&str]) -> Result<(), String> {
-    let Options { from, seeds, plan } = options(words)?;
+fn mutations(options: &Options) -> Result<(), String> {
+    let (from, seeds, plan) = (options.from, options.seeds, options.plan());
     let mut unnoticed = Vec::new();
     let mutations = if plan.transactions {
         &TRANSACTION_MUTATIONS[..]
@@ -98,17 +128,18 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
     } else {
         &MUTATIONS
     };
-    for mutation in mutations {
+    for (index, mutation) in mutations.iter().enumerate() {
         let plan = Plan { without: mutation.rules.to_vec(), ..plan.clone() };
-        let ran = run(from, seeds, &plan, 1);
         let rules = mutation.rules.join(", ");
-        if let Some(seed) = ran.panicked.first() {
+        let label = format!("({} of {}) without {rules}", index + 1, mutations.len());
+        let results = run_seeds(from, seeds, &plan, 1, &progress::bar(seeds, "seeds").with_message(label));
+        if let Some(seed) = results.panicked.first() {
             return Err(format!("without {rules}: seed {seed} panicked"));
         }
-        match ran.found.first() {
+        match results.found.first() {
             Some((seed, found)) => {
-                let place = keep(*seed, found)?;
-                outln!("without {rules}: {} at seed {seed}, number {} of them; {place}", found.what, seed - from + 1);
+                let path = save_story(*seed, found)?;
+                outln!("without {rules}: {} at seed {seed}, in run {}; {path}", found.what, seed - from + 1);
             }
             None => {
                 outln!("without {rules}: nothing in {seeds} seeds");
@@ -116,11 +147,15 @@ pub fn mutations(words: &[&str]) -> Result<(), String> {
             }
         }
     }
-    if unnoticed.is_empty() { Ok(()) } else { Err(format!("not noticed: {}", unnoticed.join(", "))) }
+    if unnoticed.is_empty() {
+        Ok(())
+    } else {
+        Err(format!("no seed found a violation without: {}", unnoticed.join(", ")))
+    }
 }
 
 #[derive(Default)]
-struct Ran {
+struct Results {
     seeds: u64,
     steps: u64,
     found: Vec<(u64, Found)>,
@@ -128,42 +163,43 @@ struct Ran {
 }
 
 /// Runs seeds until all are done or `enough` of them have failed.
-fn run(from: u64, seeds: u64, plan: &Plan, enough: usize) -> Ran {
+fn run_seeds(from: u64, seeds: u64, plan: &Plan, enough: usize, progress: &ProgressBar) -> Results {
     let next = AtomicU64::new(from);
-    let ran = Mutex::new(Ran::default());
+    let results = Mutex::new(Results::default());
     let threads = std::thread::available_parallelism().map_or(1, usize::from);
     std::thread::scope(|scope| {
         for _ in 0..threads {
             scope.spawn(|| {
                 loop {
                     let seed = next.fetch_add(1, Ordering::Relaxed);
-                    let done = ran.lock().map_or(true, |ran| ran.found.len() >= enough);
+                    let done = results.lock().map_or(true, |results| results.found.len() >= enough);
                     if seed >= from.saturating_add(seeds) || done {
                         return;
                     }
                     // The panic's message is printed; the other seeds of a long run still count.
                     let outcome = std::panic::catch_unwind(|| walk(seed, plan));
-                    let mut ran = ran.lock().expect("no thread panics while it holds this");
-                    ran.seeds += 1;
+                    let mut results = results.lock().expect("no thread panics while it holds this");
+                    results.seeds += 1;
+                    progress.inc(1);
                     let Ok(outcome) = outcome else {
-                        ran.panicked.push(seed);
+                        results.panicked.push(seed);
                         continue;
                     };
-                    ran.steps += outcome.steps;
-                    ran.found.extend(outcome.found.map(|found| (seed, found)));
+                    results.steps += outcome.steps;
+                    results.found.extend(outcome.found.map(|found| (seed, found)));
                 }
             });
         }
     });
-    let mut ran = ran.into_inner().expect("all threads have ended");
-    ran.found.sort_by_key(|(seed, _)| *seed);
-    ran
+    let mut results = results.into_inner().expect("all threads have ended");
+    results.found.sort_by_key(|(seed, _)| *seed);
+    results
 }
 
 /// Saves the reproducing story and returns its path.
-fn keep(seed: u64, found: &Found) -> Result<String, String> {
-    let place = PathBuf::from(KEPT).join(format!("seed_{seed}_{}.story", found.what.to_lowercase()));
-    let written = fs::create_dir_all(KEPT).and_then(|()| fs::write(&place, &found.story));
-    written.map_err(|error| format!("{}: {error}", place.display()))?;
-    Ok(place.display().to_string())
+fn save_story(seed: u64, found: &Found) -> Result<String, String> {
+    let path = PathBuf::from(FINDINGS_FOLDER).join(format!("seed_{seed}_{}.story", found.what.to_lowercase()));
+    let written = fs::create_dir_all(FINDINGS_FOLDER).and_then(|()| fs::write(&path, &found.story));
+    written.map_err(|error| format!("{}: {error}", path.display()))?;
+    Ok(path.display().to_string())
 }

@@ -33,6 +33,15 @@ pub fn read_text(path: &str) -> Result<String, String> {
     Ok(text.into_owned())
 }
 
+/// Several files as one paste. No file means standard input.
+pub fn read_paste(files: &[String]) -> Result<String, String> {
+    if files.is_empty() {
+        return read_text("-");
+    }
+    let texts: Result<Vec<_>, _> = files.iter().map(|file| read_text(file)).collect();
+    Ok(texts?.join("\n"))
+}
+
 /// Every input begins with an ASCII character, which has a zero byte in UTF-16.
 fn guess_encoding(bytes: &[u8]) -> &'static Encoding {
     match bytes {
@@ -56,7 +65,7 @@ pub fn read_story(story: &str, more_names: &[String]) -> Result<String, String> 
         }
         Err(_) => {
             let known = STORIES.iter().map(|listed| listed.name.to_string()).chain(more_names.iter().cloned());
-            Err(naming::unknown("story", story, &Vec::from_iter(known)))
+            Err(naming::unknown_name_error("story", story, &Vec::from_iter(known)))
         }
     }
 }

@@ -8,26 +8,23 @@ mod output;
 mod bless;
 mod budget;
 mod command;
+mod completions;
 mod fuzz;
+mod import;
 mod input;
-#[cfg(feature = "lab")]
+#[cfg_attr(not(feature = "lab"), path = "no_lab.rs")]
 mod lab;
-#[cfg(feature = "lab")]
-mod lab_files;
 mod naming;
+mod plan;
 mod play;
-#[cfg(feature = "lab")]
-mod record;
-mod your_cluster;
+mod progress;
 
 use std::process::ExitCode;
 
 /// Runs the command that the process was started with.
 pub fn main() -> ExitCode {
-    #[allow(clippy::disallowed_methods, reason = "a command line has arguments; no run depends on them")]
-    let words: Vec<String> = std::env::args_os().skip(1).map(|word| word.to_string_lossy().into()).collect();
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match command::dispatch(&words) {
+    let arguments: Vec<String> = std::env::args_os().map(|word| word.to_string_lossy().into()).collect();
+    match command::dispatch(&arguments) {
         Ok(()) => ExitCode::SUCCESS,
         Err(message) => {
             eprintln!("{message}");

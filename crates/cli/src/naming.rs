@@ -2,30 +2,29 @@
 
 use std::path::Path;
 
-/// Names suggested at most.
-const SUGGESTED: usize = 3;
+const MAX_SUGGESTIONS: usize = 3;
 
-/// More names than this are not listed.
-const MANY: usize = 20;
+/// Without a similar name, all known names are listed if there are at most this many.
+const MAX_LISTED: usize = 20;
 
 /// The error for an unknown name, with the nearest known ones.
-pub fn unknown(what: &str, name: &str, known: &[String]) -> String {
-    let near = near(name, known);
+pub fn unknown_name_error(what: &str, name: &str, known: &[String]) -> String {
+    let similar = similar_names(name, known);
     let kind = match Path::new(name).extension() {
         Some(_) => format!("no file and no {what}"),
         None => format!("no {what}"),
     };
-    match near.is_empty() {
-        true if known.len() > MANY => {
-            format!("there is {kind} {name}, and none of the {} has nearly that name", known.len())
+    match similar.is_empty() {
+        true if known.len() > MAX_LISTED => {
+            format!("there is {kind} {name}, and none of the {} known names is similar", known.len())
         }
-        true => format!("there is {kind} {name}; there are {}", known.join(", ")),
-        false => format!("there is {kind} {name}; did you mean {}?", near.join(" or ")),
+        true => format!("there is {kind} {name}; the known names are {}", known.join(", ")),
+        false => format!("there is {kind} {name}; did you mean {}?", similar.join(" or ")),
     }
 }
 
 /// Nearest first: names that share words with it, or differ in few letters.
-fn near<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
+fn similar_names<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
     let name = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".story");
     let name = name.to_lowercase().replace(['-', ' '], "_");
     let words: Vec<&str> = name.split('_').filter(|word| word.len() > 2).collect();
@@ -38,7 +37,7 @@ fn near<'a>(name: &str, known: &'a [String]) -> Vec<&'a str> {
         }
     }
     found.sort_by_key(|(missing, distance, name)| (*distance + 4 * missing, *name));
-    found.into_iter().take(SUGGESTED).map(|(_, _, name)| name).collect()
+    found.into_iter().take(MAX_SUGGESTIONS).map(|(_, _, name)| name).collect()
 }
 
 #[cfg(test)]
@@ -52,20 +51,25 @@ mod tests {
     }
 
     #[test]
-    fn a_name_with_a_slip_is_found() {
-        assert_eq!(near("the_live_of_a_batch", &known()), ["the_life_of_a_batch"]);
-        assert_eq!(near("stories/The-Life-of-a-Batch.story", &known()), ["the_life_of_a_batch"]);
-        assert_eq!(near("divergent_tails", &known()), ["two_divergent_tails_meet"]);
-        assert!(near("zookeeper", &known()).is_empty());
+    fn a_mistyped_name_is_found() {
+        assert_eq!(similar_names("the_live_of_a_batch", &known()), ["the_life_of_a_batch"]);
+        assert_eq!(similar_names("stories/The-Life-of-a-Batch.story", &known()), ["the_life_of_a_batch"]);
+        assert_eq!(similar_names("divergent_tails", &known()), ["two_divergent_tails_meet"]);
+        assert!(similar_names("zookeeper", &known()).is_empty());
     }
 
     #[test]
-    fn what_is_near_is_said() {
+    fn the_error_suggests_similar_names() {
         assert_eq!(
-            unknown("story", "the_life_of_batch", &known()),
+            unknown_name_error("story", "the_life_of_batch", &known()),
             "there is no story the_life_of_batch; did you mean the_life_of_a_batch?"
         );
-        assert!(unknown("story", "zookeeper", &known()).starts_with("there is no story zookeeper; there are the_life"));
-        assert!(unknown("story", "my.story", &known()).starts_with("there is no file and no story my.story; "));
+        assert!(
+            unknown_name_error("story", "zookeeper", &known())
+                .starts_with("there is no story zookeeper; the known names are the_life")
+        );
+        assert!(
+            unknown_name_error("story", "my.story", &known()).starts_with("there is no file and no story my.story; ")
+        );
     }
 }

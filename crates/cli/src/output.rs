@@ -16,7 +16,7 @@ macro_rules! outln {
 
 /// When the reader has gone the command still finishes, so that its exit status says whether the story holds.
 pub fn write(text: Arguments<'_>) {
-    if let Err(error) = stdout().write_fmt(text)
+    if let Err(error) = crate::progress::suspend(|| stdout().write_fmt(text))
         && error.kind() != ErrorKind::BrokenPipe
     {
         eprintln!("cannot write the output: {error}");

@@ -1,4 +1,4 @@
-//! The commands that play stories: `run`, `trace`, `check` and `digests`.
+//! The commands for stories: `list`, `run`, `trace`, `check` and `digests`.
 
 use scenario::catalog::STORIES;
 use scenario::checking::{finding_text, unexpected};
@@ -16,6 +16,25 @@ use crate::input::read_story;
 
 type Outcome = Result<(), String>;
 
+#[derive(clap::Args)]
+pub struct StoryArgs {
+    /// A story file, the name of a shipped story, or - for standard input
+    #[arg(value_hint = clap::ValueHint::FilePath)]
+    pub story: String,
+}
+
+#[derive(clap::Args)]
+pub struct CheckArgs {
+    /// Story files, names of shipped stories, or - for standard input
+    #[arg(value_name = "STORY", required = true, value_hint = clap::ValueHint::FilePath)]
+    pub stories: Vec<String>,
+}
+
+pub fn list() -> Outcome {
+    STORIES.iter().for_each(|story| outln!("{}", story.name));
+    Ok(())
+}
+
 /// The story, or all its errors at once.
 fn parse(name: &str, text: &str) -> Result<Story, String> {
     Story::parse(text)
@@ -23,7 +42,7 @@ fn parse(name: &str, text: &str) -> Result<Story, String> {
 }
 
 /// The error of the last line, and everything about the subject that the line asked for.
-fn failure(name: &str, error: &StoryError, runner: &Runner) -> String {
+fn describe_failure(name: &str, error: &StoryError, runner: &Runner) -> String {
     let Some(Command::Expect(condition) | Command::RunUntil { condition, .. }) =
         runner.done.last().map(|done| &done.line.command)
     else {
@@ -35,10 +54,10 @@ fn failure(name: &str, error: &StoryError, runner: &Runner) -> String {
     format!("{name}: {error}\n  at that moment {} {state}", condition.subject_text)
 }
 
-pub fn played(name: &str, text: &str) -> Result<(Story, Runner), String> {
+pub fn run_story(name: &str, text: &str) -> Result<(Story, Runner), String> {
     let story = parse(name, text)?;
     let (runner, outcome) = run_to_first_error(&story, Effort::new(None));
-    outcome.map_err(|error| failure(name, &error, &runner))?;
+    outcome.map_err(|error| describe_failure(name, &error, &runner))?;
     Ok((story, runner))
 }
 
@@ -46,7 +65,7 @@ pub fn played(name: &str, text: &str) -> Result<(Story, Runner), String> {
 pub fn play(name: &str, every_step: bool) -> Outcome {
     let story = parse(name, &read_story(name, &[])?)?;
     let (mut runner, outcome) = run_to_first_error(&story, Effort::new(None));
-    let outcome = outcome.map_err(|error| failure(name, &error, &runner));
+    let outcome = outcome.map_err(|error| describe_failure(name, &error, &runner));
     out!("{}", recording(&mut runner, every_step || story.traces_all()));
     outcome?;
     let mark = runner.mark();
@@ -55,15 +74,15 @@ pub fn play(name: &str, every_step: bool) -> Outcome {
     Ok(())
 }
 
-pub fn check(files: &[&str]) -> Outcome {
-    let wrong: Vec<String> = files.iter().filter_map(|file| check_one(file).err()).collect();
-    if wrong.is_empty() { Ok(()) } else { Err(wrong.join("\n")) }
+pub fn check(files: &[String]) -> Outcome {
+    let failures: Vec<String> = files.iter().filter_map(|file| check_one(file).err()).collect();
+    if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
 /// Checks the story's expectations, and all invariants at each step. Violations caused by a switched-off rule are
 /// printed.
 fn check_one(file: &str) -> Outcome {
-    let (story, mut runner) = played(file, &read_story(file, &[])?)?;
+    let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
     let found = unexpected(&story, &mut runner.history, &mut Seen::default());
     let world = runner.history.world();
     for (at, finding) in runner.history.track().findings() {
@@ -76,7 +95,7 @@ fn check_one(file: &str) -> Outcome {
 
 pub fn digests() -> Outcome {
     for listed in STORIES {
-        let (_, runner) = played(listed.name, listed.text)?;
+        let (_, runner) = run_story(listed.name, listed.text)?;
         let world = runner.history.world();
         let (state, outcome) = (world.state_digest(), world.outcome_digest());
         outln!("{} {state:016x} {outcome:016x}", listed.name);

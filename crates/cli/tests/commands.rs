@@ -94,7 +94,10 @@ fn the_examples_of_the_manual_run() {
 #[test]
 fn the_manual_names_every_command() {
     let (_, usage) = highwater(&["--help"], b"");
-    for command in usage.lines().filter_map(|line| line.strip_prefix("highwater ")?.split(' ').next()) {
+    let listed = usage.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let commands = Vec::from_iter(listed.map_while(|line| line.split_whitespace().next()));
+    assert!(commands.contains(&"run"), "{usage}");
+    for command in commands {
         assert!(MANUAL.contains(&format!("`{command}")), "docs/command-line.md lacks {command}");
     }
 }

@@ -19,10 +19,10 @@ pub fn name_of(story: &str) -> String {
     path.file_stem().map_or(story.to_string(), |stem| stem.to_string_lossy().into_owned())
 }
 
-/// A story of the lab's own, a case, a story of the project, or one in a file.
+/// Looks among the lab's stories, then the test cases, then files and shipped stories.
 pub fn story_text(story: &str) -> Outcome<String> {
-    let kept = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
-    match kept.iter().find_map(|path| fs::read_to_string(path).ok()) {
+    let paths = [LAB_STORIES, CASES].map(|folder| PathBuf::from(folder).join(format!("{story}.story")));
+    match paths.iter().find_map(|path| fs::read_to_string(path).ok()) {
         Some(text) => Ok(text),
         None => {
             let others = [LAB_STORIES, CASES].map(|folder| names_in(folder, "story").unwrap_or_default()).concat();
@@ -31,8 +31,8 @@ pub fn story_text(story: &str) -> Outcome<String> {
     }
 }
 
-/// The stories there are recordings of.
-pub fn recorded() -> Outcome<Vec<String>> {
+/// The names of the stories that have a recording.
+pub fn recorded_names() -> Outcome<Vec<String>> {
     names_in(RECORDINGS, "jsonl").map_err(|error| LabError(format!("{RECORDINGS}: {error}")))
 }
 

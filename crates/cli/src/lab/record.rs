@@ -19,35 +19,48 @@ use real_kafka::kafka::Kafka;
 use real_kafka::load::Load;
 use tokio::task::JoinSet;
 
-use crate::lab_files::{RECORDINGS, name_of, recorded, story_text};
+use super::files::{RECORDINGS, name_of, recorded_names, story_text};
+use crate::progress;
 
 /// Differences printed of each recording; `lab compare` prints all.
-const SHOWN: usize = 6;
+const MAX_DIFFERENCES_SHOWN: usize = 6;
 /// A cluster keeps most of a core busy and takes up to a gigabyte.
-const MOST_AT_ONCE: usize = 4;
+const MAX_CLUSTERS: usize = 4;
 
-pub async fn record(words: &[&str]) -> Outcome<()> {
-    let adds_load = !words.contains(&"--no-load");
-    let words: Vec<&str> = words.iter().copied().filter(|word| *word != "--no-load").collect();
-    let (once, again, stories) = match words.as_slice() {
-        ["--all"] => (true, true, recorded()?),
-        ["--twice", stories @ ..] => (true, true, owned(stories)),
-        ["--again", stories @ ..] => (false, true, owned(stories)),
-        stories => (true, false, owned(stories)),
-    };
+#[derive(clap::Args)]
+pub struct Args {
+    /// Story files, or names of shipped stories or of those in crates/lab/stories
+    #[arg(value_name = "STORY", required_unless_present = "all", value_hint = clap::ValueHint::FilePath)]
+    stories: Vec<String>,
+    /// Record every story that has a recording, twice
+    #[arg(long, conflicts_with = "stories")]
+    all: bool,
+    /// Run each story a second time with every core kept busy, and note what differs
+    #[arg(long)]
+    twice: bool,
+    /// Do only that second run, and compare it with the existing recording
+    #[arg(long, conflicts_with = "twice")]
+    again: bool,
+    /// Add no load during the second run, for a machine that is already busy
+    #[arg(long)]
+    no_load: bool,
+}
+
+pub async fn record(args: &Args) -> Outcome<()> {
+    let stories = if args.all { recorded_names()? } else { args.stories.clone() };
     if stories.is_empty() {
-        return Err(LabError("lab record needs a story or --all; highwater lab --help says more".into()));
+        return Err(LabError(format!("lab record --all: there are no recordings in {RECORDINGS}")));
     }
     let kafka = real_kafka::record::kafka().await?;
     let begin = Instant::now();
     let mut failed = Vec::new();
-    if once {
-        failed.extend(each(&kafka, &stories, record_one).await?);
+    if !args.again {
+        failed.extend(for_each_story(&kafka, &stories, record_one).await?);
     }
-    if again {
+    if args.again || args.twice || args.all {
         let stories: Vec<String> = stories.iter().filter(|story| !failed.contains(story)).cloned().collect();
-        let _load = adds_load.then(Load::on_every_core);
-        failed.extend(each(&kafka, &stories, record_again).await?);
+        let _load = (!args.no_load).then(Load::on_every_core);
+        failed.extend(for_each_story(&kafka, &stories, record_again).await?);
     }
     outln!("{} stories, {} s", stories.len(), begin.elapsed().as_secs());
     match failed.is_empty() {
@@ -56,24 +69,21 @@ pub async fn record(words: &[&str]) -> Outcome<()> {
     }
 }
 
-fn owned(words: &[&str]) -> Vec<String> {
-    words.iter().map(ToString::to_string).collect()
-}
-
-/// Runs `what` for each story, one cluster per core, and returns the stories that failed.
-async fn each<F>(kafka: &Kafka, stories: &[String], what: impl Fn(Kafka, String) -> F) -> Outcome<Vec<String>>
+/// Runs `task` for each story, one cluster per core, and returns the stories that failed.
+async fn for_each_story<F>(kafka: &Kafka, stories: &[String], task: impl Fn(Kafka, String) -> F) -> Outcome<Vec<String>>
 where
     F: Future<Output = Outcome<String>> + Send + 'static,
 {
-    let at_once = std::thread::available_parallelism().map_or(1, usize::from).min(MOST_AT_ONCE);
+    let at_once = std::thread::available_parallelism().map_or(1, usize::from).min(MAX_CLUSTERS);
     let mut waiting = stories.iter();
     let mut running = JoinSet::new();
+    let progress = progress::bar(stories.len() as u64, "stories");
     let mut failed = Vec::new();
     loop {
         while running.len() < at_once
             && let Some(story) = waiting.next()
         {
-            let (story, done) = (story.clone(), what(kafka.clone(), story.clone()));
+            let (story, done) = (story.clone(), task(kafka.clone(), story.clone()));
             running.spawn(async move {
                 let begin = Instant::now();
                 (story, done.await, begin.elapsed().as_secs())
@@ -83,6 +93,7 @@ where
             return Ok(failed);
         };
         let (story, done, seconds) = done.map_err(|error| LabError(error.to_string()))?;
+        progress.inc(1);
         match done {
             Ok(summary) => outln!("{story}: {summary}, {seconds} s"),
             Err(error) => {
@@ -97,23 +108,23 @@ fn path_of(story: &str) -> PathBuf {
     Path::new(RECORDINGS).join(format!("{}.jsonl", name_of(story)))
 }
 
-fn keep(path: &Path, recording: &Recording) -> Outcome<()> {
+fn save(path: &Path, recording: &Recording) -> Outcome<()> {
     fs::write(path, recording.print()).map_err(|error| LabError(format!("{}: {error}", path.display())))
 }
 
 async fn record_one(kafka: Kafka, story: String) -> Outcome<String> {
     let text = story_text(&story)?;
     let recording = real_kafka::record::record(&kafka, &name_of(&story), &text).await?;
-    keep(&path_of(&story), &recording)?;
+    save(&path_of(&story), &recording)?;
     Ok(match with_engine(&recording, None) {
         Ok(comparison) => {
-            for difference in comparison.differences.iter().take(SHOWN) {
+            for difference in comparison.differences.iter().take(MAX_DIFFERENCES_SHOWN) {
                 outln!("  {difference}");
             }
             let (fields, differ) = (comparison.fields(), comparison.differences.len());
             format!("recorded, {fields} fields compared with the engine, {differ} differ")
         }
-        Err(unsupported) => format!("recorded, the engine cannot do it: {}", unsupported.0),
+        Err(unsupported) => format!("recorded, but the engine cannot replay it: {}", unsupported.0),
     })
 }
 
@@ -132,6 +143,6 @@ async fn record_again(kafka: Kafka, story: String) -> Outcome<String> {
         outln!("  under load: {difference}");
     }
     real_kafka::record::note_again(&mut recording, &comparison);
-    keep(&path, &recording)?;
+    save(&path, &recording)?;
     Ok(format!("again under load, {} differ", comparison.differences.len()))
 }

@@ -1,0 +1,142 @@
+//! `highwater lab run` and `highwater lab compare`: compare the engine with what a real Kafka did.
+
+#![allow(
+    clippy::disallowed_types,
+    clippy::disallowed_methods,
+    reason = "a recording takes real time; no run depends on it"
+)]
+
+use std::fs;
+use std::path::PathBuf;
+use std::sync::OnceLock;
+
+use indicatif::ProgressBar;
+use lab::compare::{Comparison, with_engine};
+use lab::expecting::{Expect, Tally};
+use lab::recording::{Line, Recording};
+use lab::time_dependent::TimeDependent;
+use real_kafka::error::{LabError, Outcome};
+
+use super::files::{RECORDINGS, name_of, recorded_names, story_text};
+use crate::progress;
+
+/// Started by the recording's first line, because the lab prints its own messages until the cluster is up.
+static SPINNER: OnceLock<ProgressBar> = OnceLock::new();
+
+pub fn stop_spinner() {
+    if let Some(spinner) = SPINNER.get() {
+        spinner.finish_and_clear();
+    }
+}
+
+/// Runs a story on a real cluster, checks its expectations there, and compares the result with the engine.
+pub async fn run_and_compare(story: &str) -> Outcome<()> {
+    let (text, name) = (story_text(story)?, name_of(story));
+    let parsed = real_kafka::record::runnable_story(&name, &text)?;
+    outln!("{name}: {}", parsed.summary);
+    if let Err(error) = scenario::runner::run(&parsed) {
+        outln!("the engine stops in this story: {error}; running it on Kafka anyway");
+    }
+    let kafka = real_kafka::record::kafka().await?;
+    outln!("running on Apache Kafka {}:", real_kafka::kafka::VERSION);
+    for line in real_kafka::support::left_out(&parsed) {
+        outln!("skipped, because a real Kafka cannot switch a rule off: {line}");
+    }
+    let watch = |line: &Line| {
+        SPINNER.get_or_init(|| progress::spinner("waiting for Kafka"));
+        if let Some(text) = real_kafka::watching::in_words(line) {
+            outln!("{text}");
+        }
+    };
+    let recording = real_kafka::record::record_watched(&kafka, &name, &text, Some(watch)).await?;
+    stop_spinner();
+    let path = std::env::temp_dir().join(format!("{name}.jsonl"));
+    fs::write(&path, recording.print()).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
+    outln!();
+    let comparison = with_engine(&recording, None).map_err(|error| {
+        LabError(format!("recorded in {}, but the engine cannot replay it: {}", path.display(), error.0))
+    })?;
+    let outcome = report(&recording, &comparison);
+    outln!("recorded in {}", path.display());
+    outcome
+}
+
+/// Prints the results of the story's expectations and returns how many failed.
+fn report_expectations(recording: &Recording) -> usize {
+    let expects: Vec<&Expect> = recording
+        .lines
+        .iter()
+        .filter_map(|line| match line {
+            Line::Expect(expect) => Some(expect),
+            _ => None,
+        })
+        .collect();
+    if expects.is_empty() {
+        return 0;
+    }
+    let tally = Tally::of(expects.iter().copied());
+    outln!("expectations on Kafka: {} passed, {} failed, {} not checked", tally.so, tally.not_so, tally.not_checked);
+    for expect in expects.iter().filter(|expect| expect.failed()) {
+        outln!("  {expect}");
+    }
+    tally.not_so
+}
+
+/// Prints what was compared, and fails if anything differs or is not as the story expects.
+fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
+    if !comparison.is_exact() {
+        let kind = TimeDependent::PausedProcess;
+        outln!("not compared, because the recording depends on timing: {}", kind.why());
+        return Ok(());
+    }
+    let failed_expectations = report_expectations(recording);
+    let (expected, differences): (Vec<_>, Vec<_>) =
+        comparison.differences.iter().partition(|difference| difference.is_expected());
+    outln!(
+        "{} recorded fields compared with the engine, {} differ",
+        comparison.fields(),
+        differences.len() + expected.len()
+    );
+    for (field, count) in &comparison.compared {
+        let differ =
+            comparison.differences.iter().filter(|difference| difference.field.ends_with(field.as_str())).count();
+        outln!("  {count:5} {field}{}", if differ > 0 { format!(", {differ} differ") } else { String::new() });
+    }
+    for (kind, count) in &comparison.left_out {
+        outln!("  {count:5} not compared: {kind}, because {}", kind.why());
+    }
+    for difference in &differences {
+        outln!("  {difference}");
+    }
+    match (differences.len(), failed_expectations) {
+        (0, 0) => Ok(()),
+        (0, _) => Err(LabError(format!("{}: some expectations of the story fail on Kafka", comparison.story))),
+        _ => Err(LabError(format!("{}: the engine differs from Kafka", comparison.story))),
+    }
+}
+
+pub fn compare(files: &[String]) -> Outcome<()> {
+    let mut failures = Vec::new();
+    let progress = progress::bar(files.len() as u64, "recordings");
+    for file in progress.wrap_iter(files.iter()) {
+        let path = match PathBuf::from(file) {
+            path if path.is_file() => path,
+            _ => PathBuf::from(RECORDINGS).join(format!("{file}.jsonl")),
+        };
+        if !path.is_file() {
+            return Err(LabError(crate::naming::unknown_name_error("recording", file, &recorded_names()?)));
+        }
+        let text = fs::read_to_string(&path).map_err(|error| LabError(format!("{}: {error}", path.display())))?;
+        let recording = Recording::parse(&text).map_err(|error| LabError(format!("{file}: {error}")))?;
+        let header = &recording.header;
+        outln!("{}: Apache Kafka {}, recorded {}", header.story, header.kafka, header.date);
+        let comparison = with_engine(&recording, None).map_err(|error| LabError(format!("{file}: {}", error.0)))?;
+        if let Err(error) = report(&recording, &comparison) {
+            failures.push(error.0);
+        }
+    }
+    match failures.is_empty() {
+        true => Ok(()),
+        false => Err(LabError(failures.join("\n"))),
+    }
+}

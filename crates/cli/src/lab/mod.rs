@@ -1,0 +1,57 @@
+//! `highwater lab`: runs stories on a real Kafka cluster and compares it with the engine.
+
+mod compare;
+mod files;
+mod record;
+
+use clap::ValueHint;
+use real_kafka::error::Outcome;
+use real_kafka::interrupted::unless_interrupted;
+
+const REQUIREMENTS: &str = "\
+The lab needs Java 17 or newer (JAVA_HOME, or java on the path). The first run also needs Maven, which downloads Kafka
+to $XDG_CACHE_HOME/highwater or ~/.cache/highwater. Kafka's processes listen on 127.0.0.1, from port 20000 on, and write
+to a temporary folder highwater-lab-…. Both are removed at the end; HIGHWATER_LAB_KEEP=1 keeps the folder and its logs.";
+
+#[derive(clap::Args)]
+#[command(after_help = REQUIREMENTS)]
+pub struct Args {
+    #[command(subcommand)]
+    command: Option<LabCommand>,
+}
+
+#[derive(clap::Subcommand)]
+enum LabCommand {
+    /// Run a story on a real cluster, check its expectations there, and compare Kafka with the engine
+    Run {
+        /// A story file, or the name of a shipped story or of one in crates/lab/stories
+        #[arg(value_hint = ValueHint::FilePath)]
+        story: String,
+    },
+    /// Compare the engine with existing recordings; needs neither Java nor Maven
+    Compare {
+        /// A recording's file, or its name in crates/lab/recordings
+        #[arg(value_name = "RECORDING", required = true, value_hint = ValueHint::FilePath)]
+        recordings: Vec<String>,
+    },
+    /// Record stories on real clusters into crates/lab/recordings, which the tests compare with the engine
+    Record(record::Args),
+}
+
+pub fn run(args: &Args) -> Result<(), String> {
+    let Some(command) = &args.command else {
+        return crate::command::dispatch(&["highwater", "lab", "--help"].map(String::from));
+    };
+    let runtime = tokio::runtime::Runtime::new().map_err(|error| error.to_string())?;
+    let outcome = runtime.block_on(unless_interrupted(execute(command)));
+    compare::stop_spinner();
+    outcome.map_err(|error| error.to_string())
+}
+
+async fn execute(command: &LabCommand) -> Outcome<()> {
+    match command {
+        LabCommand::Run { story } => compare::run_and_compare(story).await,
+        LabCommand::Compare { recordings } => compare::compare(recordings),
+        LabCommand::Record(args) => record::record(args).await,
+    }
+}
