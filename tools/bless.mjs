@@ -11,7 +11,7 @@ await script(async () => {
   const { blessPictures } = await import('../web/test/golden/bless.mjs');
   const { bless } = await import('./budget/bytes.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
-  must('cargo', ['test', '--quiet', '-p', 'view', '-p', 'planner', '--lib'], { BLESS: '1' });
+  must('cargo', ['test', '--quiet', '-p', 'view', '-p', 'explain', '-p', 'planner', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build();
   await bless();

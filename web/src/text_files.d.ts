@@ -14,3 +14,8 @@ declare module '*?worker&inline' {
   const InlineWorker: new () => Worker;
   export default InlineWorker;
 }
+
+interface ImportMeta {
+  /** All files that match, as text. */
+  glob(files: string, how: { query: '?raw'; import: 'default'; eager: true }): Record<string, string>;
+}

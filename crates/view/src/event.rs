@@ -25,6 +25,9 @@ pub enum Event {
     /// A person or the story did this; the line as one would write it.
     Acted {
         line: String,
+        /// Present for a `produce` line.
+        #[serde(skip)]
+        given: Option<Given>,
     },
     /// A producer handed records to its client, or the client sent them.
     ProduceSent {
@@ -211,6 +214,17 @@ pub enum Event {
     #[serde(untagged)]
     #[cfg_attr(test, ts(skip))]
     Plain(PlainEvent),
+}
+
+/// The records that an act gives to a producer.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Given {
+    pub producer: String,
+    pub topic: String,
+    pub key: Option<String>,
+    pub records: i64,
+    /// Records per second; none if they are given all at once.
+    pub rate: Option<u64>,
 }
 
 /// Serialises like a variant of `Event`.

@@ -4,6 +4,7 @@ use replication::base::map::Map;
 use replication::base::time::SimTime;
 use replication::client::partitioner::partition_for_key;
 use scenario::catalog::{self, STORIES};
+use scenario::language::command::Command;
 use scenario::language::error::StoryError as Mistake;
 use scenario::language::limits;
 use scenario::rebuild;
@@ -19,7 +20,7 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::board::Board;
 use crate::config::{ConfigView, set_in};
-use crate::event::{Event, Happened};
+use crate::event::{Event, Given, Happened};
 use crate::internal::Places;
 use crate::lane::{Columns, Lanes};
 use crate::ledger::Ledger;
@@ -214,6 +215,28 @@ impl SessionView {
         happened
     }
 
+    /// The first `count` events after `from` and up to `to`, oldest first.
+    pub fn happened_between(&mut self, from: u64, to: u64, count: usize) -> Vec<Happened> {
+        let from = from.max(self.session.begin().position);
+        let moments = self.session.history().track().moments_up_to(to).filter(|moment| moment.position > from);
+        let mut positions = Vec::from_iter(moments.map(|moment| (moment.position, self.clock.time(moment.at))));
+        positions.dedup();
+        let mut happened = Vec::new();
+        for batch in positions.chunks(BACK) {
+            if happened.len() >= count {
+                break;
+            }
+            self.read_events(batch.iter().rev().map(|(position, _)| *position));
+            for &(position, time) in batch {
+                for (event, rule) in self.read.get(&position).into_iter().flatten() {
+                    happened.push(Happened { position, time, rule, event: event.clone() });
+                }
+            }
+        }
+        happened.truncate(count);
+        happened
+    }
+
     /// Reads off what happened in the steps that led to some positions, the latest first, where it is not known yet.
     fn read_events(&mut self, positions: impl DoubleEndedIterator<Item = u64> + ExactSizeIterator) {
         if self.read.len() + positions.len() > KEPT {
@@ -246,7 +269,17 @@ impl SessionView {
         }
         let mut acts = self.session.acts();
         let act = acts.find(|act| act.from.position == before)?;
-        Some(Event::Acted { line: act.line.text.trim().to_string() })
+        let given = match &act.line.command {
+            Command::Produce(produce) => Some(Given {
+                producer: produce.from.name.clone(),
+                topic: produce.topic.clone(),
+                key: produce.records.key.clone(),
+                records: produce.records.count,
+                rate: produce.every.map(|micros| 1_000_000 / micros.max(1)),
+            }),
+            _ => None,
+        };
+        Some(Event::Acted { line: act.line.text.trim().to_string(), given })
     }
 
     /// Answers at the position looked at last.

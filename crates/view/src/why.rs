@@ -12,7 +12,8 @@ use crate::raft_fact::QuorumFact;
 use crate::txn_fact::TxnFact;
 
 /// What can be asked about.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Question {
     /// Why is the record at this offset (not) committed?
     Record { partition: String, offset: i64 },
@@ -23,7 +24,11 @@ pub enum Question {
     /// Why is a producer's n-th record lost, or where does it lie?
     Loss { producer: String, n: u32 },
     /// Why is the high watermark where it is? The leader's, when no broker is named.
-    HighWatermark { partition: String, broker: Option<i32> },
+    HighWatermark {
+        partition: String,
+        #[serde(skip_serializing_if = "Option::is_none")]
+        broker: Option<i32>,
+    },
     /// Why does this broker lead, or nobody?
     Leadership { partition: String },
     /// Why is this broker in or out of the ISR?

@@ -1,5 +1,7 @@
 // Loads the sentences for engine answers and user actions, which the first picture does not need.
 
+import { loadMessages } from './messages';
+
 type Beyond = typeof import('./because_beyond') & typeof import('./narration');
 
 let loaded: Beyond | null = null;
@@ -7,7 +9,7 @@ let loaded: Beyond | null = null;
 /** Await this before showing any answer of the engine. After a failure the next call tries again. */
 export async function fetchBeyond(): Promise<void> {
   if (loaded !== null) return;
-  const [because, narration] = await Promise.all([import('./because_beyond'), import('./narration')]);
+  const [because, narration] = await Promise.all([import('./because_beyond'), import('./narration'), loadMessages()]);
   loaded = { ...because, ...narration };
 }
 

@@ -2,14 +2,22 @@
 
 /** 450 µs · 1.2 ms · 31.2 s · 4 min 12 s */
 export function duration(micros: number): string {
+  const parts = durationParts(micros);
+  if (parts.unit !== 'minutes') return `${parts.value} ${symbols[parts.unit]}`;
+  return parts.seconds === 0 ? `${parts.minutes} min` : `${parts.minutes} min ${parts.seconds} s`;
+}
+
+const symbols = { microseconds: 'µs', milliseconds: 'ms', seconds: 's' };
+
+export function durationParts(
+  micros: number,
+): { unit: keyof typeof symbols; value: string } | { unit: 'minutes'; minutes: number; seconds: number } {
   const of = Math.abs(micros);
-  if (of < 1000) return `${Math.round(of)} µs`;
-  if (of < 999_950) return `${threeDigits(of / 1000)} ms`;
-  if (of < 119_950_000) return `${threeDigits(of / 1_000_000)} s`;
+  if (of < 1000) return { unit: 'microseconds', value: String(Math.round(of)) };
+  if (of < 999_950) return { unit: 'milliseconds', value: threeDigits(of / 1000) };
+  if (of < 119_950_000) return { unit: 'seconds', value: threeDigits(of / 1_000_000) };
   const seconds = Math.round(of / 1_000_000);
-  const minutes = Math.floor(seconds / 60);
-  const rest = seconds % 60;
-  return rest === 0 ? `${minutes} min` : `${minutes} min ${rest} s`;
+  return { unit: 'minutes', minutes: Math.floor(seconds / 60), seconds: seconds % 60 };
 }
 
 function threeDigits(value: number): string {

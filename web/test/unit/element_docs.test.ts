@@ -8,13 +8,6 @@ import type { HighwaterPlayground as Actual } from '../../src/element/highwater_
 import type { Trouble } from '../../src/text/trouble';
 import { tokens } from '../../src/tokens/tokens';
 
-declare global {
-  interface ImportMeta {
-    /** Vite's: all files that fit, as text. */
-    glob(files: string, how: { query: '?raw'; import: 'default'; eager: true }): Record<string, string>;
-  }
-}
-
 type Own<Element> = Omit<
   Element,
   keyof HTMLElement | 'connectedCallback' | 'disconnectedCallback' | 'attributeChangedCallback'

@@ -1,0 +1,221 @@
+//! Formats messages with the embedded Fluent files. `web/src/text/formatter.ts` does the same for the page, and both are
+//! tested against `messages/examples.json`.
+
+use std::borrow::Cow;
+use std::fmt;
+use std::sync::Arc;
+
+use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::types::FluentType;
+use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
+
+use crate::{Arg, Message, Subject};
+
+type Bundle = FluentBundle<FluentResource>;
+
+macro_rules! english {
+    ($($file:literal),* $(,)?) => { &[$(include_str!(concat!("../../../messages/en/", $file, ".ftl"))),*] };
+}
+
+/// The words that the functions use.
+const FORMAT: &[&str] = english!["format"];
+const SENTENCES: &[&str] =
+    english!["common", "errors", "events", "inspector", "ledger", "metrics", "protocol", "questions", "timers", "why"];
+
+/// The sentences of one language.
+pub struct Catalog {
+    sentences: Bundle,
+    words: Arc<Words>,
+}
+
+impl fmt::Debug for Catalog {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.debug_struct("Catalog").finish_non_exhaustive()
+    }
+}
+
+impl Catalog {
+    pub fn english() -> Catalog {
+        Catalog::with_sentences(SENTENCES)
+    }
+
+    /// Other sentences, as Fluent source, with the English functions.
+    pub fn with_sentences(sources: &[&str]) -> Catalog {
+        let words = Arc::new(Words(bundle(FORMAT)));
+        let mut sentences = bundle(sources);
+        for (name, function) in FUNCTIONS {
+            let words = Arc::clone(&words);
+            sentences
+                .add_function(name, move |values, options| {
+                    function(&words, values, options).unwrap_or(FluentValue::Error)
+                })
+                .expect("function names are distinct");
+        }
+        Catalog { sentences, words }
+    }
+
+    pub fn has(&self, id: &str) -> bool {
+        self.sentences.has_message(id)
+    }
+
+    /// Panics if the message or one of its arguments is missing, which `tests/all/catalog.rs` rules out.
+    pub fn format(&self, message: &Message) -> String {
+        let args = message.args.iter().map(|(name, arg)| (*name, self.value(arg)));
+        format(&self.sentences, &message.id, &args.collect())
+    }
+
+    fn value(&self, arg: &Arg) -> FluentValue<'static> {
+        match arg {
+            Arg::Number(number) => (*number).into(),
+            Arg::List(items) => {
+                let items = items.iter().map(|item| self.text(item)).collect();
+                FluentValue::Custom(Box::new(List { items, text: self.text(arg) }))
+            }
+            _ => self.text(arg).into(),
+        }
+    }
+
+    /// An argument as a message would print it.
+    pub fn text(&self, arg: &Arg) -> String {
+        match arg {
+            Arg::None => "none".to_string(),
+            Arg::Bool(flag) => flag.to_string(),
+            Arg::Number(number) => number.to_string(),
+            Arg::Text(text) => text.clone(),
+            Arg::List(items) if items.is_empty() => self.words.say("format-empty-list", []),
+            Arg::List(items) => items.iter().map(|item| self.text(item)).collect::<Vec<_>>().join(", "),
+            Arg::Message(message) => self.format(message),
+        }
+    }
+}
+
+fn bundle(sources: &[&str]) -> Bundle {
+    let mut bundle = Bundle::new_concurrent(vec!["en".parse().expect("a language tag")]);
+    bundle.set_use_isolating(false);
+    // A long sentence may be wrapped in its file.
+    bundle.set_transform(Some(|text| text.replace('\n', " ").into()));
+    for source in sources {
+        let resource = FluentResource::try_new(source.to_string()).map_err(|(_, errors)| errors);
+        bundle.add_resource(resource.expect("valid Fluent")).expect("message ids are distinct");
+    }
+    bundle
+}
+
+fn format(bundle: &Bundle, id: &str, args: &FluentArgs<'_>) -> String {
+    let pattern = bundle.get_message(id).and_then(|message| message.value());
+    let mut errors = Vec::new();
+    let text = bundle.format_pattern(pattern.unwrap_or_else(|| panic!("no message {id}")), Some(args), &mut errors);
+    assert!(errors.is_empty(), "message {id}: {errors:?}");
+    text.into_owned()
+}
+
+#[derive(Clone, PartialEq, Debug)]
+struct List {
+    items: Vec<String>,
+    text: String,
+}
+
+impl FluentType for List {
+    fn duplicate(&self) -> Box<dyn FluentType + Send> {
+        Box::new(self.clone())
+    }
+
+    fn as_string(&self, _: &intl_memoizer::IntlLangMemoizer) -> Cow<'static, str> {
+        self.text.clone().into()
+    }
+
+    fn as_string_threadsafe(&self, _: &intl_memoizer::concurrent::IntlLangMemoizer) -> Cow<'static, str> {
+        self.text.clone().into()
+    }
+}
+
+/// Returns `None` for arguments of the wrong type.
+type Function = fn(&Words, &[FluentValue<'_>], &FluentArgs<'_>) -> Option<FluentValue<'static>>;
+
+/// `messages/en/format.ftl` describes them.
+const FUNCTIONS: [(&str, Function); 8] = [
+    ("DURATION", |words, values, _| Some(words.duration(number(values.first()?)?).into())),
+    ("CLOCK", |_, values, _| Some(clock(number(values.first()?)?).into())),
+    ("OFFSETS", |words, values, _| Some(words.offsets(number(values.first()?)?, number(values.get(1)?)?).into())),
+    ("NODE", |words, values, _| Some(words.node(text(values.first()?)?).into())),
+    ("CAPITALIZE", |_, values, _| Some(capitalize(text(values.first()?)?).into())),
+    ("COUNT", |_, values, _| Some(list(values.first()?)?.len().into())),
+    ("AND", |words, values, _| Some(words.and(list(values.first()?)?).into())),
+    ("JOIN", |_, values, options| Some(list(values.first()?)?.join(text(options.get("separator")?)?).into())),
+];
+
+fn number(value: &FluentValue<'_>) -> Option<i64> {
+    let FluentValue::Number(number) = value else { return None };
+    Some(number.value as i64)
+}
+
+fn text<'a>(value: &'a FluentValue<'_>) -> Option<&'a str> {
+    let FluentValue::String(text) = value else { return None };
+    Some(text)
+}
+
+fn list<'a>(value: &'a FluentValue<'_>) -> Option<&'a [String]> {
+    let FluentValue::Custom(custom) = value else { return None };
+    Some(&custom.as_ref().as_any().downcast_ref::<List>()?.items)
+}
+
+fn capitalize(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
+}
+
+/// Seconds with three decimals.
+fn clock(micros: i64) -> String {
+    let millis = (micros.abs() + 500) / 1000;
+    format!("{}{}.{:03}", if micros < 0 { "-" } else { "" }, millis / 1000, millis % 1000)
+}
+
+/// The messages of `format.ftl`. They have a bundle of their own, because a function cannot call the bundle that owns it.
+struct Words(Bundle);
+
+impl Words {
+    fn say<const N: usize>(&self, id: &str, args: [(&'static str, FluentValue<'_>); N]) -> String {
+        format(&self.0, id, &args.into_iter().collect())
+    }
+
+    /// Uses the unit that keeps two or three digits.
+    fn duration(&self, micros: i64) -> String {
+        let micros = micros.abs();
+        let rounded = |unit: i64| (micros + unit / 2) / unit;
+        let in_units_of = |unit: i64| match rounded(unit / 10) {
+            tenths if tenths >= 1000 || tenths % 10 == 0 => rounded(unit).to_string(),
+            tenths => format!("{}.{}", tenths / 10, tenths % 10),
+        };
+        match micros {
+            ..1000 => self.say("format-microseconds", [("value", micros.into())]),
+            1000..999_950 => self.say("format-milliseconds", [("value", in_units_of(1000).into())]),
+            999_950..119_950_000 => self.say("format-seconds", [("value", in_units_of(1_000_000).into())]),
+            _ => {
+                let seconds = rounded(1_000_000);
+                self.say("format-minutes", [("minutes", (seconds / 60).into()), ("seconds", (seconds % 60).into())])
+            }
+        }
+    }
+
+    fn offsets(&self, first: i64, count: i64) -> String {
+        let last = first + count - 1;
+        self.say("format-offsets", [("first", first.into()), ("last", last.into()), ("count", count.into())])
+    }
+
+    fn node(&self, node: &str) -> String {
+        match Subject::process(node) {
+            Subject::Broker { .. } => self.say("format-broker", [("id", node[1..].into())]),
+            Subject::Controller { .. } => self.say("format-controller", [("id", node[1..].into())]),
+            _ => node.to_string(),
+        }
+    }
+
+    fn and(&self, items: &[String]) -> String {
+        match items {
+            [others @ .., last] if !others.is_empty() => {
+                self.say("format-and", [("others", others.join(", ").into()), ("last", last.as_str().into())])
+            }
+            _ => items.concat(),
+        }
+    }
+}

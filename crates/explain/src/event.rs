@@ -1,0 +1,209 @@
+//! The event log: one message per event, or per run of events that one sentence can tell.
+
+use serde::Serialize;
+use simulation::observe::field::{Fields, Value};
+use view::event::{Event, Given, Happened, Learnt, OutOfSyncView};
+
+use crate::message::acks_arg;
+use crate::{Arg, Message, ToArg};
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LogLine {
+    /// The position after the line's first event.
+    pub position: u64,
+    /// The position after its last event.
+    pub last_position: u64,
+    pub time: i64,
+    pub message: Message,
+    /// None if the event concerns a process, a connection or the whole cluster.
+    pub partition: Option<String>,
+    /// The name of the `EventRule` that it follows.
+    pub rule: &'static str,
+    /// It reports a refusal, which `Question::Refusal` explains.
+    pub refused: bool,
+}
+
+/// One response to several followers is one line, and so are records given to a producer at once.
+pub fn log(events: &[Happened]) -> Vec<LogLine> {
+    let runs = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event));
+    runs.map(line).collect()
+}
+
+fn share_a_line(a: &Event, b: &Event) -> bool {
+    match (a, b) {
+        (
+            Event::FetchAnswered { leader, partition, base_offset, records, .. },
+            Event::FetchAnswered { leader: l, partition: p, base_offset: o, records: r, .. },
+        ) => (leader, partition, base_offset, records) == (l, p, o, r),
+        (Event::Acted { given: Some(a), .. }, Event::Acted { given: Some(b), .. }) => {
+            a.rate.or(b.rate).is_none() && a.producer == b.producer && a.topic == b.topic
+        }
+        _ => false,
+    }
+}
+
+fn line(run: &[Happened]) -> LogLine {
+    let (first, last) = (&run[0], &run[run.len() - 1]);
+    let message = describe(&first.event, &run[1..]).about_its_arguments();
+    LogLine {
+        position: first.position,
+        last_position: last.position,
+        time: first.time,
+        partition: message.text_arg("partition").map(String::from),
+        rule: first.rule,
+        refused: matches!(&*message.id, "event-refused" | "event-proposal-refused" | "event-send-failed"),
+        message,
+    }
+}
+
+pub fn message(event: &Event) -> Message {
+    describe(event, &[]).about_its_arguments()
+}
+
+/// `merged` are the later events that share the line. Every message names its partition, also where the English does not.
+fn describe(event: &Event, merged: &[Happened]) -> Message {
+    match event {
+        Event::Acted { given: Some(given), .. } => records_given(given, merged),
+        Event::Acted { line, .. } => message!("event-acted", line),
+        Event::ProduceSent { producer, to, partition, records, acks } => {
+            message!("event-produce-sent", producer, to, partition, records, acks)
+        }
+        Event::Appended { broker, partition, base_offset, log_end_offset, high_watermark, .. } => {
+            let count = log_end_offset - base_offset;
+            message!("event-appended", broker, partition, base_offset, count, log_end_offset, high_watermark)
+        }
+        Event::Copied { broker, partition, leader, base_offset, log_end_offset } => {
+            message!("event-copied", broker, partition, leader, base_offset, count = log_end_offset - base_offset)
+        }
+        Event::Fetched { broker, leader, partition, fetch_offset, knew, learnt } => match learnt {
+            Learnt::First => message!("event-fetched-first", broker, leader, partition, fetch_offset),
+            Learnt::More => message!("event-fetched-more", broker, leader, partition, fetch_offset, knew),
+            Learnt::Less => message!("event-fetched-less", broker, leader, partition, fetch_offset, knew),
+        },
+        Event::FetchAnswered { broker, leader, partition, base_offset, records, high_watermark } => {
+            let mut brokers = vec![*broker];
+            for other in merged {
+                if let Event::FetchAnswered { broker, .. } = other.event {
+                    brokers.insert(brokers.partition_point(|known| *known < broker), broker);
+                }
+            }
+            message!("event-fetch-answered", leader, brokers, partition, base_offset, records, high_watermark)
+        }
+        Event::HighWatermarkMoved { broker, partition, from, to, leader: true, committed } => {
+            message!("event-high-watermark-moved", broker, partition, from, to, committed)
+        }
+        Event::HighWatermarkMoved { broker, partition, from, to, .. } => {
+            message!("event-high-watermark-heard", broker, partition, from, to)
+        }
+        Event::Acknowledged { producer, partition, base_offset, records, acks, after } => {
+            message!("event-acknowledged", producer, partition, base_offset, records, acks = acks_arg(acks), after)
+        }
+        Event::SendFailed { producer, partition, records, error, ever_sent } => {
+            message!("event-send-failed", producer, partition, records, error, ever_sent)
+        }
+        Event::DuplicateRecognised { broker, partition, sequence, last_sequence, base_offset, .. } => {
+            // Sequence numbers wrap from `i32::MAX` to 0.
+            let records = (last_sequence.wrapping_sub(*sequence) & i32::MAX) + 1;
+            message!("event-duplicate-recognised", broker, partition, sequence, records, base_offset)
+        }
+        Event::ProducerEpochBumped { producer, epoch } => message!("event-producer-epoch-bumped", producer, epoch),
+        Event::Refused { broker, api, from, partition, error } => {
+            message!("event-refused", broker, api, from, partition, error)
+        }
+        Event::Answered { client, api, from, error, .. } => message!("event-answered", client, api, from, error),
+        Event::ConsumerRead { consumer, partition, from, position } => {
+            message!("event-consumer-read", consumer, partition, from, position, count = position - from)
+        }
+        Event::ConsumerSaved { consumer, partition, offset } => {
+            message!("event-consumer-saved", consumer, partition, offset)
+        }
+        Event::IsrChanged { partition, from, to, min_insync_replicas, under_min_isr: true } => {
+            message!("event-isr-under-minimum", partition, from, to, min_insync_replicas)
+        }
+        Event::IsrChanged { partition, from, to, .. } => message!("event-isr-changed", partition, from, to),
+        Event::IsrProposed { broker, partition, from, to, out_of_sync, caught_up } => {
+            let lagging = out_of_sync.iter().map(|OutOfSyncView { broker, log_end_offset, behind_for }| {
+                message!("event-reason-lagging", broker, log_end_offset, behind_for)
+            });
+            let joining = caught_up.iter().map(|broker| message!("event-reason-caught-up", broker));
+            message!(
+                "event-isr-proposed",
+                broker,
+                partition,
+                from,
+                to,
+                reasons = Vec::from_iter(lagging.chain(joining))
+            )
+        }
+        Event::LeaderElected { partition, from, to, epoch, unclean } => {
+            message!("event-leader-elected", partition, from, to, epoch, unclean)
+        }
+        Event::BecameLeader { broker, partition, epoch, log_end_offset, high_watermark } => {
+            message!("event-became-leader", broker, partition, epoch, log_end_offset, high_watermark)
+        }
+        Event::BecameFollower { broker, partition, leader, epoch } => {
+            message!("event-became-follower", broker, partition, leader, epoch)
+        }
+        Event::ProcessCrashed { node } => message!("event-process-crashed", node),
+        Event::ProcessStopped { node } => message!("event-process-stopped", node),
+        Event::TopicCreated { topic, partitions } => message!("event-topic-created", topic, partitions),
+        Event::LinkCut { from, to } => message!("event-link-cut", from, to),
+        Event::LinkHealed { from, to } => message!("event-link-healed", from, to),
+        Event::LinkHeld { from, to } => message!("event-link-held", from, to),
+        Event::LinkSlowed { from, to, latency } => message!("event-link-slowed", from, to, latency),
+        Event::Finding { invariant, partition, text } => message!("event-finding", invariant, partition, text),
+        Event::Plain(event) => plain(&event.0),
+    }
+}
+
+/// The id is `event-` plus the kind, and the arguments are the fields. Fluent cannot calculate, so a few kinds get more.
+fn plain(event: &Fields<Value>) -> Message {
+    let arg = |value: &Value| match value {
+        Value::Bool(flag) => flag.to_arg(),
+        Value::Number(number) => number.to_arg(),
+        Value::Brokers(ids) => ids.to_arg(),
+        Value::Text(text) => text.to_arg(),
+    };
+    let mut message = Message {
+        id: ["event-", event.kind].concat().into(),
+        args: event.fields.iter().map(|(name, value)| (*name, arg(value))).collect(),
+        subjects: Vec::new(),
+    };
+    let number = |name| if let Some(Arg::Number(number)) = message.arg(name) { *number } else { 0 };
+    let is_filled = |name| message.text_arg(name).is_some_and(|text| !text.is_empty());
+    let derived = match event.kind {
+        "truncated" | "metadata-appended" => vec![("count", (number("from") - number("to")).abs().to_arg())],
+        "partitions-added" => vec![("last", (number("first") + number("count") - 1).to_arg())],
+        "config-changed" => {
+            vec![("is_set", message.text_arg("value").is_some().to_arg()), ("is_topic", is_filled("resource").to_arg())]
+        }
+        "assignment-changed" => {
+            let change = match (is_filled("revoked"), is_filled("gained")) {
+                _ if message.arg("lost") == Some(&Arg::Bool(true)) => "lost",
+                (true, true) => "both",
+                (true, false) => "revoked",
+                (false, _) => "gained",
+            };
+            vec![("change", change.to_arg())]
+        }
+        _ => Vec::new(),
+    };
+    message.args.extend(derived);
+    message
+}
+
+fn records_given(Given { producer, topic, key, records, rate }: &Given, merged: &[Happened]) -> Message {
+    let (mut keys, mut records) = (Vec::from_iter(key), *records);
+    for other in merged {
+        if let Event::Acted { given: Some(given), .. } = &other.event {
+            keys.extend(&given.key);
+            records += given.records;
+        }
+    }
+    match rate {
+        Some(rate) => message!("event-given-at-rate", producer, topic, records, rate),
+        None => message!("event-given", producer, topic, records, keys),
+    }
+}

@@ -1,0 +1,170 @@
+//! The durability ledger's totals, and the history of one record.
+
+use serde::Serialize;
+use view::board::ProcessState;
+use view::ledger::{Fate, Ledger, LedgerCopy, LedgerCounts, LedgerPlace, LedgerRow, Removed, RemovedBy, Told};
+
+use crate::Message;
+use crate::loss::{self, Remedies};
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ExplainedLedger {
+    #[cfg_attr(test, ts(type = "import('./view').Ledger"))]
+    pub ledger: Ledger,
+    pub summary: Message,
+    /// Present if some records have no row.
+    pub omitted: Option<Message>,
+    /// Of the expanded row, if the ledger has it.
+    pub history: Option<History>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct History {
+    /// That the record is lost, or duplicated.
+    pub problems: Vec<Problem>,
+    /// From `send()` until now.
+    pub steps: Vec<Message>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Problem {
+    pub message: Message,
+    pub prevention: Remedies,
+}
+
+/// `expanded` is a producer and the number of one of its records.
+#[inline(never)]
+pub fn explain(ledger: Ledger, expanded: Option<(&str, u32)>) -> ExplainedLedger {
+    let (count, harmed) = (ledger.folded, ledger.folded_harmed);
+    ExplainedLedger {
+        summary: summary(&ledger.counts),
+        omitted: (count > 0).then(|| message!("ledger-omitted", count, harmed)),
+        history: ledger.rows.iter().find(|row| expanded == Some((&row.producer, row.n))).map(history),
+        ledger,
+    }
+}
+
+pub fn summary(counts: &LedgerCounts) -> Message {
+    let mut parts = Vec::new();
+    let mut add = |count: u32, part: &dyn Fn(u32) -> Message| parts.extend((count > 0).then(|| part(count)));
+    add(counts.committed, &|count| message!("ledger-count-committed", count));
+    add(counts.uncommitted, &|count| message!("ledger-count-uncommitted", count));
+    add(counts.waiting, &|count| message!("ledger-count-waiting", count));
+    add(counts.undecided, &|count| message!("ledger-count-undecided", count));
+    add(counts.not_stored, &|count| message!("ledger-count-not-stored", count));
+    add(counts.lost, &|count| match counts.lost_though_promised {
+        promised if promised == count => message!("ledger-count-lost", count),
+        promised => message!("ledger-count-lost-after-success", count, promised),
+    });
+    add(counts.duplicated, &|count| message!("ledger-count-duplicated", count));
+    add(counts.aborted, &|count| message!("ledger-count-aborted", count));
+    message!("ledger-summary", records = counts.sent, parts)
+}
+
+pub fn history(row: &LedgerRow) -> History {
+    let mut steps = vec![sent(row), told(row)];
+    for (index, LedgerPlace { broker, offset, epoch, at: time, .. }) in row.places.iter().enumerate() {
+        steps.push(message!("history-appended", broker, offset, epoch, at = at(*time), again = index > 0));
+    }
+    if !row.places.is_empty() {
+        holders(&row.copies, &mut steps);
+        steps.push(committed(row));
+    } else if row.fate != Fate::Waiting {
+        steps.push(message!("history-never-appended"));
+    }
+    steps.extend(row.transaction.as_ref().map(|state| message!("history-transaction", state)));
+    steps.extend(row.removed.iter().map(|removal| removed(removal, &row.copies)));
+    History { problems: lost(row).into_iter().chain(duplicated(row)).collect(), steps }
+}
+
+fn at(time: i64) -> Message {
+    message!("history-at", time, before_begin = time < 0)
+}
+
+fn sent(row: &LedgerRow) -> Message {
+    let LedgerRow { producer, acks, attempts, .. } = row;
+    let at = at(row.sent_at);
+    match attempts {
+        0 if row.fate == Fate::Waiting => message!("history-not-sent-yet", producer, at, acks),
+        0 | 1 => message!("history-sent", producer, at, acks),
+        _ => message!("history-sent-repeatedly", producer, at, acks, attempts),
+    }
+}
+
+fn told(row: &LedgerRow) -> Message {
+    match &row.told {
+        Told::Nothing => message!("history-told-nothing"),
+        Told::Acknowledged { offset, after, .. } => message!("history-told-success", after, offset),
+        Told::Unasked { after, .. } => message!("history-told-unasked", after),
+        Told::Failed { error, after, .. } if matches!(row.fate, Fate::Committed | Fate::Uncommitted) => {
+            message!("history-told-failure-but-stored", after, error)
+        }
+        Told::Failed { error, after, .. } => message!("history-told-failure", after, error),
+        Told::TimedOut { ever_sent, after, .. } => message!("history-timed-out", after, ever_sent),
+        Told::Unknown { .. } => message!("history-connection-lost"),
+    }
+}
+
+fn holders(copies: &[LedgerCopy], steps: &mut Vec<Message>) {
+    let [flushed, cached]: [Vec<Message>; 2] = [true, false].map(|flushed| {
+        let copies = copies.iter().filter(|copy| copy.offset.is_some() && copy.flushed == flushed);
+        copies
+            .map(|copy| message!("history-holder", broker = copy.broker, down = copy.process == ProcessState::Down))
+            .collect()
+    });
+    if flushed.is_empty() && cached.is_empty() {
+        steps.push(message!("history-in-no-log"));
+    }
+    if !flushed.is_empty() {
+        steps.push(message!("history-flushed", brokers = flushed));
+    }
+    if !cached.is_empty() {
+        steps.push(message!("history-in-page-cache", brokers = cached));
+    }
+}
+
+fn committed(row: &LedgerRow) -> Message {
+    let LedgerRow { read_by, readable, .. } = row;
+    match row.committed_at {
+        Some(time) => message!("history-committed", at = at(time), read_by, readable),
+        None if row.fate == Fate::Lost => message!("history-never-committed", read_by, readable),
+        None => message!("history-not-committed", read_by, readable),
+    }
+}
+
+fn removed(Removed { broker, by, epoch, at: time }: &Removed, copies: &[LedgerCopy]) -> Message {
+    let at = at(*time);
+    let removal = match by {
+        RemovedBy::Truncation => message!("history-truncated", broker, at, epoch),
+        RemovedBy::PowerLoss => message!("history-power-lost", broker, at),
+        RemovedBy::DiskLoss => message!("history-disk-lost", broker, at),
+    };
+    let is_back = copies.iter().any(|copy| copy.broker == *broker && copy.offset.is_some());
+    if is_back { message!("history-copied-again", removal) } else { removal }
+}
+
+fn lost(row: &LedgerRow) -> Option<Problem> {
+    let lost = row.loss.as_ref()?;
+    let belief = match row.told {
+        _ if !lost.promised => message!("history-belief-none"),
+        Told::Unasked { .. } => message!("history-belief-assumed"),
+        _ => message!("history-belief-success"),
+    };
+    Some(Problem {
+        message: message!("history-lost", time = lost.at, cause = loss::cause(&lost.cause), belief),
+        prevention: loss::remedies(&lost.kept_with, lost.promised),
+    })
+}
+
+fn duplicated(row: &LedgerRow) -> Option<Problem> {
+    let prevention = loss::remedies(row.once_with.as_ref()?, true);
+    let offsets = Vec::from_iter(row.places.iter().filter(|place| place.holds).map(|place| place.offset));
+    let message = match row.told {
+        Told::Acknowledged { offset, .. } => message!("history-duplicated-and-acknowledged", offsets, offset),
+        _ => message!("history-duplicated", offsets),
+    };
+    Some(Problem { message, prevention })
+}

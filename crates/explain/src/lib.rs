@@ -1,0 +1,26 @@
+//! Decides what is said about a run, as messages: an id, arguments and subjects.
+//!
+//! The wording is in the Fluent files of `messages/`. The page formats messages itself; the command line uses `Catalog`.
+
+#[macro_use]
+mod message;
+
+#[cfg(feature = "catalog")]
+mod catalog;
+pub mod event;
+pub mod export;
+pub mod inspector;
+pub mod ledger;
+pub mod loss;
+pub mod metric;
+mod subject;
+pub mod timer;
+pub mod why;
+
+#[cfg(test)]
+mod typescript;
+
+#[cfg(feature = "catalog")]
+pub use catalog::Catalog;
+pub use message::{Arg, Message, ToArg};
+pub use subject::Subject;

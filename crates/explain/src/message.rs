@@ -1,0 +1,208 @@
+//! A sentence before it is put into a language.
+
+use std::borrow::Cow;
+
+use serde::ser::SerializeStruct;
+use serde::{Serialize, Serializer};
+
+use crate::Subject;
+
+/// Builds a `Message`: `message!("event-copied", broker, last = end - 1)`. A bare name passes the variable of that name.
+///
+/// The id must be a literal, because `tests/all/catalog.rs` reads these calls and compares them with the Fluent files.
+macro_rules! message {
+    ($id:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
+        $crate::Message::from_signature(
+            concat!($id $(, " ", stringify!($name))*),
+            &[$(&message!(@value $name $($value)?)),*],
+        )
+    };
+    (@value $name:ident) => { $name };
+    (@value $name:ident $value:expr) => { $value };
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Message {
+    /// The id of a message in `messages/`.
+    pub id: Cow<'static, str>,
+    pub args: Vec<(&'static str, Arg)>,
+    /// What the sentence is about, the most important first.
+    pub subjects: Vec<Subject>,
+}
+
+/// The value of a Fluent variable.
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[serde(untagged)]
+pub enum Arg {
+    /// Selects the variant `[none]`.
+    None,
+    /// Selects `[true]` or `[false]`.
+    Bool(bool),
+    /// Printed without digit grouping. Times and durations are in µs.
+    Number(i64),
+    Text(String),
+    /// Printed with commas, unless `AND` or `JOIN` is applied.
+    List(Vec<Arg>),
+    /// Formatted first, and then passed as text.
+    Message(Box<Message>),
+}
+
+impl Message {
+    /// `signature` is the id and the argument names, separated by spaces. One string and one slice per call keep the
+    /// several hundred uses of `message!` small in WebAssembly.
+    #[inline(never)]
+    pub(crate) fn from_signature(signature: &'static str, values: &[&dyn ToArg]) -> Message {
+        let mut words = signature.split(' ');
+        let id = words.next().unwrap_or_default().into();
+        Message {
+            id,
+            args: words.zip(values).map(|(name, value)| (name, value.to_arg())).collect(),
+            subjects: Vec::new(),
+        }
+    }
+
+    /// Adds a subject, unless the message has it already.
+    #[must_use]
+    pub fn about(mut self, subject: Subject) -> Message {
+        if !self.subjects.contains(&subject) {
+            self.subjects.push(subject);
+        }
+        self
+    }
+
+    pub fn arg(&self, name: &str) -> Option<&Arg> {
+        self.args.iter().find(|(known, _)| *known == name).map(|(_, value)| value)
+    }
+
+    pub fn text_arg(&self, name: &str) -> Option<&str> {
+        if let Arg::Text(text) = self.arg(name)? { Some(text) } else { None }
+    }
+
+    /// Adds a subject for each argument that names a process, a partition or a group, judging by the argument's name.
+    #[must_use]
+    pub(crate) fn about_its_arguments(self) -> Message {
+        let subject = |(name, value): &(&str, Arg)| match (*name, value) {
+            ("broker" | "leader" | "coordinator", Arg::Number(id)) => Some(Subject::Broker { id: *id as i32 }),
+            ("partition", Arg::Text(name)) => Some(Subject::Partition { name: name.clone() }),
+            ("group", Arg::Text(name)) => Some(Subject::Group { name: name.clone() }),
+            (
+                "node" | "from" | "to" | "producer" | "consumer" | "client" | "controller" | "leader" | "voter",
+                Arg::Text(node),
+            ) => Some(Subject::process(node)),
+            _ => None,
+        };
+        Vec::from_iter(self.args.iter().filter_map(subject)).into_iter().fold(self, Message::about)
+    }
+}
+
+/// `args` becomes an object. Empty `args` and `subjects` are left out.
+impl Serialize for Message {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        struct Args<'a>(&'a [(&'static str, Arg)]);
+        impl Serialize for Args<'_> {
+            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.collect_map(self.0.iter().map(|(name, value)| (name, value)))
+            }
+        }
+        let mut object = serializer.serialize_struct("Message", 3)?;
+        object.serialize_field("id", &self.id)?;
+        if !self.args.is_empty() {
+            object.serialize_field("args", &Args(&self.args))?;
+        }
+        if !self.subjects.is_empty() {
+            object.serialize_field("subjects", &self.subjects)?;
+        }
+        object.end()
+    }
+}
+
+/// A value that `message!` accepts.
+pub trait ToArg {
+    fn to_arg(&self) -> Arg;
+}
+
+macro_rules! numbers_to_arg {
+    ($($type:ty),*) => {$(
+        impl ToArg for $type {
+            fn to_arg(&self) -> Arg {
+                Arg::Number(*self as i64)
+            }
+        }
+    )*};
+}
+numbers_to_arg!(i16, i32, u32, u64, usize);
+
+impl ToArg for i64 {
+    fn to_arg(&self) -> Arg {
+        Arg::Number(*self)
+    }
+}
+
+impl ToArg for bool {
+    fn to_arg(&self) -> Arg {
+        Arg::Bool(*self)
+    }
+}
+
+impl ToArg for str {
+    fn to_arg(&self) -> Arg {
+        Arg::Text(self.to_string())
+    }
+}
+
+impl ToArg for String {
+    fn to_arg(&self) -> Arg {
+        Arg::Text(self.clone())
+    }
+}
+
+impl ToArg for Message {
+    fn to_arg(&self) -> Arg {
+        Arg::Message(Box::new(self.clone()))
+    }
+}
+
+impl ToArg for Arg {
+    fn to_arg(&self) -> Arg {
+        self.clone()
+    }
+}
+
+impl<T: ToArg> ToArg for Option<T> {
+    fn to_arg(&self) -> Arg {
+        self.as_ref().map_or(Arg::None, T::to_arg)
+    }
+}
+
+impl<T: ToArg> ToArg for [T] {
+    fn to_arg(&self) -> Arg {
+        Arg::List(self.iter().map(T::to_arg).collect())
+    }
+}
+
+impl<T: ToArg> ToArg for Vec<T> {
+    fn to_arg(&self) -> Arg {
+        self.as_slice().to_arg()
+    }
+}
+
+impl<T: ToArg + ?Sized> ToArg for &T {
+    fn to_arg(&self) -> Arg {
+        T::to_arg(self)
+    }
+}
+
+/// An `acks` setting as an argument that selects `[0]`, `[1]` or `[all]`. Fluent matches a numeric key only with a number.
+pub(crate) fn acks_arg(acks: &str) -> Arg {
+    match acks {
+        "0" => Arg::Number(0),
+        "1" => Arg::Number(1),
+        "" => Arg::None,
+        other => other.to_arg(),
+    }
+}
+
+/// Several whole sentences as one message.
+pub(crate) fn sentences(all: &[Message]) -> Message {
+    message!("sentences", all)
+}

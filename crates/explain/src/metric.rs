@@ -1,0 +1,22 @@
+//! Kafka's JMX metrics, each with what it counts.
+
+use serde::Serialize;
+use view::metric::MetricView;
+
+use crate::Message;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct ExplainedMetric {
+    pub mbean: &'static str,
+    pub name: &'static str,
+    pub value: i64,
+    pub meaning: Message,
+}
+
+#[inline(never)]
+pub fn explain(&MetricView { mbean, name, value }: &MetricView) -> ExplainedMetric {
+    // The value of the bean's last key, such as `Produce` in `…,delayedOperation=Produce`.
+    let variant = mbean.rsplit('=').next();
+    ExplainedMetric { mbean, name, value, meaning: message!("metric-meaning", name, variant) }
+}

@@ -1,0 +1,50 @@
+//! The things that a sentence can be about, so that the page need not guess them from its words.
+
+use serde::Serialize;
+
+/// Names are those of the board: `orders-0` for a partition, `c1` for a controller.
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub enum Subject {
+    Broker {
+        id: i32,
+    },
+    Controller {
+        node: String,
+    },
+    Partition {
+        name: String,
+    },
+    Replica {
+        partition: String,
+        broker: i32,
+    },
+    Record {
+        partition: String,
+        offset: i64,
+    },
+    /// A producer, a consumer or an admin client.
+    Client {
+        node: String,
+    },
+    Group {
+        name: String,
+    },
+    Rack {
+        name: String,
+    },
+}
+
+impl Subject {
+    /// The process with this name: `b1` is a broker, `c1` a controller, and anything else a client.
+    pub fn process(node: &str) -> Subject {
+        let number =
+            |prefix| node.strip_prefix(prefix).filter(|digits| digits.bytes().all(|byte| byte.is_ascii_digit()));
+        match (number('b').and_then(|digits| digits.parse().ok()), number('c')) {
+            (Some(id), _) => Subject::Broker { id },
+            (_, Some(digits)) if !digits.is_empty() => Subject::Controller { node: node.to_string() },
+            _ => Subject::Client { node: node.to_string() },
+        }
+    }
+}

@@ -1,0 +1,26 @@
+//! What happens next when a run has settled.
+
+use serde::Serialize;
+use view::timeline::Scheduled;
+
+use crate::Message;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct NextTimer {
+    pub time: i64,
+    /// Which timer it is, whose, and how long after `now`.
+    pub due: Message,
+    pub effect: Message,
+}
+
+/// The earliest timer that is not routine, or else the earliest. `scheduled` is sorted by time.
+pub fn next(scheduled: &[Scheduled], now: i64) -> Option<NextTimer> {
+    let Scheduled { time, kind, node, partition, .. } =
+        scheduled.iter().find(|timer| !timer.routine).or(scheduled.first())?;
+    Some(NextTimer {
+        time: *time,
+        due: message!("timer-due", kind, node, partition, due_in = time - now),
+        effect: message!("timer-effect", kind),
+    })
+}

@@ -1,0 +1,75 @@
+//! Generates the page's types, `web/src/engine/explain.ts`, and tests that they are current.
+
+use ts_rs::{Config, TS};
+
+const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/explain.ts");
+
+/// `Message` and `Arg` have serializers of their own. A field of type `Message` is declared as a `Sentence`.
+const HEAD: &str =
+    "// The types of the engine's explanations. Written by `npm run bless` from crates/explain; do not edit.
+
+export type Message = { id: string, args?: Record<string, Arg>, subjects?: Array<Subject> };
+
+export type Arg = null | boolean | number | string | Message | Array<Arg>;
+
+/** A message, or its text: a reel holds messages already formatted. */
+export type Sentence = Message | string;
+";
+
+macro_rules! declared_in_head {
+    ($type:ty, $name:literal) => {
+        impl TS for $type {
+            type WithoutGenerics = Self;
+            type OptionInnerType = Self;
+
+            fn name(_: &Config) -> String {
+                $name.to_string()
+            }
+
+            fn inline(config: &Config) -> String {
+                Self::name(config)
+            }
+        }
+    };
+}
+declared_in_head!(crate::Message, "Sentence");
+declared_in_head!(crate::Arg, "Arg");
+
+fn declarations() -> String {
+    let config = Config::new().with_large_int("number");
+    let mut text = HEAD.to_string();
+    macro_rules! declare {
+        ($($type:ty),* $(,)?) => { $(text.push_str(&format!("\nexport {}\n", <$type>::decl(&config)));)* };
+    }
+    declare!(
+        crate::Subject,
+        crate::event::LogLine,
+        crate::export::ExportedEvents,
+        crate::export::Note,
+        crate::why::Answer,
+        crate::why::Step,
+        crate::why::SuggestedQuestion,
+        crate::inspector::Inspected,
+        crate::inspector::Inspection,
+        crate::inspector::Section,
+        crate::inspector::Field,
+        crate::ledger::ExplainedLedger,
+        crate::ledger::History,
+        crate::ledger::Problem,
+        crate::loss::Remedies,
+        crate::loss::Remedy,
+        crate::metric::ExplainedMetric,
+        crate::timer::NextTimer,
+    );
+    text
+}
+
+#[test]
+fn the_typescript_types_are_current() {
+    let expected = declarations();
+    if std::env::var_os("BLESS").is_some() {
+        std::fs::write(PATH, &expected).expect("web/src/engine/explain.ts can be written");
+    }
+    let found = std::fs::read_to_string(PATH).unwrap_or_default();
+    assert!(found == expected, "web/src/engine/explain.ts is out of date; `npm run bless` writes it");
+}

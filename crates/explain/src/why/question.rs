@@ -1,0 +1,239 @@
+//! Which questions can be asked about a selection, and how each is phrased.
+
+use serde::Serialize;
+use view::board::{Board, GroupView, MessageView};
+use view::why::{Because, Question};
+
+use crate::Message;
+use crate::inspector::Selection;
+
+/// Limits the questions about something that touches many partitions or messages.
+const MAX_PER_KIND: usize = 4;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct SuggestedQuestion {
+    #[cfg_attr(test, ts(type = "import('./engine').Question"))]
+    pub question: Question,
+    pub title: Message,
+}
+
+/// The most relevant comes first. Titles name their partition only if the questions concern several.
+#[inline(never)]
+pub fn questions_about(board: &Board, selection: &Selection) -> Vec<SuggestedQuestion> {
+    let questions = questions(board, selection);
+    let mut partitions = questions.iter().filter_map(partition_of);
+    let name_partition = partitions.next().is_some_and(|first| partitions.any(|other| other != first));
+    questions
+        .into_iter()
+        .map(|question| SuggestedQuestion { title: title(&question, name_partition), question })
+        .collect()
+}
+
+pub fn partition_of(question: &Question) -> Option<&String> {
+    match question {
+        Question::Record { partition, .. }
+        | Question::Readable { partition, .. }
+        | Question::HighWatermark { partition, .. }
+        | Question::Leadership { partition }
+        | Question::Membership { partition, .. }
+        | Question::LastStableOffset { partition }
+        | Question::Lag { partition, .. } => Some(partition),
+        _ => None,
+    }
+}
+
+fn high_watermark(partition: &str) -> Question {
+    Question::HighWatermark { partition: partition.into(), broker: None }
+}
+
+fn leadership(partition: &str) -> Question {
+    Question::Leadership { partition: partition.into() }
+}
+
+fn membership(partition: &str, broker: i32) -> Question {
+    Question::Membership { partition: partition.into(), broker }
+}
+
+fn questions(board: &Board, selection: &Selection) -> Vec<Question> {
+    let mut all = Vec::new();
+    match selection {
+        Selection::Record { partition, broker, offset } => about_record(board, partition, *broker, *offset, &mut all),
+        Selection::Replica { partition, broker } => return about_replica(board, partition, *broker),
+        Selection::Partition { name } => about_partition(board, name, &mut all),
+        Selection::Broker { id } => {
+            all.push(Question::Session { broker: *id });
+            all.push(Question::Metadata { broker: *id });
+            for hosted in board.partitions.iter().filter(|partition| partition.assigned.contains(id)).take(MAX_PER_KIND)
+            {
+                all.push(about_replica(board, &hosted.name, *id).swap_remove(0));
+            }
+            all.push(Question::LastRefusal { node: format!("b{id}") });
+        }
+        Selection::Controller { node } if board.quorum.is_some() => {
+            all.push(Question::Controller { node: node.clone() });
+            all.push(Question::Quorum);
+        }
+        Selection::Controller { .. } => {
+            all.extend(board.partitions.iter().take(MAX_PER_KIND).map(|partition| leadership(&partition.name)));
+        }
+        Selection::Parked { key } => {
+            if let Some(parked) = board.parked.iter().find(|parked| parked.key == *key) {
+                all.push(Question::Parked { key: key.clone() });
+                all.extend(parked.parts.iter().map(|part| high_watermark(&part.partition)));
+            }
+        }
+        Selection::Message { key } => {
+            if let Some(message) = board.messages.iter().find(|message| message.key == *key) {
+                all.push(Question::Message { key: key.clone() });
+                all.extend(message.parts.iter().take(MAX_PER_KIND).map(|part| high_watermark(&part.partition)));
+            }
+        }
+        Selection::Producer { node } => {
+            all.push(Question::Producer { node: node.clone() });
+            if board.producers.iter().any(|producer| producer.node == *node && producer.transaction.is_some()) {
+                all.push(Question::Transaction { producer: node.clone() });
+            }
+            all.push(Question::LastRefusal { node: node.clone() });
+        }
+        Selection::Consumer { node } => {
+            all.push(Question::Consumer { node: node.clone() });
+            let mut groups = board.groups.iter().flatten();
+            if let Some(group) = groups.find(|group| group.members.iter().any(|member| member.node == *node)) {
+                all.push(Question::Commit { consumer: node.clone() });
+                about_group(group, &mut all);
+            }
+            all.push(Question::LastRefusal { node: node.clone() });
+        }
+        Selection::Group { name } => {
+            if let Some(group) = board.groups.iter().flatten().find(|group| group.name == *name) {
+                about_group(group, &mut all);
+            }
+        }
+        Selection::Connection { .. } => {
+            let on_it = board.messages.iter().filter(|MessageView { from, to, .. }| selection.connects(from, to));
+            all.extend(on_it.take(MAX_PER_KIND).map(|message| Question::Message { key: message.key.clone() }));
+        }
+    }
+    all
+}
+
+/// Partitions with a lag come first.
+fn about_group(group: &GroupView, all: &mut Vec<Question>) {
+    let offsets = |lagging| group.offsets.iter().filter(move |offset| (offset.lag != Some(0)) == lagging);
+    for offset in offsets(true).chain(offsets(false)).take(MAX_PER_KIND) {
+        all.push(Question::Lag { group: group.name.clone(), partition: offset.partition.clone() });
+    }
+    all.push(Question::Rebalance { group: group.name.clone() });
+}
+
+fn about_record(board: &Board, partition: &str, broker: i32, offset: i64, all: &mut Vec<Question>) {
+    all.push(Question::Record { partition: partition.into(), offset });
+    for consumer in &board.consumers {
+        if consumer.partitions.iter().any(|read| read.partition == partition) {
+            all.push(Question::Readable { consumer: consumer.node.clone(), partition: partition.into(), offset });
+        }
+    }
+    let records = crate::inspector::replica(board, partition, broker).map_or(&[][..], |(_, replica)| &replica.records);
+    if let Some(record) = records.iter().find(|record| record.offset == offset && !record.producer.is_empty()) {
+        all.push(Question::Acknowledgement { producer: record.producer.clone(), n: record.n });
+        all.push(Question::Loss { producer: record.producer.clone(), n: record.n });
+    }
+    all.push(high_watermark(partition));
+}
+
+fn about_replica(board: &Board, partition: &str, broker: i32) -> Vec<Question> {
+    let leader = board.partitions.iter().find(|found| found.name == partition).and_then(|found| found.leader);
+    let mut all = vec![leadership(partition), membership(partition, broker), high_watermark(partition)];
+    if leader.is_some_and(|leader| leader != broker) {
+        all.swap(0, 1);
+        all.insert(2, Question::HighWatermark { partition: partition.into(), broker: Some(broker) });
+    }
+    all
+}
+
+fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
+    let Some(partition) = board.partitions.iter().find(|partition| partition.name == name) else { return };
+    if partition.replicas.iter().any(|replica| replica.holder.is_some()) {
+        all.push(Question::LastStableOffset { partition: name.into() });
+    }
+    all.push(high_watermark(name));
+    all.insert(all.len() - usize::from(partition.leader.is_none()), leadership(name));
+    all.extend(partition.assigned.iter().map(|broker| membership(name, *broker)));
+}
+
+/// The question before its answer is known.
+fn title(question: &Question, name_partition: bool) -> Message {
+    let partition = partition_of(question).filter(|_| name_partition);
+    match question {
+        Question::Record { offset, .. } => message!("ask-record", offset),
+        Question::Readable { consumer, offset, .. } => message!("ask-readable", consumer, offset),
+        Question::Acknowledgement { .. } => message!("ask-acknowledgement"),
+        Question::Loss { .. } => message!("ask-loss"),
+        Question::HighWatermark { broker: None, .. } => message!("ask-high-watermark", partition),
+        Question::HighWatermark { broker, .. } => message!("ask-replica-high-watermark", partition, broker),
+        Question::Leadership { .. } => message!("ask-leadership", partition),
+        Question::Membership { broker, .. } => message!("ask-membership", partition, broker),
+        Question::LastStableOffset { .. } => message!("ask-last-stable-offset", partition),
+        Question::Lag { group, partition } => message!("ask-lag", group, partition),
+        Question::Rebalance { group } => message!("ask-rebalance", group),
+        Question::Commit { consumer } => message!("ask-commit", consumer),
+        Question::Transaction { producer } => message!("ask-transaction", producer),
+        Question::Parked { .. } => message!("ask-parked"),
+        Question::Message { .. } => message!("ask-message"),
+        Question::Producer { node } | Question::Consumer { node } => message!("ask-client", node),
+        Question::Session { broker } => message!("ask-session", broker),
+        Question::Metadata { broker } => message!("ask-metadata", broker),
+        Question::Quorum => message!("ask-quorum"),
+        Question::Controller { node } => message!("ask-controller", node),
+        Question::Refusal { .. } => message!("ask-refusal"),
+        Question::LastRefusal { node } => message!("ask-last-refusal", node),
+    }
+}
+
+/// The question, phrased to fit the first cause of its answer.
+pub(super) fn heading(question: &Question, first: Option<&Because>) -> Message {
+    use {Because as B, Question as Q};
+    match (question, first) {
+        (Q::Record { offset, .. }, Some(B::RecordCommitted { .. })) => message!("asked-committed", offset),
+        (Q::Record { offset, .. }, Some(B::RecordNotThere { .. } | B::RecordDeleted { .. })) => {
+            message!("asked-where-offset", offset)
+        }
+        (Q::Record { offset, .. }, Some(B::RecordUndecided { .. })) => message!("asked-whether-committed", offset),
+        (Q::Record { offset, .. }, _) => message!("asked-not-committed", offset),
+        (Q::Readable { consumer, offset, .. }, Some(B::ConsumerHasRead { .. })) => {
+            message!("asked-has-read", consumer, offset)
+        }
+        (Q::Readable { consumer, offset, .. }, _) => message!("asked-may-read", consumer, offset),
+        (Q::Acknowledgement { .. }, Some(B::NotToldYet { .. })) => message!("asked-not-told"),
+        (Q::Acknowledgement { .. }, _) => message!("asked-told"),
+        (Q::Loss { .. }, Some(B::StoredBy { .. })) => message!("asked-fate"),
+        (Q::Loss { .. }, _) => message!("asked-where-record"),
+        (Q::HighWatermark { .. } | Q::Leadership { .. }, Some(B::NoLeader { .. })) => message!("asked-no-leader"),
+        (
+            Q::HighWatermark { broker, .. },
+            Some(
+                B::HighWatermarkIsSmallest { high_watermark, .. }
+                | B::HighWatermarkDoesNotGoBack { high_watermark, .. }
+                | B::HighWatermarkFrozen { high_watermark, .. }
+                | B::HighWatermarkAtLogEnd { high_watermark, .. }
+                | B::FollowerHighWatermark { high_watermark, .. }
+                | B::FollowerHasHighWatermark { high_watermark, .. },
+            ),
+        ) => message!("asked-high-watermark", broker, high_watermark),
+        (Q::Leadership { .. }, Some(B::Leads { broker, .. })) => message!("asked-leads", broker),
+        (Q::Leadership { .. }, _) => message!("asked-who-leads"),
+        (Q::Membership { broker, .. }, Some(B::InIsr { .. } | B::LeaderIsInIsr { .. })) => {
+            message!("asked-in-isr", broker)
+        }
+        (Q::Membership { broker, .. }, Some(B::Joining { .. })) => message!("asked-joining", broker),
+        (Q::Membership { broker, .. }, Some(B::Leaving { .. })) => message!("asked-leaving", broker),
+        (Q::Membership { broker, .. }, Some(B::NotInIsr { .. } | B::NotAReplica { .. })) => {
+            message!("asked-not-in-isr", broker)
+        }
+        (Q::Session { broker }, Some(B::BrokerIsFenced { .. })) => message!("asked-fenced", broker),
+        (Q::Session { broker }, Some(B::BrokerIsUnfenced { .. })) => message!("asked-not-fenced", broker),
+        (Q::Metadata { broker }, Some(B::MetadataBehind { .. })) => message!("asked-metadata-behind", broker),
+        _ => title(question, false),
+    }
+}

@@ -1,0 +1,182 @@
+//! Compares the Fluent files with the `message!` calls in the source, without running any of them.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use explain::{Arg, Catalog, Message};
+use fluent_syntax::ast::{Entry, Expression, InlineExpression, Pattern, PatternElement};
+use proc_macro2::{TokenStream, TokenTree};
+use simulation::observe::Change;
+use simulation::observe::field::{Fields, Value};
+use view::event::{Event, PlainEvent};
+
+const FUNCTIONS: [&str; 8] = ["DURATION", "CLOCK", "OFFSETS", "NODE", "CAPITALIZE", "COUNT", "AND", "JOIN"];
+
+fn repository(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}
+
+pub fn read(path: &str) -> String {
+    fs::read_to_string(repository(path)).unwrap()
+}
+
+/// The contents of all files below a folder.
+fn read_all(folder: &Path) -> Vec<String> {
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    paths
+        .flat_map(|path| if path.is_dir() { read_all(&path) } else { vec![fs::read_to_string(path).unwrap()] })
+        .collect()
+}
+
+/// What a message of the catalog needs.
+#[derive(Default)]
+struct Needs {
+    variables: BTreeSet<String>,
+    messages: BTreeSet<String>,
+}
+
+impl Needs {
+    fn pattern(&mut self, pattern: &Pattern<&str>) {
+        for element in &pattern.elements {
+            if let PatternElement::Placeable { expression } = element {
+                self.expression(expression);
+            }
+        }
+    }
+
+    fn expression(&mut self, expression: &Expression<&str>) {
+        match expression {
+            Expression::Inline(inline) => self.inline(inline),
+            Expression::Select { selector, variants } => {
+                self.inline(selector);
+                variants.iter().for_each(|variant| self.pattern(&variant.value));
+            }
+        }
+    }
+
+    fn inline(&mut self, inline: &InlineExpression<&str>) {
+        match inline {
+            InlineExpression::VariableReference { id } => _ = self.variables.insert(id.name.into()),
+            InlineExpression::MessageReference { id, .. } => _ = self.messages.insert(id.name.into()),
+            InlineExpression::FunctionReference { id, arguments } => {
+                assert!(FUNCTIONS.contains(&id.name), "there is no function {}", id.name);
+                arguments.positional.iter().for_each(|argument| self.inline(argument));
+            }
+            InlineExpression::Placeable { expression } => self.expression(expression),
+            InlineExpression::TermReference { id, .. } => panic!("terms are not checked: -{}", id.name),
+            InlineExpression::StringLiteral { .. } | InlineExpression::NumberLiteral { .. } => {}
+        }
+    }
+}
+
+fn parse_catalog(sources: &[String]) -> BTreeMap<String, Needs> {
+    let mut catalog = BTreeMap::new();
+    for source in sources {
+        let resource = fluent_syntax::parser::parse(source.as_str()).unwrap_or_else(|(_, errors)| {
+            panic!("{:?} at: {}", errors[0].kind, source[errors[0].pos.start..].lines().next().unwrap_or_default())
+        });
+        for entry in resource.body {
+            let Entry::Message(message) = entry else { continue };
+            let mut needs = Needs::default();
+            needs.pattern(message.value.as_ref().expect("a message has a value"));
+            assert!(
+                catalog.insert(message.id.name.to_string(), needs).is_none(),
+                "{} is defined twice",
+                message.id.name
+            );
+        }
+    }
+    // The formatter's own words are covered by `examples.json`.
+    catalog.retain(|id, _| !id.starts_with("format-"));
+    catalog
+}
+
+/// A message id with the names of its arguments.
+type Call = (String, Vec<String>);
+
+fn find_calls(source: TokenStream, calls: &mut Vec<Call>) {
+    let tokens = Vec::from_iter(source);
+    for (index, token) in tokens.iter().enumerate() {
+        let TokenTree::Group(group) = token else { continue };
+        find_calls(group.stream(), calls);
+        let is_call = matches!(&tokens[..index], [.., TokenTree::Ident(name), TokenTree::Punct(mark)] if name == "message" && mark.as_char() == '!');
+        let inner = Vec::from_iter(group.stream());
+        if let (true, Some(TokenTree::Literal(id))) = (is_call, inner.first()) {
+            let parts = inner.split(|token| matches!(token, TokenTree::Punct(mark) if mark.as_char() == ','));
+            let names = parts.skip(1).filter_map(|part| part.first().map(ToString::to_string));
+            calls.push((id.to_string().trim_matches('"').into(), names.collect()));
+        }
+    }
+}
+
+/// Events that the engine passes on unchanged get their id at run time, so each kind is described once.
+fn plain_event_calls() -> impl Iterator<Item = Call> {
+    Change::field_types().map(|Fields { kind, fields }| {
+        let fields = fields.into_iter().map(|(name, _)| (name, Value::Number(0))).collect();
+        let message = explain::event::message(&Event::Plain(PlainEvent(Fields { kind, fields })));
+        (message.id.into(), message.args.iter().map(|(name, _)| name.to_string()).collect())
+    })
+}
+
+fn problems(catalog: &BTreeMap<String, Needs>, calls: &[Call]) -> Vec<String> {
+    let mut problems = Vec::new();
+    let mut used = BTreeSet::new();
+    for (called, arguments) in calls {
+        let mut pending = vec![called];
+        while let Some(id) = pending.pop() {
+            used.insert(id);
+            let Some(needs) = catalog.get(id) else {
+                problems.push(format!("{id} is missing"));
+                continue;
+            };
+            let missing = needs.variables.iter().filter(|name| !arguments.contains(name));
+            problems.extend(missing.map(|name| format!("{called} is not given ${name}")));
+            pending.extend(&needs.messages);
+        }
+    }
+    problems.extend(catalog.keys().filter(|id| !used.contains(id)).map(|id| format!("{id} is unused")));
+    problems
+}
+
+#[test]
+fn every_message_exists_is_used_and_gets_its_arguments() {
+    let mut calls = Vec::from_iter(plain_event_calls());
+    for source in read_all(&repository("crates/explain/src")) {
+        find_calls(source.parse().unwrap(), &mut calls);
+    }
+    let catalog = parse_catalog(&read_all(&repository("messages/en")));
+    assert_eq!(problems(&catalog, &calls), [""; 0]);
+
+    let embedded = Catalog::english();
+    let absent = Vec::from_iter(catalog.keys().filter(|id| !embedded.has(id)));
+    assert!(absent.is_empty(), "add their file to SENTENCES in catalog.rs: {absent:?}");
+}
+
+#[test]
+fn the_comparison_finds_each_kind_of_problem() {
+    let catalog = parse_catalog(&["a = { $x } { b }\nb = { $y ->\n *[other] { NODE($z) }\n}\nc = spare\n".into()]);
+    let mut calls = Vec::new();
+    find_calls(r#"fn f() { g(message!("a", x = h(1, 2), y)); message!("d") }"#.parse().unwrap(), &mut calls);
+    assert_eq!(problems(&catalog, &calls), ["a is not given $z", "d is missing", "c is unused"]);
+}
+
+#[test]
+fn the_functions_give_what_the_page_gives() {
+    fn arg(value: &serde_json::Value) -> Arg {
+        match value {
+            serde_json::Value::Bool(flag) => Arg::Bool(*flag),
+            serde_json::Value::Number(number) => Arg::Number(number.as_i64().unwrap()),
+            serde_json::Value::String(text) => Arg::Text(text.clone()),
+            serde_json::Value::Array(items) => Arg::List(items.iter().map(arg).collect()),
+            _ => Arg::None,
+        }
+    }
+    let examples: Vec<(String, serde_json::Value, String)> =
+        serde_json::from_str(&read("messages/examples.json")).unwrap();
+    for (pattern, args, expected) in examples {
+        let args = ["a", "b", "c"].map(|name| (name, arg(&args[name]))).into();
+        let message = Message { id: "example".into(), args, subjects: Vec::new() };
+        assert_eq!(Catalog::with_sentences(&[&format!("example = {pattern}")]).format(&message), expected);
+    }
+}

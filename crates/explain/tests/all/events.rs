@@ -1,0 +1,119 @@
+use explain::event::{log, message};
+use explain::{Catalog, Subject};
+use view::event::{Event, Happened, OutOfSyncView};
+use view::session_view::SessionView;
+
+fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {
+    let happened = events.into_iter().map(|event| Happened { position: 7, time: 40_000, event, rule: "by-hand" });
+    let catalog = Catalog::english();
+    log(&Vec::from_iter(happened)).iter().map(|line| catalog.format(&line.message)).collect()
+}
+
+/// The log's lines about these story lines, without what follows from them.
+fn acts(story_lines: &[&str]) -> Vec<String> {
+    let cluster =
+        "cluster brokers=1\ntopic t assignment=1\nproducer one\nproducer other\nproducer producer\nsettle\nbegin\n";
+    let mut session = SessionView::open(&format!("{cluster}{}", story_lines.join("\n"))).unwrap();
+    let end = session.timeline(0).end.position;
+    let events = session.happened_between(0, end, usize::MAX).into_iter().map(|happened| happened.event);
+    lines(events.filter(|event| matches!(event, Event::Acted { .. })))
+}
+
+#[test]
+fn an_event_gives_its_numbers_and_its_consequence() {
+    let partition = || "orders-0".to_string();
+    let moved = |to, committed| Event::HighWatermarkMoved {
+        broker: 1,
+        partition: partition(),
+        from: 42,
+        to,
+        leader: true,
+        committed,
+    };
+    let proposed = Event::IsrProposed {
+        broker: 1,
+        partition: partition(),
+        from: vec![1, 3],
+        to: vec![1, 2],
+        out_of_sync: vec![OutOfSyncView { broker: 3, log_end_offset: 42, behind_for: 31_200_000 }],
+        caught_up: vec![2],
+    };
+    let offline = Event::LeaderElected { partition: partition(), from: Some(1), to: None, epoch: 3, unclean: false };
+    assert_eq!(
+        lines([moved(45, 3), moved(43, 1), proposed, offline]),
+        [
+            "High watermark 42 → 45: offsets 42–44 are committed, and consumers may read them.",
+            "High watermark 42 → 43: offset 42 is committed, and consumers may read it.",
+            "Broker 1 asked the controller for ISR 1, 3 → 1, 2: broker 3 had not caught up for 31.2 s and is at 42; broker 2 has reached the high watermark.",
+            "Leader 1 → none in epoch 3. No replica may lead: the partition is offline.",
+        ]
+    );
+}
+
+#[test]
+fn a_refusal_explains_its_error_and_names_its_subjects() {
+    let refused = |error: &str| Event::Refused {
+        broker: 1,
+        api: "Produce".into(),
+        from: "shop".into(),
+        partition: Some("orders-0".into()),
+        error: error.into(),
+    };
+    assert_eq!(
+        lines([refused("NOT_ENOUGH_REPLICAS"), refused("UNHEARD_OF")]),
+        [
+            "Broker 1 refused Produce from shop. NOT_ENOUGH_REPLICAS: the ISR has fewer members than min.insync.replicas asks for. Nothing was written.",
+            "Broker 1 refused Produce from shop. UNHEARD_OF.",
+        ]
+    );
+    assert_eq!(
+        message(&refused("NONE")).subjects,
+        [
+            Subject::Broker { id: 1 },
+            Subject::Client { node: "shop".into() },
+            Subject::Partition { name: "orders-0".into() }
+        ]
+    );
+}
+
+#[test]
+fn one_response_to_several_followers_is_one_line() {
+    let response = |broker| Event::FetchAnswered {
+        broker,
+        leader: 1,
+        partition: "t-0".into(),
+        base_offset: 42,
+        records: 3,
+        high_watermark: 42,
+    };
+    assert_eq!(
+        lines([response(3), response(2)]),
+        ["Broker 1 answered brokers 2 and 3 with offsets 42–44 and its high watermark, 42."]
+    );
+}
+
+#[test]
+fn records_given_to_one_producer_at_once_are_one_line() {
+    assert_eq!(
+        acts(&[
+            "produce t k1 value=\"a b\" from=one",
+            "produce t key=k2 from=one",
+            "produce t k3 from=other",
+            "crash b1"
+        ]),
+        ["one was given 2 records for t, keys k1 and k2.", "other was given a record for t, key k3.", "Done: crash b1"]
+    );
+    assert_eq!(
+        acts(&["produce t a", "produce t b count=5", "produce t value=v", "produce t b count=100 rate=10"]),
+        ["producer was given 7 records for t, keys a and b.", "producer is given 100 records for t, 10 a second."]
+    );
+}
+
+#[test]
+fn a_users_text_is_never_taken_for_a_missing_value() {
+    let story = "cluster brokers=1\ntopic none assignment=1\nbegin\nproduce none key=\"{ $none }\"\nsettle";
+    let mut session = SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    let first = &log(&session.happened_between(0, end, 1))[0];
+    assert_eq!(Catalog::english().format(&first.message), "producer was given a record for none, key { $none }.");
+}

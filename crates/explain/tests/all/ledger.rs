@@ -1,0 +1,86 @@
+use explain::Catalog;
+use explain::ledger::{explain, summary};
+use explain::loss::{cause, remedies};
+use view::ledger::{LedgerCounts, LossCause, SettingValue};
+use view::seen::Seen;
+use view::session_view::SessionView;
+
+use crate::catalog::read;
+
+/// The problems and the steps of the newest record at the story's end.
+fn history_of_newest(story: &str) -> (Vec<String>, String) {
+    let mut session = SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    session.board(end, &Seen::default());
+    let ledger = session.ledger(1);
+    let newest = ledger.rows[0].clone();
+    let history = explain(ledger, Some((&newest.producer, newest.n))).history.unwrap();
+    let catalog = Catalog::english();
+    let steps = Vec::from_iter(history.steps.iter().map(|step| catalog.format(step)));
+    (history.problems.iter().map(|problem| catalog.format(&problem.message)).collect(), steps.join("\n"))
+}
+
+const CLUSTER: &str = "cluster brokers=3\ntopic t assignment=1,2,3\nproduce t first acks=1\nsettle\nbegin\n";
+
+#[test]
+fn a_record_that_only_the_old_leader_had_is_lost_and_then_truncated() {
+    let acts = "cut b1-b2\ncut b1-b3\nproduce t k acks=1\nrun 100ms\ncrash b1\nrun until t-0 leader=2\nheal b1-b2\nheal b1-b3\nstart b1\nrun 20s";
+    let (problems, steps) = history_of_newest(&format!("{CLUSTER}{acts}"));
+    assert!(problems[0].contains("Broker 1 crashed before broker 2 had copied it"), "{problems:?}");
+    assert!(problems[0].ends_with("Its producer was told success, and never learns of the loss."), "{problems:?}");
+    for step in [
+        "at offset 1 in epoch 0.",
+        "No log holds it now.",
+        "It was never committed.",
+        "Broker 1 truncated it from its log",
+    ] {
+        assert!(steps.contains(step), "no `{step}` in {steps}");
+    }
+}
+
+#[test]
+fn a_committed_record_is_in_the_page_cache_of_every_replica() {
+    let (problems, steps) = history_of_newest(&format!("{CLUSTER}produce t k acks=all\nsettle\ncrash b3"));
+    assert_eq!(problems, [""; 0]);
+    assert!(steps.contains("In the page cache only, on brokers 1, 2 and 3 (down)"), "{steps}");
+    assert!(steps.ends_with("the high watermark had passed it. Consumers may read it; none has."), "{steps}");
+}
+
+#[test]
+fn the_totals_say_how_many_lost_records_were_acknowledged() {
+    let say = |lost, lost_though_promised| {
+        Catalog::english().format(&summary(&LedgerCounts {
+            sent: 3 + lost,
+            committed: 3,
+            lost,
+            lost_though_promised,
+            ..Default::default()
+        }))
+    };
+    assert_eq!(say(0, 0), "3 records: 3 committed");
+    assert_eq!(say(2, 2), "5 records: 3 committed, 2 lost");
+    assert_eq!(say(2, 1), "5 records: 3 committed, 2 lost, 1 of them after success");
+    assert_eq!(say(1, 0), "4 records: 3 committed, 1 lost, none of them promised");
+}
+
+#[test]
+fn a_loss_of_disks_names_its_brokers_and_the_election_after_it() {
+    let say = |loss| Catalog::english().format(&cause(&loss));
+    assert_eq!(say(LossCause::DiskLost { brokers: vec![1], leader: None, epoch: None }), "Broker 1 lost its disk.");
+    assert_eq!(
+        say(LossCause::Unflushed { brokers: vec![1, 2, 3], leader: Some(1), epoch: Some(2) }),
+        "Brokers 1, 2 and 3 lost power while it was in the page cache only. Then broker 1 was elected in epoch 2, without it."
+    );
+}
+
+#[test]
+fn every_setting_that_the_ledger_can_name_has_a_reason() {
+    let source = read("crates/view/src/read_ledger.rs");
+    let names = source[source.find("fn written(").unwrap()..]
+        .split("=> (\"")
+        .skip(1)
+        .map(|rest| rest.split('"').next().unwrap());
+    let ways = Vec::from_iter(names.map(|name| vec![SettingValue { name: name.into(), value: Some("1".into()) }]));
+    assert!(ways.len() >= 7);
+    assert_eq!(remedies(&ways, true).remedies.len(), ways.len());
+}

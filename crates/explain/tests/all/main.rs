@@ -1,0 +1,6 @@
+mod catalog;
+mod events;
+mod inspector;
+mod ledger;
+mod stories;
+mod why;

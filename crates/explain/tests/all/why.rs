@@ -1,0 +1,63 @@
+use explain::Catalog;
+use explain::why::{answer, message};
+use view::ledger::{LossCause, ProcessEnd, SettingValue};
+use view::why::{Because, Position, Question};
+
+fn say(because: Because) -> String {
+    Catalog::english().format(&message(&because))
+}
+
+#[test]
+fn the_heading_fits_the_answer() {
+    let question = Question::Record { partition: "t-0".into(), offset: 44 };
+    let heading = |because: Because| Catalog::english().format(&answer(&question, &[because.into()]).title);
+    let partition = || "t-0".to_string();
+    assert_eq!(
+        heading(Because::RecordNotCommitted { partition: partition(), offset: 44, high_watermark: 42 }),
+        "Why is offset 44 not committed?"
+    );
+    assert_eq!(
+        heading(Because::RecordCommitted { partition: partition(), offset: 44, high_watermark: 45 }),
+        "Why is offset 44 committed?"
+    );
+}
+
+#[test]
+fn a_position_that_the_leader_does_not_know_is_not_a_number() {
+    let counted =
+        [(1, 45), (2, 45), (3, -1)].map(|(broker, log_end_offset)| Position { broker, log_end_offset }).into();
+    let said = say(Because::HighWatermarkIsSmallest { partition: "t-0".into(), high_watermark: 42, counted });
+    assert!(said.ends_with("among those it counts (1, 2, 3): 45, 45, not known."), "{said}");
+}
+
+#[test]
+fn a_loss_names_its_cause_and_the_setting_that_would_have_kept_the_record() {
+    let cause = LossCause::NotCopied { appended_by: 1, ended: Some(ProcessEnd::Crashed), leader: 2, epoch: 1 };
+    assert_eq!(
+        say(Because::Lost { cause, committed: false, ago: 1_000_000 }),
+        "Broker 1 crashed before broker 2 had copied it, and broker 2 was elected in epoch 1, without it. That was 1 s ago."
+    );
+    let ways = vec![vec![SettingValue { name: "acks".into(), value: Some("all".into()) }]];
+    assert!(
+        say(Because::KeptWith { ways, promised: true })
+            .starts_with("This would have changed it: acks=all – the producer")
+    );
+    assert!(say(Because::KeptWith { ways: Vec::new(), promised: false }).starts_with("No setting was missing"));
+}
+
+#[test]
+fn an_isr_shrink_says_what_becomes_of_the_high_watermark() {
+    let leaves = |to, under_min_isr| {
+        say(Because::WillLeaveIsr {
+            broker: 3,
+            partition: "t-0".into(),
+            lag_ends_in: 0,
+            checked_in: 5_000_000,
+            to,
+            under_min_isr,
+        })
+    };
+    assert!(leaves(Some(45), false).ends_with("it is out of the ISR, and the high watermark moves to 45."));
+    assert!(leaves(None, false).ends_with("it is out of the ISR."));
+    assert!(leaves(None, true).ends_with("so the high watermark cannot advance."));
+}

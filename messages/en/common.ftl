@@ -1,0 +1,33 @@
+### Phrases that other messages refer to. A referenced message sees the variables of the message that refers to it.
+
+n-records = { $records ->
+    [one] { $records } record
+   *[other] { $records } records
+}
+n-members = { $members ->
+    [one] { $members } member
+   *[other] { $members } members
+}
+n-partitions = { $partitions ->
+    [one] { $partitions } partition
+   *[other] { $partitions } partitions
+}
+broker-list = { COUNT($brokers) ->
+    [1] broker { $brokers }
+   *[other] brokers { AND($brokers) }
+}
+# Several whole sentences, one after the other.
+sentences = { JOIN($all, separator: " ") }
+not-known = not known
+
+# Why a group rebalances. $cause is the engine's name for it.
+rebalance-cause = { $cause ->
+    [joined] { $member } joined
+    [rejoined] { $member } asked for a new assignment
+    [left] { $member } left
+    [session-expired] { $member } sent no heartbeat for a whole session and was removed
+    [too-slow] { $member } did not do its part within max.poll.interval.ms and was removed
+    [topics-changed] the partitions of its topics changed
+    [write-failed] its assignment was not replicated in __consumer_offsets
+   *[other] { $cause }
+}

@@ -1,0 +1,27 @@
+### The words of the functions that every message may call:
+###
+###   DURATION($micros)               450 µs · 1.2 ms · 31.2 s · 4 min 12 s
+###   CLOCK($micros)                  12.500, seconds since the story began
+###   OFFSETS($first, $count)         offset 42 · offsets 42–44
+###   NODE($name)                     b1 → broker 1, c1 → controller 1; a client keeps its name
+###   CAPITALIZE($text)               broker 1 → Broker 1
+###   $list                           1, 2, 3 · none
+###   AND($list)                      1, 2 and 3
+###   JOIN($list, separator: "; ")    1; 2; 3
+###   COUNT($list)                    3
+
+format-microseconds = { $value } µs
+format-milliseconds = { $value } ms
+format-seconds = { $value } s
+format-minutes = { $seconds ->
+    [0] { $minutes } min
+   *[other] { $minutes } min { $seconds } s
+}
+format-offsets = { $count ->
+    [1] offset { $first }
+   *[other] offsets { $first }–{ $last }
+}
+format-broker = broker { $id }
+format-controller = controller { $id }
+format-and = { $others } and { $last }
+format-empty-list = none

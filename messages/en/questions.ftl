@@ -1,0 +1,68 @@
+### The questions of Why.
+
+## Before the answer is known. $partition is `none` where the list of questions concerns only one partition.
+
+ask-record = Is offset { $offset } committed, and why?
+ask-readable = May { $consumer } read offset { $offset }, and why?
+ask-acknowledgement = What was its producer told, and why?
+ask-loss = Is it lost, or where is it stored?
+ask-high-watermark = { $partition ->
+    [none] Why is the high watermark where it is?
+   *[other] Why is the high watermark of { $partition } where it is?
+}
+ask-replica-high-watermark = { $partition ->
+    [none] Why is broker { $broker }'s high watermark where it is?
+   *[other] Why is broker { $broker }'s high watermark of { $partition } where it is?
+}
+ask-leadership = { $partition ->
+    [none] Who leads, and why not another?
+   *[other] Who leads { $partition }, and why not another?
+}
+ask-membership = { $partition ->
+    [none] Is broker { $broker } in the ISR, and why?
+   *[other] Is broker { $broker } in the ISR of { $partition }, and why?
+}
+ask-last-stable-offset = { $partition ->
+    [none] Who holds the last stable offset?
+   *[other] Who holds the last stable offset of { $partition }?
+}
+ask-lag = Does group { $group } lag in { $partition }, and why?
+ask-rebalance = Is group { $group } rebalancing, and why?
+ask-commit = What became of the last commit of { $consumer }?
+ask-transaction = What does the transaction of { $producer } wait for?
+ask-parked = Why does this request wait?
+ask-message = Where is this message, and what delays it?
+ask-client = What does { $node } wait for?
+ask-session = Is broker { $broker } fenced, and why?
+ask-metadata = Is broker { $broker } behind in the metadata, and why?
+ask-quorum = Can the controllers decide, and why?
+ask-controller = What is { NODE($node) } doing, and why?
+ask-refusal = Why was this refused?
+ask-last-refusal = Why was the last request of { NODE($node) } refused?
+
+## As the heading of an answer
+
+asked-committed = Why is offset { $offset } committed?
+asked-not-committed = Why is offset { $offset } not committed?
+asked-whether-committed = Is offset { $offset } committed?
+asked-where-offset = Where is offset { $offset }?
+asked-has-read = Has { $consumer } read offset { $offset }?
+asked-may-read = May { $consumer } read offset { $offset }?
+asked-not-told = Why has the producer heard nothing yet?
+asked-told = What was the producer told?
+asked-fate = What became of this record?
+asked-where-record = Where is this record?
+asked-high-watermark = { $broker ->
+    [none] Why is the high watermark { $high_watermark }?
+   *[other] Why is broker { $broker }'s high watermark { $high_watermark }?
+}
+asked-no-leader = Why does nobody lead?
+asked-leads = Why does broker { $broker } lead?
+asked-who-leads = Who leads, and why?
+asked-in-isr = Why is broker { $broker } in the ISR?
+asked-joining = Why is broker { $broker } not in the ISR yet?
+asked-leaving = Why is broker { $broker } about to leave the ISR?
+asked-not-in-isr = Why is broker { $broker } not in the ISR?
+asked-fenced = Why is broker { $broker } fenced?
+asked-not-fenced = Why is broker { $broker } not fenced?
+asked-metadata-behind = Why is broker { $broker } behind in the metadata?

@@ -1,0 +1,107 @@
+### What is scheduled next. $kind is the engine's name for the timer.
+
+timer-due = { $kind ->
+    [message] message for { timer-owner } in { DURATION($due_in) }
+   *[other] { timer-name } of { timer-owner } in { DURATION($due_in) }
+}
+timer-owner = { $partition ->
+    [none] { NODE($node) }
+   *[other] { NODE($node) } for { $partition }
+}
+timer-name = { $kind ->
+    [broker-heartbeat] heartbeat
+    [initial-registration] end of initial.broker.registration.timeout.ms
+    [controlled-shutdown] end of the controlled shutdown
+    [log-deletion] removal of a deleted log
+    [isr-expiration] check of the ISR
+    [delayed-produce] time-out of a parked produce
+    [delayed-delete-records] time-out of a parked DeleteRecords
+    [delayed-fetch] end of a parked fetch
+    [alter-partition-retry] retry of AlterPartition
+    [fetch-backoff] end of replica.fetch.backoff.ms
+    [fetch-timeout] check for an overdue fetch
+    [high-watermark-checkpoint] checkpoint of the high watermarks
+    [recovery-point-checkpoint] checkpoint of the recovery points
+    [request-timeout] check for an overdue request
+    [metadata-fetch-retry] fetch of the metadata log
+    [fence-stale-broker] check of the broker sessions
+    [preferred-leader-check] preferred-leader check
+    [unclean-election-check] unclean-election check
+    [delayed-metadata-fetch] end of a parked metadata fetch
+    [linger] end of linger.ms
+    [retry-backoff] retry
+    [delivery-timeout] end of delivery.timeout.ms
+    [metadata-refresh] request for metadata
+    [metadata-max-age] refresh of old metadata
+    [reconnect] reconnect
+    [quorum-timeout] time-out in the quorum
+    [begin-quorum-epoch] BeginQuorumEpoch
+    [metadata-write] write to the metadata log
+    [quorum-shutdown] end of a stopping controller
+    [max-block] end of max.block.ms
+    [coordinator-load] loading of a coordinator
+    [coordinator-write] time-out of a coordinator’s write
+    [group-deadline] time-out in a group
+    [group-poll] heartbeat or commit of a member
+    [producer-id-retry] request for a producer id
+    [txn-timeout-check] check for transactions
+    [txn-retry] retry in a transaction
+    [txn-max-block] end of a transactional call
+    [producer-id-expiration] check for producers to forget
+    [log-start-checkpoint] checkpoint of the log start offsets
+    [directory-assignment] report of a new disk
+    [rebootstrap] check for overdue metadata
+    [admin-retry] retry of an admin call
+    [feed] next record
+    [late] call that waited
+   *[other] { $kind }
+}
+timer-effect = { $kind ->
+    [broker-heartbeat] broker.heartbeat.interval.ms after the one before.
+    [initial-registration] A broker that has not registered by then exits.
+    [controlled-shutdown] The broker stops without the controller's permission.
+    [log-deletion] log.segment.delete.delay.ms after it was renamed.
+    [isr-expiration] Members that lag for longer than replica.lag.time.max.ms are proposed for removal.
+    [delayed-produce] What is not replicated by then is answered with REQUEST_TIMED_OUT.
+    [delayed-delete-records] It is answered with REQUEST_TIMED_OUT if a live replica's log still starts below the offset.
+    [delayed-fetch] It is answered with whatever is available.
+    [alter-partition-retry] The leader proposes its ISR again.
+    [fetch-backoff] The follower fetches the partition again.
+    [fetch-timeout] It would be given up after request.timeout.ms.
+    [high-watermark-checkpoint] They are written to disk: replica.high.watermark.checkpoint.interval.ms.
+    [recovery-point-checkpoint] They are written to disk: log.flush.offset.checkpoint.interval.ms.
+    [request-timeout] It would be given up, and its connection closed.
+    [metadata-fetch-retry] It is tried again after a lost connection.
+    [fence-stale-broker] A broker not heard of for broker.session.timeout.ms would be fenced.
+    [preferred-leader-check] Leadership returns to the preferred replicas: leader.imbalance.check.interval.seconds.
+    [unclean-election-check] Partitions without a leader get one where unclean.leader.election.enable allows it.
+    [delayed-metadata-fetch] It is answered with whatever is available.
+    [linger] The batch is sent.
+    [retry-backoff] The first batch of the partition is sent again: retry.backoff.ms.
+    [delivery-timeout] Records not acknowledged by then have failed.
+    [metadata-refresh] The client asks again after retry.backoff.ms.
+    [metadata-max-age] metadata.max.age.ms has passed.
+    [reconnect] The connection is tried again: reconnect.backoff.ms.
+    [quorum-timeout] A voter without a leader asks for votes; a leader without a majority resigns.
+    [begin-quorum-epoch] The leader announces itself to voters that do not fetch.
+    [metadata-write] The leader writes what it has collected, or a NoOp record.
+    [quorum-shutdown] It exits without having seen a successor.
+    [max-block] A send() that still waits for metadata has failed.
+    [coordinator-load] The new leader has read its log and serves clients.
+    [coordinator-write] The client gets an error. The record stays in the log.
+    [group-deadline] The coordinator ends a session or a rebalance that is due.
+    [group-poll] The consumer contacts its group’s coordinator.
+    [producer-id-retry] The producer asks again after retry.backoff.ms.
+    [txn-timeout-check] The coordinator aborts those older than their transaction.timeout.ms.
+    [txn-retry] A request to a coordinator, or a marker, is sent again.
+    [txn-max-block] It throws TimeoutException after max.block.ms.
+    [producer-id-expiration] Producers that have not written for producer.id.expiration.ms are removed: producer.id.expiration.check.interval.ms.
+    [log-start-checkpoint] They are written to disk: log.flush.start.offset.checkpoint.interval.ms.
+    [directory-assignment] The broker tells the controller which replicas it has recreated, unless the controller already knows.
+    [rebootstrap] The client would start again from its bootstrap brokers: metadata.recovery.rebootstrap.trigger.ms.
+    [admin-retry] It is sent again until default.api.timeout.ms is over.
+    [feed] The application hands it to its producer.
+    [message] It arrives.
+    [late] The process gets it now that it runs again.
+   *[other] { "" }
+}

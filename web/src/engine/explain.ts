@@ -1,0 +1,128 @@
+// The types of the engine's explanations. Written by `npm run bless` from crates/explain; do not edit.
+
+export type Message = { id: string, args?: Record<string, Arg>, subjects?: Array<Subject> };
+
+export type Arg = null | boolean | number | string | Message | Array<Arg>;
+
+/** A message, or its text: a reel holds messages already formatted. */
+export type Sentence = Message | string;
+
+export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "replica", partition: string, broker: number, } | { "kind": "record", partition: string, offset: number, } | { "kind": "client", node: string, } | { "kind": "group", name: string, } | { "kind": "rack", name: string, };
+
+export type LogLine = { 
+/**
+ * The position after the line's first event.
+ */
+position: number, 
+/**
+ * The position after its last event.
+ */
+lastPosition: number, time: number, message: Sentence, 
+/**
+ * None if the event concerns a process, a connection or the whole cluster.
+ */
+partition: string | null, 
+/**
+ * The name of the `EventRule` that it follows.
+ */
+rule: string, 
+/**
+ * It reports a refusal, which `Question::Refusal` explains.
+ */
+refused: boolean, };
+
+export type ExportedEvents = { lines: Array<LogLine>, notes: Array<Note>, 
+/**
+ * The interval has more events than the limit.
+ */
+truncated: boolean, };
+
+export type Note = { position: number, time: number, message: Sentence, partition: string | null, 
+/**
+ * Where it happened: at one process or between two. Empty for an act, and none for the active controller.
+ */
+processes: Array<string> | null, };
+
+export type Answer = { 
+/**
+ * The question, phrased to fit its answer.
+ */
+title: Sentence, 
+/**
+ * From the question to its root cause. Empty if the question's subject does not exist.
+ */
+chain: Array<Step>, };
+
+export type Step = { message: Sentence, 
+/**
+ * Chains of causes that hold at the same time. Only the last step of a chain has them.
+ */
+branches: Array<Array<Step>>, };
+
+export type SuggestedQuestion = { question: import('./engine').Question, title: Sentence, };
+
+export type Inspected = { 
+/**
+ * None if the selection is not on the board at this position.
+ */
+inspection: Inspection | null, questions: Array<SuggestedQuestion>, };
+
+export type Inspection = { title: Arg, 
+/**
+ * What it is, and what it is not.
+ */
+notes: Array<Sentence>, 
+/**
+ * The first section has no title.
+ */
+sections: Array<Section>, };
+
+export type Section = { title: Arg | null, fields: Array<Field>, };
+
+export type Field = { name: Arg, value: Arg, meaning: Sentence, };
+
+export type ExplainedLedger = { ledger: import('./view').Ledger, summary: Sentence, 
+/**
+ * Present if some records have no row.
+ */
+omitted: Sentence | null, 
+/**
+ * Of the expanded row, if the ledger has it.
+ */
+history: History | null, };
+
+export type History = { 
+/**
+ * That the record is lost, or duplicated.
+ */
+problems: Array<Problem>, 
+/**
+ * From `send()` until now.
+ */
+steps: Array<Sentence>, };
+
+export type Problem = { message: Sentence, prevention: Remedies, };
+
+export type Remedies = { 
+/**
+ * Introduces them, or says that there is none.
+ */
+title: Sentence, 
+/**
+ * Alternatives: any one is enough.
+ */
+remedies: Array<Remedy>, };
+
+export type Remedy = { 
+/**
+ * These are needed together.
+ */
+settings: Array<Sentence>, reason: Sentence, };
+
+export type ExplainedMetric = { mbean: string, name: string, value: number, meaning: Sentence, };
+
+export type NextTimer = { time: number, 
+/**
+ * Which timer it is, whose, and how long after `now`.
+ */
+due: Sentence, effect: Sentence, };

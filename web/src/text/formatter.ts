@@ -1,0 +1,84 @@
+// Formats the engine's messages with Fluent. crates/explain/src/catalog.rs does the same for the command line, and both are
+// tested against messages/examples.json. messages/en/format.ftl describes the functions.
+
+import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue } from '@fluent/bundle';
+import type { Arg, Message } from '../engine/explain';
+import { clock, durationParts, sentenceCase } from './quantity';
+
+/** Offsets and ids are printed as Kafka prints them, without digit grouping. */
+class PlainNumber extends FluentNumber {
+  override toString(): string {
+    return String(this.value);
+  }
+}
+
+class List extends FluentType<string[]> {
+  readonly #text: string;
+
+  constructor(items: string[], text: string) {
+    super(items);
+    this.#text = text;
+  }
+
+  override toString(): string {
+    return this.#text;
+  }
+}
+
+const numberOf = (value: FluentValue | undefined) => (value as FluentNumber).value;
+const itemsOf = (value: FluentValue | undefined) => (value as List).value;
+
+/** `sources` are the Fluent files of one language. The result throws if a message or an argument is missing. */
+export function createFormatter(sources: readonly string[]): (value: Arg) => string {
+  const bundle = new FluentBundle('en', {
+    useIsolating: false,
+    // A long sentence may be wrapped in its file.
+    transform: (text) => text.replaceAll('\n', ' '),
+    functions: {
+      DURATION([micros]) {
+        const { unit, ...args } = durationParts(numberOf(micros));
+        return format({ id: `format-${unit}`, args });
+      },
+      CLOCK: ([micros]) => clock(numberOf(micros)),
+      OFFSETS(values) {
+        const [first, count] = [numberOf(values[0]), numberOf(values[1])];
+        return format({ id: 'format-offsets', args: { first, count, last: first + count - 1 } });
+      },
+      NODE([node = '']) {
+        const [, letter, id] = String(node).match(/^([bc])(\d+)$/) ?? [];
+        return id === undefined
+          ? node
+          : format({ id: letter === 'b' ? 'format-broker' : 'format-controller', args: { id } });
+      },
+      CAPITALIZE: ([text]) => sentenceCase(String(text)),
+      COUNT: ([list]) => new PlainNumber(itemsOf(list).length),
+      AND([list]) {
+        const [others, last = ''] = [itemsOf(list).slice(0, -1), itemsOf(list).at(-1)];
+        return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
+      },
+      JOIN: ([list], { separator }) => itemsOf(list).join(String(separator)),
+    },
+  });
+  for (const source of sources) bundle.addResource(new FluentResource(source));
+
+  function format({ id, args = {} }: Message): string {
+    const pattern = bundle.getMessage(id)?.value;
+    if (pattern == null) throw new Error(`There is no message ${id}.`);
+    const values: Record<string, FluentValue> = {};
+    for (const [name, arg] of Object.entries(args)) values[name] = fluentValue(arg);
+    return bundle.formatPattern(pattern, values);
+  }
+
+  function fluentValue(arg: Arg): FluentValue {
+    if (typeof arg === 'number') return new PlainNumber(arg);
+    return Array.isArray(arg) ? new List(arg.map(text), text(arg)) : text(arg);
+  }
+
+  function text(arg: Arg): string {
+    if (arg === null) return 'none';
+    if (Array.isArray(arg)) return arg.length === 0 ? format({ id: 'format-empty-list' }) : arg.map(text).join(', ');
+    return typeof arg === 'object' ? format(arg) : String(arg);
+  }
+
+  return text;
+}

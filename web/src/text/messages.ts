@@ -1,0 +1,22 @@
+// Turns the engine's messages into text. The catalog loads with the engine; a reel holds its sentences as text already, so
+// the first picture needs neither the catalog nor Fluent.
+
+import type { Arg, LogLine } from '../engine/explain';
+
+let format: ((value: Arg) => string) | null = null;
+
+/** Await this before showing anything from the engine. After a failure the next call tries again. */
+export async function loadMessages(): Promise<void> {
+  format ??= (await import('./catalog')).format;
+}
+
+export function say(sentence: Arg): string {
+  if (typeof sentence === 'string') return sentence;
+  if (format === null) throw new Error('The engine answered before the message catalog had loaded.');
+  return format(sentence);
+}
+
+/** An event's sentence for a place that does not show which partition it is about. */
+export function withPartition({ partition, message }: Pick<LogLine, 'partition' | 'message'>): string {
+  return partition === null ? say(message) : `${partition}: ${say(message)}`;
+}
