@@ -3,7 +3,13 @@
 import { fileURLToPath } from 'node:url';
 import { createServer } from 'vite';
 
-/** The modules by the names of their files; `close` ends what loads them. */
+/**
+ * The exports of the modules; `close` ends what loads them.
+ * @returns {Promise<
+ *   typeof import('../../src/share/open') & typeof import('../../src/share/make') & typeof import('../../src/model/store') &
+ *   { close: () => Promise<void> }
+ * >}
+ */
 export async function loadShare() {
   const root = fileURLToPath(new URL('../../..', import.meta.url));
   const server = await createServer({

@@ -1,0 +1,83 @@
+// @ts-check
+// Every link that a release made opens, through the page's own code, at the same moment and without a notice.
+//
+// Only a correction of Kafka's behaviour may change that. It is listed in released_links/corrections.json:
+//   { "links": ["RELEASE/STORY/CAPTION", "RELEASE/STORY"], "changes": ["position"], "why": "What Kafka does, and the source." }
+// "changes" may name "position" (the number of steps), "time", "caption" and "outcome" (the page then shows its notice).
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, test } from 'node:test';
+import { readReleasedLinks } from './released_links.mjs';
+import { loadShare, roomOf } from './share.mjs';
+import { startEngine } from './shipped.mjs';
+
+/** @import { ReleasedLink } from './released_links.mjs' */
+
+/** @type {{ links: string[], changes: string[], why: string }[]} */
+const corrections = JSON.parse(readFileSync('web/test/fixtures/released_links/corrections.json', 'utf8'));
+const released = readReleasedLinks();
+const engine = /** @type {import('../../src/engine/engine').Engine} */ (/** @type {unknown} */ (startEngine()));
+const share = await loadShare();
+Object.assign(globalThis, { requestAnimationFrame: () => 0, cancelAnimationFrame() {} });
+after(() => share.close());
+
+/**
+ * Opens a link as the page does, and describes what differs from the release.
+ * @param {ReleasedLink} released
+ */
+async function changesOf({ name, position, time, link }) {
+  const opened = await share.openLink(link, engine);
+  assert.ok(!('trouble' in opened), `${name} cannot be read`);
+  const store = new share.Store(roomOf(engine), () => {});
+  store.openLink(roomOf(engine), opened);
+  while (store.state.opening !== null) await new Promise(setImmediate);
+  const { shown, trouble } = store.state;
+  store.close();
+  const notice = trouble?.kind === 'link' ? trouble.words : null;
+  assert.ok(shown, `${name} does not open: ${notice?.text}`);
+
+  const { at, engine: madeWith } = opened.linked;
+  /** @type {Record<string, string>} */
+  const changes = {};
+  if (shown.time !== time) changes.time = `${shown.time} µs instead of ${time}`;
+  if (shown.position !== position) changes.position = `${shown.position} instead of ${position}`;
+  const { captions } = shown.timeline;
+  if (at.caption !== null && !captions.some(({ id, position }) => id === at.caption && position === shown.position))
+    changes.caption = `${at.caption} does not begin here`;
+  // The page always mentions that a link is from another version, calmly if its outcome is the same.
+  const onlyNamesVersion = madeWith !== engine.engineVersion() && notice?.calm;
+  if (trouble !== null && !onlyNamesVersion) changes.outcome = notice?.text ?? trouble.kind;
+  return changes;
+}
+
+/** @param {ReleasedLink} link */
+const storyOf = ({ name }) => name.slice(0, name.lastIndexOf('/'));
+
+for (const story of new Set(released.map(storyOf))) {
+  test(story, async () => {
+    /** @type {{ link: string, kind: string, detail: string }[]} */
+    const found = [];
+    for (const link of released.filter((link) => storyOf(link) === story)) {
+      for (const [kind, detail] of Object.entries(await changesOf(link))) found.push({ link: link.name, kind, detail });
+    }
+    const listed = corrections.flatMap(({ links, changes }) =>
+      links.filter((name) => `${name}/`.startsWith(`${story}/`)).map((name) => ({ name, changes })),
+    );
+    /** @type {(entry: (typeof listed)[number], change: { link: string, kind: string }) => boolean} */
+    const explains = ({ name, changes }, { link, kind }) => (name === story || name === link) && changes.includes(kind);
+    const unexplained = found.filter((change) => !listed.some((entry) => explains(entry, change)));
+    assert.deepEqual(unexplained, []);
+    const stale = listed.filter((entry) => !found.some((change) => explains(entry, change)));
+    assert.deepEqual(stale, [], 'corrections.json lists links that open as they did');
+  });
+}
+
+test('each correction names stored links and gives its reason', () => {
+  assert.ok(released.length > 400);
+  const names = new Set(released.flatMap((link) => [link.name, storyOf(link)]));
+  for (const { links, why } of corrections) {
+    assert.ok(why, `no reason for ${links}`);
+    for (const name of links) assert.ok(names.has(name), `there is no link ${name}`);
+  }
+});
