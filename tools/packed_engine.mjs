@@ -1,42 +1,38 @@
 // @ts-check
-// A Vite plugin that adds the parts of the engine to the site, and lets the glue link them. See split_engine.mjs.
+// A Vite plugin that adds the engine's module, packed with xz, to the site.
 
-import { readFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import SevenZip from '7z-wasm';
-import { deferredParts } from './deferred_modules.mjs';
 
-/** @param {string} part */
-const read = (part) => readFileSync(new URL(`../web/engine/engine_${part}.wasm`, import.meta.url));
+/** The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb). */
+const METHOD = '-m0=LZMA2:d=2m:lc=4:pb=0';
+
+/** @param {string} name */
+const built = (name) => new URL(`../web/engine/${name}`, import.meta.url);
 
 /** @returns {import('vite').Plugin} */
 export function packedEngine() {
   return {
     name: 'packed-engine',
     apply: 'build',
-    transform(code, id) {
-      if (!id.endsWith('/web/engine/engine.js')) return undefined;
-      return { code: `import { withDeferred } from '../src/engine/deferred';\n${withLinkedImports(code)}`, map: null };
-    },
     async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: 'highwater-playground.wasm.xz', source: await xz(read('core')) });
-      for (const part of deferredParts)
-        this.emitFile({ type: 'asset', fileName: `highwater-playground.${part}.wasm`, source: read(part) });
+      this.emitFile({ type: 'asset', fileName: 'highwater-playground.wasm.xz', source: await packed() });
     },
   };
 }
 
-/** Makes the glue pass its imports through `withDeferred`. @param {string} code */
-export function withLinkedImports(code) {
-  const linked = code.replace(/(?<!function )__wbg_get_imports\(\)/g, 'withDeferred($&, () => wasm)');
-  if (linked === code) throw new Error('wasm-bindgen no longer builds its imports as expected');
-  return linked;
-}
-
-/** @param {Uint8Array} bytes */
-async function xz(bytes) {
-  const { FS, callMain } = await SevenZip({ print() {} });
-  FS.writeFile('module', bytes);
-  // The browser allocates the whole dictionary (d). WebAssembly is not aligned to words (pb).
-  callMain(['a', '-txz', '-mx=9', '-m0=LZMA2:d=2m:lc=4:pb=0', 'module.xz', 'module']);
-  return FS.readFile('module.xz');
+/** Packing takes seconds, so the result is kept beside the module. */
+async function packed() {
+  const module = readFileSync(built('engine_bg.wasm'));
+  const hash = createHash('sha256').update(module).update(METHOD).digest('hex');
+  const [file, stamp] = [built('engine_bg.wasm.xz'), built('.packed-from')];
+  if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== hash) {
+    const { FS, callMain } = await SevenZip({ print() {} });
+    FS.writeFile('module', module);
+    callMain(['a', '-txz', '-mx=9', METHOD, 'module.xz', 'module']);
+    writeFileSync(file, FS.readFile('module.xz'));
+    writeFileSync(stamp, hash);
+  }
+  return readFileSync(file);
 }

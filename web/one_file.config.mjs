@@ -21,7 +21,7 @@ export default defineConfig({
   },
   worker: { plugins: () => [noAddressInGlue()] },
   plugins: [
-    moduleWithin('engine', 'module.ts'),
+    moduleWithin('engine', 'module.ts', (response) => `WebAssembly.compileStreaming(${response})`),
     moduleWithin('planner', 'planner_module.ts'),
     noReels(),
     noAddressInGlue(),
@@ -35,15 +35,14 @@ function unpacking(gzipped) {
 }
 
 /** The module is a gzipped part of the script, unpacked when it is wanted. */
-function moduleWithin(name, loader) {
+function moduleWithin(name, loader, result = (response) => response) {
   return {
     name: `${name}-within`,
     load(id) {
       if (!id.endsWith(`/web/src/engine/${loader}`)) return undefined;
       const packed = gzip(readFileSync(`${top}web/engine/${name}_bg.wasm`), { level: 9 });
-      return `export async function ${name}Module() {
-        return new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } });
-      }`;
+      const response = `new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } })`;
+      return `export const ${name}Module = async () => ${result(response)};`;
     },
   };
 }

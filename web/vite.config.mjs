@@ -22,6 +22,8 @@ export default defineConfig({
     lib: { entry: 'web/src/element/index.ts', formats: ['es'], fileName: () => 'highwater-playground.js' },
     // Vite does not strip whitespace from libraries, but pages load ours directly.
     rolldownOptions: {
+      // Recording the reels takes most of the time, as expected.
+      checks: { bundlerTimings: false },
       output: {
         chunkFileNames: 'highwater-playground.[name].js',
         minify: true,

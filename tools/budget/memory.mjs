@@ -53,12 +53,16 @@ async function measure(site, body, seen) {
   });
   // The browser does not count the engine's memory with the page's.
   await tab.addInitScript(() => {
-    const instantiate = WebAssembly.instantiateStreaming;
-    WebAssembly.instantiateStreaming = async (...args) => {
-      const result = await instantiate(...args);
-      Object.assign(globalThis, { engineMemory: result.instance.exports.memory });
-      return result;
-    };
+    // Builds differ in which of the two they call.
+    for (const name of ['instantiate', 'instantiateStreaming']) {
+      const instantiate = WebAssembly[name];
+      WebAssembly[name] = async (...args) => {
+        const result = await instantiate(...args);
+        const { exports } = result.instance ?? result;
+        if ('open' in exports) Object.assign(globalThis, { engineMemory: exports.memory });
+        return result;
+      };
+    }
   });
   await tab.goto(site.hosting(body));
   for (let nth = 0; nth < seen; nth++) {

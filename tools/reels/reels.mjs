@@ -3,9 +3,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
+import { shippedStories } from '../shipped_stories.mjs';
 import { record } from './record.mjs';
-import '../node20.mjs';
 
 /** Names of files and what is in them. */
 export async function reels(engineFolder) {
@@ -16,15 +16,17 @@ export async function reels(engineFolder) {
     '../../crates/scenario/stories.json',
     '../../web/src/model/free_play.story',
   ].map((file) => readFileSync(join(here, file)));
-  const hash = [module, ...inputs].reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex');
+  const hash = [module, JSON.stringify(shippedStories()), ...inputs]
+    .reduce((sum, part) => sum.update(part), createHash('sha256'))
+    .digest('hex');
   const folder = join(engineFolder, 'reels');
   const stamp = join(folder, '.recorded-from');
   if (!existsSync(stamp) || readFileSync(stamp, 'utf8') !== hash) {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder);
-    const engine = await import(pathToFileURL(join(engineFolder, 'engine.js')));
-    engine.initSync({ module });
-    for (const [file, packed] of record(engine)) writeFileSync(join(folder, file), packed);
+    // Imported only now: Vite's configuration loads this file, and the engine's glue may not be built yet.
+    const { startEngine } = await import(new URL('../engine_in_node.mjs', import.meta.url).href);
+    for (const [file, packed] of record(startEngine())) writeFileSync(join(folder, file), packed);
     writeFileSync(stamp, hash);
   }
   const files = readdirSync(folder).filter((file) => !file.startsWith('.'));

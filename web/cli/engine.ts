@@ -4,13 +4,15 @@ import { readFileSync } from 'node:fs';
 import * as glue from '../engine/engine.js';
 import { beside } from '../src/engine/beside';
 import type { Engine } from '../src/engine/engine';
+import { withStories } from '../src/engine/stories';
+import { shippedStories } from '../src/engine/story_texts';
 import '../../tools/node20.mjs';
 
 export type CheckingEngine = Engine & Pick<typeof glue, 'checkStory'>;
 
 export function startEngine(): CheckingEngine {
   glue.initSync({ module: readFileSync(new URL(beside('../highwater-playground.wasm'))) });
-  return glue as unknown as CheckingEngine;
+  return withStories(glue as unknown as CheckingEngine, () => shippedStories);
 }
 
 /** A panic leaves the instance unusable. */

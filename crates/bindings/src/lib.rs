@@ -33,13 +33,6 @@ pub fn engine_version() -> String {
     env!("CARGO_PKG_VERSION").to_owned()
 }
 
-/// The stories that come with the engine.
-#[wasm_bindgen]
-#[must_use]
-pub fn stories() -> JsValue {
-    out(&session_view::stories())
-}
-
 /// The commands of the story language.
 #[wasm_bindgen]
 #[must_use]
@@ -106,12 +99,6 @@ pub fn moment_kinds() -> JsValue {
 #[must_use]
 pub fn purposes() -> JsValue {
     out(&view::command::purposes())
-}
-
-/// The text of a story by its name. Throws a `StoryError` when there is none.
-#[wasm_bindgen(js_name = storyText)]
-pub fn story_text(name: &str) -> Result<String, JsValue> {
-    session_view::story_text(name).map_err(|mistake| out(&mistake))
 }
 
 /// The load that the engine is measured by: steady produce for so many model seconds. Returns the steps it took.

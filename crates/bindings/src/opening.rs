@@ -14,8 +14,9 @@ pub fn open(
     by_hand: Option<String>,
     until: Option<f64>,
     most_work: Option<f64>,
+    is_shipped: Option<bool>,
 ) -> Result<Session, JsValue> {
-    start_opening(text, by_hand, until, most_work)?.finish()
+    start_opening(text, by_hand, until, most_work, is_shipped)?.finish()
 }
 
 /// Like `open`, but leaves it to the caller to play the story slice by slice.
@@ -25,11 +26,13 @@ pub fn start_opening(
     by_hand: Option<String>,
     until: Option<f64>,
     most_work: Option<f64>,
+    is_shipped: Option<bool>,
 ) -> Result<Opening, JsValue> {
     let wanted = Wanted {
         by_hand: by_hand.as_deref().unwrap_or_default(),
         until: until.map_or(0, whole),
         most_work: most_work.map(whole),
+        is_shipped: is_shipped == Some(true),
     };
     session_view::Opening::new(text, wanted).map(Opening).map_err(|mistake| out(&told(&mistake)))
 }

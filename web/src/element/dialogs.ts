@@ -1,6 +1,5 @@
 // The dialogs that are scripts of their own. Each is loaded when the state first asks for it.
 
-import { loadDeferred } from '../engine/deferred';
 import type { Brought, Intent } from '../model/intent';
 import type { Editing, State } from '../model/state';
 import type { Store } from '../model/store';
@@ -87,8 +86,7 @@ class LazyDialog<Request> {
   }
 
   async #open(store: Store, request: Request): Promise<void> {
-    // From a dialog, any part of the engine is one click away.
-    this.#loading ??= Promise.all([this.#kind.load(store), loadDeferred().catch(() => {})]).then(([dialog]) => dialog);
+    this.#loading ??= this.#kind.load(store);
     this.#dialog = await this.#loading.catch(() => null);
     if (this.#hasEnded) this.#dialog?.end();
     else if (this.#dialog === null) {

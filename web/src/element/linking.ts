@@ -62,10 +62,17 @@ export class Linking {
     return share === null ? { trouble: partMissing } : share.openLink(link, engine);
   }
 
+  /** The name of the shipped story that a link refers to. Null if it has its own text, or cannot be read. */
+  async storyOf(link: string): Promise<string | null> {
+    const share = await import('../share/open').catch(() => null);
+    return (await share?.linkedStory(link))?.name ?? null;
+  }
+
   /** Like `read`, but on the story's reel. Null if the link needs the engine. */
   async readOnReel(link: string, reelOf: (story: string) => Promise<EngineHost | null>): Promise<OnReel | null> {
     const share = await import('../share/open').catch(() => null);
-    const story = (await share?.storyAsItIs(link)) ?? null;
+    const linked = await share?.linkedStory(link);
+    const story = linked?.hasActs === false ? linked.name : null;
     const room = story === null ? null : await reelOf(story);
     if (share === null || room === null) return null;
     const opened = await share.openLink(link, room.engine);

@@ -71,7 +71,7 @@ export class Mounted {
     this.#host = host;
     const receiver = {
       engineWanted: () => void this.#bringEngine(),
-      storyWanted: (name: string) => void this.#load({ name }, null),
+      storyWanted: (name: string | null) => void this.#load(name === null ? null : { name }, null),
     };
     this.#supply = new Supply(stored, receiver, coming);
     // The network is idle from now on, and an answer takes a round trip to begin.
@@ -168,7 +168,8 @@ export class Mounted {
       const isShown = await this.#showLinkOnReel(link, load);
       if (isShown || load !== this.#loads) return;
     }
-    const engine = await this.#supply.engine();
+    const name = await this.#linking.storyOf(link);
+    const engine = await (name === null ? this.#supply.engine() : this.#supply.engineFor({ name }));
     if (load !== this.#loads) return;
     if ('failed' in engine) {
       if (this.#store === null) this.#refuse(engine.failed);
@@ -177,12 +178,12 @@ export class Mounted {
     }
     const { room } = engine;
     const opened = await this.#linking.read(link, room.engine);
-    if ('text' in opened) await this.#supply.engineFor({ text: `${opened.text}\n${opened.linked.byHand}` });
     if (load !== this.#loads) return;
     this.#store ??= this.#makeStore(room);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
     else this.#store.openLink(room, opened);
     this.#ready();
+    this.#bringRestSoon(load);
   }
 
   async #showLinkOnReel(link: string, load: number): Promise<boolean> {
@@ -195,7 +196,7 @@ export class Mounted {
       return false;
     }
     this.#ready();
-    if (!this.#isBare) whenIdle(() => void this.#bringRest(load));
+    this.#bringRestSoon(load);
     return true;
   }
 
@@ -208,14 +209,13 @@ export class Mounted {
         ? null
         : await this.#supply.reel(isOwn ? FREE_PLAY_REEL : (wanted?.name ?? null));
     if (load !== this.#loads) return;
-    if (reel === null) {
-      await this.#loadEngine(load, wanted, at);
-      return;
+    if (reel === null) await this.#loadEngine(load, wanted, at);
+    else {
+      // The first picture has all it needs, so the network is free while it is drawn.
+      if (!this.#isBare) void this.#supply.engine();
+      this.#begin(reel, wanted, at);
     }
-    // The first picture has all it needs, so the network is free while it is drawn.
-    if (!this.#isBare) this.#supply.prefetch(reel);
-    this.#begin(reel, wanted, at);
-    if (!this.#isBare) whenIdle(() => void this.#bringRest(load));
+    this.#bringRestSoon(load);
   }
 
   /** Without a reel there is nothing to show before the engine is there. */
@@ -231,19 +231,27 @@ export class Mounted {
   /** To take over from the reel. Called again after a failure, it tries again. */
   async #bringEngine(): Promise<void> {
     const load = this.#loads;
-    const name = this.#store?.state.story?.name;
-    const engine = await this.#supply.engineFor(name ? { name } : null, this.#store?.state.sideOpen);
+    const engine = await this.#supply.engine();
     if (load !== this.#loads) return;
     if ('room' in engine) this.#store?.engineIsThere(engine.room);
     else this.#store?.engineIsMissing(engine.failed);
   }
 
-  async #bringRest(load: number): Promise<void> {
+  /** Downloads what may be needed later, the most urgent first, because the files share the line. */
+  #bringRestSoon(load: number): void {
+    if (this.#isBare || this.#store === null) return;
+    whenIdle(async () => {
+      if (load === this.#loads) await this.#bringEngine();
+      if (load !== this.#loads) return;
+      await Promise.all([fetchPanels(), this.#bringStoryList()]);
+      // Whoever needs a text asks again, and hears of a failure then.
+      await this.#supply.storyTexts().catch(() => {});
+    });
+  }
+
+  async #bringStoryList(): Promise<void> {
     const stories = await this.#supply.stories();
-    if (load !== this.#loads) return;
     if (this.#store !== null && stories.length > 0) this.#store.stories = stories;
-    await this.#bringEngine();
-    await fetchPanels();
   }
 
   #begin(room: EngineHost, wanted: Wanted, at: string | null): void {
@@ -313,6 +321,7 @@ export class Mounted {
         this.#isBare,
         (intent) => {
           if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
+          if (intent.want === 'find-story' && intent.open) void this.#bringStoryList();
           this.#store?.send(intent);
         },
         canOpenInFull(this.#host) ? this.#openInFull : null,

@@ -1,14 +1,21 @@
 // Loads what plays a story: the reel of a shipped story, which is quick, and the engine, which later takes over.
+//
+// The engine has no story texts. A shipped story's text comes with its reel, or with the script that has all of them.
 
-import { loadDeferred, PARTS, partsFor, prefetchDeferred } from '../engine/deferred';
-import type { Engine, EngineHost } from '../engine/engine';
+import { inTime } from '../engine/download';
+import type { EngineHost } from '../engine/engine';
 import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
 import { roomOf } from '../engine/recorded';
 import { readReel } from '../engine/reel';
 import type { Stored } from '../engine/stored';
+import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
+import { FREE_PLAY_REEL } from '../model/free_play';
 import type { Wanted } from '../model/opening';
 import { fetchBeyond, needsBeyond } from '../text/beyond';
+
+/** How long (ms) to wait for a reel or the cards. The page can do without them. */
+const OPTIONAL_FILE_MS = 5_000;
 
 /** A reel that the element began to fetch before this script was loaded. */
 export interface Coming {
@@ -19,17 +26,22 @@ export interface Coming {
 export interface Receiver {
   /** Something waits for the engine. */
   engineWanted(): void;
-  /** On a reel, another story is chosen. */
-  storyWanted(name: string): void;
+  /** Another story is chosen, and has to be downloaded. Null is the first one. */
+  storyWanted(name: string | null): void;
 }
 
 export class Supply {
   readonly #stored: Stored;
   readonly #receiver: Receiver;
-  readonly #coming: Coming | null;
+  #coming: Coming | null;
   #engine: Promise<EngineLoad> | null = null;
-  /** All shipped stories, once they are known. */
-  #stories: StoryListing[] = [];
+  /** The cards of all shipped stories, once they have arrived. */
+  #cards: StoryListing[] = [];
+  /** The stories of the reels that were loaded. */
+  readonly #fromReels = new Map<string, ShippedStory>();
+  /** What follows each of them in the list. */
+  readonly #next = new Map<string, StoryListing>();
+  #all: readonly ShippedStory[] | null = null;
 
   constructor(stored: Stored, receiver: Receiver, coming: Coming | null) {
     this.#stored = stored;
@@ -38,60 +50,79 @@ export class Supply {
   }
 
   /** The reel of a shipped story, by default of the first one. Null if there is none. */
-  async reel(name: string | null): Promise<EngineHost | null> {
-    const story = name ?? this.#stored.first;
-    const asked = this.#coming?.story === story ? this.#coming.reel : this.#stored.fetch(`${story}.reel`);
-    const text = await asked;
-    if (text === null) return null;
-    const reel = readReel(text);
-    // If they do not come, loading the engine tries again and reports the failure.
-    const lacksWords = needsBeyond(reel.text) && (await fetchBeyond().catch(() => true));
-    return lacksWords ? null : roomOf(reel, this.#stories, this.#receiver);
+  reel(name: string | null): Promise<EngineHost | null> {
+    return inTime('a reel', this.#reel(name ?? this.#stored.first), OPTIONAL_FILE_MS).catch(() => null);
   }
 
-  /** The cards of all shipped stories; empty if the server does not have them. */
+  async #reel(story: string): Promise<EngineHost | null> {
+    const coming = this.#coming?.story === story ? this.#coming.reel : null;
+    this.#coming = null;
+    const text = await (coming ?? this.#stored.fetch(`${story}.reel`));
+    if (text === null) return null;
+    const reel = readReel(text);
+    if (story !== FREE_PLAY_REEL) this.#fromReels.set(story, { listing: reel.listing, text: reel.text });
+    if (reel.next !== null) this.#next.set(story, reel.next);
+    // If they do not come, loading the engine tries again and reports the failure.
+    if (needsBeyond(reel.text)) await fetchBeyond();
+    return roomOf(reel, this.#cards, this.#receiver);
+  }
+
+  /** The list of all shipped stories: their cards, or without those the plain list. Empty if neither can be loaded. */
   async stories(): Promise<StoryListing[]> {
-    const text = this.#stories.length > 0 ? null : await this.#stored.fetch('all.stories');
-    if (text !== null) this.#stories = JSON.parse(text) as StoryListing[];
-    return this.#stories;
+    const cards = async () => {
+      const text = await this.#stored.fetch('all.stories');
+      if (text !== null) this.#cards = JSON.parse(text) as StoryListing[];
+    };
+    if (this.#cards.length === 0) await inTime('the cards', cards(), OPTIONAL_FILE_MS).catch(() => {});
+    if (this.#cards.length === 0) await this.storyTexts().catch(() => {});
+    return this.#cards.length > 0 || this.#all !== null ? this.#listings() : [];
+  }
+
+  /** Rejects if the download fails; the next call tries again. */
+  async storyTexts(): Promise<void> {
+    this.#all ??= (await inTime('the texts of the stories', import('../engine/story_texts'))).shippedStories;
   }
 
   /** The engine; after a failure the next call tries again. */
   engine(): Promise<EngineLoad> {
-    this.#engine ??= Promise.all([engineAndWords(), this.stories()]).then(([load, stories]) => {
-      if ('failed' in load) this.#engine = null;
-      if ('failed' in load || stories.length === 0) return load;
-      // The engine knows its stories only by their file names. Titles, groups and order come from the cards.
-      return { room: { ...load.room, engine: { ...load.room.engine, stories: () => stories } } };
+    this.#engine ??= engineAndWords().then((load) => {
+      if ('room' in load) return { room: this.#withStories(load.room) };
+      this.#engine = null;
+      return load;
     });
     return this.#engine;
   }
 
-  /** Starts to download what the story on this reel will need. */
-  prefetch(reel: EngineHost): void {
-    void this.engine();
-    prefetchDeferred(partsFor(reel.engine.storyText('')));
+  /** The engine, with the text of this story. */
+  async engineFor(wanted: Wanted): Promise<EngineLoad> {
+    const lacksText = (wanted === null || 'name' in wanted) && this.#lacks(wanted?.name ?? null);
+    const [load, failure] = await Promise.all([this.engine(), lacksText && this.storyTexts().catch(failedLoad)]);
+    return failure || load;
   }
 
-  /** The engine, with the deferred parts that this story or the details beside it use. */
-  async engineFor(wanted: Wanted, showsDetails = false): Promise<EngineLoad> {
-    if (wanted !== null && 'text' in wanted) prefetchDeferred(partsFor(wanted.text));
-    const load = await this.engine();
-    if ('failed' in load) return load;
-    const parts = showsDetails ? PARTS : partsFor(textOf(wanted, load.room.engine));
-    return loadDeferred(parts).then(() => load, failedLoad);
+  #withStories(host: EngineHost): EngineHost {
+    const shipped = () => this.#all ?? [...this.#fromReels.values()];
+    return {
+      ...host,
+      engine: { ...withStories(host.engine, shipped), stories: () => this.#listings() },
+      library: { lacks: (name) => this.#lacks(name), storyWanted: this.#receiver.storyWanted },
+    };
   }
-}
 
-function textOf(wanted: Wanted, engine: Engine): string {
-  if (wanted === null) return '';
-  if ('text' in wanted) return wanted.text;
-  return engine.stories().some(({ name }) => name === wanted.name) ? engine.storyText(wanted.name) : '';
+  #lacks(name: string | null): boolean {
+    return this.#all === null && (name === null || !this.#fromReels.has(name));
+  }
+
+  #listings(): StoryListing[] {
+    if (this.#cards.length > 0) return this.#cards;
+    if (this.#all !== null) return this.#all.map(({ listing }) => listing);
+    return [...this.#fromReels].flatMap(([name, { listing }]) => [listing, this.#next.get(name) ?? []].flat());
+  }
 }
 
 /** Loads the engine together with the sentences for the answers that only it gives. */
 async function engineAndWords(): Promise<EngineLoad> {
-  const words = fetchBeyond().then(() => null, failedLoad);
+  const words = inTime("the engine's sentences", fetchBeyond()).then(() => null, failedLoad);
   const load = await loadEngine();
   return 'failed' in load ? load : ((await words) ?? load);
 }

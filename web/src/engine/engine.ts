@@ -25,6 +25,7 @@ import type {
 
 export interface Engine {
   engineVersion(): string;
+  /** The shipped stories that are known so far. See `EngineHost.library`. */
   stories(): StoryListing[];
   /** Every command of the story language, with the menus that offer it. */
   commands(): CommandListing[];
@@ -52,9 +53,9 @@ export interface Engine {
   /**
    * Runs the story, then the user's actions as `Session.byHand` wrote them, then on to `until` (µs since `begin`). Throws a
    * `StoryError` for a wrong story, or when the run needs more than `mostWork`. A unit of work is one step of a small
-   * cluster.
+   * cluster. The work of a story that `isShipped` does not count.
    */
-  open(text: string, byHand?: string, until?: number, mostWork?: number): Session;
+  open(text: string, byHand?: string, until?: number, mostWork?: number, isShipped?: boolean): Session;
   /** Like `open`, but the caller plays it slice by slice. A reel has nothing to compute and lacks it. */
   startOpening?(...request: Parameters<Engine['open']>): PartlyOpen;
 }
@@ -206,6 +207,13 @@ export interface EngineHost {
     engineWanted(): void;
     /** Another story is chosen; it may have a reel too. */
     storyWanted(name: string): void;
+  };
+  /** Present where the texts of shipped stories arrive apart from the engine. */
+  library?: {
+    /** Whether this story, or with null the first one, has to be downloaded before it can be opened. */
+    lacks(name: string | null): boolean;
+    /** Downloads a story and opens it. */
+    storyWanted(name: string | null): void;
   };
   /** Starts a fresh instance. All sessions of the page are lost, and the listeners rebuild theirs. */
   restart(): void;

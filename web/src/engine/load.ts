@@ -1,8 +1,9 @@
 // Loads the WebAssembly module and its glue once per page, for all elements, and restarts it after a panic.
 
-import { loadDeferred } from './deferred';
-import type { Engine, EngineHost } from './engine';
+import { inTime } from './download';
+import type { EngineHost } from './engine';
 import { engineModule } from './module';
+import { type EngineExports, withStories } from './stories';
 import { warmUp } from './warm_up';
 
 export type EngineLoad =
@@ -10,9 +11,11 @@ export type EngineLoad =
   | { failed: { kind: 'no-webassembly' } | { kind: 'engine-did-not-load'; detail: string } };
 
 let loading: Promise<EngineLoad> | undefined;
+/** Kept when only the glue fails, so that another try does not download the module again. */
+let compiling: Promise<WebAssembly.Module> | undefined;
 const listeners = new Set<() => void>();
 
-/** Never rejects; after a failure the next call tries again. */
+/** An engine that knows no shipped story. Never rejects; after a failure the next call tries again. */
 export async function loadEngine(): Promise<EngineLoad> {
   if (typeof WebAssembly !== 'object') return { failed: { kind: 'no-webassembly' } };
   loading ??= start().then(
@@ -30,13 +33,17 @@ export function failedLoad(error: unknown): EngineLoad {
 }
 
 async function start(): Promise<EngineHost> {
-  // Fetch the module while the glue is loading.
-  const answer = engineModule();
-  answer.catch(() => {});
-  const glue = await import('../../engine/engine.js');
-  await glue.default({ module_or_path: answer });
+  compiling ??= engineModule().catch((error: unknown) => {
+    compiling = undefined;
+    throw error;
+  });
+  const [module, glue] = await Promise.all([
+    compiling,
+    inTime("the engine's script", import('../../engine/engine.js')),
+  ]);
+  await glue.default({ module_or_path: module });
   const host: EngineHost = {
-    engine: glue as unknown as Engine,
+    engine: withStories(glue as unknown as EngineExports, () => []),
     restart() {
       glue.__wbg_reset_state();
       for (const rebuild of listeners) rebuild();
@@ -49,10 +56,6 @@ async function start(): Promise<EngineHost> {
       return error instanceof WebAssembly.RuntimeError;
     },
   };
-  // Whoever needs a part asks again, and hears of a failure then.
-  loadDeferred().then(
-    () => warmUp(host),
-    () => {},
-  );
+  warmUp(host);
   return host;
 }

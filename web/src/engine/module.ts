@@ -2,24 +2,29 @@
 // (web/one_file.config.mjs).
 
 import { beside, hasPageBeside } from './beside';
+import { download, inTime } from './download';
 
 /**
- * The package's folder has the engine's core packed with xz, a quarter smaller than with a server's gzip. A bundler
- * publishes only the plain file, which is the whole engine.
+ * The package's folder has the engine packed with xz, a quarter smaller than with a server's gzip. A bundler publishes only
+ * the plain file. Either is compiled while it arrives.
  */
-export function engineModule(): Promise<Response> {
-  return hasPageBeside ? unpacked(beside('highwater-playground.wasm.xz')).catch(plainModule) : plainModule();
+export function engineModule(): Promise<WebAssembly.Module> {
+  return hasPageBeside ? packedModule().catch(plainModule) : plainModule();
 }
 
-function plainModule(): Promise<Response> {
-  return fetch(new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url));
+async function plainModule(): Promise<WebAssembly.Module> {
+  return compile(await download(new URL(/* @vite-ignore */ './highwater-playground.wasm', import.meta.url)));
 }
 
-/** It is unpacked and compiled while it arrives. */
-async function unpacked(address: string): Promise<Response> {
-  const [answer, { default: xz }] = await Promise.all([fetch(address), import('xz-decompress')]);
-  // Some servers answer a request for a missing file with their start page.
-  const isPage = answer.headers.get('content-type')?.startsWith('text/html');
-  if (!answer.ok || isPage || answer.body === null) throw new Error(`${address} is not served`);
-  return new Response(new xz.XzReadableStream(answer.body), { headers: { 'content-type': 'application/wasm' } });
+async function packedModule(): Promise<WebAssembly.Module> {
+  const packed = download(beside('highwater-playground.wasm.xz'));
+  const unpacker = inTime('the xz decoder', import('xz-decompress'));
+  // Without the decoder the packed file would only slow down the plain one.
+  unpacker.catch(async () => (await packed).cancel()).catch(() => {});
+  const [bytes, { default: xz }] = await Promise.all([packed, unpacker]);
+  return compile(new xz.XzReadableStream(bytes));
+}
+
+function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
+  return WebAssembly.compileStreaming(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }));
 }

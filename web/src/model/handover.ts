@@ -87,10 +87,10 @@ export class Handover {
   takeOver(room: EngineHost): readonly Intent[] {
     const presenter = this.#presenter;
     const { run } = presenter;
-    const { shown, story } = presenter.state;
+    const { shown } = presenter.state;
     this.#next = null;
     if (run !== null && shown !== null) {
-      run.moveTo(room.engine, story?.name == null ? run.story : room.engine.storyText(story.name));
+      run.moveTo(room.engine);
       presenter.replan();
     }
     const waited = this.#waiting;

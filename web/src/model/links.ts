@@ -50,7 +50,7 @@ export class Links {
     this.#waiting = null;
     this.#unjudged = null;
     const { byHand, at } = linked;
-    this.#slices.open(room, [text, byHand, at.time, mostWork], (opened) => {
+    this.#slices.open(room, [text, byHand, at.time, mostWork, 'name' in linked.story], (opened) => {
       if ('run' in opened) {
         found();
         this.#show(opened.run, link);

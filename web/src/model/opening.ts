@@ -42,14 +42,20 @@ export class Opening {
 
   /** Opens a story by name or text; the first one of the list when nothing is wanted. */
   open(wanted: Wanted, at: string | null = null): void {
-    this.#presenter.set(listsOf(this.#presenter.room.engine));
-    const { stories } = this.#presenter.state;
+    const { engine, library } = this.#presenter.room;
     const text = wanted !== null && 'text' in wanted ? wanted.text : null;
+    const name = wanted !== null && 'name' in wanted ? wanted.name : null;
+    if (text === null && library?.lacks(name)) {
+      this.#presenter.set({ waiting: true });
+      library.storyWanted(name);
+      return;
+    }
+    this.#presenter.set(listsOf(engine));
+    const { stories } = this.#presenter.state;
     const title = (wanted !== null && 'title' in wanted && wanted.title) || '';
-    const listing = wanted !== null && 'name' in wanted ? stories.find(({ name }) => name === wanted.name) : stories[0];
+    const listing = name === null ? stories[0] : stories.find((story) => story.name === name);
     if (text === null && listing === undefined) {
-      const name = wanted !== null && 'name' in wanted ? wanted.name : '';
-      this.broken({ kind: 'story-unknown', name, names: stories.map((story) => story.name) });
+      this.broken({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
       return;
     }
     if (text === FREE_PLAY) {
@@ -57,7 +63,7 @@ export class Opening {
       this.#playing.play('forwards');
       this.#presenter.set({ touched: false });
     } else if (text !== null) this.#begin(text, { name: null, title, summary: '' }, at);
-    else if (listing !== undefined) this.#begin(this.#presenter.room.engine.storyText(listing.name), listing, at);
+    else if (listing !== undefined) this.#begin(engine.storyText(listing.name), listing, at);
   }
 
   #begin(text: string, head: NonNullable<State['story']>, at: string | null): void {

@@ -49,7 +49,7 @@ export interface PlayedAct extends TriedLine {
 
 export class Run {
   #engine: Engine;
-  story: string;
+  readonly story: string;
   /** Actions that came with the story, as from a link. */
   readonly #byHand: string;
   /** Null while the run sleeps. */
@@ -361,16 +361,14 @@ export class Run {
   // ── from one engine to the next ──
 
   /** From a reel to the engine. */
-  moveTo(engine: Engine, story: string): void {
+  moveTo(engine: Engine): void {
     this.#engine = engine;
-    this.story = story;
-    this.rebuild([]);
+    this.rebuild();
   }
 
   /** Replays the story and its actions in a fresh engine. */
-  rebuild(acts: readonly Act[] = this.#acts): void {
+  rebuild(): void {
     this.lost();
-    this.#acts = acts;
     atOnce(this.waking());
   }
 

@@ -90,9 +90,9 @@ export class Store {
     });
   }
 
-  /** Sets the list of stories while a reel is playing. */
+  /** The list of stories arrives after the first picture. */
   set stories(stories: State['stories']) {
-    if (this.#presenter.room.recorded !== undefined) this.#presenter.set({ stories });
+    this.#presenter.set({ stories });
   }
 
   /** Switches to the engine only if the link is valid. Otherwise the current run stays. */

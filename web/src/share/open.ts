@@ -15,13 +15,13 @@ export async function openLink(fragment: string, engine: Engine): Promise<Opened
   return 'wrong' in read ? { trouble: troubleOf(read.wrong) } : found(read.linked, engine);
 }
 
-/** The name of the shipped story, if the link has no actions of the user. Its reel may then be enough. */
-export async function storyAsItIs(fragment: string): Promise<string | null> {
+/** The shipped story that a link names, if any. Without acts of the user, its reel may be enough. */
+export async function linkedStory(fragment: string): Promise<{ name: string; hasActs: boolean } | null> {
   if (typeof DecompressionStream === 'undefined') return null;
   const read = await readLink(fragment);
   if ('wrong' in read) return null;
   const { story, byHand } = read.linked;
-  return 'name' in story && byHand === '' ? story.name : null;
+  return 'name' in story ? { name: story.name, hasActs: byHand !== '' } : null;
 }
 
 function found(linked: Linked, engine: Engine): OpenedLink | { trouble: TroubleText } {

@@ -420,13 +420,15 @@ test('when the engine stops on a mistake of ours, every element of the page is b
   await page.addInitScript(() => {
     // Without it there is no warm-up, which could meet the trap first.
     delete globalThis.requestIdleCallback;
-    const instantiate = WebAssembly.instantiateStreaming;
-    WebAssembly.instantiateStreaming = async (...args) => {
-      const { module, instance } = await instantiate(...args);
+    const instantiate = WebAssembly.instantiate;
+    WebAssembly.instantiate = async (...args) => {
+      const instance = await instantiate(...args);
+      // The xz decoder is a module too.
+      if (!(instance instanceof WebAssembly.Instance)) return instance;
       const session_runOn = () => {
         throw new WebAssembly.RuntimeError('unreachable');
       };
-      return { module, instance: { exports: { ...instance.exports, session_runOn } } };
+      return { module: args[0], instance: { exports: { ...instance.exports, session_runOn } } };
     };
   });
   await page.route('**/embed.html', (route) =>

@@ -18,14 +18,16 @@ async function trapWhenArmed(page, what = 'session_runOn') {
   await page.addInitScript((what) => {
     // Without it there is no warm-up, which could meet the trap first.
     delete globalThis.requestIdleCallback;
-    const instantiate = WebAssembly.instantiateStreaming;
-    WebAssembly.instantiateStreaming = async (...args) => {
-      const { module, instance } = await instantiate(...args);
+    const instantiate = WebAssembly.instantiate;
+    WebAssembly.instantiate = async (...args) => {
+      const instance = await instantiate(...args);
+      // The xz decoder is a module too.
+      if (!(instance instanceof WebAssembly.Instance)) return instance;
       const trapping = (...args) => {
         if (globalThis.armed) throw new WebAssembly.RuntimeError('unreachable');
         return instance.exports[what](...args);
       };
-      return { module, instance: { exports: { ...instance.exports, [what]: trapping } } };
+      return { module: args[0], instance: { exports: { ...instance.exports, [what]: trapping } } };
     };
   }, what);
 }
@@ -164,14 +166,16 @@ for (const [file, button, dialog] of [
 test('a panic during the warm-up restarts the engine without a word', async () => {
   const { page, problems } = await openPage(site, desktop);
   await page.addInitScript(() => {
-    const instantiate = WebAssembly.instantiateStreaming;
-    WebAssembly.instantiateStreaming = async (...args) => {
-      const { module, instance } = await instantiate(...args);
+    const instantiate = WebAssembly.instantiate;
+    WebAssembly.instantiate = async (...args) => {
+      const instance = await instantiate(...args);
+      // The xz decoder is a module too.
+      if (!(instance instanceof WebAssembly.Instance)) return instance;
       const session_runOn = () => {
         performance.mark('trapped');
         throw new WebAssembly.RuntimeError('unreachable');
       };
-      return { module, instance: { exports: { ...instance.exports, session_runOn } } };
+      return { module: args[0], instance: { exports: { ...instance.exports, session_runOn } } };
     };
   });
   await page.goto(site.firstStory);

@@ -1,8 +1,6 @@
 // The engine as it is shipped, optimised module included, started in Node.
 
-import { readFileSync } from 'node:fs';
-import * as engine from '../../engine/engine.js';
-import '../../../tools/node20.mjs';
+export { startEngine } from '../../../tools/engine_in_node.mjs';
 
 /** Reads as little of the board as possible, for callers that only need a position. */
 export const nothingSeen = {
@@ -18,9 +16,3 @@ export const nothingSeen = {
   fields: 0,
   message: null,
 };
-
-/** Instantiates the module of the last build; the exports are then ready to be called. */
-export function startEngine() {
-  engine.initSync({ module: readFileSync('dist/highwater-playground.wasm') });
-  return engine;
-}

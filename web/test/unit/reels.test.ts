@@ -10,7 +10,6 @@ import { joined } from '../../src/engine/timeline';
 import type { Cause, Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
 import { groupsOf } from '../../src/model/grouping';
 import { eventCourse } from '../../src/model/pacing';
-import { storyHash } from '../../src/share/story_hash';
 import { becauseSentence } from '../../src/text/because';
 import { needsBeyond } from '../../src/text/beyond';
 import { logLines } from '../../src/text/happened';
@@ -42,9 +41,8 @@ it('there is a reel for every story, and the first of them is what an element sh
   expect(stored.first).toBe(stories[0]?.name);
 });
 
-it('a reel knows its story by the hash that a link has', async () => {
-  for (const { name } of engine.stories())
-    expect(storyHash((await reelOf(name)).text), name).toBe(storyHash(engine.storyText(name)));
+it('a reel has the exact text of its story, which the engine goes on with', async () => {
+  for (const { name } of engine.stories()) expect((await reelOf(name)).text, name).toBe(engine.storyText(name));
 });
 
 it('no reel is larger than a picture in a document', () => {

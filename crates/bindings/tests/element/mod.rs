@@ -67,7 +67,7 @@ async fn the_element_seeks_to_a_caption_and_back() {
     let at_start = get(&element, "digest");
 
     let detail = seek(&element, "elected").await;
-    let timeline = bindings::open(STORY, None, None, None).unwrap().timeline(0.0);
+    let timeline = bindings::open(STORY, None, None, None, None).unwrap().timeline(0.0);
     let caption = get(&get(&timeline, "captions"), "1");
     assert_eq!(get(&detail, "caption"), "elected");
     assert_eq!(get(&detail, "position"), get(&caption, "position"));

@@ -22,8 +22,10 @@ pub struct Wanted<'a> {
     pub by_hand: &'a str,
     /// It is played on to this time, in µs since the story's begin.
     pub until: u64,
-    /// Units of work at most (see `effort`), beside what a story that comes with the engine takes itself; no bound when none.
+    /// Units of work at most (see `effort`); no bound when none.
     pub most_work: Option<u64>,
+    /// The story is one of ours, so only what comes after it counts towards `most_work`.
+    pub is_shipped: bool,
 }
 
 impl Session {

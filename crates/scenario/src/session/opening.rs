@@ -8,7 +8,6 @@ use std::vec::IntoIter;
 
 use super::Session;
 use super::by_hand::Wanted;
-use crate::catalog::STORIES;
 use crate::effort::Effort;
 use crate::language::command::{Command, Line};
 use crate::language::error::{Code, StoryError};
@@ -48,7 +47,7 @@ impl Opening {
             return Err(StoryError::new(Code::TextTooLong, (1, 1), found, expected));
         }
         let mut session = Session::unplayed(text, &story);
-        let is_shipped = STORIES.iter().any(|story| story.text == text);
+        let Wanted { is_shipped, .. } = wanted;
         session.runner.effort = Effort::new(wanted.most_work.filter(|_| !is_shipped));
         let by_hand = Vec::from_iter(wanted.by_hand.lines().map(String::from));
         let opening = Opening::of_lines(session, story.lines, false);

@@ -1,0 +1,60 @@
+// @ts-check
+// Turns the compiled crates into the modules of web/engine: glue by wasm-bindgen, then wasm-opt. The two modules are processed
+// side by side, and each only if its input has changed. The argument is the Cargo profile.
+
+import { execFile } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { root } from './command.mjs';
+import { wasmTools } from './setup.mjs';
+
+const profile = process.argv[2];
+const folder = join(root, 'web/engine');
+
+const modules = [
+  {
+    name: 'engine',
+    crate: 'bindings',
+    // The page starts a fresh instance of the engine when one has panicked.
+    glue: ['--experimental-reset-state-function'],
+    // Sorting by name brings similar functions together, which compresses better.
+    passes: ['--skip-pass=inlining-optimizing', '-O2', '--reorder-functions-by-name'],
+  },
+  // Fetched only for Your cluster, so a quick pass of the optimiser is enough.
+  { name: 'planner', crate: 'planner_bindings', glue: [], passes: ['-O1'] },
+];
+
+/** What every browser of the last years has. `--all-features` would write modules that do not load. */
+const features = [
+  '--enable-bulk-memory',
+  '--enable-nontrapping-float-to-int',
+  '--enable-sign-ext',
+  '--enable-mutable-globals',
+  '--enable-reference-types',
+  '--enable-multivalue',
+];
+
+/** @param {string} program @param {string[]} args */
+const run = (program, args) => promisify(execFile)(program, args, { cwd: root });
+
+/** @param {typeof modules[number]} module */
+async function finish({ name, crate, glue, passes }) {
+  const compiled = join(root, `target/wasm32-unknown-unknown/${profile}/${crate}.wasm`);
+  const inputs = [compiled, join(root, 'package-lock.json'), new URL(import.meta.url)];
+  const hash = inputs.reduce((sum, file) => sum.update(readFileSync(file)), createHash('sha256')).digest('hex');
+  const stamp = join(folder, `.${name}-built-from`);
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === hash) return;
+
+  rmSync(stamp, { force: true });
+  const output = ['--out-dir', folder, '--out-name', name];
+  await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
+  const file = join(folder, `${name}_bg.wasm`);
+  const optimise = ['node_modules/binaryen/bin/wasm-opt', '--low-memory-unused', ...passes, ...features];
+  if (profile !== 'quick') await run(process.execPath, [...optimise, file, '-o', file]);
+  writeFileSync(stamp, hash);
+}
+
+mkdirSync(folder, { recursive: true });
+await Promise.all(modules.map(finish));

@@ -1,0 +1,6 @@
+// All shipped stories, as the build wrote them (tools/shipped_stories.mjs). The page loads this file on demand.
+
+import all from '../../engine/stories.json';
+import type { ShippedStory } from './stories';
+
+export const shippedStories: readonly ShippedStory[] = all;
