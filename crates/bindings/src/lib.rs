@@ -1,17 +1,15 @@
-//! The engine as JavaScript sees it: the only crate that knows JavaScript. It converts and passes on, nothing else.
+//! WebAssembly exports of the engine. The planner has its own, in `planner_bindings`.
 //!
-//! Values go out as plain objects, 64-bit integers as numbers. A mistake in outside text is thrown as a plain `StoryError`.
-
-mod question;
+//! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
 
 mod opening;
+mod request;
 
-pub use opening::open;
+pub use opening::{open, start_opening};
 use replication::base::time::Micros;
 use serde::Serialize;
 use simulation::workload::{Shape, Workload, fast_forward};
 use view::lane::Columns;
-use view::seen::Seen as BoardSeen;
 use view::session_view::{self, SessionView};
 use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -26,7 +24,7 @@ pub fn start() {
     console_error_panic_hook::set_once();
 }
 
-/// The version of the engine. Links name it, so that an old link can be opened by the engine that wrote it.
+/// The version of the engine. Stored in links, so that the page can warn when a link comes from another version.
 #[wasm_bindgen(js_name = engineVersion)]
 #[must_use]
 pub fn engine_version() -> String {
@@ -118,52 +116,6 @@ pub struct Session {
 }
 
 #[wasm_bindgen]
-extern "C" {
-    /// What of the board the page shows.
-    #[derive(Debug)]
-    pub type Seen;
-
-    #[wasm_bindgen(method, getter)]
-    fn records(this: &Seen) -> f64;
-    #[wasm_bindgen(method, getter)]
-    fn whole(this: &Seen) -> f64;
-    #[wasm_bindgen(method, getter)]
-    fn first(this: &Seen) -> f64;
-    #[wasm_bindgen(method, getter)]
-    fn count(this: &Seen) -> f64;
-    #[wasm_bindgen(method, getter)]
-    fn open(this: &Seen) -> Vec<String>;
-    #[wasm_bindgen(method, getter)]
-    fn unfolded(this: &Seen) -> Vec<String>;
-    #[wasm_bindgen(method, getter)]
-    fn find(this: &Seen) -> String;
-    #[wasm_bindgen(method, getter)]
-    fn troubled(this: &Seen) -> bool;
-    #[wasm_bindgen(method, getter)]
-    fn idle(this: &Seen) -> bool;
-    #[wasm_bindgen(method, getter)]
-    fn fields(this: &Seen) -> f64;
-    #[wasm_bindgen(method, getter)]
-    fn message(this: &Seen) -> Option<String>;
-}
-
-fn seen_of(seen: &Seen) -> BoardSeen {
-    BoardSeen {
-        records: seen.records() as usize,
-        whole: seen.whole() as usize,
-        first: seen.first() as usize,
-        count: seen.count() as usize,
-        open: seen.open(),
-        unfolded: seen.unfolded(),
-        find: seen.find(),
-        troubled: seen.troubled(),
-        idle: seen.idle(),
-        fields: seen.fields() as usize,
-        message: seen.message(),
-    }
-}
-
-#[wasm_bindgen]
 impl Session {
     #[must_use]
     pub fn configs(&self) -> JsValue {
@@ -199,8 +151,9 @@ impl Session {
         Session { showing: self.showing.clone() }
     }
 
-    pub fn board(&mut self, position: f64, seen: &Seen) -> JsValue {
-        out(&self.showing.board(whole(position), &seen_of(seen)))
+    /// Seeks to a position and returns the part of its state that is in the viewport. Throws if that is malformed.
+    pub fn board(&mut self, position: f64, viewport: JsValue) -> Result<JsValue, JsValue> {
+        Ok(out(&self.showing.board(whole(position), &request::viewport(viewport)?)))
     }
 
     #[wasm_bindgen(js_name = positionAt)]
@@ -212,9 +165,9 @@ impl Session {
         out(&self.showing.happened(whole(position), count as usize))
     }
 
-    /// `undefined` if the subject of the question does not exist.
-    pub fn why(&mut self, question: &JsValue) -> JsValue {
-        let question = question::read(question);
+    /// The chain of causes. Empty if the question is malformed.
+    pub fn why(&mut self, question: JsValue) -> JsValue {
+        let question = request::question(question);
         out(&question.map_or_else(Vec::new, |question| self.showing.why(&question)))
     }
 
@@ -224,7 +177,7 @@ impl Session {
         out(&self.showing.ledger(newest as usize))
     }
 
-    /// Of every topic when none is named.
+    /// The JMX metrics of one broker or controller.
     #[must_use]
     pub fn metrics(&self, process: &str) -> JsValue {
         out(&self.showing.metrics(process))

@@ -1,10 +1,15 @@
 //! Opening a story and acting in it, at once or in slices.
 
+use js_sys::Reflect;
 use view::session_view::{self, SessionView, Wanted, told};
-use wasm_bindgen::JsValue;
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::Performance;
 
 use crate::{Session, out, whole};
+
+/// In steps of a small cluster; well under a millisecond.
+const WORK_BETWEEN_CLOCK_READINGS: u32 = 200;
 
 /// Runs a story, then optionally the user's lines and on to a time, within an optional work limit. Throws a
 /// `StoryError`.
@@ -61,6 +66,20 @@ impl Opening {
     /// Plays about so many units of work and returns whether everything is played. Throws a `StoryError`.
     pub fn advance(&mut self, work: u32) -> Result<bool, JsValue> {
         self.0.advance(work.into()).map_err(|mistake| out(&told(&mistake)))
+    }
+
+    /// Plays until everything is played, which it returns, or until `performance.now()` reaches the deadline. It always
+    /// makes progress. Throws a `StoryError`.
+    #[wasm_bindgen(js_name = advanceUntil)]
+    pub fn advance_until(&mut self, deadline: f64) -> Result<bool, JsValue> {
+        // From the global object, because a worker and Node have no `window`.
+        let clock: Performance = Reflect::get(&js_sys::global(), &"performance".into())?.unchecked_into();
+        loop {
+            let is_done = self.advance(WORK_BETWEEN_CLOCK_READINGS)?;
+            if is_done || clock.now() >= deadline {
+                return Ok(is_done);
+            }
+        }
     }
 
     /// In percent.

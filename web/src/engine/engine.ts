@@ -63,6 +63,8 @@ export interface Engine {
 export interface PartlyOpen {
   /** Plays about so many steps and returns whether everything is played. Throws a `StoryError`. */
   advance(work: number): boolean;
+  /** Like `advance`, but plays until `performance.now()` reaches the deadline. */
+  advanceUntil(deadline: number): boolean;
   /** In percent. */
   progress(): number;
   /** Plays whatever is left, and frees this object. */

@@ -101,7 +101,7 @@ function* laterSlices<T>(work: Work<T>, progress: number, done: (result: T) => v
       yield piece.value;
       const deadline = performance.now() + SLICE_MS;
       // What follows 100 % is a few large pieces, such as drawing. Each gets a slice of its own.
-      do piece = work.next();
+      do piece = work.next(deadline);
       while (!piece.done && piece.value < 100 && performance.now() < deadline);
     }
   } finally {

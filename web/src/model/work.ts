@@ -2,8 +2,11 @@
 
 import { type Engine, isStoryError, type PartlyOpen, type Session } from '../engine/engine';
 
-/** Yields its progress in percent, after about every `PIECE` units of work. If it is ended early, it frees what it holds. */
-export type Work<T = void> = Generator<number, T>;
+/**
+ * Yields its progress in percent, after about every `PIECE` units of work. Given a deadline on the clock of
+ * `performance.now()`, it may work until then without yielding. If it is ended early, it frees what it holds.
+ */
+export type Work<T = void> = Generator<number, T, number | undefined>;
 
 /** A unit is a step, or a replica changed in one. */
 export const PIECE = 200;
@@ -43,7 +46,10 @@ export function* trying(session: Session, position: number, line: string): Work<
 }
 
 function* advancing(started: PartlyOpen): Work {
-  while (!started.advance(PIECE)) yield started.progress();
+  let deadline: number | undefined;
+  while (!(deadline === undefined ? started.advance(PIECE) : started.advanceUntil(deadline))) {
+    deadline = yield started.progress();
+  }
 }
 
 /** Plays on until a position has been played, as far as the run goes. */

@@ -1,0 +1,81 @@
+//! Decodes the objects that the page passes to the engine.
+//!
+//! Numbers arrive as `f64` and are converted with saturation, so `Infinity` means "all".
+
+use serde::Deserialize;
+use view::seen::Seen;
+use view::why::Question;
+use wasm_bindgen::JsValue;
+
+#[derive(Deserialize, Default)]
+#[serde(default)]
+struct ViewportFields {
+    records: f64,
+    whole: f64,
+    first: f64,
+    count: f64,
+    open: Vec<String>,
+    unfolded: Vec<String>,
+    find: String,
+    troubled: bool,
+    idle: bool,
+    fields: f64,
+    message: Option<String>,
+}
+
+pub fn viewport(value: JsValue) -> Result<Seen, JsValue> {
+    let ViewportFields { records, whole, first, count, open, unfolded, find, troubled, idle, fields, message } =
+        serde_wasm_bindgen::from_value(value)?;
+    let [records, whole, first, count, fields] = [records, whole, first, count, fields].map(|number| number as usize);
+    Ok(Seen { records, whole, first, count, open, unfolded, find, troubled, idle, fields, message })
+}
+
+/// The fields of all kinds of question. A tagged enum would bring serde's buffering code into the module.
+#[derive(Deserialize)]
+struct QuestionFields {
+    kind: String,
+    partition: Option<String>,
+    consumer: Option<String>,
+    producer: Option<String>,
+    group: Option<String>,
+    node: Option<String>,
+    key: Option<String>,
+    offset: Option<f64>,
+    broker: Option<f64>,
+    position: Option<f64>,
+    n: Option<f64>,
+}
+
+/// `None` if the kind is unknown, or a field that it needs is missing.
+pub fn question(value: JsValue) -> Option<Question> {
+    let QuestionFields { kind, partition, consumer, producer, group, node, key, offset, broker, position, n } =
+        serde_wasm_bindgen::from_value(value).ok()?;
+    let offset = offset.map(|offset| offset as i64);
+    let broker = broker.map(|broker| broker as i32);
+    let n = n.map(|n| n as u32);
+    Some(match kind.as_str() {
+        "record" => Question::Record { partition: partition?, offset: offset? },
+        "readable" => Question::Readable { consumer: consumer?, partition: partition?, offset: offset? },
+        "acknowledgement" => Question::Acknowledgement { producer: producer?, n: n? },
+        "loss" => Question::Loss { producer: producer?, n: n? },
+        "high-watermark" => Question::HighWatermark { partition: partition?, broker },
+        "leadership" => Question::Leadership { partition: partition? },
+        "membership" => Question::Membership { partition: partition?, broker: broker? },
+        "parked" => Question::Parked { key: key? },
+        "message" => Question::Message { key: key? },
+        "producer" => Question::Producer { node: node? },
+        "consumer" => Question::Consumer { node: node? },
+        "last-stable-offset" => Question::LastStableOffset { partition: partition? },
+        "transaction" => Question::Transaction { producer: producer? },
+        "lag" => Question::Lag { group: group?, partition: partition? },
+        "rebalance" => Question::Rebalance { group: group? },
+        "commit" => Question::Commit { consumer: consumer? },
+        "session" => Question::Session { broker: broker? },
+        "metadata" => Question::Metadata { broker: broker? },
+        "quorum" => Question::Quorum,
+        "controller" => Question::Controller { node: node? },
+        "refusal" => Question::Refusal { position: position? as u64 },
+        "last-refusal" => Question::LastRefusal { node: node? },
+        _ => return None,
+    })
+}
