@@ -1,12 +1,31 @@
-//! The exports, called in a real browser.
-#![cfg(target_arch = "wasm32")]
+//! The exports, called in a real browser. Natively these tests are compiled and linted, but not run.
+//!
+//! No test here may fetch several files at once. The test runner's server (tiny_http 0.12) gives each connection a
+//! thread for its lifetime, and in a burst it queues more connections than it has idle threads. The last ones then wait
+//! until the browser closes another, and the test hangs. Tests of the built page are in web/test/browser.
 
-mod element;
-
+use js_sys::{Array, JSON, Reflect};
 use simulation::digest::Digest;
+use wasm_bindgen::JsValue;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
+
+const STORY: &str = "cluster brokers=3\ntopic orders assignment=1,2,3\nbegin\nproduce orders k\nrun 1s";
+
+fn get(object: &JsValue, name: &str) -> JsValue {
+    Reflect::get(object, &name.into()).expect("an object")
+}
+
+fn object(json: &str) -> JsValue {
+    JSON::parse(json).expect("valid JSON")
+}
+
+fn session_at_its_end() -> (bindings::Session, f64) {
+    let mut session = bindings::open(STORY, None, None, None, None).expect("a valid story");
+    let end = get(&get(&session.timeline(0.0), "end"), "position").as_f64().expect("a number");
+    (session, end)
+}
 
 #[wasm_bindgen_test]
 fn engine_tells_its_version() {
@@ -39,7 +58,39 @@ fn random_walks_come_to_the_digests_of_other_machines() {
 #[wasm_bindgen_test]
 fn a_mistake_in_a_story_is_thrown_with_its_place() {
     let mistake = bindings::open("cluster brokers=3\ncrash b9", None, None, None, None).expect_err("there is no b9");
-    let field = |name: &str| js_sys::Reflect::get(&mistake, &name.into()).expect("it is an object");
-    assert_eq!(field("line").as_f64(), Some(2.0));
-    assert_eq!(field("code").as_string().as_deref(), Some("unknown-broker"));
+    assert_eq!(get(&mistake, "line"), 2);
+    assert_eq!(get(&mistake, "code"), "unknown-broker");
+}
+
+#[wasm_bindgen_test]
+fn a_viewport_selects_partitions_and_a_malformed_one_is_thrown() {
+    let (mut session, end) = session_at_its_end();
+    let mut partitions = |viewport: &str| {
+        session.board(end, object(viewport)).map(|board| Array::from(&get(&board, "partitions")).length())
+    };
+    assert_eq!(partitions(r#"{"whole": 1e999, "message": null}"#), Ok(1));
+    assert_eq!(partitions(r#"{"count": 5, "find": "orders"}"#), Ok(1));
+    assert_eq!(partitions(r#"{"count": 5, "find": "payments"}"#), Ok(0));
+    assert!(partitions(r#"{"open": 3}"#).is_err());
+}
+
+#[wasm_bindgen_test]
+fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
+    let (mut session, end) = session_at_its_end();
+    session.board(end, object("{}")).expect("every field has a default");
+    let mut causes = |question: &str| Array::from(&session.why(object(question))).length();
+    assert!(causes(r#"{"kind": "record", "partition": "orders-0", "offset": 0}"#) > 0);
+    for malformed in [r#"{"kind": "record", "partition": "orders-0"}"#, r#"{"kind": "weather"}"#, "null"] {
+        assert_eq!(causes(malformed), 0, "{malformed}");
+    }
+}
+
+#[wasm_bindgen_test]
+fn a_slice_ends_at_its_deadline_and_changes_nothing_in_the_run() {
+    let story = format!("{STORY}\nrun 60s");
+    let mut opening = bindings::start_opening(&story, None, None, None, None).expect("a valid story");
+    assert_eq!(opening.advance_until(0.0), Ok(false));
+    assert_eq!(opening.advance_until(f64::INFINITY), Ok(true));
+    let at_once = bindings::open(&story, None, None, None, None).expect("a valid story");
+    assert_eq!(opening.finish().expect("it was played").digest(), at_once.digest());
 }
