@@ -1,5 +1,5 @@
-// `npm run bless` records what is compared later: what stories print, their grammar, the view's TypeScript types, the bytes
-// of the page, its pictures. Read the difference before you commit it.
+// `npm run bless` records what is compared later: what stories print, their grammar, the view's TypeScript types and
+// the page's pictures. Read the difference before you commit it.
 
 import { build } from './build.mjs';
 import { must, script } from './command.mjs';
@@ -7,14 +7,12 @@ import { setup } from './setup.mjs';
 
 await script(async () => {
   setup({ tests: true });
-  // Imported late: they need the npm packages that setup installs.
+  // Imported late: it needs the npm packages that setup installs.
   const { blessPictures } = await import('../web/test/golden/bless.mjs');
-  const { bless } = await import('./budget/bytes.mjs');
   must('cargo', ['run', '--quiet', '-p', 'cli', '--', 'bless']);
   must('cargo', ['test', '--quiet', '-p', 'view', '-p', 'explain', '-p', 'planner', '--lib'], { BLESS: '1' });
   must('cargo', ['test', '--quiet', '-p', 'lab', '--test', 'conformance'], { BLESS: '1' });
   build();
-  await bless();
   await blessPictures();
   console.log('Recorded. `git diff` shows what changed: read it before you commit it.');
 });

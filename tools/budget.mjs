@@ -24,7 +24,7 @@ SECTION           ${sections.join(', ')}; all by default
 --all-sizes       measure the other checkout at the largest sizes too, which may take minutes each
 --rounds N        how often each build is measured; 3 by default
 --no-build        measure dist as it is
---check           compare the bytes of the last build with web/budget.json`;
+--check           check the last build against the ceilings in web/budget.json`;
 
 await script(async () => {
   const { values, positionals } = commandLine();
@@ -90,8 +90,7 @@ async function measure(name, rounds, other, allSizes) {
 
 async function check() {
   const bytes = await import('./budget/bytes.mjs');
-  const differences = await bytes.differences();
-  for (const difference of differences) console.error(difference);
-  if (differences.length > 0)
-    throw new Stop('If the change is meant, `npm run bless` records it; the commit says why.');
+  const violations = bytes.violations();
+  for (const violation of violations) console.error(violation);
+  if (violations.length > 0) throw new Stop('If this is intended, change web/budget.json and say why in the commit.');
 }

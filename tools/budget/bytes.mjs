@@ -1,95 +1,99 @@
-// The bytes of the built page, gzipped, as web/budget.json has them.
+// @ts-check
+// The gzipped size of the built page, and its check against the ceilings in web/budget.json.
 //
-// - idle: what an element costs before anybody looks at it, the script and what it imports at once
+// - idle: an element that is out of sight: the script, and what it imports statically
 // - first_picture: the reel of the first story, and the scripts that it needs
-// - largest_reel: what the first picture of another story costs at most in the place of the first one's reel
-// - on_demand: one line for each file that comes after that; a browser test shows that the first picture does without them
+// - largest_reel: the most that another story's reel costs in place of the first one
+// - on_demand: each file that comes later; a browser test shows that the first picture does without them
+// - other_on_demand: the ceiling for each later file that has none of its own
+// - all_on_demand: the later files together, without WebAssembly
 //
-// Reels are gzipped files; each counts as it is.
-//
-// gzip is pako's, in plain JavaScript: Node's own gives other bytes on another processor or in another version.
+// Reels and xz files are compressed already, and count as they are.
 
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { output, root } from '../command.mjs';
+import { gzipSync } from 'node:zlib';
+import { root } from '../command.mjs';
 
-const budgetFile = join(root, 'web/budget.json');
+/** The reel that an element asks for by default. */
+const FIRST_STORY = 'the_life_of_a_batch';
 
-/** The reel that an element asks for by itself. */
-const firstStory = 'the_life_of_a_batch';
+/**
+ * A script and all that it imports statically.
+ * @param {string} dist @param {string} file
+ * @returns {string[]}
+ */
+function withImports(dist, file, seen = new Set()) {
+  if (seen.has(file)) return [];
+  seen.add(file);
+  const imports = [...readFileSync(join(dist, file), 'utf8').matchAll(/\b(?:from|import)\s*["']\.\/([^"']+)["']/g)];
+  return [file, ...imports.flatMap(([, next = '']) => withImports(dist, next, seen))];
+}
 
-export const budget = () => JSON.parse(readFileSync(budgetFile, 'utf8'));
-
-/** Exact bytes are promised for one compiler: another one makes another module. */
-const compiler = () => output('rustc', ['--version']).split(' ')[1];
-
-export async function measure(folder = root) {
-  const dist = (file) => readFileSync(join(folder, 'dist', file));
-  const { gzip } = await import('pako');
-  const size = (files) => ({ gzip: files.reduce((sum, file) => sum + gzip(dist(file), { level: 9 }).length, 0) });
-  const first = [
-    ...importedAtOnce(dist, 'highwater-playground.js'),
-    ...importedAtOnce(dist, 'highwater-playground.mounted.js'),
-  ];
-  const reels = readdirSync(join(folder, 'dist/stories')).filter((file) => file.endsWith('.reel'));
-  const bytesOf = (reel) => dist(`stories/${reel}`).length;
-  const shipped = readdirSync(join(folder, 'dist')).filter((file) => /\.(js|css|wasm|xz)$/.test(file));
+/** The names of the files in a build, by when they are downloaded. */
+export function downloads(folder = root) {
+  const dist = join(folder, 'dist');
+  const idle = withImports(dist, 'highwater-playground.js');
+  const first = [...new Set([...idle, ...withImports(dist, 'highwater-playground.mounted.js')])];
+  const shipped = readdirSync(dist).filter((file) => /\.(js|css|wasm|xz|ftl)$/.test(file));
+  const reels = readdirSync(join(dist, 'stories')).filter((file) => file.endsWith('.reel'));
   return {
-    rustc: compiler(),
-    first_picture: {
-      gzip: size(first).gzip + bytesOf(`${firstStory}.reel`),
-    },
-    idle: size(importedAtOnce(dist, 'highwater-playground.js')),
-    largest_reel: { gzip: Math.max(...reels.map(bytesOf)) },
-    on_demand: Object.fromEntries(shipped.filter((file) => !first.includes(file)).map((file) => [file, size([file])])),
+    idle,
+    firstPicture: [...first, `stories/${FIRST_STORY}.reel`],
+    reels: reels.map((file) => `stories/${file}`),
+    onDemand: shipped.filter((file) => !first.includes(file)),
   };
 }
 
-function importedAtOnce(dist, file, seen = new Set()) {
-  if (seen.has(file)) return [];
-  seen.add(file);
-  const imports = [
-    ...dist(file)
-      .toString()
-      .matchAll(/\b(?:from|import)\s*["']\.\/([^"']+)["']/g),
-  ];
-  return [file, ...imports.flatMap(([, next]) => importedAtOnce(dist, next, seen))];
+function measure(folder = root) {
+  /** @param {string} file */
+  const size = (file) => {
+    const bytes = readFileSync(join(folder, 'dist', file));
+    return (/\.(reel|xz)$/.test(file) ? bytes : gzipSync(bytes, { level: 9 })).length;
+  };
+  /** @param {string[]} files */
+  const total = (files) => files.reduce((sum, file) => sum + size(file), 0);
+  const { idle, firstPicture, reels, onDemand } = downloads(folder);
+  return {
+    first_picture: total(firstPicture),
+    idle: total(idle),
+    largest_reel: Math.max(...reels.map(size)),
+    all_on_demand: total(onDemand.filter((file) => !file.includes('.wasm'))),
+    on_demand: Object.fromEntries(onDemand.map((file) => [file, size(file)])),
+  };
 }
 
 /** @param {import('../budget.mjs').Build} build */
 export async function figures({ folder }) {
-  const { first_picture, idle, largest_reel, on_demand } = await measure(folder);
-  const figure = (what, { gzip }, target = '') => ({ what, value: gzip / 1024, unit: 'KiB', target });
+  const { first_picture, idle, largest_reel, on_demand } = measure(folder);
+  /** @param {string} what @param {number} bytes */
+  const figure = (what, bytes, target = '') => ({ what, value: bytes / 1024, unit: 'KiB', target });
   return [
     figure('to the first picture', first_picture, '≤ 150 KiB'),
     figure('element out of sight', idle, '≤ 5 KiB'),
     figure("largest story's reel", largest_reel, '≤ 30 KiB'),
-    ...Object.entries(on_demand).map(([file, size]) => figure(`on demand: ${file}`, size)),
+    ...Object.entries(on_demand).map(([file, bytes]) => figure(`on demand: ${file}`, bytes)),
   ];
 }
 
-/** What differs from web/budget.json, in words. */
-export async function differences() {
-  const recorded = budget();
-  const now = await measure();
-  if (now.rustc !== recorded.rustc) {
-    console.log(`web/budget.json is for rustc ${recorded.rustc}; this is ${now.rustc}, whose bytes are not compared.`);
-    return [];
-  }
-  const flat = ({ first_picture, idle, largest_reel, on_demand }) => ({
-    first_picture,
-    idle,
-    largest_reel,
-    ...on_demand,
-  });
-  const before = flat(recorded);
-  const gone = Object.keys(before).filter((name) => flat(now)[name] === undefined);
-  const changed = Object.entries(flat(now))
-    .filter(([name, { gzip }]) => gzip !== before[name]?.gzip)
-    .map(([name, { gzip }]) => `${name}: ${gzip} bytes, web/budget.json says ${before[name]?.gzip}`);
-  return [...changed, ...gone.map((name) => `${name}: is in web/budget.json, and is no longer built`)];
-}
-
-export async function bless() {
-  writeFileSync(budgetFile, `${JSON.stringify(await measure(), null, 2)}\n`);
+/** One sentence for each size above its ceiling, and for each ceiling of a file that is not built. */
+export function violations() {
+  const budget = JSON.parse(readFileSync(join(root, 'web/budget.json'), 'utf8'));
+  const { on_demand, ...totals } = measure();
+  const sizes = [
+    ...Object.entries(totals).map(([name, bytes]) => ({ name, bytes, ceiling: budget[name] ?? 0 })),
+    ...Object.entries(on_demand).map(([name, bytes]) => ({
+      name,
+      bytes,
+      ceiling: budget.on_demand[name] ?? budget.other_on_demand,
+    })),
+  ];
+  return [
+    ...sizes
+      .filter(({ bytes, ceiling }) => bytes > ceiling)
+      .map(({ name, bytes, ceiling }) => `${name}: ${bytes} bytes, above its ceiling of ${ceiling}`),
+    ...Object.keys(budget.on_demand)
+      .filter((name) => !(name in on_demand))
+      .map((name) => `${name}: has a ceiling, but is not built`),
+  ];
 }

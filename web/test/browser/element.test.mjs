@@ -2,13 +2,13 @@
 // the README says, and whatever goes wrong it is never blank.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { downloads } from '../../../tools/budget/bytes.mjs';
 import { playUntil } from './clock.mjs';
 import { chooseStory, control, desktop, openDetails, playUntilLogged, slider } from './controls.mjs';
 import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
 
-const budget = JSON.parse(readFileSync('web/budget.json', 'utf8'));
+const { onDemand } = downloads();
 const element = '<highwater-playground></highwater-playground>';
 let site;
 
@@ -69,7 +69,7 @@ test('an element that nobody has looked at loads no engine and shows its own con
 test('the first picture stands and plays without any file that is declared to come on demand', async () => {
   const { page } = await openPage(site);
   await page.route(
-    (url) => Object.keys(budget.on_demand).some((file) => url.pathname.endsWith(`/${file}`)),
+    (url) => onDemand.some((file) => url.pathname.endsWith(`/${file}`)),
     (route) => route.abort(),
   );
   await page.goto(site.firstStory);
