@@ -41,4 +41,15 @@ const UNUSED_FEATURES = [
 /** For Playwright's `chromium.launch`. */
 export const launchOptions = () => ({ executablePath: chromium(), args: [`--disable-features=${UNUSED_FEATURES}`] });
 
+/**
+ * For tests. Chromium's headless shell has the same web engine without the browser around it, and without a GPU to emulate
+ * it paints directly. Together they save a fifth of the processor time.
+ */
+export const testLaunchOptions = () => ({
+  executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium(),
+  args: [...launchOptions().args, '--disable-gpu'],
+});
+
+export const headlessShell = () => onPath(['chromium-headless-shell', 'chrome-headless-shell']);
+
 export const chromedriver = () => process.env.CHROMEDRIVER ?? onPath(['chromedriver']);

@@ -3,7 +3,7 @@
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { createServer } from 'vite';
-import { launchOptions } from '../../../tools/browser.mjs';
+import { testLaunchOptions } from '../../../tools/browser.mjs';
 
 export async function openBoards() {
   const root = fileURLToPath(new URL('../../..', import.meta.url));
@@ -14,7 +14,7 @@ export async function openBoards() {
     optimizeDeps: { noDiscovery: true },
   });
   await server.listen();
-  const browser = await chromium.launch(launchOptions());
+  const browser = await chromium.launch(testLaunchOptions());
   return {
     /** A page that shows a board; `errors` gathers what went wrong on it. */
     async open({ width, height, ...options }) {

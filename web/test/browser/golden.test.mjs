@@ -1,5 +1,5 @@
-// Screenshots match `web/test/golden/pictures`, within a tolerance that allows other fonts but still detects missing
-// parts.
+// Screenshots match `web/test/golden/pictures`, within a tolerance that allows other anti-aliasing but still detects
+// missing parts.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

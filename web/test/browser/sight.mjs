@@ -29,27 +29,27 @@ export function isInSight(locator) {
   );
 }
 
-/** Labels and records of the stage that cover each other or leave it. */
-export function collisions(page) {
-  return page.locator('.st-stage').evaluate((stage) => {
-    const parts =
-      '.st-role, .st-note, .st-fetch, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, .st-heading > *, .st-client, .st-sender, .st-mark, .st-batch, .st-group-head';
-    const boxes = [...stage.querySelectorAll(parts)].map((part) => [
-      part.textContent.trim(),
-      part.getBoundingClientRect(),
-    ]);
-    const whole = stage.getBoundingClientRect();
-    const cover = (a, b) =>
-      Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
-      Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
-    return boxes.flatMap(([words, box], index) => [
-      ...(box.left < whole.left - 1 || box.right > whole.right + 1 ? [`"${words}" is outside`] : []),
-      ...boxes
-        .slice(index + 1)
-        .filter(([, other]) => cover(box, other))
-        .map(([other]) => `"${words}" covers "${other}"`),
-    ]);
-  });
+export const collisions = (page) => page.locator('.st-stage').evaluate(collisionsOn);
+
+/** Runs in the page: labels and records of the stage that cover each other or leave it. */
+export function collisionsOn(stage) {
+  const parts =
+    '.st-role, .st-note, .st-fetch, .st-panel .st-record, .st-who, .st-verb, .st-wait .st-label, .st-heading > *, .st-client, .st-sender, .st-mark, .st-batch, .st-group-head';
+  const boxes = [...stage.querySelectorAll(parts)].map((part) => [
+    part.textContent.trim(),
+    part.getBoundingClientRect(),
+  ]);
+  const whole = stage.getBoundingClientRect();
+  const cover = (a, b) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > 2 &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > 3;
+  return boxes.flatMap(([words, box], index) => [
+    ...(box.left < whole.left - 1 || box.right > whole.right + 1 ? [`"${words}" is outside`] : []),
+    ...boxes
+      .slice(index + 1)
+      .filter(([, other]) => cover(box, other))
+      .map(([other]) => `"${words}" covers "${other}"`),
+  ]);
 }
 
 export const rowOf = (page, broker) => page.locator(`.st-row[data-broker="${broker}"]`);

@@ -2,45 +2,40 @@
 
 import assert from 'node:assert/strict';
 import { chromium } from 'playwright-core';
-import { preview } from 'vite';
-import { launchOptions } from '../../../tools/browser.mjs';
+import { testLaunchOptions } from '../../../tools/browser.mjs';
 import { driveClock } from './clock.mjs';
+import { serveDist } from './server.mjs';
 
 /** Only a test that fails waits this long; a busy machine must not. */
 const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
 
 /** Serves dist and opens a browser; `close` ends both. */
 export async function openSite() {
-  const server = await preview({
-    configFile: false,
-    appType: 'mpa',
-    logLevel: 'warn',
-    base: '/some/where/',
-    preview: { host: '127.0.0.1', port: 0 },
-  });
-  const browser = await chromium.launch(launchOptions());
-  const [address] = server.resolvedUrls.local;
+  const server = await serveDist();
+  const browser = await chromium.launch(testLaunchOptions());
+  const { address } = server;
   return {
     address,
     firstStory: `${address}?story=the_life_of_a_batch`,
     browser,
     async close() {
       await browser.close();
-      await server.close();
+      server.close();
     },
   };
 }
 
 /**
  * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`, animations move
- * only by `playFor` and `playUntil`.
+ * only by `playFor` and `playUntil`. `prepare` is called before anything is loaded.
  * @param {{ browser: import('playwright-core').Browser }} site
- * @param {Record<string, unknown>} [options]
+ * @param {{ prepare?: (page: import('playwright-core').Page) => Promise<unknown> } & Record<string, unknown>} [options]
  */
-export async function openPage({ browser }, { driven = false, ...options } = {}) {
+export async function openPage({ browser }, { driven = false, prepare, ...options } = {}) {
   const page = await browser.newPage(options);
   page.setDefaultTimeout(PATIENCE_MS);
   if (driven) await driveClock(page);
+  await prepare?.(page);
   const problems = [];
   page.on('pageerror', (error) => problems.push(String(error)));
   page.on('console', (message) => message.type() === 'error' && problems.push(message.text()));
@@ -79,7 +74,7 @@ export async function withPage(site, options, work) {
 
 /** What a property of the page's element is. */
 export function of(page, what) {
-  return page.locator('highwater-playground').evaluate((element, what) => element[what], what);
+  return page.evaluate((what) => document.querySelector('highwater-playground')[what], what);
 }
 
 /** Until the element shows a story that can be played. */

@@ -1,9 +1,7 @@
 // The stage in stories and in other people's pages: what is in sight, where it is drawn, and what it says.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { gunzipSync } from 'node:zlib';
 import { playFor, playUntil } from './clock.mjs';
 import { collisions, headline, isInSight, recordOn, rowOf, textsInSight } from './sight.mjs';
 import { engineThere, of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
@@ -32,44 +30,6 @@ async function embed(t, { story, attributes = 'style="height:100vh"', width = 12
   });
   await shown(page);
   return page;
-}
-
-/** Runs in the page: the stage's markup without what an eye would miss, such as labels for the ear and how far a ring has run. */
-const looks = (stage) =>
-  stage.outerHTML
-    .replace(/<!--.*?-->/g, '')
-    .replace(/<span class="unseen">.*?<\/span>| (aria-\w+|title|tabindex|stroke-dasharray)="[^"]*"/g, '');
-
-for (const viewport of [desktop.viewport, { width: 390, height: 844 }]) {
-  test(`in every story each Next changes the picture, and no label covers another, ${viewport.width} px`, async () => {
-    await withPage(site, { viewport, driven: true }, async (page) => {
-      const faults = [];
-      const stage = page.locator('.st-stage');
-      for (const { name } of JSON.parse(gunzipSync(readFileSync('dist/stories/all.stories')))) {
-        await page.locator('highwater-playground').evaluate(async (element, name) => {
-          if (element.story === name) return;
-          element.story = name;
-          await new Promise((resolve) => element.addEventListener('highwater-ready', resolve, { once: true }));
-        }, name);
-        if ((await stage.count()) === 0) continue;
-        for (let before = null; ; ) {
-          const [step, now, found] = await Promise.all([
-            page.locator('.fold-note').textContent(),
-            stage.evaluate(looks),
-            collisions(page),
-          ]);
-          faults.push(
-            ...[...found, ...(now === before ? ['the same picture'] : [])].map((fault) => `${name}, ${step}: ${fault}`),
-          );
-          if (/^(\d+) of \1$/.test(step)) break;
-          before = now;
-          // The second press skips the way there.
-          await page.locator('.caption-way .primary').evaluate((next) => [next.click(), next.click()]);
-        }
-      }
-      assert.deepEqual(faults, []);
-    });
-  });
 }
 
 test("a clicker's keys go on and back on the full page, whatever has the focus", async () => {
