@@ -1,18 +1,15 @@
 // Installs what a build or test needs, and is silent if nothing is missing. It runs before the npm packages exist, so
 // it uses only Node's own modules.
 
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromedriver, chromium } from './browser.mjs';
 import { must, output, root, run, Stop } from './command.mjs';
+import { once } from './stamp.mjs';
 
 const target = 'wasm32-unknown-unknown';
 const read = (file) => readFileSync(join(root, file), 'utf8');
 const say = (text) => console.log(`setup: ${text}`);
-
-/** The folder of wasm-bindgen, wasm-bindgen-test-runner and wasm-pack. */
-export const wasmTools = join(root, 'tools/wasm/target/release');
 
 /** `HIGHWATER_ENGINE=built`: use the engine that is in web/engine, whatever has changed in the Rust sources. */
 export const keepsEngine = process.env.HIGHWATER_ENGINE === 'built';
@@ -25,7 +22,6 @@ export function setup({ tests = false } = {}) {
     bringWasmTarget();
     if (tests) bringRustComponents();
     checkWasmBindgenVersions();
-    bringWasmTools();
   } else if (!existsSync(join(root, 'web/engine/engine_bg.wasm'))) {
     throw new Stop('HIGHWATER_ENGINE=built, but web/engine has no engine. Run `npm run build` once without it.');
   }
@@ -91,32 +87,9 @@ function bringNpmPackages() {
   });
 }
 
-function bringWasmTools() {
-  const sources = readdirSync(join(root, 'tools/wasm/src/bin')).map((file) => `tools/wasm/src/bin/${file}`);
-  once('tools/wasm/target/.setup', ['tools/wasm/Cargo.toml', 'tools/wasm/Cargo.lock', ...sources], () => {
-    say('building wasm-bindgen and wasm-pack (once, one to three minutes)');
-    must('cargo', [
-      ...['build', '--release', '--locked', '--quiet'],
-      ...['--manifest-path', 'tools/wasm/Cargo.toml', '--target-dir', 'tools/wasm/target'],
-    ]);
-  });
-}
-
-/** Does the work unless it was done before with the same files; the stamp remembers their hash. */
-function once(stamp, files, work) {
-  const hash = createHash('sha256');
-  for (const file of files) hash.update(file).update('\0').update(read(file));
-  const now = hash.digest('hex');
-  const path = join(root, stamp);
-  if (existsSync(path) && readFileSync(path, 'utf8') === now) return;
-  work();
-  mkdirSync(join(path, '..'), { recursive: true });
-  writeFileSync(path, now);
-}
-
 function bringBrowser() {
   if (chromium() && chromedriver()) return;
-  const packages = ['chromium', 'chromium-driver'];
+  const packages = ['chromium', 'chromium-driver', 'chromium-headless-shell'];
   if (process.getuid?.() === 0 && output('apt-get', ['--version'])) {
     say('installing Chromium and its driver with apt-get');
     const quiet = { DEBIAN_FRONTEND: 'noninteractive' };

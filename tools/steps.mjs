@@ -9,7 +9,7 @@ import { root } from './command.mjs';
  * @property {string} name
  * @property {string} command A program and its arguments, separated by blanks.
  * @property {string} lane Steps of one lane run in the order given; lanes run side by side.
- * @property {Step} [needs] An earlier step that must have passed.
+ * @property {Step[]} [needs] Earlier steps that must have passed.
  *
  * @typedef {{ name: string, passed: boolean, seconds: number }} Outcome
  */
@@ -24,10 +24,13 @@ export function runSteps(steps, env) {
   const outcomes = new Map();
   for (const [i, step] of steps.entries()) {
     const before = steps.slice(0, i).findLast(({ lane }) => lane === step.lane);
-    const turn = Promise.all([outcomes.get(step.needs), outcomes.get(before)]);
+    const turn = Promise.all([before, ...(step.needs ?? [])].map((earlier) => outcomes.get(earlier)));
     outcomes.set(
       step,
-      turn.then(([needed]) => (needed?.passed === false ? skip(step, needed) : runStep(step, env))),
+      turn.then(([, ...needed]) => {
+        const failed = needed.find((outcome) => outcome?.passed === false);
+        return failed === undefined ? runStep(step, env) : skip(step, failed);
+      }),
     );
   }
   return Promise.all(outcomes.values());

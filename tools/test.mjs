@@ -1,89 +1,92 @@
+// @ts-check
 // `npm test`: every check, each with its outcome and time. `npm run test:PART` runs one part, `npm run check`
 // the quick steps of all parts.
 
 import { readdirSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { chromedriver } from './browser.mjs';
 import { root, Stop, script } from './command.mjs';
-import { setup, wasmTools } from './setup.mjs';
+import { setup } from './setup.mjs';
 import { outcomeLine, runSteps } from './steps.mjs';
 
-/** Runs the test files of a folder side by side, each with a browser and a port of its own. */
+/** @typedef {import('./steps.mjs').Step & { part: string, quick?: boolean }} Check */
+
+/** @type {Check} */
+const build = { part: '', name: 'Build', lane: 'build', command: 'node tools/build.mjs' };
+/** @type {Check} */
+const compile = {
+  part: 'rust',
+  name: 'Rust compiles without a Clippy warning',
+  lane: 'cargo',
+  command: 'node tools/rust.mjs compile',
+  quick: true,
+};
+
+/** @type {Check[]} */
+const checks = [
+  { part: 'rust', name: 'Rust is formatted', lane: 'node', command: 'cargo fmt --all --check', quick: true },
+  { part: 'web', name: 'Web format and lint', lane: 'node', command: 'biome check --error-on-warnings', quick: true },
+  repository('Imports follow the order of the layers', 'rooms'),
+  repository('Paths and scripts in the docs exist', 'docs'),
+  repository('Nothing cites outside papers', 'references'),
+  repository('No text of the page decides a fact', 'facts'),
+  repository('No file names a machine or a registry', 'machines'),
+  repository('The seven base packages are in use', 'packages'),
+  compile,
+  { part: 'rust', name: 'Rust tests', lane: 'cargo', command: 'node tools/rust.mjs test' },
+  { part: 'wasm', name: 'Bindings in Chromium', lane: 'cargo', command: 'node tools/wasm_pack.mjs --chrome' },
+  types('Web types', 'web'),
+  types('Browser test types', 'web/test/browser'),
+  types('Package types', 'web/cli'),
+  afterBuild('repo', 'Downloads are within web/budget.json', 'node tools/budget.mjs --check'),
+  afterBuild('web', 'Web unit tests', 'vitest run --config web/vite.config.mjs'),
+  afterBuild('web', 'The installed package', nodeTests('web/test/package')),
+  { ...afterBuild('wasm', 'The shipped engine in Node', nodeTests('web/test/engine')), needs: [build, compile] },
+  { ...afterBuild('browser', 'The built page in Chromium', nodeTests('web/test/browser')), lane: 'build' },
+];
+
+/** @param {string} name @param {string} file @returns {Check} */
+function repository(name, file) {
+  return { part: 'repo', name, lane: 'node', command: `node tools/checks/${file}.mjs`, quick: true };
+}
+
+/** @param {string} part @param {string} name @param {string} command @returns {Check} */
+function afterBuild(part, name, command) {
+  return { part, name, lane: 'node', command, needs: [build] };
+}
+
+/** The types of the engine's glue come from the build. @param {string} name @param {string} project */
+function types(name, project) {
+  return { ...afterBuild('web', name, `tsc --project ${project}`), quick: true };
+}
+
+/** Runs the test files of a folder side by side, each in a process of its own. @param {string} folder */
 function nodeTests(folder) {
   const files = readdirSync(join(root, folder)).filter((file) => file.endsWith('.test.mjs'));
   const paths = files.map((file) => `${folder}/${file}`).join(' ');
   return `node --test --test-reporter=spec --test-concurrency=${Math.min(8, availableParallelism())} ${paths}`;
 }
 
-/** `built` steps look at what a build wrote, so a build comes before them. */
-const steps = [
-  { part: 'rust', name: 'Rust is formatted', command: 'cargo fmt --all --check', quick: true },
-  { part: 'rust', name: 'Clippy', command: clippy('--workspace --features cli/lab'), quick: true },
-  { part: 'rust', name: 'Clippy for WebAssembly', command: clippy('-p bindings --target wasm32-unknown-unknown') },
-  { part: 'rust', name: 'Rust tests', command: 'cargo test --locked --workspace' },
-  {
-    part: 'wasm',
-    name: 'Bindings in Chromium',
-    command: 'wasm-pack test --headless --chrome --mode no-install crates/bindings',
-    built: true,
-  },
-  { part: 'wasm', name: 'The shipped engine in Node', command: nodeTests('web/test/engine'), built: true },
-  { part: 'web', name: 'Web format and lint', command: 'biome check --error-on-warnings', quick: true },
-  { part: 'web', name: 'Web types', command: 'tsc --project web', quick: true, built: true },
-  { part: 'web', name: 'Browser test types', command: 'tsc --project web/test/browser', quick: true, built: true },
-  { part: 'web', name: 'Package types', command: 'tsc --project web/cli', quick: true, built: true },
-  { part: 'web', name: 'The installed package', command: nodeTests('web/test/package'), built: true },
-  { part: 'web', name: 'Web unit tests', command: 'vitest run --config web/vite.config.mjs', built: true },
-  { part: 'browser', name: 'The built page in Chromium', command: nodeTests('web/test/browser'), built: true },
-  { part: 'repo', name: 'Rooms use only rooms before them', command: 'node tools/checks/rooms.mjs', quick: true },
-  { part: 'repo', name: 'Paths and scripts in the docs exist', command: 'node tools/checks/docs.mjs', quick: true },
-  { part: 'repo', name: 'Nothing cites outside papers', command: 'node tools/checks/references.mjs', quick: true },
-  { part: 'repo', name: 'No text of the page decides a fact', command: 'node tools/checks/facts.mjs', quick: true },
-  {
-    part: 'repo',
-    name: 'No file names a machine or a registry',
-    command: 'node tools/checks/machines.mjs',
-    quick: true,
-  },
-  { part: 'repo', name: 'Bytes are those of web/budget.json', command: 'node tools/budget.mjs --check', built: true },
-];
-
-function clippy(what) {
-  return `cargo clippy --locked ${what} --all-targets -- -D warnings`;
-}
-
-function chosen(names) {
-  if (names.length === 0) return steps;
-  const unknown = names.filter((name) => name !== 'check' && !steps.some(({ part }) => part === name));
+/** The checks of the named parts, after the steps that they need. @param {string[]} parts */
+function chosen(parts) {
+  const unknown = parts.filter((name) => name !== 'check' && !checks.some(({ part }) => part === name));
   if (unknown.length > 0) throw new Stop(`There is no part called ${unknown.join(', ')}.`);
-  return steps.filter(({ part, quick }) => names.includes(part) || (quick && names.includes('check')));
-}
-
-/** Cargo locks its folder, so its steps share a lane. The browser tests, which are the longest, have one to themselves. */
-function scheduled(todo) {
-  const build = { name: 'Build', command: 'node tools/build.mjs', lane: 'cargo' };
-  const laneOf = ({ part, command }) => {
-    if (/^(cargo|wasm-pack) /.test(command)) return 'cargo';
-    return part === 'browser' ? 'browser' : 'node';
-  };
-  const early = todo.filter(({ built }) => !built).map((step) => ({ ...step, lane: laneOf(step) }));
-  const late = todo.filter(({ built }) => built).map((step) => ({ ...step, lane: laneOf(step), needs: build }));
-  return late.length === 0 ? early : [build, ...early, ...late];
+  const wanted = checks.filter(
+    ({ part, quick }) => parts.length === 0 || parts.includes(part) || (quick && parts.includes('check')),
+  );
+  return [build, ...checks].filter(
+    (step) => wanted.includes(step) || wanted.some(({ needs }) => needs?.includes(step)),
+  );
 }
 
 await script(async () => {
-  const todo = chosen(process.argv.slice(2));
+  const steps = chosen(process.argv.slice(2));
   setup({ tests: true });
   const env = {
-    PATH: [join(root, 'node_modules/.bin'), wasmTools, process.env.PATH].join(delimiter),
-    CHROMEDRIVER: chromedriver(),
-    // In seconds: for all tests of one file, and for the driver to start on a busy machine.
-    WASM_BINDGEN_TEST_TIMEOUT: '300',
-    WASM_BINDGEN_TEST_DRIVER_TIMEOUT: '60',
+    PATH: [join(root, 'node_modules/.bin'), process.env.PATH].join(delimiter),
   };
 
-  const outcomes = await runSteps(scheduled(todo), env);
+  const outcomes = await runSteps(steps, env);
   for (const outcome of outcomes) console.log(outcomeLine(outcome));
   const failed = outcomes.filter(({ passed }) => !passed).length;
   console.log(`${outcomes.length - failed} passed, ${failed} failed`);

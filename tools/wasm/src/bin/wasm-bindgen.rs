@@ -1,8 +1,31 @@
-//! wasm-bindgen's command line, at the version of our lock.
+//! The options of wasm-bindgen's command line that our build and wasm-pack use.
+//!
+//! The published command line comes with the test runner and its HTTP stack, which take most of the time to compile.
 
-fn main() {
-    if let Err(error) = wasm_bindgen_cli::wasm_bindgen::run_cli_with_args(std::env::args_os()) {
-        eprintln!("error: {error:?}");
-        std::process::exit(1);
+use anyhow::{Context, Result, bail, ensure};
+use wasm_bindgen_cli_support::Bindgen;
+
+fn main() -> Result<()> {
+    let mut bindgen = Bindgen::new();
+    bindgen.web(true)?.typescript(true).omit_default_module_path(false);
+    let mut out_dir = None;
+    let mut args = std::env::args().skip(1);
+    while let Some(arg) = args.next() {
+        let mut value = || args.next().with_context(|| format!("{arg} needs a value"));
+        match arg.as_str() {
+            "--version" => {
+                println!("wasm-bindgen {}", env!("CARGO_PKG_VERSION"));
+                return Ok(());
+            }
+            "--target" => ensure!(value()? == "web", "only --target web is supported"),
+            "--out-dir" => out_dir = Some(value()?),
+            "--out-name" => _ = bindgen.out_name(&value()?),
+            "--experimental-reset-state-function" => _ = bindgen.reset_state_function(true),
+            "--remove-name-section" => _ = bindgen.remove_name_section(true),
+            "--remove-producers-section" => _ = bindgen.remove_producers_section(true),
+            _ if arg.starts_with('-') => bail!("{arg} is not supported; see tools/wasm/src/bin/wasm-bindgen.rs"),
+            _ => _ = bindgen.input_path(&arg),
+        }
     }
+    bindgen.generate(out_dir.context("--out-dir is missing")?)
 }
