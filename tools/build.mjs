@@ -1,12 +1,13 @@
 // Builds the engine as WebAssembly into web/engine and the page into dist, a static site that works from any path.
 
-import { cpSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { must, root, script } from './command.mjs';
 import { keepsEngine, setup } from './setup.mjs';
 import { shippedStories } from './shipped_stories.mjs';
+import { buildWasmTools, startWasmBindgenBuild } from './wasm_tools.mjs';
 
 const node = process.execPath;
 /** While working on the engine: an incremental build without `wasm-opt`. It behaves like the shipped module. */
@@ -17,11 +18,13 @@ const profile = quick ? 'quick' : 'wasm';
 const inlining = '-Cllvm-args=-inlinehint-threshold=100';
 
 export function buildEngine() {
+  startWasmBindgenBuild();
   const crates = ['-p', 'bindings', '-p', 'planner_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
     CARGO_ENCODED_RUSTFLAGS: [...remapped(), inlining].join('\x1f'),
   });
+  buildWasmTools();
   must(node, ['tools/finish_modules.mjs', profile]);
 }
 
@@ -39,8 +42,6 @@ export function buildPage() {
 export function build() {
   if (!keepsEngine) buildEngine();
   buildPage();
-  // The browser tests of the bindings load the element, and their runner serves only that crate's folder.
-  cpSync(join(root, 'dist'), join(root, 'crates/bindings/dist'), { recursive: true });
 }
 
 if (import.meta.url === pathToFileURL(process.argv[1] ?? '').href) {

@@ -8,7 +8,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { root } from './command.mjs';
-import { wasmTools } from './setup.mjs';
+import { wasmTools } from './wasm_tools.mjs';
 
 const profile = process.argv[2];
 const folder = join(root, 'web/engine');

@@ -4,11 +4,11 @@
 
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
-import { delimiter, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { onPath } from './browser.mjs';
 import { build } from './build.mjs';
 import { must, output, run, Stop, script } from './command.mjs';
-import { setup, wasmTools } from './setup.mjs';
+import { setup } from './setup.mjs';
 
 const version = '0.37.1';
 const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), `highwater-firefox/geckodriver-${version}`);
@@ -41,19 +41,11 @@ function bringDriver() {
 await script(async () => {
   setup({ tests: true });
   const [browser, driver] = [bringFirefox(), bringDriver()];
-  const env = {
-    PATH: [join(process.cwd(), 'node_modules/.bin'), wasmTools, dirname(driver), process.env.PATH].join(delimiter),
-    GECKODRIVER: driver,
-    FIREFOX: browser,
-    // In seconds: for all tests of one file, and for the driver to start on a busy machine.
-    WASM_BINDGEN_TEST_TIMEOUT: '300',
-    WASM_BINDGEN_TEST_DRIVER_TIMEOUT: '60',
-  };
+  const env = { GECKODRIVER: driver, FIREFOX: browser };
   build();
   const failed = [];
   console.log('\n── Bindings in Firefox ──');
-  const bindings = ['test', '--headless', '--firefox', '--mode', 'no-install', 'crates/bindings'];
-  if (!run(join(wasmTools, 'wasm-pack'), bindings, env)) failed.push('Bindings in Firefox');
+  if (!run(process.execPath, ['tools/wasm_pack.mjs', '--firefox'], env)) failed.push('Bindings in Firefox');
   console.log('\n── The built page in Firefox ──');
   const page = ['--test', '--test-reporter=spec', 'web/test/firefox/page.test.mjs'];
   if (!run(process.execPath, page, env)) failed.push('The built page in Firefox');
