@@ -1,5 +1,5 @@
 // @ts-check
-// Runs the commands of web/test/fixtures/kafka_session.txt with Kafka's real tools against a real cluster on loopback, and
+// Runs the commands of crates/scenario/tests/console/kafka_session.txt with Kafka's real tools against a real cluster on loopback, and
 // writes their output back into that file. Needs Java and the jars that `npm run lab -- run STORY` fetches.
 
 import { spawn, spawnSync } from 'node:child_process';
@@ -13,7 +13,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { split } from 'shlex';
 
 /** Another session's file may be given as the argument. */
-const SESSION = process.argv[2] ?? 'web/test/fixtures/kafka_session.txt';
+const SESSION = process.argv[2] ?? 'crates/scenario/tests/console/kafka_session.txt';
 const CONTROLLER = 100;
 const NODES = [CONTROLLER, 1, 2, 3];
 /** @type {Record<string, string>} */

@@ -1,7 +1,7 @@
 //! Stories (scenario files that serve as test, lesson and documentation) and interactive sessions that continue them.
 //!
 //! `language` parses a story, `runner` runs it on a `simulation::History`, `reading` evaluates its expectations,
-//! `recording` writes its output, and `printed` imitates Kafka's tools. `session` adds a user's actions, `rebuild`
+//! and `recording` writes its output. `session` adds a user's actions, `rebuild`
 //! changes static settings, and `catalog` lists the shipped stories. This crate changes the cluster only through acts.
 
 pub mod catalog;
@@ -9,7 +9,6 @@ pub mod checking;
 pub mod effort;
 mod group_facts;
 pub mod language;
-pub mod printed;
 mod raft_facts;
 mod raw_request;
 pub mod reading;
@@ -19,3 +18,5 @@ pub mod runner;
 pub mod session;
 pub mod story;
 mod unsettled;
+
+pub use tools::printed;

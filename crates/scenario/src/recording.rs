@@ -53,7 +53,7 @@ impl Writing {
         let text = &done.line.text;
         match &done.line.command {
             Command::Say { headline, .. } => self.add(done.from.time, &format!("  -- {headline}")),
-            _ if done.line.group.acts() => self.add(done.from.time, &format!("> {text}")),
+            _ if done.line.group.acts() && done.line.tool.is_none() => self.add(done.from.time, &format!("> {text}")),
             _ => {}
         }
         if let Some(printed) = &done.printed {

@@ -10,6 +10,7 @@ mod connections;
 mod dispatch;
 mod given;
 mod groups;
+mod kafka_tool;
 mod processes;
 mod raft;
 mod requests;

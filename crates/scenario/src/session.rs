@@ -19,6 +19,7 @@ use crate::runner::{Caption, Done, Mark, Runner, run};
 use crate::story::{Story, split_recorded, text_lines};
 
 pub mod by_hand;
+pub mod console;
 pub mod opening;
 
 /// Steps that one call of `run_on` or `reach` takes at most.
@@ -83,8 +84,8 @@ impl Session {
 
     /// What a line such as `describe` prints at the position the history is at. Nothing is done by it.
     pub fn printing(&self, text: &str) -> Result<Tool, StoryError> {
-        match line(1, text, &mut self.declared.clone())?.map(|line| line.command) {
-            Some(Command::Print(tool)) => Ok(tool),
+        match line(1, text, &mut self.declared.clone())? {
+            Some(Line { command: Command::Print(tool), tool: None, .. }) => Ok(tool),
             _ => {
                 let expected = "expected a line that prints, such as describe";
                 Err(StoryError::new(Code::NotPossible, (1, 1), text, expected))

@@ -168,7 +168,7 @@ fn choices(kind: Kind) -> Vec<String> {
 }
 
 fn setting(setting: &Setting) -> SettingListing {
-    let choices = crate::config::choices(setting.kind).iter();
+    let choices = tools::choices(setting.kind).iter();
     SettingListing {
         name: setting.name.to_string(),
         default: setting.default.to_string(),

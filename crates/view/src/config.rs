@@ -7,6 +7,7 @@ use replication::base::config::{
 };
 use serde::Serialize;
 use simulation::cluster::{Cluster, Slot};
+use tools::choices;
 
 use crate::name;
 
@@ -106,18 +107,6 @@ fn listing(scope: ConfigScope, setting: &Setting) -> ConfigListing {
         meaning: setting.meaning,
         // Source: DynamicBrokerConfig.AllDynamicConfigs of 4.3 has none of the settings of processes that are modelled.
         dynamic: scope == ConfigScope::Topic,
-    }
-}
-
-/// All there is to choose from, where that is a fixed set.
-pub fn choices(kind: Kind) -> &'static [&'static str] {
-    match kind {
-        Kind::Bool => &["true", "false"],
-        Kind::Acks => &["0", "1", "all"],
-        Kind::Isolation => &["read_uncommitted", "read_committed"],
-        Kind::GroupProtocol => &["classic", "consumer"],
-        Kind::OffsetReset => &["earliest", "latest", "none"],
-        Kind::Millis { .. } | Kind::Int { .. } | Kind::Text => &[],
     }
 }
 

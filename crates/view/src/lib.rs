@@ -8,6 +8,7 @@ pub mod board;
 pub mod check;
 pub mod command;
 pub mod config;
+pub mod console;
 pub mod event;
 pub mod event_rule;
 pub mod group_fact;

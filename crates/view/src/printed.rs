@@ -1,16 +1,18 @@
 //! What Kafka's command line prints at a position: the commands of a console with their output.
 
-use scenario::printed::{Console, Printout, Tool, admin};
+use replication::base::map::Map;
+use replication::message::Request;
+use scenario::language::command::{AdminRequest, Command};
 use scenario::session::Session;
 use serde::Serialize;
+use tools::annotate::annotate;
+use tools::printed::{ConsoleCache, PartitionName, Printout, Tool, admin};
 
 use crate::session_view::told;
 use crate::story::StoryError;
 
-/// Lines of one output that are shown; of a longer one the last.
-const LINES: usize = 400;
-/// Console clients whose output is kept between calls.
-const WATCHED: usize = 8;
+/// Of a longer output only the last lines are shown.
+pub(crate) const SHOWN_LINES: usize = 400;
 
 /// A command, and what it has printed.
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
@@ -21,54 +23,90 @@ pub struct Printed {
     pub command: String,
     /// Each line ends with a line feed.
     pub output: String,
+    /// The same output in pieces.
+    pub spans: Vec<OutputSpan>,
     /// Earlier lines that are left out.
     pub left_out: u32,
     /// It has ended; one that has not waits, or runs on.
     pub done: bool,
 }
 
-/// The console clients that were asked for lately, the latest first, with what they have printed.
+/// A piece of a tool's output.
+#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OutputSpan {
+    pub text: String,
+    #[cfg_attr(test, ts(type = "OutputMeaning | null"))]
+    pub meaning: Option<&'static str>,
+    pub values: Vec<String>,
+}
+
+pub fn spans(output: &str) -> Vec<OutputSpan> {
+    let spans = annotate(output).into_iter();
+    spans.map(|span| OutputSpan { text: span.text, meaning: span.meaning, values: span.values }).collect()
+}
+
+/// What the console clients have printed, kept between calls.
 #[derive(Clone, Debug, Default)]
-pub struct Watched(Vec<Console>);
+pub struct Watched(pub(crate) ConsoleCache);
 
 impl Watched {
     /// Drops the cache after the run or its past changed.
     pub fn forget(&mut self) {
-        self.0.clear();
+        *self = Watched::default();
     }
 
-    /// What a story line that prints would print at the position looked at last; without one, what administrators have had
-    /// printed so far.
-    pub fn print(&mut self, session: &mut Session, line: &str) -> Result<Vec<Printed>, StoryError> {
-        if line.is_empty() {
-            let position = session.history().position();
-            let all = admin::transcript(session.history_mut(), position);
-            return Ok(all.into_iter().map(shown).collect());
-        }
-        let tool = session.printing(line).map_err(|mistake| told(&mistake))?;
-        let printed = match tool {
-            Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => {
-                let known = self.0.iter().position(|console| console.tool == tool);
-                let console = known.map_or_else(|| Console::new(tool), |at| self.0.remove(at));
-                self.0.insert(0, console);
-                self.0.truncate(WATCHED);
-                self.0[0].print(session.history_mut())
+    /// The last lines of what a story line would print at the current position. An empty line stands for all that
+    /// administrators have run so far, and `reassign verify` without a plan for all the moves that they asked for.
+    pub fn print(&mut self, session: &mut Session, line: &str, max_lines: usize) -> Result<Vec<Printed>, StoryError> {
+        let position = session.history().position();
+        let tool = match line {
+            "" => {
+                let all = admin::transcript(session.history_mut(), position);
+                return Ok(all.into_iter().map(|printout| shown(printout, max_lines)).collect());
             }
-            _ => session.print(&tool),
+            "reassign verify" => Tool::ReassignmentVerify(requested_moves(session, position)),
+            _ => session.printing(line).map_err(|mistake| told(&mistake))?,
         };
-        Ok(vec![shown(printed)])
+        let printout = self.0.print(session.history_mut(), &tool).unwrap_or_else(|| session.print(&tool));
+        Ok(vec![shown(printout, max_lines)])
     }
 }
 
-fn shown(Printout { command, output, done }: Printout) -> Printed {
-    Printed { command, output, left_out: 0, done }
+/// The latest target of each partition that was reassigned before a position.
+fn requested_moves(session: &Session, position: u64) -> Vec<(PartitionName, Vec<i32>)> {
+    let mut plan = Map::new();
+    for act in session.acts().filter(|act| act.from.position < position) {
+        let Command::Admin(AdminRequest { request: Request::AlterPartitionReassignments(request), .. }) =
+            &act.line.command
+        else {
+            continue;
+        };
+        for (name, replicas) in request.partitions.iter().filter_map(|of| Some((&of.partition, of.replicas.as_ref()?)))
+        {
+            let name = PartitionName { topic: name.topic.to_string(), partition: name.partition };
+            plan.insert(name, Vec::from_iter(replicas.iter().map(|id| id.0)));
+        }
+    }
+    plan.into_iter().collect()
 }
 
-impl Printed {
-    /// With only its last lines.
-    pub(crate) fn shortened(self) -> Printed {
-        let left_out = self.output.lines().count().saturating_sub(LINES);
-        let output = self.output.split_inclusive('\n').skip(left_out).collect();
-        Printed { output, left_out: left_out as u32, ..self }
+fn shown(Printout { command, output, done, .. }: Printout, max_lines: usize) -> Printed {
+    let left_out = output.lines().count().saturating_sub(max_lines);
+    let output = String::from_iter(output.split_inclusive('\n').skip(left_out));
+    Printed { command, spans: spans(&output), output, left_out: left_out as u32, done }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn verify_without_a_plan_checks_the_latest_target_of_each_partition() {
+        let story = "cluster brokers=3\ntopic t assignment=1/1\nbegin\nreassign plan t-0=2 t-1=2\nsettle\n\
+                     reassign t-1 replicas=3\nsettle";
+        let printed = Watched::default().print(&mut Session::open(story).unwrap(), "reassign verify", 9).unwrap();
+        let completed = "Reassignment of partition t-0 is completed.\nReassignment of partition t-1 is completed.\n";
+        assert!(printed[0].output.contains(completed), "{}", printed[0].output);
     }
 }

@@ -12,6 +12,7 @@ pub use scenario::rebuild::without_expectations;
 use scenario::runner::Mark as StoryMark;
 use scenario::session::Session;
 pub use scenario::session::by_hand::Wanted;
+use scenario::session::console::SessionHost;
 pub use scenario::session::opening::Opening;
 use scenario::story::Story;
 use simulation::act::Act;
@@ -20,12 +21,13 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::board::Board;
 use crate::config::{ConfigView, set_in};
+use crate::console::Cursor;
 use crate::event::{Event, Given, Happened};
 use crate::internal::Places;
 use crate::lane::{Columns, Lanes};
 use crate::ledger::Ledger;
 use crate::metric::{MetricView, metrics};
-use crate::printed::{Printed, Watched};
+use crate::printed::{Printed, SHOWN_LINES, Watched};
 use crate::read_board::{board, remove_closed_clients};
 use crate::read_event::{events, finding_event};
 use crate::read_lane::lanes;
@@ -301,12 +303,16 @@ impl SessionView {
     /// What a story line that prints, such as `describe`, prints at the position looked at last; without one, what
     /// administrators have had printed so far.
     pub fn print(&mut self, line: &str) -> Result<Vec<Printed>, StoryError> {
-        Ok(self.print_in_full(line)?.into_iter().map(Printed::shortened).collect())
+        self.watched.print(&mut self.session, line, SHOWN_LINES)
     }
 
-    /// The same with all lines of a long output, for pipes and files.
+    /// The same with all lines of a long output.
     pub fn print_in_full(&mut self, line: &str) -> Result<Vec<Printed>, StoryError> {
-        self.watched.print(&mut self.session, line)
+        self.watched.print(&mut self.session, line, usize::MAX)
+    }
+
+    pub(crate) fn console_host(&mut self, at: Cursor) -> (SessionHost<'_>, Clock) {
+        (SessionHost::new(&mut self.session, &mut self.watched.0, at.position, at.wait_until), self.clock)
     }
 
     /// Does one story line at a position by hand and says where the run ends now.

@@ -4,8 +4,8 @@ use simulation::observe::{Change, MomentKind};
 use ts_rs::{Config, TS};
 
 use crate::{
-    board::*, command::*, config::*, event::*, event_rule::*, lane::*, ledger::*, metric::*, printed::*, rule::*,
-    story::*, timeline::*, travelled::*, why::*,
+    board::*, command::*, config::*, console::*, event::*, event_rule::*, lane::*, ledger::*, metric::*, printed::*,
+    rule::*, story::*, timeline::*, travelled::*, why::*,
 };
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/view.ts");
@@ -79,6 +79,16 @@ fn declarations() -> String {
         ReplicaCost,
         MetricView,
         Printed,
+        OutputSpan,
+        ConsoleReply,
+        ConsoleMove,
+        ConsoleDeferred,
+        ConsoleEntry,
+        ConsoleText,
+        ConsoleEditor,
+        ConsoleJob,
+        Completion,
+        Candidate,
         EventRule,
         RuleListing,
         Cause,
@@ -117,7 +127,7 @@ fn declarations() -> String {
         StoryListing,
         StoryError,
     );
-    text + &events(&config) + &moment_labels()
+    text + &events(&config) + &moment_labels() + &output_meanings()
 }
 
 /// The view's own events, and those that come straight from their definitions.
@@ -132,6 +142,11 @@ fn events(config: &Config) -> String {
 fn moment_labels() -> String {
     let labels = MomentKind::ALL.iter().map(|kind| format!("  {:?}: {:?},\n", kind.name(), kind.label()));
     format!("\nexport const momentLabels: Record<string, string> = {{\n{}}};\n", labels.collect::<String>())
+}
+
+fn output_meanings() -> String {
+    let meanings = Vec::from_iter(tools::annotate::meanings().iter().map(|meaning| format!("{meaning:?}")));
+    format!("\nexport type OutputMeaning = {};\n", meanings.join(" | "))
 }
 
 #[test]

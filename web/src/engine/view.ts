@@ -675,6 +675,10 @@ command: string,
  */
 output: string, 
 /**
+ * The same output in pieces.
+ */
+spans: Array<OutputSpan>, 
+/**
  * Earlier lines that are left out.
  */
 leftOut: number, 
@@ -682,6 +686,42 @@ leftOut: number,
  * It has ended; one that has not waits, or runs on.
  */
 done: boolean, };
+
+export type OutputSpan = { text: string, meaning: OutputMeaning | null, values: Array<string>, };
+
+export type ConsoleReply = { moves: Array<ConsoleMove>, entries: Array<ConsoleEntry>, editor: ConsoleEditor | null, 
+/**
+ * The page does this next, for the last entry, and then resumes with `rest`.
+ */
+deferred: ConsoleDeferred | null, rest: string, };
+
+export type ConsoleMove = { time: number, position: number, } | { lines: string, };
+
+export type ConsoleDeferred = { line: string, } | { micros: number, };
+
+export type ConsoleEntry = { id: number, kind: "command" | "clear" | "history" | "input" | "job-end", command: string, output: Array<ConsoleText>, failed: boolean, 
+/**
+ * The position of its last change to the run.
+ */
+action: number | null, hasJob: boolean, };
+
+export type ConsoleText = { kind: "output" | "input" | "note", text: string, };
+
+export type ConsoleEditor = { name: string, text: string, 
+/**
+ * What to enter once the file is saved.
+ */
+pending: string | null, };
+
+export type ConsoleJob = { id: number, entry: number, command: string, takesInput: boolean, output: string, };
+
+export type Completion = { 
+/**
+ * The end of the text before the cursor, which a candidate replaces.
+ */
+typed: string, candidates: Array<Candidate>, };
+
+export type Candidate = { text: string, help: string, };
 
 export type EventRule = { 
 /**
@@ -1189,3 +1229,5 @@ export const momentLabels: Record<string, string> = {
   "acted": "act",
   "finding": "rule broken",
 };
+
+export type OutputMeaning = "Topic" | "TopicId" | "PartitionCount" | "ReplicationFactor" | "Configs" | "Partition" | "Leader" | "Replicas" | "Isr" | "Elr" | "LastKnownElr" | "Adding Replicas" | "Removing Replicas" | "offset" | "offset-skipped" | "elected" | "already-elected" | "election-failed" | "exception" | "elections-failed" | "plan" | "rollback" | "move-started" | "move-cancelled" | "move-in-progress" | "move-completed" | "no-move" | "throttles" | "move" | "created" | "metric-names" | "retry" | "send-failed" | "unknown-broker" | "no-directory-moves" | "error";

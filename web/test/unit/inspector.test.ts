@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import describeSource from '../../../crates/scenario/src/printed/topics.rs?raw';
+import describeSource from '../../../crates/tools/src/printed/topics.rs?raw';
 import readMessage from '../../../crates/view/src/read_message.rs?raw';
 import type { Board } from '../../src/engine/view';
 import type { Thing } from '../../src/model/thing';

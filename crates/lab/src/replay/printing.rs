@@ -42,7 +42,7 @@ impl Replay {
             let targets = plan.partitions.iter().flat_map(|partition| partition.replicas.iter().flatten());
             if let Some(output) = reassignment::refused(&before, targets.copied(), additional) {
                 let command = admin::command(request, &[], additional && reassignment::any_under_way(&before))?;
-                return Some(Printout { command, output, done: true });
+                return Some(Printout::of(command, Err(output)));
             }
         }
         let client = self.client();

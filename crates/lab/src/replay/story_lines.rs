@@ -31,11 +31,7 @@ impl Replay {
             }
             Command::Group(command) if command.command_line().is_some() => {
                 let output = self.runner.done.last().and_then(|done| done.printed.clone()).unwrap_or_default();
-                return Ok(self.tool_result(Printout {
-                    command: command.command_line().unwrap_or_default(),
-                    output,
-                    done: true,
-                }));
+                return Ok(self.tool_result(Printout::of(command.command_line().unwrap_or_default(), Ok(output))));
             }
             _ => {
                 self.run_for(CALL);

@@ -18,6 +18,8 @@ impl Driver<'_> {
         let at_line = |at: u32, what: &str, error: LabError| LabError(format!("line {at}, {what}: {error}"));
         let printed = story.lines.iter().filter_map(|line| match &line.command {
             Command::Print(Tool::Answer(name)) => Some(name.clone()),
+            // A line that is written as one of Kafka's commands runs that tool.
+            Command::Admin(admin) if line.tool.is_some() => admin.name.clone(),
             _ => None,
         });
         self.printed = printed.collect();
@@ -177,6 +179,7 @@ impl Driver<'_> {
             | Command::SlowDisk { .. }
             | Command::Slow { .. }
             | Command::RunTo { .. }
+            | Command::KafkaTool
             | Command::TraceAll => Err(LabError("the lab does not do this".into())),
         }
     }

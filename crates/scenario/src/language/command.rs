@@ -1,5 +1,7 @@
 //! A parsed line of a story: what the runner carries out.
 
+use std::sync::Arc;
+
 use replication::base::config::Acks;
 use replication::base::config::{BrokerConfig, ConsumerConfig, ControllerConfig, Isolation, ProducerConfig};
 use replication::base::id::BrokerId;
@@ -11,6 +13,7 @@ use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
 use simulation::raft::Setup;
 use simulation::restore::GivenTopic;
+use tools::CommandLine;
 
 use replication::log::record::numbered;
 
@@ -73,6 +76,8 @@ pub struct Line {
     pub group: Group,
     pub lab: Lab,
     pub command: Command,
+    /// Set if the line calls one of Kafka's tools. `command` is then the story command that does the same.
+    pub tool: Option<Arc<CommandLine>>,
 }
 
 #[derive(Clone, PartialEq, Debug)]
@@ -207,6 +212,8 @@ pub enum Command {
         among_others: bool,
     },
     Print(Tool),
+    /// A call of one of Kafka's tools that no single story command stands for.
+    KafkaTool,
     TraceAll,
 }
 

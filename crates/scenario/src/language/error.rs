@@ -43,6 +43,10 @@ codes! {
     KeyTwice = "key-twice" "{} is given twice",
     BadValue = "bad-value" "cannot read {}",
     OutOfBounds = "out-of-bounds" "{} is out of bounds",
+    /// One of Kafka's tools would refuse these arguments on any cluster.
+    ToolArguments = "tool-arguments" "cannot run {}",
+    /// Kafka can do this, and the model cannot.
+    NotModelled = "not-modelled" "the model cannot run {}",
     // Names.
     NoCluster = "no-cluster" "{} needs a cluster",
     ClusterTwice = "cluster-twice" "a second {}",
@@ -87,12 +91,16 @@ impl StoryError {
     pub fn new(code: Code, at: (u32, u32), found: impl Into<String>, expected: impl Into<String>) -> Self {
         StoryError { code, line: at.0, column: at.1, found: found.into(), expected: expected.into() }
     }
+
+    /// The message without line and column.
+    pub fn message(&self) -> String {
+        format!("{}; {}", self.code.phrase().replacen("{}", &self.found, 1), self.expected)
+    }
 }
 
 impl fmt::Display for StoryError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let what = self.code.phrase().replacen("{}", &self.found, 1);
-        write!(f, "line {}, column {}: {what}; {}", self.line, self.column, self.expected)
+        write!(f, "line {}, column {}: {}", self.line, self.column, self.message())
     }
 }
 

@@ -9,6 +9,7 @@ pub mod declared;
 pub mod error;
 pub mod grammar;
 pub mod group;
+mod kafka_tool;
 pub mod limits;
 mod parse;
 pub mod raft;

@@ -3,13 +3,13 @@
 use super::command::{Group, Line};
 use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
-use super::limits;
 use super::registry::{COMMANDS, find};
 use super::spec::{Args, Extra, Need, Spec};
 use super::spelling::{corrected, keyword};
 use super::suggest::did_you_mean;
 use super::token::{Token, tokens};
 use super::value::{At, quoted};
+use super::{kafka_tool, limits};
 
 /// Parses one line and adds its declarations to `declared`. Returns `None` for an empty line.
 pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<Line>, StoryError> {
@@ -18,6 +18,13 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
         let expected = format!("a line has at most {} characters", limits::LINE_CHARACTERS);
         return Err(StoryError::new(Code::LineTooLong, (number, 1), found, expected));
     }
+    // A story command wins over a tool of the same name.
+    plain_line(number, text, declared)
+        .or_else(|error| kafka_tool::line(number, text, declared).unwrap_or(Err(error)).map(Some))
+}
+
+/// Parses a line of the story language proper.
+pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<Line>, StoryError> {
     let words = tokens(number, text)?;
     let Some(first) = words.first() else { return Ok(None) };
     let at = (number, first.column);
@@ -52,7 +59,7 @@ pub fn line(number: u32, text: &str, declared: &mut Declared) -> Result<Option<L
     } else {
         arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
     };
-    Ok(Some(Line { at, text, group: spec.group, lab: spec.lab, command }))
+    Ok(Some(Line { at, text, group: spec.group, lab: spec.lab, command, tool: None }))
 }
 
 /// The command that the words begin with, and its arguments in clean spelling.

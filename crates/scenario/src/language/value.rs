@@ -5,12 +5,12 @@
 use std::fmt;
 
 use replication::base::config::{Acks, Isolation};
-use replication::base::id::NamedPartition;
 use replication::base::offset::Offset;
 use replication::message::Purpose;
 use replication::message::application::StartPosition;
 use replication::message::list_offsets::OffsetSpec;
 pub use simulation::names::{PURPOSES, print_duration, purpose_name};
+pub use tools::printed::PartitionName;
 
 use super::declared::{Client, Declared};
 use super::error::{Code, StoryError, choices};
@@ -28,13 +28,6 @@ pub enum NodeName {
     /// A controller of a quorum, by its role or an alias.
     Role(String),
     Client(String),
-}
-
-/// `orders.placed-0`
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct PartitionName {
-    pub topic: String,
-    pub partition: i32,
 }
 
 /// `b3-b1` (both ways), `b2>b1` (one way), `b2>b1:fetch` (one purpose).
@@ -62,18 +55,6 @@ impl fmt::Display for NodeName {
             NodeName::Controller(id) => write!(f, "c{id}"),
             NodeName::Client(name) | NodeName::Role(name) => f.write_str(name),
         }
-    }
-}
-
-impl PartitionName {
-    pub fn named(&self) -> NamedPartition {
-        NamedPartition { topic: self.topic.as_str().into(), partition: self.partition }
-    }
-}
-
-impl fmt::Display for PartitionName {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}-{}", self.topic, self.partition)
     }
 }
 

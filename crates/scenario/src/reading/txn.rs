@@ -1,11 +1,9 @@
 //! The facts of a transactional producer: its own state, and what the coordinator knows of its `transactional.id`.
 
 use replication::base::id::ClientId;
-use replication::base::sort::sort;
-use replication::log::txn_metadata::TxnMetadata;
 use simulation::cluster::Cluster;
-use simulation::names::Label;
 use simulation::txn;
+use tools::printed::txn::partition_names;
 
 use crate::language::condition::Found;
 
@@ -22,11 +20,4 @@ pub(super) fn producer_fact(cluster: &Cluster, client: ClientId, name: &str) -> 
         "transaction-partitions" => Found::list(&partition_names(cluster, known()?)),
         _ => return None,
     })
-}
-
-/// Sorted.
-pub fn partition_names(cluster: &Cluster, metadata: &TxnMetadata) -> Vec<String> {
-    let mut names: Vec<String> = metadata.partitions.iter().map(|partition| partition.label(cluster)).collect();
-    sort(&mut names);
-    names
 }

@@ -15,6 +15,9 @@ use crate::language::error::StoryError;
 impl Runner {
     /// Carries out a command and returns what it printed.
     pub(super) fn command(&mut self, line: &Line) -> Result<Option<String>, StoryError> {
+        if let Some(tool) = &line.tool {
+            return self.tool_line(line, tool).map(Some);
+        }
         let at = line.at;
         match &line.command {
             Command::Cluster(cluster) => self.cluster(cluster, at),
@@ -93,7 +96,7 @@ impl Runner {
             Command::ExpectFinding(invariants) => self.expect_finding(invariants, at),
             Command::ExpectPrinted { lines, among_others } => self.expect_printed(lines, *among_others, at),
             Command::Print(tool) => return Ok(Some(self.print(tool).output)),
-            Command::TraceAll => Ok(()),
+            Command::TraceAll | Command::KafkaTool => Ok(()),
             Command::Crash(names) => self.on_nodes(names, at, &Operation::Crash),
             Command::Stop(names) => self.on_nodes(names, at, &Operation::Stop),
             Command::Start(names) => {

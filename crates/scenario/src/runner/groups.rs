@@ -102,9 +102,9 @@ impl Runner {
         self.ask_coordinator(group, &Request::OffsetCommit(Box::new(request)), at)
     }
 
-    /// Finds the coordinator and asks it, again and again for `default.api.timeout.ms`. Source: AdminApiDriver.
+    /// Finds the coordinator and asks it, again and again until the tool's time-out. Source: AdminApiDriver.
     fn ask_coordinator(&mut self, group: &str, request: &Request, at: At) -> Result<ErrorCode, StoryError> {
-        let deadline = self.mark().time + API_TIMEOUT.micros().0;
+        let deadline = self.mark().time + groups::TIMEOUT.micros().0;
         let find =
             Request::FindCoordinator(FindCoordinatorRequest { key_type: CoordinatorType::Group, key: group.into() });
         let brokers = self.history.world().cluster.brokers().filter(|(_, slot)| slot.node().is_some() && !slot.paused);

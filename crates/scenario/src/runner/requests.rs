@@ -65,7 +65,7 @@ impl Runner {
         let targets = checked.flat_map(|partition| partition.replicas.iter().flatten());
         let output = refused(cluster, targets.copied(), admin.additional)?;
         let command = admin::command(&admin.request, &[], admin.additional && any_under_way(cluster))?;
-        Some(Printout::of(command, output))
+        Some(Printout::of(command, Err(output)))
     }
 
     /// What a tool prints now.

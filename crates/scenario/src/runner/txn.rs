@@ -54,7 +54,7 @@ impl Runner {
         match asking {
             Ok((broker, request)) => self.ask(Some(name), NodeId::Broker(broker), request, at).map(drop),
             Err(output) => {
-                self.name_request(Some(name), None, command.command_line().map(|line| Printout::of(line, output)));
+                self.name_request(Some(name), None, command.command_line().map(|line| Printout::of(line, Err(output))));
                 Ok(())
             }
         }

@@ -51,6 +51,8 @@ fn every_mistake_has_its_code_and_place() {
         ("roll b1 wait=ready", Code::BadValue, 14),
         ("run 601min", Code::OutOfBounds, 5),
         ("topic x replication-factor=4", Code::OutOfBounds, 28),
+        ("kafka-topics.sh --lsit", Code::ToolArguments, 1),
+        ("kafka-acls.sh --list", Code::NotModelled, 1),
         ("cluster brokers=3", Code::ClusterTwice, 1),
         ("crash b9", Code::UnknownBroker, 7),
         ("lose-disk order-service", Code::UnknownBroker, 11),

@@ -8,10 +8,11 @@ fn check(story: &str) {
 }
 
 #[test]
-fn the_complete_example_runs() {
+fn the_examples_run() {
     let page = grammar::page();
-    let (_, example) = page.split_once("```highwater\n").unwrap();
-    check(example.split_once("```").unwrap().0);
+    let examples = Vec::from_iter(page.split("```highwater\n").skip(1));
+    assert_eq!(examples.len(), 2);
+    examples.iter().for_each(|example| check(example.split_once("```").unwrap().0));
 }
 
 #[test]

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 const REMARKS: [&str; 4] = ["Not modelled", "Simplified:", "Differs:", "Not printed"];
 
 /// Where a file may say it, and by which part of its path the list names it.
-const ROOMS: [&str; 3] = ["replication/src", "simulation/src", "scenario/src"];
+const ROOMS: [&str; 4] = ["replication/src", "simulation/src", "tools/src", "scenario/src"];
 
 fn crates() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("..")

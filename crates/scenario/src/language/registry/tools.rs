@@ -258,7 +258,7 @@ fn print(args: &mut Args<'_>) -> Built {
         headers: on("print.headers").unwrap_or(false),
         key: on("print.key").unwrap_or(false),
         value: on("print.value").unwrap_or(true),
-        max_messages: None,
+        ..Formatter::default()
     };
     let formatter = Formatter { max_messages: args.number("max-messages").map(|n| n as u64), ..formatter };
     let is_consumer = matches!(args.declared.clients.get(&name), Some(Client::Consumer));

@@ -1,0 +1,73 @@
+//! The console's shell. It outlives runs, so each call is given the session and the position on screen.
+
+use view::console::{self, Cursor};
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::{Session, out, whole};
+
+#[wasm_bindgen]
+#[derive(Debug, Default)]
+pub struct Shell(console::Shell);
+
+#[wasm_bindgen(js_name = startShell)]
+#[must_use]
+pub fn start_shell() -> Shell {
+    Shell::default()
+}
+
+fn cursor(position: f64, wait_until: Option<f64>) -> Cursor {
+    Cursor { position: whole(position), wait_until: wait_until.map(whole) }
+}
+
+#[wasm_bindgen]
+impl Shell {
+    pub fn enter(
+        &mut self,
+        session: &mut Session,
+        position: f64,
+        wait: Option<f64>,
+        text: &str,
+        playing: bool,
+    ) -> JsValue {
+        out(&session.showing.console(cursor(position, wait), &mut |host| self.0.enter(host, text, playing)))
+    }
+
+    pub fn resume(&mut self, session: &mut Session, position: f64, wait: Option<f64>, rest: &str) -> JsValue {
+        out(&session.showing.console(cursor(position, wait), &mut |host| self.0.resume(host, rest)))
+    }
+
+    pub fn stop(&mut self, session: &mut Session, position: f64, wait: Option<f64>, job: Option<u32>) -> JsValue {
+        out(&session.showing.console(cursor(position, wait), &mut |host| self.0.stop(host, job)))
+    }
+
+    pub fn jobs(&self, session: &mut Session, position: f64) -> JsValue {
+        out(&session.showing.console_jobs(&self.0, whole(position)))
+    }
+
+    pub fn complete(&self, session: &mut Session, position: f64, before_cursor: Option<String>) -> JsValue {
+        out(&session.showing.complete(&self.0, whole(position), before_cursor.as_deref()))
+    }
+
+    #[wasm_bindgen(js_name = needsMore)]
+    #[must_use]
+    pub fn needs_more(&self, text: &str) -> bool {
+        console::needs_more(text)
+    }
+
+    #[must_use]
+    pub fn annotate(&self, output: &str) -> JsValue {
+        out(&view::printed::spans(output))
+    }
+
+    /// Pairs of name and content.
+    #[must_use]
+    pub fn files(&self) -> JsValue {
+        out(&Vec::from_iter(self.0.files()))
+    }
+
+    #[wasm_bindgen(js_name = writeFile)]
+    pub fn write_file(&mut self, name: &str, text: &str) {
+        self.0.write_file(name, text);
+    }
+}

@@ -1,0 +1,104 @@
+//! A command of Kafka's as a story line, such as `kafka-topics.sh --bootstrap-server localhost:9092 --describe`.
+//!
+//! The tool checks its arguments here, without a cluster, and says which story command does the same. Parsing that command
+//! declares the names that the line introduces, and gives the lab and the page a `Command` that they know. The runner still
+//! runs the tool itself.
+
+use std::sync::Arc;
+
+use simulation::cluster::Cluster;
+use tools::{CommandLine, Effect, Mistake, Names};
+
+use super::command::{Command, Group, Lab, Line};
+use super::declared::{Declared, DeclaredCluster};
+use super::error::{Code, StoryError};
+use super::parse::plain_line;
+use super::raft::DeclaredQuorum;
+use super::token::is_blank;
+
+/// Returns `None` if the line does not call one of Kafka's tools.
+pub(super) fn line(number: u32, text: &str, declared: &mut Declared) -> Option<Result<Line, StoryError>> {
+    let indent = text.chars().take_while(|c| is_blank(*c)).count();
+    let at = (number, indent as u32 + 1);
+    let (tool, text) = match CommandLine::parse(text)? {
+        Ok(parsed) => parsed,
+        Err(mistake) => return Some(Err(error(mistake, at, "this command"))),
+    };
+    // `kafka-transactions describe pay` is a story command, and so its mistakes are too.
+    let has_story_syntax = text.starts_with("kafka-transactions ") && !text.contains(" -");
+    (!has_story_syntax).then(|| build(tool, text, at, declared))
+}
+
+fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declared) -> Result<Line, StoryError> {
+    if declared.cluster.is_none() {
+        let expected = "a story begins with a line such as cluster brokers=3";
+        return Err(StoryError::new(Code::NoCluster, at, tool.program(), expected));
+    }
+    if !declared.given.is_empty() {
+        declared.given.clear();
+        return Err(StoryError::new(
+            Code::UnexpectedWord,
+            at,
+            tool.program(),
+            "expected restore after the given lines",
+        ));
+    }
+    let effect = tool.check(declared).map_err(|mistake| error(mistake, at, tool.program()))?;
+    let mut parse = |equivalent: &str| match plain_line(at.0, equivalent, declared) {
+        Ok(line) => Ok(line.expect("a tool writes no empty line")),
+        Err(error) => Err(StoryError { column: at.1, ..error }),
+    };
+    let (group, lab, command) = match effect {
+        Effect::Query(Some(query)) => (Group::Checking, Lab::Runs, Command::Print(query)),
+        Effect::Query(None) => (Group::Checking, Lab::Skips, Command::KafkaTool),
+        Effect::Change(Some(equivalent)) => parse(&equivalent).map(|line| (line.group, line.lab, line.command))?,
+        Effect::Change(None) => {
+            (Group::Administration, Lab::Refuses("no single story command does the same"), Command::KafkaTool)
+        }
+        Effect::Client(start) => {
+            let lab = Lab::Refuses("the lab's clients are small ones of its own, not Kafka's console");
+            (Group::Clients, lab, parse(&start)?.command)
+        }
+    };
+    Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)) })
+}
+
+fn error(mistake: Mistake, at: (u32, u32), found: &str) -> StoryError {
+    let code = if mistake.is_not_modelled { Code::NotModelled } else { Code::ToolArguments };
+    StoryError::new(code, at, found, mistake.message)
+}
+
+impl Names for Declared {
+    fn is_taken(&self, name: &str) -> bool {
+        Declared::is_taken(self, name)
+    }
+
+    fn has_controller(&self, id: i32) -> bool {
+        self.controllers().contains(&id)
+    }
+
+    fn partition_count(&self, topic: &str) -> usize {
+        self.topics.get(topic).map_or(0, |count| *count as usize)
+    }
+}
+
+impl Declared {
+    /// The brokers, controllers and topics that exist now. That is all that the lines of a running tool refer to.
+    pub(crate) fn of_cluster(cluster: &Cluster) -> Declared {
+        let brokers = cluster.brokers().map(|(id, _)| id.0).collect();
+        let mut declared = Declared {
+            cluster: Some(DeclaredCluster { brokers, broker: Default::default(), num_partitions: 1 }),
+            quorum: cluster.quorum.as_ref().map(|quorum| {
+                let controllers = cluster.controllers().map(|id| id.0).collect();
+                Box::new(DeclaredQuorum { controllers, ..DeclaredQuorum::of(&quorum.setup, &Default::default()) })
+            }),
+            ..Declared::default()
+        };
+        for partition in cluster.partitions() {
+            if let Some(topic) = cluster.metadata().and_then(|image| image.topic_name(partition.topic)) {
+                *declared.topics.entry(topic.to_string()).or_default() += 1;
+            }
+        }
+        declared
+    }
+}

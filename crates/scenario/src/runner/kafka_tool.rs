@@ -1,0 +1,119 @@
+//! Runs one of Kafka's tools on the run. The story lines that the tool gives are parts of its own line, and not listed.
+
+use simulation::cluster::Cluster;
+use simulation::history::History;
+use tools::printed::{ConsoleCache, Printout, Tool};
+use tools::{Action, CommandLine, Host, Output, SECOND, Stream};
+
+use super::Runner;
+use crate::language::command::Line;
+use crate::language::declared::Declared;
+use crate::language::error::{Code, StoryError};
+use crate::language::line;
+use crate::language::value::At;
+
+impl Runner {
+    /// Runs a command such as `kafka-topics.sh --list` with all of the tool's checks, and waits for its answer. `files` are
+    /// the names and contents of the files that it may read. It fails only if the text is no such command, or at a limit of
+    /// the run; a failure of the tool is its status.
+    pub fn run_tool(&mut self, command: &str, files: &[(&str, &str)]) -> Result<Output, StoryError> {
+        let error = |code, expected| StoryError::new(code, (1, 1), command, expected);
+        match CommandLine::parse(command) {
+            Some(Ok((tool, _))) => self.host_tool(&tool, files, (1, 1)).map(|(output, _)| output),
+            Some(Err(mistake)) => Err(error(Code::ToolArguments, mistake.message)),
+            None => Err(error(Code::UnknownCommand, "expected one of Kafka's tools".into())),
+        }
+    }
+
+    /// Returns what the line prints. Our own remarks are comments in it.
+    pub(super) fn tool_line(&mut self, line: &Line, tool: &CommandLine) -> Result<String, StoryError> {
+        let (output, last_action) = self.host_tool(tool, &[], line.at)?;
+        let printed = output.chunks.iter().map(|chunk| match chunk.stream {
+            Stream::Note => format!("# {}\n", chunk.text),
+            _ => chunk.text.clone(),
+        });
+        let mut printed = String::from_iter(printed);
+        if output.status != 0 && self.begin.is_none() && line.group.acts() {
+            let reason = output.stderr() + &output.notes();
+            let reason = reason.lines().find(|line| !line.starts_with("WARNING")).unwrap_or_default();
+            return Err(StoryError::new(Code::NotPossible, line.at, tool.program(), reason));
+        }
+        // A real tool takes about a second to start, and the next command relies on the brokers knowing of this change.
+        if let Some(action) = last_action {
+            self.queue_run_to(action.time + SECOND, None)?;
+        }
+        printed.extend((!printed.is_empty() && !printed.ends_with('\n')).then_some('\n'));
+        Ok(printed)
+    }
+
+    fn host_tool(
+        &mut self,
+        tool: &CommandLine,
+        files: &[(&str, &str)],
+        at: At,
+    ) -> Result<(Output, Option<Action>), StoryError> {
+        let (consoles, declared) = (ConsoleCache::default(), None);
+        let mut host = ToolHost { runner: self, at, declared, consoles, last_action: None, limit: None };
+        let output = tool.run(&mut host, files);
+        host.limit.map_or(Ok((output, host.last_action)), Err)
+    }
+}
+
+struct ToolHost<'a> {
+    runner: &'a mut Runner,
+    at: At,
+    /// Made when the tool gives its first line.
+    declared: Option<Declared>,
+    consoles: ConsoleCache,
+    last_action: Option<Action>,
+    /// The run has reached a limit, which ends the story and not only the tool.
+    limit: Option<StoryError>,
+}
+
+impl ToolHost<'_> {
+    fn run_line(&mut self, text: &str) -> Result<String, StoryError> {
+        let runner = &mut *self.runner;
+        let declared = self.declared.get_or_insert_with(|| Declared::of_cluster(&runner.history.world().cluster));
+        let Some(line) = line(self.at.0, text, declared)? else { return Ok(String::new()) };
+        let from = runner.mark();
+        let printed = runner.command(&Line { at: self.at, ..line }).inspect_err(|_| runner.tasks.clear())?;
+        runner.work_off_tasks(u64::MAX, self.at)?;
+        self.last_action = Some(Action { position: from.position + 1, time: from.time, line: text.into() });
+        Ok(printed.unwrap_or_default())
+    }
+
+    fn report(&mut self, error: StoryError) -> String {
+        if matches!(error.code, Code::RunTooLong | Code::TooMuchWork) {
+            self.limit = Some(error.clone());
+        }
+        error.message()
+    }
+}
+
+impl Host for ToolHost<'_> {
+    fn cluster(&self) -> &Cluster {
+        &self.runner.history.world().cluster
+    }
+
+    fn history(&mut self) -> Option<&mut History> {
+        Some(&mut self.runner.history)
+    }
+
+    fn print(&mut self, tool: &Tool) -> Printout {
+        self.consoles.print(&mut self.runner.history, tool).unwrap_or_else(|| self.runner.print(tool))
+    }
+
+    fn act(&mut self, lines: &str) -> Result<String, String> {
+        lines.lines().try_fold(String::new(), |_, text| self.run_line(text)).map_err(|error| self.report(error))
+    }
+
+    fn run_to(&mut self, time: u64) -> Result<(), String> {
+        // Everything that is due up to that time, without a step that only moves the clock.
+        let queued = self.runner.queue_run_to(time + 1, Some(0));
+        queued.and_then(|()| self.runner.work_off_tasks(u64::MAX, self.at)).map_err(|error| self.report(error))
+    }
+
+    fn last_action(&self) -> Option<Action> {
+        self.last_action.clone()
+    }
+}

@@ -1,0 +1,10 @@
+//! The console's shell and Kafka's tools, on real runs.
+
+mod clients;
+mod pasting;
+mod plans;
+mod recorded;
+mod shell;
+mod story_lines;
+mod terminal;
+mod unrecorded;

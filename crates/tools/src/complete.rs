@@ -1,0 +1,155 @@
+//! Completion of the word before the cursor: tools, flags, topics, brokers, settings, files and story commands.
+
+use replication::base::config::broker_setting_name;
+use replication::base::id::NodeId;
+use replication::base::set::Set;
+use simulation::cluster::Cluster;
+use simulation::txn;
+
+use crate::host::{ConsoleHost, FirstArgument};
+use crate::kafka::{self, TOOLS};
+use crate::options::{Flag, KafkaTool};
+use crate::properties::choices;
+use crate::shell::builtins::{self, BUILTINS};
+use crate::shell::{Shell, paste};
+use crate::text::split_while;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Candidate {
+    pub text: String,
+    /// May be empty.
+    pub help: &'static str,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Completion {
+    /// The end of the text before the cursor, which a candidate replaces.
+    pub typed: String,
+    pub candidates: Vec<Candidate>,
+}
+
+#[derive(Default)]
+struct Candidates(Vec<Candidate>);
+
+impl Candidates {
+    fn add(&mut self, text: &str, help: &'static str) {
+        self.0.push(Candidate { text: text.into(), help });
+    }
+
+    fn add_all<'a>(&mut self, texts: impl IntoIterator<Item = &'a str>) {
+        texts.into_iter().filter(|text| !text.is_empty()).for_each(|text| self.add(text, ""));
+    }
+
+    fn add_topics(&mut self, cluster: &Cluster) {
+        self.add_all(cluster.metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| &**name));
+    }
+
+    fn add_brokers(&mut self, cluster: &Cluster, prefix: &str) {
+        cluster.brokers().for_each(|(id, _)| self.add(&format!("{prefix}{}", id.0), ""));
+    }
+
+    fn add_files(&mut self, shell: &Shell) {
+        self.add_all(shell.files().map(|(name, _)| &**name));
+    }
+}
+
+/// Whole commands to begin with, for an empty prompt.
+pub fn starters(cluster: &Cluster) -> Completion {
+    let topic = cluster.metadata().and_then(|image| image.topic_ids.keys().next()).map_or("orders", |name| name);
+    let mut all = Candidates::default();
+    all.add_all(["help", "kafka-topics --describe"]);
+    all.add(&format!("kafka-console-producer --topic {topic}"), "");
+    all.add(&format!("kafka-console-consumer --topic {topic} --from-beginning"), "");
+    Completion { typed: String::new(), candidates: all.0 }
+}
+
+/// The words that begin with what is typed, or failing that, those that contain it.
+pub fn complete(before_cursor: &str, shell: &Shell, host: &dyn ConsoleHost) -> Completion {
+    let text = before_cursor.replace("\\\n", " ");
+    let command = paste::strip_prompt(text.rsplit(['|', ';', '&', '\n']).next().unwrap_or_default());
+    let (earlier, last) = command.rsplit_once(char::is_whitespace).unwrap_or(("", command));
+    let mut words = Vec::from_iter(earlier.split_whitespace());
+    let attached = last.split_once('=').filter(|_| last.starts_with("--"));
+    words.extend(attached.map(|(flag, _)| flag));
+    let typed =
+        attached.map_or(last, |(_, value)| value).rsplit([',', '/', '\\', '\'', '"']).next().unwrap_or_default();
+
+    let mut all = Candidates::default();
+    match words.iter().rev().find_map(|word| kafka::find(&paste::program_name(word))) {
+        Some(tool) => within_tool(tool, &words, typed, shell, host.cluster(), &mut all),
+        None => outside_tool(&words, shell, host, &mut all),
+    }
+    let (mut candidates, mut seen) = (all.0, Set::new());
+    let any_begins = candidates.iter().any(|candidate| candidate.text.starts_with(typed));
+    candidates.retain(|Candidate { text, .. }| {
+        (text.starts_with(typed) || (!any_begins && text.contains(typed))) && seen.insert(text.clone())
+    });
+    Completion { typed: typed.into(), candidates }
+}
+
+fn outside_tool(words: &[&str], shell: &Shell, host: &dyn ConsoleHost, all: &mut Candidates) {
+    let commands = host.story_commands();
+    let split = |name: &'static str| split_while(name, |c| c != ' ');
+    let variants = Vec::from_iter(commands.iter().filter(|command| words.first() == Some(&split(command.name).0)));
+    if variants.is_empty() && words.first().is_some_and(|program| builtins::find(program).is_some()) {
+        return all.add_files(shell);
+    }
+    if variants.is_empty() {
+        TOOLS.iter().for_each(|tool| all.add(tool.name, tool.summary));
+    }
+    if words.is_empty() {
+        all.add_all(["help", "clear", "history"].into_iter().chain(BUILTINS.iter().map(|(name, _)| *name)));
+        all.add_all(commands.iter().map(|command| split(command.name).0));
+    }
+    let second_words = variants.iter().map(|command| split(command.name).1.trim_start());
+    all.add_all(second_words.clone().filter(|_| words.len() == 1));
+    let chosen =
+        variants.iter().zip(second_words).find(|(_, second)| second.is_empty() || words.get(1) == Some(second));
+    match chosen.map(|(command, _)| command.first_argument) {
+        Some(FirstArgument::Broker) => all.add_brokers(host.cluster(), "b"),
+        Some(FirstArgument::Topic) => all.add_topics(host.cluster()),
+        _ => {}
+    }
+}
+
+fn within_tool(tool: &KafkaTool, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
+    let last = words.last().filter(|word| word.starts_with('-')).map(|word| word.trim_start_matches('-'));
+    if let Some(flag) = last.and_then(|name| tool.flag(name)).filter(|flag| !flag.value.is_empty()) {
+        return values(tool.flag(flag.replaced_by).unwrap_or(flag), words, typed, shell, cluster, all);
+    }
+    let subcommands = tool.subcommands.iter().map(|(name, _)| *name);
+    if !tool.subcommands.is_empty() && !subcommands.clone().any(|name| words.contains(&name)) {
+        return all.add_all(subcommands);
+    }
+    for flag in tool.flags.iter().filter(|flag| !flag.help.is_empty()) {
+        if flag.value == "NAME=VALUE" || !words.contains(&&*flag.written()) {
+            all.add(&flag.written(), flag.help);
+        }
+    }
+}
+
+fn values(flag: &Flag, words: &[&str], typed: &str, shell: &Shell, cluster: &Cluster, all: &mut Candidates) {
+    let is_about_brokers =
+        words.iter().any(|word| matches!(*word, "brokers" | "--entity-type=brokers") || word.starts_with("--broker"));
+    for setting in flag.settings {
+        let name = if is_about_brokers { broker_setting_name(setting.name) } else { setting.name };
+        let text = [name, if flag.value.contains('=') { "=" } else { "" }].concat();
+        match typed.contains('=') {
+            true => choices(setting.kind).iter().for_each(|choice| all.add(&[&text, *choice].concat(), "")),
+            false => all.add(&text, setting.meaning),
+        }
+    }
+    match (flag.value, flag.name) {
+        ("BROKER", _) => all.add_brokers(cluster, ""),
+        (_, "entity-name") if is_about_brokers => all.add_brokers(cluster, ""),
+        ("TOPIC", _) | (_, "entity-name") => all.add_topics(cluster),
+        ("GROUP", _) => all.add_all(cluster.groups().iter().map(|group| &*group.name)),
+        ("TRANSACTIONAL-ID", _) => {
+            let clients = cluster.slots.keys().copied().filter_map(NodeId::client);
+            all.add_all(clients.filter_map(|client| txn::transactional_id(cluster, client)));
+        }
+        ("FILE", _) => all.add_files(shell),
+        _ => {}
+    }
+    all.add_all(flag.choices.split(' '));
+}

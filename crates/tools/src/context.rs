@@ -1,0 +1,257 @@
+//! What a running command is given, and what it produces.
+
+use replication::base::map::Map;
+use simulation::cluster::Cluster;
+
+use crate::annotate::{Span, annotate};
+use crate::failure::{Failure, Outcome};
+use crate::host::{Host, SECOND};
+use crate::kafka::Job;
+use crate::printed::{Text, Tool};
+use crate::text::base_name;
+
+/// The name under which a story remembers a tool's latest request.
+const REQUEST_NAME: &str = "kafka-tool";
+/// Longer than default.api.timeout.ms, after which the engine's Admin client reports its own time-out.
+const REQUEST_TIMEOUT: u64 = 90 * SECOND;
+
+pub type Files = Map<String, String>;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Stream {
+    Stdout,
+    Stderr,
+    /// Our own remark, as opposed to Kafka's output.
+    Note,
+    /// The echo of what was typed into a producer.
+    Input,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Chunk {
+    pub stream: Stream,
+    pub text: String,
+}
+
+/// What a command printed, in order, and its exit status.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Output {
+    pub chunks: Vec<Chunk>,
+    pub status: u8,
+}
+
+impl Output {
+    pub fn stdout(&self) -> String {
+        self.texts(&[Stream::Stdout]).concat()
+    }
+
+    pub fn stderr(&self) -> String {
+        self.texts(&[Stream::Stderr]).concat()
+    }
+
+    /// Standard output and standard error, as a terminal shows them.
+    pub fn printed(&self) -> String {
+        self.texts(&[Stream::Stdout, Stream::Stderr]).concat()
+    }
+
+    /// One line for each of our own remarks.
+    pub fn notes(&self) -> String {
+        self.texts(&[Stream::Note]).join("\n")
+    }
+
+    /// `printed`, split into the parts that the page explains and the text between them.
+    pub fn spans(&self) -> Vec<Span> {
+        annotate(&self.printed())
+    }
+
+    fn texts(&self, streams: &[Stream]) -> Vec<&str> {
+        self.chunks.iter().filter(|chunk| streams.contains(&chunk.stream)).map(|chunk| &*chunk.text).collect()
+    }
+
+    pub(crate) fn push(&mut self, stream: Stream, text: &str) {
+        if !text.is_empty() {
+            self.chunks.push(Chunk { stream, text: text.into() });
+        }
+    }
+
+    /// Adds a failure's output and sets the status.
+    pub(crate) fn end(&mut self, outcome: Outcome) {
+        if let Err(Failure(details)) = outcome {
+            self.push(Stream::Stderr, &details.message);
+            self.push(Stream::Note, &details.note);
+            self.status = 1;
+        }
+    }
+}
+
+/// What a command line will do, as far as its arguments tell.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Effect {
+    /// It only reads. A story command may print the same.
+    Query(Option<Tool>),
+    /// It changes the cluster. One story line may do the same.
+    Change(Option<String>),
+    /// It starts a client with this story line, and closes it again.
+    Client(String),
+}
+
+/// Where a command runs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Mode {
+    Console,
+    /// Alone, as a story line does: nobody types input or writes a missing file.
+    Standalone,
+    /// Like `Standalone`, but it stops as soon as its effect is known, before it looks at the cluster.
+    Check,
+}
+
+/// A file that the user is asked to write.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Draft {
+    pub name: String,
+    pub text: String,
+    /// The command needs the file, and runs again when it is saved.
+    pub is_awaited: bool,
+}
+
+pub struct Context<'a> {
+    pub host: &'a mut dyn Host,
+    pub files: &'a mut Files,
+    pub mode: Mode,
+    /// `None` when input comes from the keyboard.
+    pub stdin: Option<String>,
+    /// The output goes to a pipe, a file or a story, so the command has to end.
+    pub must_end: bool,
+    pub output: Output,
+    /// Set in `Mode::Check`.
+    pub effect: Option<Effect>,
+    /// A client that keeps running after the command has returned.
+    pub job: Option<Job>,
+    pub draft: Option<Draft>,
+}
+
+impl<'a> Context<'a> {
+    pub fn new(host: &'a mut dyn Host, files: &'a mut Files, mode: Mode) -> Self {
+        let (must_end, output) = (mode != Mode::Console, Output::default());
+        Context { host, files, mode, stdin: None, must_end, output, effect: None, job: None, draft: None }
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        self.host.cluster()
+    }
+
+    pub fn stdout(&mut self, text: &str) {
+        self.output.push(Stream::Stdout, text);
+    }
+
+    pub fn stderr(&mut self, text: &str) {
+        self.output.push(Stream::Stderr, text);
+    }
+
+    pub fn note(&mut self, text: &str) {
+        self.output.push(Stream::Note, text);
+    }
+
+    pub fn note_ignored(&mut self, names: &[String]) {
+        if !names.is_empty() {
+            self.note(&ignored(names));
+        }
+    }
+
+    /// Prints a tool's output, or fails with it.
+    pub fn finish(&mut self, text: Text) -> Outcome {
+        self.stdout(&text?);
+        Ok(())
+    }
+
+    pub fn file(&self, path: &str) -> Option<&str> {
+        if path == "/dev/null" { Some("") } else { self.files.get(base_name(path)).map(String::as_str) }
+    }
+
+    pub fn read_file(&self, path: &str) -> Outcome<&str> {
+        self.file(path).ok_or_else(|| match self.mode {
+            Mode::Console => Failure::refusal(format!("There is no file {path} here. Create it with: edit {path}")),
+            _ => Failure::refusal(format!("There is no file {path}: a story has no files.")),
+        })
+    }
+
+    /// A tool calls this when it has checked its arguments, and before it looks at the cluster.
+    pub fn announce(&mut self, effect: Effect) -> Outcome {
+        if self.mode != Mode::Check {
+            return Ok(());
+        }
+        self.effect = Some(effect);
+        Err(Failure::default())
+    }
+
+    pub fn announce_request(&mut self, line: &str) -> Outcome {
+        self.announce(Effect::Change(Some(named_request(line))))
+    }
+
+    /// Runs a read-only tool that a story command has too.
+    pub fn query(&mut self, tool: Tool) -> Outcome {
+        self.announce(Effect::Query(Some(tool.clone())))?;
+        let text = self.host.print(&tool).text();
+        self.finish(text)
+    }
+
+    /// Runs story lines, and returns what the last one printed. Many lines are far cheaper in one call than one by one.
+    pub fn act(&mut self, lines: &str) -> Outcome<String> {
+        self.announce(Effect::Change(Some(lines.into())))?;
+        self.host.act(lines).map_err(Failure::refusal)
+    }
+
+    /// Sends an administrator's request, lets model time pass until it is answered, and returns the tool's output.
+    pub fn request(&mut self, line: &str) -> Outcome<Text> {
+        self.act(&named_request(line))?;
+        let answer = Tool::Answer(REQUEST_NAME.into());
+        if !self.wait_until(REQUEST_TIMEOUT, &mut |host| host.print(&answer).done)? {
+            return Err(Failure::refusal(
+                "No answer after 90 s of model time; Kafka’s tool would time out. The request may still take effect.",
+            ));
+        }
+        Ok(self.host.print(&answer).text())
+    }
+
+    /// Sends a request and prints the tool's output.
+    pub fn finish_with_request(&mut self, line: &str) -> Outcome {
+        let text = self.request(line)?;
+        self.finish(text)
+    }
+
+    /// Returns whether the condition came true within `limit` µs. The strides grow, so that a quick answer skips little of
+    /// what there is to watch.
+    pub fn wait_until(&mut self, limit: u64, holds: &mut dyn FnMut(&mut dyn Host) -> bool) -> Outcome<bool> {
+        let (start, mut waited) = (self.cluster().now.0, 0);
+        while !holds(self.host) {
+            if waited >= limit {
+                return Ok(false);
+            }
+            waited = limit.min((waited * 3).div_ceil(2) + 500);
+            self.host.run_to(start + waited).map_err(Failure::refusal)?;
+        }
+        Ok(true)
+    }
+
+    pub fn sleep(&mut self, micros: u64) -> Outcome {
+        self.host.run_to(self.cluster().now.0 + micros).map_err(Failure::refusal)
+    }
+
+    /// `stem`, `stem-2`, `stem-3` and so on: the first that this run has not used.
+    pub fn free_name(&self, stem: &str) -> String {
+        let (mut name, mut number) = (stem.to_string(), 1);
+        while self.host.is_name_taken(&name) {
+            number += 1;
+            name = format!("{stem}-{number}");
+        }
+        name
+    }
+}
+
+fn named_request(line: &str) -> String {
+    format!("{line} as={REQUEST_NAME}")
+}
+
+pub fn ignored(names: &[String]) -> String {
+    format!("Not modelled, so without effect here: {}.", names.join(", "))
+}

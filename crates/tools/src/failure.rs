@@ -1,0 +1,119 @@
+//! The ways in which a command fails: a Java exception, a plain message of the tool, or a refusal of the model.
+
+use replication::base::error_code::ErrorCode;
+
+pub type Outcome<T = ()> = Result<T, Failure>;
+
+/// Boxed, so that the many `Outcome`s stay small.
+#[derive(Debug, Default)]
+pub struct Failure(pub Box<Details>);
+
+#[derive(Debug, Default)]
+pub struct Details {
+    /// The exception's class; empty if the tool exits without one.
+    pub class: String,
+    /// The exception's message, or else all that the tool prints.
+    pub message: String,
+    /// The `Caused by:` lines.
+    pub causes: String,
+    /// Our own remark, shown apart from Kafka's output.
+    pub note: String,
+    /// Kafka can do what was asked, and the model cannot.
+    pub is_not_modelled: bool,
+}
+
+/// A tool's output when it fails.
+impl From<String> for Failure {
+    fn from(message: String) -> Self {
+        Failure(Box::new(Details { message, ..Details::default() }))
+    }
+}
+
+impl Failure {
+    /// The tool prints this line and exits with status 1.
+    pub fn line(message: &str) -> Self {
+        Failure::from(format!("{message}\n"))
+    }
+
+    /// Our own refusal, without any output of Kafka's.
+    pub fn refusal(note: impl Into<String>) -> Self {
+        Failure::default().with_note(note.into())
+    }
+
+    pub fn not_modelled(what: &str) -> Self {
+        Failure::refusal(format!("Not modelled: {what}. Nothing was done.")).marked_not_modelled()
+    }
+
+    pub fn too_large(what: &str, limit: usize) -> Self {
+        Failure::refusal(format!("The console takes at most {limit} {what} at once."))
+    }
+
+    pub fn usage(usage: &str) -> Self {
+        Failure::refusal(format!("This console understands: {usage}"))
+    }
+
+    pub fn exception(class: &str, message: &str) -> Self {
+        Failure(Box::new(Details { class: class.into(), message: message.into(), ..Details::default() }))
+    }
+
+    pub fn illegal_argument(message: &str) -> Self {
+        Failure::exception("java.lang.IllegalArgumentException", message)
+    }
+
+    pub fn command_failed(message: &str) -> Self {
+        Failure::exception("org.apache.kafka.tools.AdminCommandFailedException", message)
+    }
+
+    pub fn operation_failed(message: &str) -> Self {
+        Failure::exception("org.apache.kafka.tools.AdminOperationException", message)
+    }
+
+    pub fn number_format(text: &str) -> Self {
+        Failure::exception("java.lang.NumberFormatException", &format!("For input string: \"{text}\""))
+    }
+
+    /// An error of the cluster, as it comes out of the Admin client's future.
+    pub fn execution(error: ErrorCode, message: &str) -> Self {
+        Failure::exception(&error.exception(), message).wrapped_in("java.util.concurrent.ExecutionException")
+    }
+
+    pub fn with_note(mut self, note: String) -> Self {
+        self.0.note = note;
+        self
+    }
+
+    pub fn marked_not_modelled(mut self) -> Self {
+        self.0.is_not_modelled = true;
+        self
+    }
+
+    pub fn caused_by(mut self, cause: &Failure) -> Self {
+        self.0.causes = format!("Caused by: {}", cause.trace());
+        self
+    }
+
+    /// As Java's `new Class(cause)` does it.
+    pub fn wrapped_in(self, class: &str) -> Self {
+        let message = format!("{}: {}", self.0.class, self.0.message);
+        Failure::exception(class, &message).caused_by(&self).with_note(self.0.note)
+    }
+
+    /// The stack trace without its frames.
+    pub fn trace(&self) -> String {
+        format!("{}: {}\n{}", self.0.class, self.0.message, self.0.causes)
+    }
+
+    /// How most tools report an exception.
+    pub fn message_and_trace(&self) -> String {
+        self.message_line() + &self.trace()
+    }
+
+    pub fn message_line(&self) -> String {
+        format!("{}\n", self.0.message)
+    }
+}
+
+/// Source: Integer.parseInt.
+pub fn parse_int(text: &str) -> Outcome<i32> {
+    text.parse().map_err(|_| Failure::number_format(text))
+}

@@ -1,0 +1,42 @@
+//! kafka-broker-api-versions, which runbooks use to list the brokers that are up.
+//!
+//! Not modelled: API versions, so the list of each broker is empty. Brokers are sorted by id, where Kafka has hash order.
+//!
+//! Source: BrokerApiVersionsCommand, Node.toString.
+
+use replication::base::id::NodeId;
+
+use super::metadata;
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION};
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-broker-api-versions",
+    summary: "list the brokers that are not fenced, with their racks",
+    runs_without_arguments: true,
+    flags: &[BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, VERSION],
+    report: |exception, _| exception.message_and_trace() + "\n",
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    context.announce(Effect::Query(None))?;
+    let cluster = context.cluster();
+    let Some(image) = cluster.metadata().filter(|_| metadata::running_broker(cluster).is_some()) else {
+        let address = options.get("bootstrap-server").unwrap_or("localhost:9092");
+        let message = format!("Request METADATA failed on brokers [{address} (id: -1 rack: null isFenced: false)]");
+        return Err(Failure::exception("java.lang.RuntimeException", &message));
+    };
+    let mut text = String::new();
+    for (id, broker) in image.brokers.iter().filter(|(_, broker)| !broker.fenced) {
+        let answers = cluster.slot(NodeId::Broker(*id)).is_some_and(|slot| slot.process.is_some() && !slot.paused);
+        let result = if answers { "(\n)" } else { "ERROR: org.apache.kafka.common.errors.DisconnectException" };
+        let rack = broker.rack.as_deref().unwrap_or("null");
+        text += &format!("{} (id: {} rack: {rack} isFenced: false) -> {result}\n", metadata::address(*id), id.0);
+    }
+    context.stdout(&text);
+    context.note("API versions are not modelled, so their rows are left out.");
+    Ok(())
+}

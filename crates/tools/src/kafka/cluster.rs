@@ -1,0 +1,70 @@
+//! kafka-cluster. Source: ClusterTool.
+
+use replication::base::error_code::ErrorCode;
+use replication::base::id::BrokerId;
+use simulation::cluster::Cluster;
+
+use super::metadata;
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{
+    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, flag, switch, unmodelled,
+};
+use crate::printed::{hash_order, raft};
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-cluster",
+    summary: "list the brokers, or make the controller forget one",
+    subcommands: &[("cluster-id", ""), ("unregister", "id"), ("list-endpoints", "include-fenced-brokers")],
+    flags: &[
+        flag("id", "BROKER", "With unregister: the broker to forget").short('i'),
+        switch("include-fenced-brokers", "With list-endpoints: also the brokers that are registered but fenced"),
+        BOOTSTRAP_SERVER.short('b'),
+        BOOTSTRAP_CONTROLLER.short('C'),
+        COMMAND_CONFIG.short('c'),
+        unmodelled("config", "FILE"),
+        HELP.short('h'),
+    ],
+    report: |exception, _| format!("kafka-cluster: error: {}", exception.message_line()),
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let subcommand = options.subcommand()?;
+    if subcommand == "unregister" {
+        return context.finish_with_request(&format!("unregister b{}", options.int_argument("id")?));
+    }
+    if subcommand == "list-endpoints" && options.has("bootstrap-controller") {
+        return Err(Failure::not_modelled("the endpoints of controllers"));
+    }
+    context.announce(Effect::Query(None))?;
+    let cluster = context.cluster();
+    if metadata::running_broker(cluster).is_none() {
+        let message = "Timed out waiting for a node assignment. Call: listNodes";
+        return Err(Failure::line(&Failure::execution(ErrorCode::RequestTimedOut, message).message_and_trace()));
+    }
+    context.finish(Ok(match subcommand {
+        "cluster-id" => format!("Cluster ID: {}\n", raft::cluster_id(cluster)),
+        _ => endpoints(cluster, options.has("include-fenced-brokers")),
+    }))
+}
+
+/// The columns for host and rack are as wide as their longest value, even if the heading is wider.
+fn endpoints(cluster: &Cluster, includes_fenced: bool) -> String {
+    let Some(image) = cluster.metadata() else { return String::new() };
+    let listed = image.brokers.iter().filter(|(_, broker)| includes_fenced || !broker.fenced).map(|(id, _)| *id);
+    let listed = hash_order::broker_set(listed);
+    let rack = |id: &BrokerId| image.brokers.get(id)?.rack.as_deref();
+    let host_width = listed.iter().map(|id| id.to_string().len()).max().unwrap_or(100);
+    let rack_width = listed.iter().filter_map(rack).map(|rack| rack.chars().count()).max().unwrap_or(10);
+    let row = |[id, host, port, rack, state, kind]: [&str; 6]| {
+        format!("{id:10} {host:host_width$} {port:10} {rack:rack_width$} {state:10} {kind:15}\n")
+    };
+    let mut text = row(["ID", "HOST", "PORT", "RACK", "STATE", "ENDPOINT_TYPE"]);
+    for id in &listed {
+        let state = if image.brokers.get(id).is_some_and(|broker| broker.fenced) { "fenced" } else { "unfenced" };
+        text += &row([&id.0.to_string(), &id.to_string(), "9092", rack(id).unwrap_or("null"), state, "broker"]);
+    }
+    text
+}

@@ -1,0 +1,213 @@
+//! kafka-configs, for topics and brokers. Source: ConfigCommand.
+
+use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig, broker_setting_name};
+use replication::base::error_code::ErrorCode;
+
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{
+    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled,
+};
+use crate::printed::admin::execution_failure;
+use crate::printed::configs::{Entities, describe, error_heading};
+use crate::properties::{Properties, is_among, is_listed, is_unmodelled_topic_setting};
+use crate::text::{duplicates, is_name_char, quoted};
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-configs",
+    summary: "show and change settings of topics and brokers",
+    flags: &[
+        switch("describe", "Show the settings that were changed"),
+        switch("alter", "Change settings"),
+        flag("entity-type", "TYPE", "topics or brokers").choices("topics brokers").repeatable(),
+        flag("entity-name", "NAME", "A topic’s name or a broker’s id").repeatable(),
+        switch("entity-default", "The default for all brokers"),
+        flag("add-config", "NAME=VALUE,…", "Settings to set").settings(TopicConfig::SETTINGS),
+        flag("add-config-file", "FILE", "Settings to set, from a properties file"),
+        flag("delete-config", "NAME,…", "Settings that go back to their defaults")
+            .settings(TopicConfig::SETTINGS)
+            .repeatable(),
+        switch("all", "Describe unchanged settings too"),
+        flag("topic", "TOPIC", "Short for type topics and this name").repeatable(),
+        flag("broker", "BROKER", "Short for type brokers and this id").repeatable(),
+        switch("broker-defaults", "Short for type brokers and --entity-default"),
+        unmodelled("client", "NAME"),
+        unmodelled("user", "NAME"),
+        unmodelled("ip", "NAME"),
+        unmodelled("group", "NAME"),
+        unmodelled("client-metrics", "NAME"),
+        unmodelled("broker-logger", "NAME"),
+        unmodelled("client-defaults", ""),
+        unmodelled("user-defaults", ""),
+        unmodelled("ip-defaults", ""),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+        BOOTSTRAP_CONTROLLER,
+    ],
+    report: |exception, _| exception.message_line(),
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+const TYPES: &str = "topics clients users brokers ips client-metrics groups broker-loggers";
+/// Flags that give an entity's type and name at once.
+const SHORTHANDS: &str = "topic client user broker broker-logger ip client-metrics group client-defaults user-defaults broker-defaults ip-defaults";
+
+fn invalid<T>(message: &str) -> Outcome<T> {
+    Err(Failure::illegal_argument(message))
+}
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let action = options.action("describe alter")?;
+    options.forbid("describe", "add-config delete-config")?;
+    let entities = entities(options)?;
+    if action == "alter" {
+        return alter(&entities, options, context);
+    }
+    if entities == Entities::Topics(Some(String::new())) {
+        return invalid("--entity-default must not be specified with --describe of topics");
+    }
+    context.announce(Effect::Query(None))?;
+    if options.has("all") {
+        context.note("Only the settings that the model has are listed.");
+    }
+    context.finish(describe(context.cluster(), &entities, options.has("all"), &options.args.join(" ")))
+}
+
+fn entities(options: &Options<'_>) -> Outcome<Entities> {
+    let shorthands = options.among(SHORTHANDS);
+    let mut types = Vec::from_iter(options.all("entity-type").into_iter().map(String::from));
+    types
+        .extend(shorthands.iter().map(|flag| format!("{}s", flag.trim_end_matches("-defaults").trim_end_matches('s'))));
+    let repeated = duplicates(&types);
+    if !repeated.is_empty() {
+        return invalid(&format!("Duplicate entity type(s) specified: {}", repeated.join(",")));
+    }
+    if let Some(unknown) = types.iter().find(|kind| !is_listed(TYPES, kind)) {
+        return invalid(&format!(
+            "Invalid entity type {unknown}, the entity type must be one of {} with a --bootstrap-server or \
+             --bootstrap-controller argument",
+            TYPES.replace(' ', ", ")
+        ));
+    }
+    let Some(kind) = types.first() else { return invalid("At least one entity type must be specified") };
+    if types.len() > 1 && !types.iter().all(|kind| is_listed("users clients", kind)) {
+        return invalid("Only 'users' and 'clients' entity types may be specified together");
+    }
+    if !shorthands.is_empty() && !options.among("entity-type entity-name entity-default").is_empty() {
+        return invalid("--entity-{type,name,default} should not be used in conjunction with specific entity flags");
+    }
+    if !is_listed("topics brokers", kind) {
+        return Err(Failure::not_modelled(&format!("settings of {kind}")));
+    }
+    // The name of the default entity is empty.
+    let flags = ["entity-name", "entity-default"].into_iter().chain(shorthands);
+    let names = Vec::from_iter(flags.flat_map(|flag| options.all(flag)));
+    let entities = match names.first() {
+        name if kind == "topics" => Entities::Topics(name.map(ToString::to_string)),
+        Some(&"") => Entities::BrokerDefaults,
+        Some(name) if name.parse::<i32>().is_err() => {
+            return invalid(&format!(
+                "The entity name for brokers must be a valid integer broker id, but it is: {name}"
+            ));
+        }
+        name => Entities::Brokers(name.map(ToString::to_string)),
+    };
+    if names.len() > 1 && options.has("alter") {
+        return invalid("An entity name must be specified for every entity type");
+    }
+    Ok(entities)
+}
+
+fn alter(entities: &Entities, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let (target, settings) = match entities {
+        Entities::Topics(Some(name)) if !name.is_empty() => {
+            let settings = changes(options, context)?.modelled(&|name| !is_unmodelled_topic_setting(name), context);
+            (format!("topic {}", quoted(name)), settings)
+        }
+        Entities::Topics(_) => return invalid("An entity name must be specified with --alter of topics"),
+        Entities::Brokers(None) => {
+            return invalid(
+                "An entity-name or default entity must be specified with --alter of users, clients, brokers or ips",
+            );
+        }
+        _ => ("cluster".into(), cluster_settings(&changes(options, context)?, options, context)?),
+    };
+    if settings.0.is_empty() {
+        // A note has named the settings.
+        return Err(Failure::refusal("No setting that the model has is left to change.").marked_not_modelled());
+    }
+    if let Entities::Brokers(_) = entities {
+        return Err(Failure::not_modelled("dynamic settings of a single broker (--entity-default sets them for all)"));
+    }
+    let text = context.request(&format!("config {target}{}", settings.story_words()))?;
+    // The first line of a failure repeats the arguments, and a story line does not tell how they were typed.
+    let with_arguments = |failure: String| heading(options) + failure.split_once('\n').map_or("", |(_, trace)| trace);
+    context.finish(text.map_err(with_arguments))
+}
+
+fn heading(options: &Options<'_>) -> String {
+    error_heading(&options.args.join(" "))
+}
+
+/// As in a story, an empty value deletes a setting.
+fn changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Properties> {
+    let (added, path) = (options.get("add-config"), options.get("add-config-file"));
+    if added.is_some() && path.is_some() {
+        return invalid("Only one of --add-config or --add-config-file must be specified");
+    }
+    if added.or(path).is_none() && !options.has("delete-config") {
+        return invalid(
+            "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter",
+        );
+    }
+    let mut settings = Properties::parse(path.map_or(Ok(""), |path| context.read_file(path))?);
+    for pair in added.map_or(Vec::new(), |added| split_outside_brackets(added.trim_end_matches(','), ',')) {
+        let [name, value] = split_outside_brackets(pair, '=')[..] else {
+            return invalid(
+                "requirement failed: Invalid entity config: all configs to be added must be in the format \"key=val\" or  \
+                 \"key=[val1,val2]\" to group values which contain commas.",
+            );
+        };
+        settings.set(name.trim(), value.replace(['[', ']'], "").trim());
+    }
+    if let Some((name, _)) = settings.0.iter().find(|(_, value)| value.is_empty()) {
+        return Err(Failure::not_modelled(&format!("an empty value for {name} (--delete-config removes a setting)")));
+    }
+    for name in options.all("delete-config").into_iter().flat_map(|names| names.split(',')) {
+        settings.set(name.trim(), "");
+    }
+    match settings.0.iter().find(|(name, _)| name.is_empty() || !name.chars().all(|c| is_name_char(c) || c == '$')) {
+        Some((name, _)) => invalid(&format!("Invalid character found for config key: {name}")),
+        None => Ok(settings),
+    }
+}
+
+/// Brackets protect commas and equals signs in a value.
+fn split_outside_brackets(text: &str, separator: char) -> Vec<&str> {
+    let mut is_inside = false;
+    let is_separator = |c: char| {
+        is_inside = c == '[' || (is_inside && c != ']');
+        c == separator && !is_inside
+    };
+    text.split(is_separator).collect()
+}
+
+/// The engine knows cluster-wide defaults by their names as topic settings.
+fn cluster_settings(given: &Properties, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+    let is_static = |name: &str| is_among(BrokerConfig::SETTINGS, name) || is_among(ControllerConfig::SETTINGS, name);
+    let read_only = given.0.iter().filter(|(name, value)| is_static(name) && !value.is_empty());
+    let read_only = Vec::from_iter(read_only.map(|(name, _)| &**name));
+    if !read_only.is_empty() {
+        context.announce(Effect::Query(None))?;
+        let message = format!("Cannot update these configs dynamically: [{}]", read_only.join(", "));
+        let note = "A broker reads this when it starts. Here you can change it with: config process b1 NAME=VALUE";
+        let output = heading(options) + &execution_failure(ErrorCode::InvalidRequest, &message);
+        return Err(Failure::from(output).with_note(note.into()));
+    }
+    let of_topic = |name: &str| TopicConfig::SETTINGS.iter().find(|setting| broker_setting_name(setting.name) == name);
+    let modelled = given.modelled(&|name| of_topic(name).is_some(), context).0.into_iter();
+    Ok(Properties(modelled.filter_map(|(name, value)| Some((of_topic(&name)?.name.into(), value))).collect()))
+}

@@ -1,0 +1,301 @@
+//! kafka-console-consumer: a consumer of the run. Without `--group` it joins none, and is assigned all partitions itself.
+//!
+//! Source: ConsoleConsumer, ConsoleConsumerOptions, DefaultMessageFormatter.
+
+use replication::base::config::ConsumerConfig;
+use replication::base::id::TopicPartition;
+use replication::base::offset::Offset;
+use simulation::history::Position;
+use simulation::names::partition_name;
+
+use super::Job;
+use super::console_producer::report;
+use super::metadata::{self, TopicFilter};
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::host::{Host, SECOND};
+use crate::options::{BOOTSTRAP_SERVER, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled};
+use crate::printed::console_consumer::{Formatter, for_each_record, total};
+use crate::printed::{PartitionName, Tool};
+use crate::properties::{Properties, is_among, is_listed};
+use crate::text::is_digits;
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-console-consumer",
+    summary: "print records as they become readable",
+    flags: &[
+        flag("topic", "TOPIC", "What to read"),
+        switch("from-beginning", "Start at the oldest record, not after the newest"),
+        flag("max-messages", "COUNT", "End after so many records"),
+        flag("timeout-ms", "MS", "End when no record comes for so long"),
+        flag("partition", "NUMBER", "Read only this partition"),
+        flag("offset", "OFFSET", "Where to start in that partition").choices("earliest latest"),
+        flag("include", "REGEX", "Read all topics that match now"),
+        flag("isolation-level", "LEVEL", "Sets isolation.level").choices("read_committed read_uncommitted"),
+        flag("formatter-property", "NAME=VALUE", "What is printed: print.key=true, print.offset=true")
+            .choices(
+                "print.key=true print.offset=true print.partition=true print.timestamp=true print.headers=true \
+                 print.epoch=true print.value=true key.separator=",
+            )
+            .repeatable(),
+        flag("formatter-config", "FILE", "Formatter properties from a file"),
+        BOOTSTRAP_SERVER,
+        flag("command-config", "FILE", "Consumer settings from a properties file"),
+        HELP,
+        VERSION,
+        flag("command-property", "NAME=VALUE", "A consumer setting, such as client.rack=a")
+            .settings(ConsumerConfig::SETTINGS)
+            .repeatable(),
+        deprecated("consumer-property", "NAME=VALUE", "command-property"),
+        deprecated("consumer.config", "FILE", "command-config"),
+        deprecated("property", "NAME=VALUE", "formatter-property"),
+        flag("group", "GROUP", "Join this group, and go on from its saved offsets"),
+        unmodelled("formatter", "CLASS"),
+        unmodelled("key-deserializer", "CLASS"),
+        unmodelled("value-deserializer", "CLASS"),
+        unmodelled("skip-message-on-error", ""),
+        unmodelled("enable-systest-events", ""),
+    ],
+    removed: &[("whitelist", "include"), ("new-consumer", "bootstrap-server")],
+    report,
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+const FORMATTER_PROPERTIES: &str =
+    "print.key print.offset print.partition print.timestamp print.headers print.epoch print.value key.separator";
+/// How often the tool waits for the records to cease before it gives the prompt back.
+const MAX_WAITS: usize = 5;
+/// Longer than a first rebalance, and than two heartbeats of the consumer protocol.
+const JOIN_TIMEOUT: u64 = 12 * SECOND;
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    check_flags(options)?;
+    context.stdout(&options.replace_deprecated("Option", true)?);
+    let timeout = options.integer("timeout-ms")?.and_then(|ms| u64::try_from(ms).ok());
+    let consumer = Consumer::start(options, context)?;
+    let has_ceased = consumer.read_until_quiet(timeout.map_or(SECOND, |ms| ms * 1_000), context)?;
+    let has_ended = consumer.is_done(context.host) || (has_ceased && timeout.is_some());
+    if has_ended || context.must_end {
+        consumer.stop(context)?;
+    } else {
+        context.job = Some(Job::Consumer(consumer));
+    }
+    if !has_ended && context.must_end {
+        context.note("The consumer was ended after the last record, so that its output could be passed on.");
+    }
+    Ok(())
+}
+
+fn check_flags(options: &Options<'_>) -> Outcome {
+    let has = |name| options.has(name);
+    options.check(
+        has("topic") == has("include"),
+        "Exactly one of the following arguments is required: [topic], [include]",
+    )?;
+    options.check(has("partition") && !has("topic"), "The topic is required when partition is specified.")?;
+    options.check(has("offset") && !has("partition"), "The partition is required when offset is specified.")?;
+    options.check(
+        has("offset") && has("from-beginning"),
+        "Options from-beginning and offset cannot be specified together.",
+    )?;
+    let start = options.get("offset").unwrap_or("latest");
+    let is_valid =
+        is_listed("earliest latest", &start.to_ascii_lowercase()) || (is_digits(start) && start.parse::<i64>().is_ok());
+    options.check(
+        !is_valid,
+        &format!(
+            "The provided offset value '{start}' is incorrect. Valid values are 'earliest', 'latest', or a non-negative long."
+        ),
+    )
+}
+
+fn settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+    let mut settings = Properties::of("command", options, context);
+    if let Some(group) = options.get("group") {
+        if let Some(other) = settings.get("group.id").filter(|other| *other != group) {
+            return Err(options.usage_error(&format!(
+                "The group ids provided in different places (directly using '--group', via '--consumer-property', or via \
+                 '--consumer.config') do not match. Detected group ids: '{group}', '{other}'"
+            )));
+        }
+        settings.set("group.id", group);
+    }
+    let has_both = settings.get("group.id").is_some() && options.has("partition");
+    options.check(has_both, "Options group and partition cannot be specified together.")?;
+    if let Some(level) = options.get("isolation-level") {
+        settings.set("isolation.level", level);
+    }
+    if options.has("from-beginning") {
+        if let Some(reset) = settings.get("auto.offset.reset").filter(|reset| *reset != "earliest") {
+            return Err(Failure::line(&format!(
+                "Can't simultaneously specify --from-beginning and 'auto.offset.reset={reset}', please remove one option"
+            )));
+        }
+        settings.set("auto.offset.reset", "earliest");
+    }
+    Ok(settings.modelled(&|name| is_among(ConsumerConfig::SETTINGS, name), context))
+}
+
+fn formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {
+    let given = Properties::of("formatter", options, context);
+    let given = given.modelled(&|name| is_listed(FORMATTER_PROPERTIES, name), context);
+    let prints = |field: &str| given.is_true(&format!("print.{field}"), field == "value");
+    Ok(Formatter {
+        timestamp: prints("timestamp"),
+        partition: prints("partition"),
+        offset: prints("offset"),
+        epoch: prints("epoch"),
+        headers: prints("headers"),
+        key: prints("key"),
+        value: prints("value"),
+        separator: given.get("key.separator").unwrap_or("\t").into(),
+        max_messages: options.integer("max-messages")?.and_then(|count| u64::try_from(count).ok()),
+    })
+}
+
+fn partitions_to_read(
+    filter: &TopicFilter,
+    options: &Options<'_>,
+    context: &mut Context<'_>,
+) -> Outcome<Vec<PartitionName>> {
+    let (topic, number) = (options.get("topic"), options.integer("partition")?);
+    let topics = match topic {
+        Some(topic) => metadata::auto_create(topic, context).map(|()| vec![topic])?,
+        None => filter.select(metadata::topic_names(context.cluster()))?,
+    };
+    let mut partitions = Vec::from_iter(metadata::partitions(context.cluster()).into_iter().map(|(name, _)| name));
+    partitions.retain(|name| topics.contains(&&*name.topic) && number.is_none_or(|number| number == name.partition));
+    match (partitions.is_empty(), topic) {
+        (false, _) => Ok(partitions),
+        (true, Some(topic)) => {
+            Err(metadata::no_partition(&PartitionName { topic: topic.into(), partition: number.unwrap_or(0) }))
+        }
+        (true, None) => {
+            let pattern = options.required("include")?;
+            Err(Failure::refusal(format!("No topic matches {pattern}. Waiting for one to appear is not modelled.")))
+        }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Consumer {
+    name: String,
+    formatter: Formatter,
+    /// It is in a group, and commits when it closes.
+    commits: bool,
+    started_at: Position,
+}
+
+impl Consumer {
+    fn start(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Consumer> {
+        let (settings, formatter) = (settings(options, context)?, formatter(options, context)?);
+        let filter = TopicFilter::new(options.get("include"))?;
+        options.integer("partition")?;
+        let name = context.free_name("console-consumer");
+        let line = format!("consumer {name}{}", settings.story_words());
+        context.announce(Effect::Client(line.clone()))?;
+        let partitions = partitions_to_read(&filter, options, context)?;
+        let has_group = settings.get("group.id").is_some();
+        let commits = has_group && settings.is_true("enable.auto.commit", true);
+        let consumer = Consumer { name, formatter, commits, started_at: context.cluster().steps };
+        context.act(&line)?;
+        if has_group {
+            return consumer.join(&partitions, context).map(|()| consumer);
+        }
+        // With --partition the tool seeks by itself, whatever auto.offset.reset says.
+        let from_start = match options.has("partition") {
+            true => options.has("from-beginning"),
+            false => settings.get("auto.offset.reset") == Some("earliest"),
+        };
+        let from = options.get("offset").unwrap_or(if from_start { "earliest" } else { "latest" }).to_ascii_lowercase();
+        let lines =
+            partitions.iter().map(|partition| format!("consume {partition} from={from} by={}\n", consumer.name));
+        context.act(&String::from_iter(lines))?;
+        Ok(consumer)
+    }
+
+    /// A spare member gets no partition, and takes the whole wait.
+    fn join(&self, partitions: &[PartitionName], context: &mut Context<'_>) -> Outcome {
+        let mut topics = Vec::from_iter(partitions.iter().map(|name| &*name.topic));
+        topics.dedup();
+        context.act(&format!("subscribe {} by={}", topics.join(" "), self.name))?;
+        let mut has_partitions = |host: &mut dyn Host| {
+            let consumer = host.cluster().client_named(&self.name).and_then(|id| host.cluster().consumer(id));
+            consumer.is_some_and(|consumer| !consumer.assigned().is_empty())
+        };
+        context.wait_until(JOIN_TIMEOUT, &mut has_partitions).map(drop)
+    }
+
+    /// Lets model time pass until no record has come for `quiet` µs. Returns false if they keep coming.
+    fn read_until_quiet(&self, quiet: u64, context: &mut Context<'_>) -> Outcome<bool> {
+        for _ in 0..MAX_WAITS {
+            let before = self.output(context.host).len();
+            if context.wait_until(quiet, &mut |host| self.is_done(host))? || self.output(context.host).len() == before {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// What it has printed by the host's position, including its last line after `--max-messages`.
+    pub fn output(&self, host: &mut dyn Host) -> String {
+        match self.formatter.max_messages {
+            Some(0) => total(0),
+            _ => {
+                host.print(&Tool::ConsoleConsumer { name: self.name.clone(), formatter: self.formatter.clone() }).output
+            }
+        }
+    }
+
+    /// It has printed `--max-messages` records, and only needs to be closed.
+    pub fn is_done(&self, host: &mut dyn Host) -> bool {
+        self.formatter.max_messages.is_some_and(|count| self.output(host).ends_with(&total(count)))
+    }
+
+    pub fn stop(&self, context: &mut Context<'_>) -> Outcome {
+        let received = self.received(context.host);
+        let printed = received.len().min(self.formatter.max_messages.map_or(usize::MAX, |count| count as usize));
+        let (output, last_line) = (self.output(context.host), total(printed as u64));
+        let is_done = self.formatter.max_messages == Some(printed as u64);
+        context.stdout(output.strip_suffix(&last_line).filter(|_| is_done).unwrap_or(&output));
+        context.stderr(&last_line);
+        if self.commits && printed < received.len() {
+            self.give_back(&received[printed..], context)?;
+        }
+        context.act(&format!("close {}", self.name))?;
+        let mut has_left = |host: &mut dyn Host| {
+            let (id, groups) = (host.cluster().client_named(&self.name), host.cluster().groups());
+            !groups.iter().flat_map(|group| &group.members).any(|member| Some(member.id.client) == id)
+        };
+        context.wait_until(JOIN_TIMEOUT, &mut has_left).map(drop)
+    }
+
+    /// The records that its application was given, in order.
+    fn received(&self, host: &mut dyn Host) -> Vec<(TopicPartition, Offset)> {
+        let mut records = Vec::new();
+        if let Some(history) = host.history() {
+            history.each_step(self.started_at, history.position(), &mut |step, world| {
+                for_each_record(step, world, &self.name, &mut |partition, offset, _| records.push((partition, offset)));
+            });
+        }
+        records
+    }
+
+    /// With `--max-messages` the consumer may have read more than the tool printed. Kafka's tool seeks back before it closes;
+    /// here it commits those offsets, and leaves without another commit. Source: ConsumerWrapper.resetUnconsumedOffsets.
+    fn give_back(&self, unprinted: &[(TopicPartition, Offset)], context: &mut Context<'_>) -> Outcome {
+        let (mut commits, mut partitions) = (vec![String::new()], Vec::new());
+        for (partition, offset) in unprinted {
+            if !partitions.contains(partition) {
+                partitions.push(*partition);
+                commits.push(format!(" {} offset={}", partition_name(context.cluster(), *partition), offset.0));
+            }
+        }
+        for commit in commits {
+            context.act(&format!("commit{commit} by={}", self.name))?;
+            context.sleep(SECOND / 10)?;
+        }
+        context.act(&format!("unsubscribe by={}", self.name)).map(drop)
+    }
+}

@@ -1,0 +1,173 @@
+//! kafka-console-producer: a producer of the run, which sends each line of input as a record. Source: ConsoleProducer.
+
+use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::id::NodeId;
+
+use super::line_reader::{LineReader, READER_PROPERTIES};
+use super::{Job, metadata};
+use crate::context::{Context, Mode};
+use crate::failure::{Failure, Outcome};
+use crate::host::{Host, SECOND};
+use crate::options::{BOOTSTRAP_SERVER, Flag, HELP, KafkaTool, Options, VERSION, deprecated, flag, switch, unmodelled};
+use crate::printed::Tool;
+use crate::properties::{Properties, is_among, is_listed};
+use crate::text::{lines, quoted};
+
+/// The help of a flag that is another name for a producer setting begins with this. Such a flag wins over the setting.
+const SETS: &str = "Sets ";
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-console-producer",
+    summary: "send each line as a record",
+    flags: &[
+        flag("topic", "TOPIC", "Where records go"),
+        BOOTSTRAP_SERVER,
+        flag("command-config", "FILE", "Producer settings from a properties file"),
+        HELP,
+        VERSION,
+        flag("command-property", "NAME=VALUE", "A producer setting, such as acks=1")
+            .settings(ProducerConfig::SETTINGS)
+            .repeatable(),
+        flag("reader-property", "NAME=VALUE", "How lines are read: parse.key=true, key.separator=:")
+            .choices(READER_PROPERTIES)
+            .repeatable(),
+        flag("reader-config", "FILE", "Reader properties from a file"),
+        switch("sync", "Wait for each record’s answer before the next"),
+        flag("request-required-acks", "VALUE", "Sets acks"),
+        flag("timeout", "VALUE", "Sets linger.ms"),
+        flag("request-timeout-ms", "VALUE", "Sets request.timeout.ms"),
+        flag("message-send-max-retries", "VALUE", "Sets retries"),
+        flag("retry-backoff-ms", "VALUE", "Sets retry.backoff.ms"),
+        flag("batch-size", "VALUE", "Sets batch.size"),
+        flag("max-partition-memory-bytes", "VALUE", "Sets batch.size"),
+        flag("metadata-expiry-ms", "VALUE", "Sets metadata.max.age.ms"),
+        flag("max-block-ms", "VALUE", "Sets max.block.ms"),
+        deprecated("producer-property", "NAME=VALUE", "command-property"),
+        deprecated("producer.config", "FILE", "command-config"),
+        deprecated("property", "NAME=VALUE", "reader-property"),
+        unmodelled("compression-codec", "[CODEC]"),
+        unmodelled("line-reader", "CLASS"),
+        unmodelled("max-memory-bytes", "BYTES"),
+        unmodelled("socket-buffer-size", "BYTES"),
+    ],
+    removed: &[("broker-list", "bootstrap-server")],
+    report,
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+/// Each becomes a line of the story and of every link to it.
+const MAX_LINES: usize = 500;
+/// The defaults of max.block.ms and delivery.timeout.ms together: by then every record has its answer.
+const FLUSH_TIMEOUT: u64 = 180 * SECOND;
+
+/// How both console clients print an exception.
+pub fn report(exception: Failure, _: bool) -> String {
+    if exception.0.class.starts_with("joptsimple.") { exception.message_line() } else { exception.trace() }
+}
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let topic = options.required("topic")?;
+    context.stdout(&options.replace_deprecated("Warning:", false)?);
+    if context.mode != Mode::Console {
+        return Err(Failure::refusal("This tool reads standard input, which a story does not have. Use produce."));
+    }
+    let mut producer = Producer::start(topic, options, context)?;
+    let Some(input) = context.stdin.take() else {
+        context.note("Each line you enter is a record. Ctrl+C or Stop ends the producer.");
+        context.job = Some(Job::Producer(producer));
+        return Ok(());
+    };
+    let sent = producer.send(&lines(&input), context);
+    sent.and(producer.stop(context))
+}
+
+#[derive(Clone, Debug)]
+pub struct Producer {
+    name: String,
+    topic: String,
+    reader: LineReader,
+    is_sync: bool,
+}
+
+impl Producer {
+    fn start(topic: &str, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Producer> {
+        let mut settings = Properties::of("command", options, context);
+        for Flag { name, help, .. } in TOOL.flags {
+            if let Some((setting, value)) = help.strip_prefix(SETS).zip(options.get(name)) {
+                settings.set(setting, value);
+            }
+        }
+        let reader = Properties::of("reader", options, context);
+        let reader =
+            LineReader::new(reader.modelled(&|name| is_listed(READER_PROPERTIES, &format!("{name}=")), context));
+        let settings = settings.modelled(&|name| is_among(ProducerConfig::SETTINGS, name), context);
+        let name = context.free_name("console-producer");
+        context.act(&format!("console-producer {name}{}", settings.story_words()))?;
+        Ok(Producer { name, topic: topic.into(), reader, is_sync: options.has("sync") })
+    }
+
+    pub fn send(&mut self, input: &[&str], context: &mut Context<'_>) -> Outcome {
+        let all = self.reader.series(input, !self.is_sync);
+        if all.len() > MAX_LINES {
+            return Err(Failure::too_large("lines of records", MAX_LINES));
+        }
+        if all.is_empty() {
+            return Ok(());
+        }
+        metadata::auto_create(&self.topic, context)?;
+        let acks = self.setting("acks", context.host);
+        let mut unsent = String::new();
+        let read = all.iter().try_for_each(|series| -> Outcome {
+            let record = self.reader.read(series)?;
+            unsent += &format!("produce {} {record} acks={acks} from={}\n", quoted(&self.topic), self.name);
+            if self.is_sync {
+                context.act(&std::mem::take(&mut unsent))?;
+                self.flush(context)?;
+            }
+            Ok(())
+        });
+        if unsent.is_empty() {
+            return read;
+        }
+        // As in Kafka, the lines before a malformed one are sent.
+        context.act(&unsent)?;
+        read?;
+        // In slow motion a second of lingering is a long time in which nothing moves.
+        let linger_ms = self.setting("linger.ms", context.host).parse::<u64>().unwrap_or(0);
+        context.sleep(linger_ms.min(1_000) * 1_000)
+    }
+
+    fn setting(&self, name: &str, host: &dyn Host) -> String {
+        let slot = host.cluster().client_named(&self.name).and_then(|id| host.cluster().slot(NodeId::Client(id)));
+        match slot.map(|slot| &slot.config.process) {
+            Some(ProcessConfig::Producer(config)) => config.get(name).unwrap_or_default(),
+            _ => String::new(),
+        }
+    }
+
+    /// Returns whether every record has its answer.
+    fn flush(&self, context: &mut Context<'_>) -> Outcome<bool> {
+        context.wait_until(FLUSH_TIMEOUT, &mut |host| {
+            let id = host.cluster().client_named(&self.name);
+            let sender = host.history().zip(id).and_then(|(history, id)| history.world().ghosts.senders.get(&id));
+            sender.is_none_or(|sender| sender.told as usize >= sender.records.len())
+        })
+    }
+
+    /// Its warnings and errors by the host's position.
+    pub fn output(&self, host: &mut dyn Host) -> String {
+        host.print(&Tool::ConsoleProducer(self.name.clone())).output
+    }
+
+    pub fn stop(&self, context: &mut Context<'_>) -> Outcome {
+        let is_flushed = self.flush(context)?;
+        let output = self.output(context.host);
+        context.stderr(&output);
+        if is_flushed {
+            return context.act(&format!("close {}", self.name)).map(drop);
+        }
+        context.note("Some records have no answer yet; the producer stays until they have one.");
+        Ok(())
+    }
+}

@@ -1,0 +1,292 @@
+//! kafka-consumer-groups. It exits with status 0 even when it prints an error of the cluster.
+//!
+//! Source: ConsumerGroupCommand, ConsumerGroupCommandOptions.
+
+use replication::base::set::Set;
+
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{
+    BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, cannot_parse, flag, switch, unmodelled,
+};
+use crate::printed::Tool;
+use crate::printed::groups::{self, GroupsTool, Reset, ResetError, ResetTo, Show};
+use crate::text::{quoted, split_while};
+
+const STATES: &str = "PreparingRebalance CompletingRebalance Stable Dead Empty Assigning Reconciling";
+const TYPES: &str = "Classic Consumer";
+const TARGETS: &str = "to-offset shift-by to-datetime by-duration to-earliest to-latest to-current from-file";
+const NO_EXECUTE: &str = "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command \
+    will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are \
+    scripting this command and want to keep the current default behavior without prompting.\n";
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-consumer-groups",
+    summary: "list groups, see their lag, reset their offsets",
+    flags: &[
+        switch("list", "The names of all groups"),
+        switch("describe", "Saved offsets, lag and owners"),
+        switch("reset-offsets", "Move the offsets of a group without members"),
+        switch("delete", "Delete a group without members"),
+        flag("group", "GROUP", "May be given several times").repeatable(),
+        switch("all-groups", "In place of --group"),
+        switch("offsets", "With --describe: the default"),
+        switch("members", "With --describe: one row for each member"),
+        flag("state", "[STATES]", "With --describe: coordinator and state; with --list: a column or a filter")
+            .choices(STATES),
+        flag("type", "[TYPES]", "With --list: the protocol, as a column or a filter").choices(TYPES),
+        switch("verbose", "Adds epochs and assignments"),
+        flag("topic", "TOPIC", "What to reset: orders, or orders:0,1").repeatable(),
+        switch("all-topics", "In place of --topic"),
+        switch("to-earliest", "Reset to the start of the log"),
+        switch("to-latest", "Reset to the high watermark"),
+        switch("to-current", "Reset to the saved offset"),
+        flag("to-offset", "OFFSET", "Reset to this offset"),
+        flag("shift-by", "COUNT", "Reset so many offsets on, or back if negative"),
+        flag("by-duration", "PT30S", "Reset to the first record that is at most this old"),
+        switch("dry-run", "Only print the new offsets"),
+        switch("execute", "Save the new offsets"),
+        switch("export", "Print the new offsets as CSV"),
+        unmodelled("to-datetime", "TIME"),
+        unmodelled("from-file", "FILE"),
+        unmodelled("delete-offsets", ""),
+        unmodelled("validate-regex", "REGEX"),
+        unmodelled("timeout", "MS"),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+    ],
+    removed: &[("new-consumer", "bootstrap-server")],
+    report: |exception, while_parsing| match while_parsing {
+        true => format!("Exception in thread \"main\" {}", exception.trace()),
+        false => exception.message_line(),
+    },
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    options.forbid("group", "all-groups list")?;
+    options.forbid("topic", "list describe")?;
+    match options.action("list describe delete reset-offsets delete-offsets validate-regex")? {
+        "list" => list(options, context),
+        "describe" => describe(options, context),
+        "reset-offsets" => reset(options, context),
+        "delete" => delete(options, context),
+        action => Err(Failure::not_modelled(&format!("--{action}"))),
+    }
+}
+
+/// The groups of `--group`, sorted; none with `--all-groups`.
+fn named_groups(action: &str, options: &Options<'_>) -> Outcome<Vec<String>> {
+    let message = format!("Option [{action}] takes one of these options: [all-groups], [group]");
+    options.check(options.among("all-groups group").is_empty(), &message)?;
+    Ok(Set::from_iter(options.all("group")).into_iter().map(String::from).collect())
+}
+
+/// Announces the effect, which a story command has too if one group is named, and returns the groups to work on.
+fn announce(
+    groups: Vec<String>,
+    effect: &dyn Fn(Option<&str>) -> Effect,
+    context: &mut Context<'_>,
+) -> Outcome<Vec<String>> {
+    context.announce(effect(groups.first().filter(|_| groups.len() == 1).map(String::as_str)))?;
+    if let Some(timeout) = groups::without_brokers(context.cluster()) {
+        context.stdout(&timeout);
+        return Ok(Vec::new());
+    }
+    let all = || groups::existing(context.cluster()).iter().map(|group| group.name.to_string()).collect();
+    Ok(if groups.is_empty() { all() } else { groups })
+}
+
+fn list(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let (types, states) = (filter(options, "type", "types", TYPES)?, filter(options, "state", "state", STATES)?);
+    let (state, protocol) = (options.has("state"), options.has("type"));
+    if types.is_empty() && states.is_empty() {
+        return context.query(Tool::Groups(GroupsTool::List { state, protocol }));
+    }
+    context.announce(Effect::Query(None))?;
+    let mut listed = groups::existing(context.cluster());
+    listed.retain(|group| {
+        (types.is_empty() || types.contains(&groups::type_name(group)))
+            && (states.is_empty() || states.contains(&group.state.unwrap_or_default().name()))
+    });
+    let output = groups::without_brokers(context.cluster()).unwrap_or_else(|| groups::list(&listed, state, protocol));
+    context.finish(Ok(output))
+}
+
+/// The values of `--state` or `--type` in Kafka's spelling.
+fn filter(options: &Options<'_>, flag: &str, what: &str, valid: &'static str) -> Outcome<Vec<&'static str>> {
+    let Some(given) = options.get(flag).filter(|given| !given.is_empty()) else { return Ok(Vec::new()) };
+    let known = given.split(',').map(|word| valid.split(' ').find(|name| name.eq_ignore_ascii_case(word.trim())));
+    known.collect::<Option<_>>().ok_or_else(|| {
+        options.usage_error(&format!("Invalid {what} list '{given}'. Valid {flag}s are: {}", valid.replace(' ', ", ")))
+    })
+}
+
+fn describe(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let named = named_groups("describe", options)?;
+    let show = match options.among("members offsets state")[..] {
+        [] | ["offsets"] => Show::Offsets,
+        ["members"] => Show::Members,
+        ["state"] => Show::State,
+        _ => {
+            let message = "Option [describe] takes at most one of these options: [members], [offsets], [state]";
+            return Err(options.usage_error(message));
+        }
+    };
+    let has_value = options.get("state").is_some_and(|value| !value.is_empty());
+    options.check(has_value, "Option [describe] does not take a value for [state]")?;
+    let verbose = options.has("verbose");
+    let effect = |group: Option<&str>| {
+        let tool = Tool::Groups(GroupsTool::Describe { group: group.map(String::from), show, verbose });
+        Effect::Query((group.is_some() || options.has("all-groups")).then_some(tool))
+    };
+    for name in announce(named, &effect, context)? {
+        match groups::find(context.cluster(), &name) {
+            Ok(group) => {
+                context.stderr(&groups::notice(&group));
+                context.stdout(&groups::details(context.cluster(), &group, show, verbose));
+            }
+            Err(error) => context.stdout(&error),
+        }
+    }
+    Ok(())
+}
+
+fn delete(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let named = named_groups("delete", options)?;
+    options.check(
+        options.has("topic"),
+        "The consumer does not support topic-specific offset deletion from a consumer group.",
+    )?;
+    let line = |group: &str| format!("groups delete {}", quoted(group));
+    for group in announce(named, &|group| Effect::Change(group.map(line)), context)? {
+        let printed = context.act(&line(&group))?;
+        context.stdout(&printed);
+    }
+    Ok(())
+}
+
+fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let modes = options.among("dry-run execute").len();
+    options.check(modes == 2, "Option [reset-offsets] only accepts one of [execute] and [dry-run]")?;
+    if modes == 0 {
+        context.stderr(NO_EXECUTE);
+    }
+    let named = named_groups("reset-offsets", options)?;
+    let (scope, to, execute) = (scope(options)?, target(options)?, options.has("execute"));
+    let reset_of = |group: &str| Reset { group: group.into(), scope: scope.clone(), to, execute };
+    let effect = |group: Option<&str>| match group.map(reset_of) {
+        reset if execute => Effect::Change(reset.as_ref().map(story_line)),
+        reset => Effect::Query(reset.filter(|_| !options.has("export")).map(GroupsTool::DryRun).map(Tool::Groups)),
+    };
+    for group in announce(named, &effect, context)? {
+        let reset = reset_of(&group);
+        if let Err(ResetError::Usage(message)) = reset.new_offsets(context.cluster(), &mut String::new()) {
+            return Err(options.usage_error(message.trim_end()));
+        }
+        let (offsets, mut printed) = reset.plan(context.cluster());
+        // A reset that Kafka refuses changes nothing, so it stays out of the story.
+        if execute && !offsets.is_empty() {
+            printed = context.act(&story_line(&reset))?;
+        }
+        if options.has("export") && !offsets.is_empty() && !printed.starts_with(groups::FAILED) {
+            let group = if options.all("group").len() == 1 { String::new() } else { group + "," };
+            let rows =
+                offsets.iter().map(|(name, offset)| format!("{group}{},{},{offset}\n", name.topic, name.partition));
+            printed = String::from_iter(rows) + "\n";
+        }
+        context.stdout(&printed);
+    }
+    Ok(())
+}
+
+fn story_line(reset: &Reset) -> String {
+    let names =
+        reset.scope.iter().map(|(topic, number)| number.map_or(topic.clone(), |number| format!("{topic}-{number}")));
+    let scope = if reset.scope.is_empty() { String::new() } else { quoted(&Vec::from_iter(names).join(",")) + " " };
+    let to = match reset.to {
+        ResetTo::Earliest => "to=earliest".into(),
+        ResetTo::Latest => "to=latest".into(),
+        ResetTo::Current => "to=current".into(),
+        ResetTo::Offset(offset) => format!("to={offset}"),
+        ResetTo::ShiftBy(records) => format!("shift-by={records}"),
+        ResetTo::Age(ms) => format!("by-duration={ms}ms"),
+    };
+    format!("groups reset-offsets {} {scope}{to} execute=true", quoted(&reset.group))
+}
+
+fn scope(options: &Options<'_>) -> Outcome<Vec<(String, Option<i32>)>> {
+    let mut scope = Vec::new();
+    if !options.among("all-topics from-file").is_empty() {
+        return Ok(scope);
+    }
+    options.check(!options.has("topic"), "One of the reset scopes should be defined: --all-topics, --topic.")?;
+    for written in options.all("topic") {
+        let Some((topic, numbers)) = written.split_once(':') else {
+            scope.push((written.into(), None));
+            continue;
+        };
+        for number in numbers.split(',') {
+            let invalid =
+                |_| options.usage_error(&format!("Invalid partition '{number}' specified in topic arg '{written}''"));
+            scope.push((topic.into(), Some(number.parse().map_err(invalid)?)));
+        }
+    }
+    Ok(scope)
+}
+
+fn target(options: &Options<'_>) -> Outcome<ResetTo> {
+    let Some(&target) = options.among(TARGETS).first() else {
+        let all = TARGETS.replace(' ', "], [");
+        return Err(options
+            .usage_error(&format!("Option '[reset-offsets]' requires one of the following scenarios: [[{all}]]")));
+    };
+    options.forbid(target, TARGETS)?;
+    let value = options.required(target)?;
+    let number = || value.parse().map_err(|_| cannot_parse(target, value, &Failure::number_format(value)));
+    Ok(match target {
+        "to-earliest" => ResetTo::Earliest,
+        "to-latest" => ResetTo::Latest,
+        "to-current" => ResetTo::Current,
+        "to-offset" => ResetTo::Offset(number()?),
+        "shift-by" => ResetTo::ShiftBy(number()?),
+        "by-duration" => ResetTo::Age(
+            milliseconds(&value.to_ascii_uppercase())
+                .ok_or_else(|| Failure::usage("--by-duration PnDTnHnMnS, such as PT1M30S"))?,
+        ),
+        _ => return Err(Failure::not_modelled(&format!("--{target}"))),
+    })
+}
+
+/// Source: java.time.Duration.parse.
+fn milliseconds(text: &str) -> Option<i64> {
+    let mut rest = text.strip_prefix('P').filter(|rest| rest.ends_with(['D', 'H', 'M', 'S']))?;
+    let mut total = 0i64;
+    for (unit, unit_ms) in [('D', 86_400_000), ('H', 3_600_000), ('M', 60_000), ('S', 1_000)] {
+        if unit == 'H' && !rest.is_empty() {
+            rest = rest.strip_prefix('T')?;
+        }
+        let (amount, after) = split_while(rest, |c| c.is_ascii_digit() || c == '.');
+        let Some(after) = after.strip_prefix(unit) else { continue };
+        let (whole, fraction) = amount.split_once('.').filter(|_| unit == 'S').unwrap_or((amount, ""));
+        let fraction_ms: i64 = [fraction, "000"].concat()[..3].parse().ok()?;
+        total = total.checked_add(whole.parse::<i64>().ok()?.checked_mul(unit_ms)?.checked_add(fraction_ms)?)?;
+        rest = after;
+    }
+    rest.is_empty().then_some(total)
+}
+
+#[cfg(test)]
+mod tests {
+    /// The examples of Duration.parse's documentation.
+    #[test]
+    fn durations_are_read_as_java_reads_them() {
+        let read =
+            ["PT20.345S", "PT15M", "PT10H", "P2D", "P2DT3H4M", "P", "PT", "P1H", "PT1S1M"].map(super::milliseconds);
+        let valid = [20_345, 900_000, 36_000_000, 172_800_000, 183_840_000].map(Some);
+        assert_eq!((&read[..5], &read[5..]), (&valid[..], &[None; 4][..]));
+    }
+}

@@ -1,0 +1,65 @@
+//! kafka-delete-records: one request to the leader of each partition. Source: DeleteRecordsCommand.
+
+use super::json_file::{self, Format};
+use super::metadata;
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag};
+use crate::printed::delete_records::HEADING;
+use crate::printed::topics;
+use crate::text::duplicates;
+
+const ALL_COMMITTED: i64 = -1;
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-delete-records",
+    summary: "delete the records below an offset",
+    flags: &[
+        flag("offset-json-file", "FILE", "Partitions with offsets, -1 for all; a new name opens an editor")
+            .choices("offsets.json"),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+    ],
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+const FORMAT: Format =
+    Format { list: "partitions", more_fields: |_| r#","offset":0"#.into(), invalid: json_file::NOT_JSON };
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let file = json_file::read(options.required("offset-json-file")?, &FORMAT, context)?;
+    json_file::check_version(&file)?;
+    let items = file.list("partitions")?.ok_or_else(|| Failure::operation_failed("Missing partitions field"))?;
+    if items.is_empty() {
+        return Err(json_file::empty());
+    }
+    let mut wanted = Vec::new();
+    for item in items {
+        wanted.push((json_file::partition(item)?, item.field("offset")?.long()?));
+    }
+    let repeated = duplicates(&Vec::from_iter(wanted.iter().map(|(name, _)| name.to_string()))).join(",");
+    if !repeated.is_empty() {
+        return Err(Failure::command_failed(&format!(
+            "Offset json file contains duplicate topic partitions: {repeated}"
+        )));
+    }
+    context.announce(Effect::Change(None))?;
+
+    let (cluster, mut lines) = (context.cluster(), Vec::new());
+    for (name, offset) in wanted {
+        let registration = metadata::registration(cluster, &name).ok_or_else(|| metadata::no_partition(&name))?;
+        let leader = cluster.metadata().and_then(|image| topics::leader(image, registration)).ok_or_else(|| {
+            Failure::refusal(format!("{name} has no leader. Kafka’s tool would time out. Nothing was deleted."))
+        })?;
+        let before = if offset == ALL_COMMITTED { String::new() } else { format!(" before={offset}") };
+        lines.push(format!("request delete-records {leader} {name}{before}"));
+    }
+    for (index, line) in lines.iter().enumerate() {
+        let output = context.request(line)??;
+        context.stdout(output.strip_prefix(HEADING).filter(|_| index > 0).unwrap_or(&output));
+    }
+    Ok(())
+}

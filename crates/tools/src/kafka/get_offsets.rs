@@ -1,0 +1,117 @@
+//! kafka-get-offsets. Source: GetOffsetShell.
+
+use std::ops::Range;
+
+use super::metadata::{self, TopicFilter};
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};
+use crate::printed::Tool;
+use crate::printed::offsets::{self, Time, Wanted};
+use crate::printed::topics::is_internal;
+use crate::text::is_digits;
+
+const TERSE: &str = "org.apache.kafka.tools.TerseException";
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-get-offsets",
+    summary: "print where logs end or begin",
+    runs_without_arguments: true,
+    flags: &[
+        flag("topic", "TOPIC", "A name or a regular expression; all topics without it"),
+        flag("time", "TIME", "latest (-1), earliest (-2), max-timestamp (-3), or ms")
+            .choices("latest earliest max-timestamp earliest-local latest-tiered earliest-pending-upload"),
+        flag("partitions", "0,1", "Only these partitions"),
+        flag("topic-partitions", "a:0,b:1-3", "Topics with a partition or a range, its end excluded"),
+        switch("exclude-internal-topics", "Leave out Kafka’s own topics"),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+    ],
+    removed: &[("broker-list", "bootstrap-server")],
+    report: |exception, while_parsing| {
+        let is_terse = while_parsing || exception.0.class == TERSE;
+        format!("Error occurred: {}", if is_terse { exception.message_line() } else { exception.message_and_trace() })
+    },
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+/// Some topics, and some ranges of their partitions.
+type Rule = (TopicFilter, Vec<Range<i32>>);
+
+const ALL_PARTITIONS: Range<i32> = 0..i32::MAX;
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let rules = rules(options)?;
+    let time = time(options.get("time").unwrap_or("latest"))?;
+    let (topic, exclude_internal) = (options.get("topic"), options.has("exclude-internal-topics"));
+    let is_plain = options.among("partitions topic-partitions").is_empty()
+        && topic.is_none_or(|name| context.host.partition_count(name) > 0);
+    let wanted = Wanted { topic: topic.map(String::from), partition: None, time, exclude_internal };
+    context.announce(Effect::Query(is_plain.then_some(Tool::GetOffsets(wanted))))?;
+
+    let mut selected = Vec::new();
+    for (filter, ranges) in &rules {
+        selected.push((filter.select(metadata::topic_names(context.cluster()))?, ranges));
+    }
+    let is_wanted = |topic: &str, partition: i32| {
+        !(exclude_internal && is_internal(topic))
+            && selected.iter().any(|(topics, ranges)| {
+                topics.contains(&topic) && ranges.iter().any(|range| range.contains(&partition))
+            })
+    };
+    let (skipped, offsets) = offsets::select(context.cluster(), time, &is_wanted)?;
+    context.stderr(&skipped);
+    context.finish(Ok(offsets))
+}
+
+fn time(text: &str) -> Outcome<Time> {
+    Time::read(text).ok_or_else(|| match text.parse::<i64>() {
+        Ok(_) => Failure::not_modelled("a negative timestamp"),
+        Err(_) => Failure::exception(
+            TERSE,
+            &format!(
+                "Malformed time argument {text}. Please use -1 or latest / -2 or earliest / -3 or max-timestamp / -4 or \
+                 earliest-local / -5 or latest-tiered / -6 or earliest-pending-upload, or a specified long format timestamp"
+            ),
+        ),
+    })
+}
+
+fn rules(options: &Options<'_>) -> Outcome<Vec<Rule>> {
+    if let Some(written) = options.get("topic-partitions") {
+        if !options.among("topic partitions").is_empty() {
+            return Err(Failure::exception(TERSE, "--topic-partitions cannot be used with --topic or --partitions"));
+        }
+        return written.split(',').map(rule).collect();
+    }
+    let filter = TopicFilter::new(options.get("topic"))?;
+    let Some(numbers) = options.get("partitions") else { return Ok(vec![(filter, vec![ALL_PARTITIONS])]) };
+    let ranges = numbers.split(',').map(|number| number.parse().ok().map(single)).collect::<Option<_>>();
+    let message =
+        format!("--partitions expects a comma separated list of numeric partition ids, but received: {numbers}");
+    Ok(vec![(filter, ranges.ok_or_else(|| Failure::exception(TERSE, &message))?)])
+}
+
+fn single(partition: i32) -> Range<i32> {
+    partition..partition.saturating_add(1)
+}
+
+/// `topic`, `topic:1`, `topic:1-3`, `topic:1-` or `:-3`.
+fn rule(text: &str) -> Outcome<Rule> {
+    let (pattern, partitions) = text.split_once(':').unwrap_or((text, ""));
+    let bound =
+        |text: &str, open| if text.is_empty() { Some(open) } else { text.parse().ok().filter(|_| is_digits(text)) };
+    let range = match partitions.split_once('-') {
+        Some((from, to)) => bound(from, 0).zip(bound(to, i32::MAX)).map(|(from, to)| from..to),
+        None if partitions.is_empty() => Some(ALL_PARTITIONS),
+        None => bound(partitions, 0).map(single),
+    };
+    let range = range.ok_or_else(|| {
+        Failure::exception(TERSE, &format!("Invalid rule specification: {text}"))
+            .wrapped_in("java.lang.RuntimeException")
+    })?;
+    Ok((TopicFilter::new(Some(pattern).filter(|pattern| !pattern.is_empty()))?, vec![range]))
+}

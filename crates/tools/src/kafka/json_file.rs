@@ -1,0 +1,74 @@
+//! The JSON files that tools read.
+
+use replication::log::metadata_record::PartitionRegistration;
+
+use super::metadata;
+use crate::context::{Context, Draft, Mode};
+use crate::failure::{Failure, Outcome};
+use crate::json::Json;
+use crate::printed::PartitionName;
+use crate::text::base_name;
+
+/// So many partitions go into the draft of a missing file.
+const DRAFT_PARTITIONS: usize = 3;
+
+pub const NOT_JSON: &str = "The input string is not a valid JSON";
+
+pub struct Format {
+    /// The list that the file is about: `partitions` or `topics`.
+    pub list: &'static str,
+    /// The fields of a draft's entry besides topic and partition, with a leading comma.
+    pub more_fields: fn(&PartitionRegistration) -> String,
+    /// What the tool says of text that is not JSON.
+    pub invalid: &'static str,
+}
+
+/// Reads a file, standard input, or JSON that is written in place of the name. In the console a missing file opens in the editor.
+pub fn read(path: &str, format: &Format, context: &mut Context<'_>) -> Outcome<Json> {
+    let text = match path {
+        _ if path.trim_start().starts_with(['{', '[']) => Some(path),
+        "/dev/stdin" => context.stdin.as_deref(),
+        _ => context.file(path),
+    };
+    let Some(text) = text else { return Err(missing(path, format, context)) };
+    let text = text.replace(['“', '”', '„', '″'], "\"").replace('\u{feff}', " ");
+    Json::parse(&text).map_err(|note| Failure::operation_failed(format.invalid).with_note(note))
+}
+
+fn missing(path: &str, format: &Format, context: &mut Context<'_>) -> Failure {
+    if context.mode != Mode::Console {
+        return Failure::refusal(format!("There is no file {path}. Write the JSON in its place, in single quotes."));
+    }
+    let partitions = metadata::partitions(context.cluster());
+    let rows = partitions.iter().take(DRAFT_PARTITIONS).map(|(name, registration)| match format.list {
+        "topics" => format!(r#"{{"topic":"{}"}}"#, name.topic),
+        _ => format!(
+            r#"{{"topic":"{}","partition":{}{}}}"#,
+            name.topic,
+            name.partition,
+            (format.more_fields)(registration)
+        ),
+    });
+    let mut rows = Vec::from_iter(rows);
+    rows.dedup();
+    let text = format!("{{\"version\":1,\"{}\":[\n{}\n]}}", format.list, rows.join(",\n"));
+    context.draft = Some(Draft { name: base_name(path).into(), text, is_awaited: true });
+    Failure::exception("java.io.IOException", &format!("Unable to read file {path}"))
+        .caused_by(&Failure::exception("java.nio.file.NoSuchFileException", path))
+        .with_note(format!("There is no file {path} here yet. Paste or write it in the editor."))
+}
+
+pub fn check_version(file: &Json) -> Outcome {
+    match file.optional("version")?.map(Json::int).transpose()? {
+        None | Some(1) => Ok(()),
+        Some(version) => Err(Failure::operation_failed(&format!("Not supported version field value {version}"))),
+    }
+}
+
+pub fn partition(item: &Json) -> Outcome<PartitionName> {
+    Ok(PartitionName { topic: item.field("topic")?.string()?.into(), partition: item.field("partition")?.int()? })
+}
+
+pub fn empty() -> Failure {
+    Failure::refusal("The file names nothing to work on.")
+}

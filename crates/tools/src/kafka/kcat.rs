@@ -1,0 +1,83 @@
+//! `kcat -L`: the metadata that one broker has.
+//!
+//! Not modelled: kcat's other modes and its JSON output. Simplified: a KRaft broker names a random live broker as the
+//! controller; here it is the first. A topic that does not exist is not created.
+//!
+//! Source: metadata_print in kcat.c; KRaftMetadataCache.
+
+use super::metadata;
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome};
+use crate::options::{HELP, KafkaTool, Options, flag, switch, unmodelled};
+use crate::printed::topics;
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kcat",
+    summary: "-L lists brokers, topics and partitions",
+    flags: &[
+        switch("L", "List the metadata"),
+        flag("t", "TOPIC", "Only this topic").repeatable(),
+        flag("b", "HOST:PORT", "Optional here: any address is this cluster").choices("localhost:9092").repeatable(),
+        unmodelled("X", "NAME=VALUE"),
+        unmodelled("F", "FILE"),
+        unmodelled("m", "SECONDS"),
+        unmodelled("q", ""),
+        HELP.short('h'),
+    ],
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+/// kcat has dozens of flags for producing and consuming, which the table leaves out.
+pub fn check_mode(args: &[String]) -> Outcome {
+    let has = |flag: &str| args.iter().any(|arg| arg == flag);
+    match args.is_empty() || has("-h") || has("--help") || (has("-L") && !has("-J")) {
+        true => Ok(()),
+        false => Err(Failure::not_modelled("kcat other than -L with plain output")),
+    }
+}
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    context.announce(Effect::Query(None))?;
+    let cluster = context.cluster();
+    let named = options.get("b").and_then(|address| metadata::named_broker(cluster, address));
+    let asked = named.or(metadata::running_broker(cluster));
+    let Some((asked, image)) = asked.and_then(|id| Some((id, topics::metadata(cluster, Some(id.0)).ok()?))) else {
+        return Err(Failure::line(
+            "% ERROR: Failed to acquire metadata: Local: Broker transport failure (Are the brokers reachable? Also try \
+             increasing the metadata timeout with -m <timeout>?)",
+        ));
+    };
+    let brokers = Vec::from_iter(image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id));
+    let (topic, id) = (options.get("t"), asked.0);
+    let mut text = format!(
+        "Metadata for {} (from broker {id}: {}/{id}):\n {} brokers:\n",
+        topic.unwrap_or("all topics"),
+        metadata::address(asked),
+        brokers.len()
+    );
+    for (index, broker) in brokers.iter().enumerate() {
+        let role = if index == 0 { " (controller)" } else { "" };
+        text += &format!("  broker {} at {}{role}\n", broker.0, metadata::address(*broker));
+    }
+    let names = topic.map_or_else(|| image.topic_ids.keys().map(|name| &**name).collect(), |topic| vec![topic]);
+    text += &format!(" {} topics:\n", names.len());
+    for name in names {
+        let id = image.topic_ids.get(name);
+        let partitions = Vec::from_iter(image.partitions.iter().filter(|(partition, _)| Some(&partition.topic) == id));
+        let error = if id.is_none() { " Broker: Unknown topic or partition" } else { "" };
+        text += &format!("  topic \"{name}\" with {} partitions:{error}\n", partitions.len());
+        for (partition, registration) in partitions {
+            let leader = topics::leader(image, registration);
+            text += &format!(
+                "    partition {}, leader {}, replicas: {}, isrs: {}{}\n",
+                partition.partition,
+                leader.map_or(-1, |leader| leader.0),
+                topics::ids(&registration.replicas),
+                topics::ids(&registration.isr),
+                if leader.is_none() { ", Broker: Leader not available" } else { "" },
+            );
+        }
+    }
+    context.finish(Ok(text))
+}

@@ -1,0 +1,125 @@
+//! Turns the console producer's input into the arguments of `produce` lines. Source: LineMessageReader.
+
+use crate::failure::{Failure, Outcome};
+use crate::properties::Properties;
+use crate::text::{quoted, split_while};
+
+/// As they are completed.
+pub const READER_PROPERTIES: &str = "parse.key= key.separator= parse.headers= headers.delimiter= headers.separator= \
+    headers.key.separator= ignore.error= null.marker=";
+
+/// The most records that one `produce` line sends.
+const MAX_COUNT: u32 = 10_000;
+
+/// Lines that differ only in a number that counts up, as from `seq`. They need only one story line.
+pub struct Series<'a> {
+    line: &'a str,
+    first: u32,
+    count: u32,
+}
+
+impl Series<'_> {
+    /// The first line with another text wherever it has the first number.
+    fn numbered(&self, replacement: &str) -> String {
+        let (first, mut rest, mut text) = (self.first.to_string(), self.line, String::new());
+        while !rest.is_empty() {
+            let (other, after) = split_while(rest, |c| !c.is_ascii_digit());
+            let (digits, after) = split_while(after, |c| c.is_ascii_digit());
+            text.extend([other, if digits == first { replacement } else { digits }]);
+            rest = after;
+        }
+        text
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct LineReader {
+    properties: Properties,
+    line_number: u32,
+}
+
+impl LineReader {
+    pub fn new(properties: Properties) -> Self {
+        LineReader { properties, line_number: 1 }
+    }
+
+    pub fn series<'a>(&self, lines: &[&'a str], may_join: bool) -> Vec<Series<'a>> {
+        // Stories number only keys and values.
+        let separator = self.properties.get("key.separator").unwrap_or_default();
+        let may_join = may_join
+            && !self.properties.is_true("parse.headers", false)
+            && !separator.contains(|c: char| c.is_ascii_digit() || "n{}".contains(c))
+            && self.properties.get("null.marker").is_none();
+        let mut all: Vec<Series<'_>> = Vec::new();
+        for line in lines {
+            match all.last_mut().filter(|last| may_join && last.count < MAX_COUNT) {
+                Some(last) if *line == last.numbered(&(last.first + last.count).to_string()) => last.count += 1,
+                _ => {
+                    let (digits, _) = split_while(split_while(line, |c| !c.is_ascii_digit()).1, |c| c.is_ascii_digit());
+                    all.push(Series { line, first: digits[..digits.len().min(9)].parse().unwrap_or(0), count: 1 });
+                }
+            }
+        }
+        all
+    }
+
+    pub fn read(&mut self, series: &Series<'_>) -> Outcome<String> {
+        let Series { line, first, count } = *series;
+        if line.contains("{n}") {
+            return Err(Failure::not_modelled("{n} in a record, which stories replace by a number"));
+        }
+        let text = if count == 1 { line.into() } else { series.numbered("{n}") };
+        let mut rest = text.as_str();
+        let headers = self.take(&mut rest, line, "parse.headers", "headers.delimiter")?;
+        let key = self.take(&mut rest, line, "parse.key", "key.separator")?;
+        if Some(rest) == self.properties.get("null.marker") {
+            return Err(Failure::not_modelled("a null value"));
+        }
+        let mut words = key.map_or(String::new(), |key| format!("key={} ", quoted(key))) + "value=" + &quoted(rest);
+        if let Some(headers) = headers {
+            words += &format!(" headers={}", quoted(&self.headers(headers)?));
+        }
+        if count > 1 {
+            words += &format!(" first={first} count={count}");
+        }
+        self.line_number += count;
+        Ok(words)
+    }
+
+    /// Takes the headers or the key from the front of `rest`, if they are parsed and not null.
+    fn take<'a>(&self, rest: &mut &'a str, line: &str, enabled_by: &str, separator: &str) -> Outcome<Option<&'a str>> {
+        if !self.properties.is_true(enabled_by, false) {
+            return Ok(None);
+        }
+        match rest.split_once(self.properties.get(separator).unwrap_or("\t")) {
+            Some((taken, after)) => {
+                *rest = after;
+                Ok(Some(taken).filter(|taken| Some(*taken) != self.properties.get("null.marker")))
+            }
+            None if self.properties.is_true("ignore.error", false) => Ok(None),
+            None => {
+                let what = separator.replace('.', " ");
+                Err(read_error(&format!("No {what} found on line number {}: '{line}'", self.line_number)))
+            }
+        }
+    }
+
+    fn headers(&self, text: &str) -> Outcome<String> {
+        let colon = self.properties.get("headers.key.separator").unwrap_or(":");
+        let mut pairs = Vec::new();
+        for pair in text.split(self.properties.get("headers.separator").unwrap_or(",")) {
+            let (key, value) = pair.split_once(colon).ok_or_else(|| {
+                read_error(&format!(
+                    "No header key separator found in pair '{pair}' on line number {}",
+                    self.line_number
+                ))
+            })?;
+            pairs.push(format!("{key}:{value}"));
+        }
+        Ok(pairs.join(","))
+    }
+}
+
+fn read_error(message: &str) -> Failure {
+    Failure::line(&format!("org.apache.kafka.common.KafkaException: {message}"))
+}

@@ -1,0 +1,45 @@
+//! kafka-log-dirs. Source: LogDirsCommand.
+
+use replication::base::id::BrokerId;
+
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome, parse_int};
+use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};
+use crate::printed::log_dirs;
+use crate::printed::topics::ids;
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-log-dirs",
+    summary: "print the size of each replica",
+    flags: &[
+        switch("describe", "Print the sizes, as JSON"),
+        flag("topic-list", "TOPIC", "Only these topics, separated by commas"),
+        flag("broker-list", "BROKER", "Only these brokers, separated by commas"),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+    ],
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    options.required("describe")?;
+    let listed =
+        |flag| Vec::from_iter(options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()));
+    let wanted =
+        listed("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Outcome<Vec<_>>>()?;
+    context.announce(Effect::Query(None))?;
+    let mut brokers = log_dirs::brokers(context.cluster());
+    let missing = Vec::from_iter(wanted.iter().copied().filter(|id| !brokers.contains(id)));
+    if !missing.is_empty() {
+        return Err(Failure::line(&format!(
+            "ERROR: The given brokers do not exist from --broker-list: {}. Current existent brokers: {}",
+            ids(&missing),
+            ids(&brokers)
+        )));
+    }
+    brokers.retain(|id| wanted.is_empty() || wanted.contains(id));
+    context.finish(Ok(log_dirs::describe(context.cluster(), &brokers, &listed("topic-list"))))
+}

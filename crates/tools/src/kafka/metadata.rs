@@ -1,0 +1,104 @@
+//! What tools look up before they act: brokers, topics and partitions.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::log::metadata_record::PartitionRegistration;
+use replication::quorum::image::MetadataImage;
+use simulation::cluster::Cluster;
+use simulation::queries::is_running;
+
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+use crate::host::let_last_action_spread;
+use crate::pattern::{Fuel, Pattern, PatternError, Syntax};
+use crate::printed::{PartitionName, topics};
+use crate::text::quoted;
+
+/// For one filter on all topics: hundreds of times what an ordinary pattern takes on the largest cluster.
+const FILTER_FUEL: usize = 20_000_000;
+
+/// The first broker that serves clients.
+pub fn running_broker(cluster: &Cluster) -> Option<BrokerId> {
+    cluster.brokers().find(|(_, slot)| !slot.paused && slot.node().is_some_and(is_running)).map(|(id, _)| id)
+}
+
+/// The broker that an address such as `b2` names.
+pub fn named_broker(cluster: &Cluster, address: &str) -> Option<BrokerId> {
+    let id = BrokerId(address.strip_prefix('b')?.parse().ok()?);
+    cluster.slot(NodeId::Broker(id)).map(|_| id)
+}
+
+/// The metadata that a tool gets. A story can read the controller's without a broker, but a tool times out then.
+pub fn image(cluster: &Cluster) -> Outcome<&MetadataImage> {
+    let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
+    let asked = cluster.brokers().next().filter(|_| all_down).map(|(id, _)| id.0);
+    Ok(topics::metadata(cluster, asked)?)
+}
+
+/// Sorted by name.
+pub fn topic_names(cluster: &Cluster) -> Vec<&str> {
+    cluster.metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| &**name).collect()
+}
+
+/// Sorted by topic and number.
+pub fn partitions(cluster: &Cluster) -> Vec<(PartitionName, &PartitionRegistration)> {
+    let mut all = Vec::new();
+    for topic in topic_names(cluster) {
+        for partition in 0.. {
+            let name = PartitionName { topic: topic.into(), partition };
+            let Some(found) = registration(cluster, &name) else { break };
+            all.push((name, found));
+        }
+    }
+    all
+}
+
+pub fn registration<'a>(cluster: &'a Cluster, name: &PartitionName) -> Option<&'a PartitionRegistration> {
+    cluster.registration(cluster.partition_named(&name.topic, name.partition)?)
+}
+
+pub fn no_partition(name: &PartitionName) -> Failure {
+    Failure::refusal(format!("There is no partition {name}. Nothing was done."))
+}
+
+/// A regular expression for whole names, in which a comma separates alternatives. Source: TopicFilter.
+pub struct TopicFilter(Pattern);
+
+impl TopicFilter {
+    pub fn new(written: Option<&str>) -> Outcome<TopicFilter> {
+        let source = written.unwrap_or(".*").replace(',', "|").replace(' ', "");
+        let source = source.trim_matches(['"', '\'']);
+        Pattern::new(source, Syntax::Java, false).map(TopicFilter).map_err(|error| match error {
+            PatternError::NotModelled(what) => Failure::not_modelled(what),
+            PatternError::Invalid => {
+                Failure::exception("java.lang.RuntimeException", &format!("{source} is an invalid regex."))
+            }
+        })
+    }
+
+    pub fn select<'a>(&self, names: Vec<&'a str>) -> Outcome<Vec<&'a str>> {
+        let (mut matching, mut fuel) = (Vec::new(), Fuel(FILTER_FUEL));
+        for name in names {
+            if self.0.prefix(name, &mut fuel)? == Some(name.len()) {
+                matching.push(name);
+            }
+        }
+        Ok(matching)
+    }
+}
+
+/// With Kafka's defaults, a client that asks for an unknown topic has it created.
+pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
+    if context.cluster().partition_named(topic, 0).is_some() {
+        return Ok(());
+    }
+    image(context.cluster())?;
+    context.request(&format!("topic {}", quoted(topic)))??;
+    let_last_action_spread(context.host).map_err(Failure::refusal)?;
+    context.note(&format!("Topic {topic} was created with the defaults, as auto.create.topics.enable does."));
+    Ok(())
+}
+
+/// Host names are the story's names, and every broker listens on Kafka's default port.
+pub fn address(broker: BrokerId) -> String {
+    format!("{broker}:9092")
+}

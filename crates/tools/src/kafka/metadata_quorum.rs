@@ -1,0 +1,87 @@
+//! kafka-metadata-quorum. Source: MetadataQuorumCommand.
+
+use crate::context::Context;
+use crate::failure::{Failure, Outcome};
+use crate::options::{BOOTSTRAP_SERVER, HELP, KafkaTool, Options, flag, switch, unmodelled};
+use crate::printed::Tool;
+use crate::printed::raft::{self, CONTROLLER_ID_OFFSET, Report};
+use crate::properties::Properties;
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-metadata-quorum",
+    summary: "describe the controllers, add or remove a voter",
+    subcommands: &[
+        ("describe", "status replication human-readable"),
+        ("add-controller", "dry-run"),
+        ("remove-controller", "controller-id controller-directory-id dry-run"),
+    ],
+    flags: &[
+        switch("status", "With describe: leader, epoch and voters"),
+        switch("replication", "With describe: how far each node has copied the metadata log"),
+        switch("human-readable", "With --replication: times as \"12 ms ago\""),
+        flag("controller-id", "ID", "With remove-controller: its NodeId").short('i'),
+        flag("controller-directory-id", "UUID", "With remove-controller: its DirectoryId").short('d'),
+        flag("command-config", "FILE", "With add-controller: a file with its node.id, or a name such as c4.properties"),
+        unmodelled("dry-run", ""),
+        BOOTSTRAP_SERVER,
+        flag("bootstrap-controller", "HOST:PORT", "The same here as --bootstrap-server"),
+        HELP.short('h'),
+    ],
+    report: |exception, _| format!("kafka-metadata-quorum: error: {}", exception.message_line()),
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    match options.subcommand()? {
+        _ if options.has("dry-run") => Err(Failure::not_modelled("--dry-run")),
+        "describe" => context.query(Tool::DescribeQuorum(report(options).map_err(Failure::line)?)),
+        "add-controller" => add(options, context),
+        _ => remove(options, context),
+    }
+}
+
+fn report(options: &Options<'_>) -> Result<Report, &'static str> {
+    match (options.has("status"), options.has("replication"), options.has("human-readable")) {
+        (true, true, _) => Err("Only one of --status or --replication should be specified with describe sub-command"),
+        (false, false, _) => Err("One of --status or --replication must be specified with describe sub-command"),
+        (true, false, true) => Err("The option --human-readable is only supported along with --replication"),
+        (true, false, false) => Ok(Report::Status),
+        (false, true, human_readable) => Ok(Report::Replication { human_readable }),
+    }
+}
+
+fn add(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let path = options.get("command-config").ok_or_else(|| {
+        Failure::line(
+            "You must supply the configuration file of the controller you are adding when using add-controller.",
+        )
+    })?;
+    let properties = Properties::parse(context.file(path).unwrap_or_default());
+    let id = properties.get("node.id").and_then(|id| id.parse().ok()).or(super::server::id_in_file_name(path));
+    let id = id.ok_or_else(|| {
+        Failure::refusal("Say which controller: put node.id=N into that file, or name it like c4.properties.")
+    })?;
+    context.finish_with_request(&format!("add-voter {}", controller(id, context)))
+}
+
+fn remove(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let (id, directory) = (options.int_argument("controller-id")?, options.argument("controller-directory-id")?);
+    if id < 0 {
+        return Err(Failure::line(&format!("Invalid negative --controller-id: {id}")));
+    }
+    let line = format!("remove-voter {}", controller(id, context));
+    context.announce_request(&line)?;
+    context.host.print(&Tool::DescribeQuorum(Report::Status)).text()?;
+    if !raft::is_voter(context.cluster(), id, directory) {
+        let note = "No voter has this id and directory id. describe --replication lists both. Nothing was done.";
+        return Err(Failure::refusal(note));
+    }
+    context.finish_with_request(&line)
+}
+
+/// The story's name for a node id.
+fn controller(id: i32, context: &Context<'_>) -> String {
+    let has_offset = id > CONTROLLER_ID_OFFSET && !context.host.has_controller(id);
+    format!("c{}", if has_offset { id - CONTROLLER_ID_OFFSET } else { id })
+}

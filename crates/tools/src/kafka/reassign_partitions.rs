@@ -1,0 +1,227 @@
+//! kafka-reassign-partitions. Source: ReassignPartitionsCommand.
+
+use replication::base::error_code::ErrorCode;
+use replication::base::id::BrokerId;
+use simulation::cluster::Cluster;
+
+use super::json_file::{self, Format};
+use super::metadata;
+use crate::context::Context;
+use crate::failure::{Failure, Outcome, parse_int};
+use crate::json::Json;
+use crate::options::{
+    BOOTSTRAP_CONTROLLER, BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled,
+};
+use crate::printed::reassignment::{self, Plan};
+use crate::printed::{PartitionName, Tool, forwarding, topics};
+use crate::properties::is_listed;
+use crate::text::{duplicates, is_name_char, to_strings};
+use crate::{Effect, printed};
+
+const PLAN_FILE: &str = "reassignment-json-file";
+const TOPICS_FILE: &str = "topics-to-move-json-file";
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-reassign-partitions",
+    summary: "move partitions between brokers",
+    flags: &[
+        switch("execute", "Start the moves of a plan"),
+        switch("verify", "Say which moves of a plan are complete"),
+        switch("cancel", "Take back the moves of a plan that are under way"),
+        switch("list", "Show the moves under way"),
+        switch("generate", "Propose a plan, without starting it"),
+        flag(PLAN_FILE, "FILE", "The plan; a new name opens an editor").choices("plan.json"),
+        flag(TOPICS_FILE, "FILE", "The topics to propose a plan for").choices("topics.json"),
+        flag("broker-list", "1,2,3", "The brokers that a proposed plan uses"),
+        switch("additional", "Start although other moves are under way"),
+        switch("disallow-replication-factor-change", "Refuse a move that changes the number of copies"),
+        switch("preserve-throttles", "Skip the clearing of throttles"),
+        unmodelled("disable-rack-aware", ""),
+        unmodelled("throttle", "BYTES"),
+        unmodelled("replica-alter-log-dirs-throttle", "BYTES"),
+        unmodelled("timeout", "MS"),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+        BOOTSTRAP_CONTROLLER,
+    ],
+    report: |exception, while_parsing| match while_parsing {
+        true => format!("Exception in thread \"main\" {}", exception.trace()),
+        false => format!("Error: {}", exception.message_and_trace()),
+    },
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+const PLAN_FORMAT: Format = Format {
+    list: "partitions",
+    more_fields: |partition| format!(r#","replicas":[{}]"#, topics::ids(&partition.replicas)),
+    invalid: json_file::NOT_JSON,
+};
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let action = options.action("generate execute verify cancel list")?;
+    let permitted = match action {
+        "generate" => "topics-to-move-json-file broker-list disable-rack-aware",
+        "execute" => {
+            "reassignment-json-file additional throttle replica-alter-log-dirs-throttle timeout \
+             disallow-replication-factor-change"
+        }
+        "verify" => "reassignment-json-file preserve-throttles",
+        "cancel" => "reassignment-json-file preserve-throttles timeout bootstrap-controller",
+        _ => "bootstrap-controller",
+    };
+    for (name, _) in &options.given {
+        let is_permitted =
+            *name == action || is_listed(permitted, name) || is_listed("bootstrap-server command-config", name);
+        options.check(!is_permitted, &format!("Option \"[{name}]\" can't be used with action \"[{action}]\""))?;
+    }
+    match action {
+        "list" => context.query(Tool::ReassignmentList),
+        "generate" => generate(options, context),
+        "execute" => execute(&read_plan(options, context)?, options, context),
+        _ => {
+            let plan = read_plan(options, context)?;
+            let clears_throttles = !options.has("preserve-throttles");
+            match action {
+                _ if plan.is_empty() => Err(json_file::empty()),
+                "verify" => verify(plan, clears_throttles, context),
+                _ => cancel(&plan, clears_throttles, context),
+            }
+        }
+    }
+}
+
+/// Fails if a list has duplicates; `{}` in the message stands for them.
+fn check_distinct(items: &[String], separator: &str, message: &str) -> Outcome {
+    match &duplicates(items)[..] {
+        [] => Ok(()),
+        repeated => Err(Failure::command_failed(&message.replace("{}", &repeated.join(separator)))),
+    }
+}
+
+fn generate(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let path = options.required(TOPICS_FILE)?;
+    let brokers = options.required("broker-list")?.split(',').map(parse_int).collect::<Outcome<Vec<_>>>()?;
+    check_distinct(&to_strings(&brokers), ", ", "Broker list contains duplicate entries: [{}]")?;
+    let file = json_file::read(path, &Format { list: "topics", ..PLAN_FORMAT }, context)?;
+    json_file::check_version(&file)?;
+    let mut topics = Vec::new();
+    for item in file.list("topics")?.unwrap_or_default() {
+        topics.push(item.field("topic")?.string()?.to_string());
+    }
+    check_distinct(&topics, ", ", "List of topics to reassign contains duplicate entries: [{}]")?;
+    if topics.is_empty() {
+        return Err(json_file::empty());
+    }
+    context.announce(Effect::Query(Some(Tool::ReassignmentGenerate {
+        topics: topics.clone(),
+        brokers: brokers.clone(),
+    })))?;
+    topics.iter().try_for_each(|topic| check_topic(context.cluster(), topic))?;
+    context.finish(printed::generate::generate(context.cluster(), &topics, &brokers))
+}
+
+fn check_topic(cluster: &Cluster, topic: &str) -> Outcome {
+    match cluster.partition_named(topic, 0) {
+        Some(_) => Ok(()),
+        None => Err(Failure::execution(ErrorCode::UnknownTopicOrPartition, &format!("Topic {topic} not found."))),
+    }
+}
+
+fn read_plan(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Vec<(PartitionName, Vec<i32>)>> {
+    let file = json_file::read(options.required(PLAN_FILE)?, &PLAN_FORMAT, context)?;
+    json_file::check_version(&file)?;
+    let (mut plan, mut names_directories) = (Vec::new(), false);
+    for item in file.list("partitions")?.unwrap_or_default() {
+        let name = json_file::partition(item)?;
+        let brokers = item.field("replicas")?.items()?.iter().map(Json::int).collect::<Outcome<Vec<_>>>()?;
+        if let Some(directories) = item.list("log_dirs")? {
+            let directories = directories.iter().map(Json::string).collect::<Outcome<Vec<_>>>()?;
+            if directories.len() != brokers.len() {
+                return Err(Failure::command_failed(&format!(
+                    "Size of replicas list [{}] is different from size of log dirs list [{}] for partition {name}",
+                    to_strings(&brokers).join(", "),
+                    directories.join(", ")
+                )));
+            }
+            names_directories |= directories.iter().any(|path| *path != "any");
+        }
+        // The name becomes part of a story line.
+        if !name.topic.chars().all(is_name_char) {
+            return Err(Failure::refusal(format!("No topic can be named {}. Nothing was done.", name.topic)));
+        }
+        plan.push((name, brokers));
+    }
+    if names_directories {
+        context.note_ignored(&["log_dirs".into()]);
+    }
+    Ok(plan)
+}
+
+fn check_plan(plan: &Plan) -> Outcome {
+    if plan.is_empty() {
+        return Err(Failure::command_failed("Partition reassignment list cannot be empty"));
+    }
+    if plan.iter().any(|(_, brokers)| brokers.is_empty()) {
+        return Err(Failure::command_failed("Partition replica list cannot be empty"));
+    }
+    let names = Vec::from_iter(plan.iter().map(|(name, _)| name.to_string()));
+    check_distinct(&names, ",", "Partition reassignment contains duplicate topic partitions: {}")?;
+    let complaints = plan.iter().filter_map(|(name, brokers)| {
+        let repeated = duplicates(&to_strings(brokers)).join(",");
+        (!repeated.is_empty()).then(|| format!("{name} contains multiple entries for {repeated}"))
+    });
+    match &*Vec::from_iter(complaints).join(". ") {
+        "" => Ok(()),
+        all => {
+            Err(Failure::command_failed(&format!("Partition replica lists may not contain duplicate entries: {all}")))
+        }
+    }
+}
+
+fn execute(plan: &Plan, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    check_plan(plan)?;
+    let moves =
+        String::from_iter(plan.iter().map(|(name, brokers)| format!(" {name}={}", to_strings(brokers).join(","))));
+    let additional = options.has("additional");
+    let mut line = format!("reassign plan{moves} additional={additional}");
+    if options.has("disallow-replication-factor-change") {
+        line += " allow-replication-factor-change=false";
+    }
+    context.announce_request(&line)?;
+
+    let cluster = context.cluster();
+    plan.iter().try_for_each(|(name, _)| check_topic(cluster, &name.topic))?;
+    let missing = plan.iter().filter(|(name, _)| metadata::registration(cluster, name).is_none());
+    let missing = Vec::from_iter(missing.map(|(name, _)| name.to_string())).join(", ");
+    if !missing.is_empty() {
+        return Err(Failure::execution(
+            ErrorCode::UnknownTopicOrPartition,
+            &format!("Unable to find partition: {missing}"),
+        ));
+    }
+    // A request that the tool never sends takes no step, so it could not be undone. It stays out of the story.
+    let targets = plan.iter().flat_map(|(_, brokers)| brokers).copied().map(BrokerId);
+    match reassignment::refused(cluster, targets, additional) {
+        Some(refusal) => Err(refusal.into()),
+        None => context.finish_with_request(&line),
+    }
+}
+
+fn verify(plan: Vec<(PartitionName, Vec<i32>)>, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
+    if !clears_throttles {
+        context.announce(Effect::Query(None))?;
+        if forwarding::reaches_controller(context.cluster(), None) {
+            return context.finish(Ok(reassignment::status(context.cluster(), &plan)));
+        }
+    }
+    context.query(Tool::ReassignmentVerify(plan))
+}
+
+fn cancel(plan: &Plan, clears_throttles: bool, context: &mut Context<'_>) -> Outcome {
+    let names = String::from_iter(plan.iter().map(|(name, _)| format!(" {name}")));
+    context.finish_with_request(&format!("reassign cancel{names}"))?;
+    if clears_throttles { context.finish(reassignment::clear_throttles(context.cluster(), plan)) } else { Ok(()) }
+}

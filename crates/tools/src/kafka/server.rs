@@ -1,0 +1,80 @@
+//! kafka-server-stop and kafka-server-start. They act on the machine they run on, so here the broker has to be named.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::broker::lifecycle::BrokerState;
+use replication::node::Node;
+use simulation::cluster::Cluster;
+
+use crate::context::{Context, Effect, Mode};
+use crate::failure::{Failure, Outcome};
+use crate::host::SECOND;
+use crate::options::{HELP, KafkaTool, Options, flag, switch};
+
+const SHUTDOWN_TIMEOUT: u64 = 60 * SECOND;
+
+pub static STOP: KafkaTool = KafkaTool {
+    name: "kafka-server-stop",
+    summary: "stop a broker with a controlled shutdown",
+    runs_without_arguments: true,
+    flags: &[flag("node-id", "BROKER", "The broker to stop"), HELP],
+    report: |exception, _| exception.message_line(),
+    run: |options, context| {
+        let broker = target("stop", options.integer("node-id")?, context)?;
+        context.act(&format!("stop {broker}")).map(drop)
+    },
+    ..KafkaTool::DEFAULT
+};
+
+pub static START: KafkaTool = KafkaTool {
+    name: "kafka-server-start",
+    summary: "start the broker that is down, or that of server-N.properties",
+    runs_without_arguments: true,
+    takes_operands: true,
+    flags: &[
+        flag("override", "NAME=VALUE", "node.id=N names the broker").choices("node.id=").repeatable(),
+        switch("daemon", "Always so here"),
+        HELP,
+    ],
+    report: |exception, _| exception.message_line(),
+    run: start,
+    ..KafkaTool::DEFAULT
+};
+
+fn start(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let overrides = options.all("override");
+    let overridden = overrides.iter().find_map(|pair| pair.strip_prefix("node.id=")?.parse().ok());
+    let id = overridden.or_else(|| options.operands.iter().find_map(|path| id_in_file_name(path)));
+    let broker = target("start", id, context)?;
+    let others = overrides.iter().filter(|pair| !pair.starts_with("node.id="));
+    context.note_ignored(&Vec::from_iter(others.map(ToString::to_string)));
+    let line = format!("start {broker}");
+    context.announce(Effect::Change(Some(line.clone())))?;
+    context.wait_until(SHUTDOWN_TIMEOUT, &mut |host| !is_stopping(host.cluster(), broker))?;
+    context.act(&line).map(drop)
+}
+
+/// The 2 of `config/server-2.properties`.
+pub fn id_in_file_name(path: &str) -> Option<i32> {
+    path.strip_suffix(".properties")?.rsplit(|c: char| !c.is_ascii_digit()).next()?.parse().ok()
+}
+
+fn is_stopping(cluster: &Cluster, id: BrokerId) -> bool {
+    let Some(Node::Broker(broker)) = cluster.node(NodeId::Broker(id)) else { return false };
+    matches!(broker.lifecycle.state, BrokerState::PendingControlledShutdown | BrokerState::ShuttingDown)
+}
+
+/// The broker with this id; without one, the only broker that the action makes sense for.
+fn target(action: &str, id: Option<i32>, context: &Context<'_>) -> Outcome<BrokerId> {
+    let cluster = context.cluster();
+    let fitting = cluster
+        .brokers()
+        .filter(|(id, slot)| (slot.node().is_none() || is_stopping(cluster, *id)) == (action == "start"));
+    let choices = match (id, &Vec::from_iter(fitting.map(|(id, _)| id))[..]) {
+        (Some(id), _) => return Ok(BrokerId(id)),
+        (None, [only]) => return Ok(*only),
+        (None, _) if context.mode == Mode::Check => format!("{action} b1"),
+        (None, []) => return Err(Failure::refusal(format!("There is no broker to {action}."))),
+        (None, several) => Vec::from_iter(several.iter().map(|broker| format!("{action} {broker}"))).join(", "),
+    };
+    Err(Failure::refusal(format!("This script acts on the machine it runs on. Say which broker: {choices}.")))
+}

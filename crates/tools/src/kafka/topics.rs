@@ -1,0 +1,238 @@
+//! kafka-topics. Source: TopicCommand.
+
+use replication::base::config::TopicConfig;
+use replication::base::id::BrokerId;
+
+use super::metadata::{self, TopicFilter};
+use crate::context::{Context, Effect};
+use crate::failure::{Failure, Outcome, parse_int};
+use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch, unmodelled};
+use crate::printed::topics::{self, Described, Only};
+use crate::printed::{Tool, admin, forwarding};
+use crate::properties::{Properties, is_among, is_listed, is_unmodelled_topic_setting};
+use crate::text::{join_lines, quoted};
+
+pub static TOOL: KafkaTool = KafkaTool {
+    name: "kafka-topics",
+    summary: "list, describe, create, grow and delete topics",
+    flags: &[
+        switch("describe", "Show leader, replicas and ISR of each partition"),
+        switch("list", "Print the names of topics"),
+        switch("create", "Make a topic"),
+        switch("alter", "Give a topic more partitions"),
+        switch("delete", "Remove topics with their records"),
+        flag("topic", "TOPIC", "A name; except with --create, a regular expression"),
+        flag("partitions", "COUNT", "How many partitions the topic is to have"),
+        flag("replication-factor", "COUNT", "Copies of each partition"),
+        flag("replica-assignment", "1:2,2:3", "The brokers of each partition, preferred leader first"),
+        flag("config", "NAME=VALUE", "A setting of the new topic; may be repeated")
+            .settings(TopicConfig::SETTINGS)
+            .repeatable(),
+        switch("under-replicated-partitions", "Only partitions with a replica outside the ISR"),
+        switch("under-min-isr-partitions", "Only partitions whose ISR is below min.insync.replicas"),
+        switch("at-min-isr-partitions", "Only partitions whose ISR is exactly min.insync.replicas"),
+        switch("unavailable-partitions", "Only partitions without a leader"),
+        switch("topics-with-overrides", "Only topics with settings that are not defaults"),
+        flag("topic-id", "ID", "Describe the topic with this id"),
+        switch("if-exists", "No error if the topic is missing"),
+        switch("if-not-exists", "No error if the topic is there already"),
+        switch("exclude-internal", "Leave out Kafka’s own topics"),
+        unmodelled("delete-config", "NAME"),
+        unmodelled("partition-size-limit-per-response", "COUNT"),
+        BOOTSTRAP_SERVER,
+        COMMAND_CONFIG,
+        HELP,
+        VERSION,
+    ],
+    report: |exception, while_parsing| match while_parsing {
+        true => exception.message_and_trace(),
+        false => admin::topic_failure(&exception.0.message),
+    },
+    run,
+    ..KafkaTool::DEFAULT
+};
+
+const PARTITION_FILTERS: &str =
+    "under-replicated-partitions under-min-isr-partitions at-min-isr-partitions unavailable-partitions";
+
+/// Flags, and the actions that they may go with.
+const ALLOWED: [(&str, &str); 9] = [
+    ("config", "create"),
+    ("partitions", "create alter"),
+    ("replication-factor", "create"),
+    ("replica-assignment", "create alter"),
+    (PARTITION_FILTERS, "describe"),
+    ("topics-with-overrides", "describe"),
+    ("if-exists", "alter delete describe"),
+    ("if-not-exists", "create"),
+    ("exclude-internal", "list describe"),
+];
+
+fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let action = options
+        .action_listed_as("list describe create alter delete", "--list, --describe, --create, --alter or --delete")?;
+    check_flags(action, options)?;
+    if action == "create" {
+        return create(options, context);
+    }
+    let filter = TopicFilter::new(options.get("topic"))?;
+    match action {
+        "list" => list(&filter, options, context),
+        "describe" => describe(&filter, options, context),
+        _ => alter_or_delete(&filter, options, context),
+    }
+}
+
+fn check_flags(action: &'static str, options: &Options<'_>) -> Outcome {
+    options.check(
+        action == "describe" && options.has("if-exists") && options.among("topic topic-id").is_empty(),
+        "--topic or --topic-id is required to describe a topic",
+    )?;
+    if action != "list" && action != "describe" {
+        options.required("topic")?;
+    }
+    if action == "alter" {
+        options.check(
+            options.has("config"),
+            "Option combination \"[[bootstrap-server], [config]]\" can't be used with option \"[alter]\" (To alter topic \
+             configurations, the kafka-configs tool can be used.)",
+        )?;
+        options.required("partitions")?;
+    }
+    for (flags, _) in ALLOWED.iter().filter(|(_, actions)| !is_listed(actions, action)) {
+        flags.split(' ').try_for_each(|flag| options.forbid(flag, action))?;
+    }
+    if action == "create" {
+        options.forbid("replica-assignment", "partitions replication-factor")?;
+    }
+    PARTITION_FILTERS.split(' ').try_for_each(|filter| options.forbid(filter, "topics-with-overrides"))
+}
+
+fn matching(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
+    metadata::image(context.cluster())?;
+    let mut names = filter.select(metadata::topic_names(context.cluster()))?;
+    names.retain(|name| !(options.has("exclude-internal") && topics::is_internal(name)));
+    Ok(names.into_iter().map(String::from).collect())
+}
+
+fn existing(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
+    let names = matching(filter, options, context)?;
+    match options.get("topic") {
+        Some(topic) if names.is_empty() && !topic.is_empty() && !options.has("if-exists") => {
+            Err(Failure::illegal_argument(&format!("Topic '{topic}' does not exist as expected")))
+        }
+        _ => Ok(names),
+    }
+}
+
+fn list(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let exclude_internal = options.has("exclude-internal");
+    context.announce(Effect::Query((!options.has("topic")).then_some(Tool::ListTopics { exclude_internal })))?;
+    let names = matching(filter, options, context)?;
+    context.finish(Ok(join_lines(&Vec::from_iter(names.iter().map(String::as_str)))))
+}
+
+fn describe(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let filters = Vec::from_iter(Only::ALL.iter().filter(|(name, _)| options.has(name)).map(|(_, only)| *only));
+    let (topic, id, address) = (options.get("topic"), options.get("topic-id"), options.get("bootstrap-server"));
+    let is_plain =
+        filters.len() <= 1 && id.is_none() && topic.is_none_or(|name| context.host.partition_count(name) > 0);
+    let described = Described {
+        topic: topic.map(String::from),
+        only: filters.first().copied(),
+        exclude_internal: options.has("exclude-internal"),
+        from: address.and_then(|address| address.strip_prefix('b')?.parse().ok()),
+    };
+    context.announce(Effect::Query(is_plain.then_some(Tool::Describe(described))))?;
+
+    let cluster = context.cluster();
+    let names = match id {
+        None => existing(filter, options, context)?,
+        Some(id) => {
+            let found = metadata::image(cluster)?.topic_ids.iter().find(|(_, known)| topics::uuid(**known) == id);
+            if found.is_none() && !options.has("if-exists") {
+                return Err(Failure::illegal_argument(&format!("TopicId '{id}' does not exist as expected")));
+            }
+            Vec::from_iter(found.map(|(name, _)| name.to_string()))
+        }
+    };
+    let from = address.and_then(|address| metadata::named_broker(cluster, address)).map(|broker| broker.0);
+    let text = topics::describe_named(cluster, from, names.iter().map(String::as_str).collect(), &filters);
+    let advice = metadata::running_broker(cluster).map_or(String::new(), |broker| {
+        format!("Here, --bootstrap-server {broker} prints what that broker believes, without the controller.")
+    });
+    context.finish(text).map_err(|failure| failure.with_note(advice))
+}
+
+fn create(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let (partitions, factor) = (options.integer("partitions")?, options.integer("replication-factor")?);
+    let topic = options.required("topic")?;
+    let mut line =
+        format!("topic {}{}{}", quoted(topic), assignment(options, 0)?, configs(options, context)?.story_words());
+    if factor.is_some_and(|factor| !(1..=32767).contains(&factor)) {
+        return Err(Failure::illegal_argument("The replication factor must be between 1 and 32767 inclusive"));
+    }
+    if partitions.is_some_and(|count| count < 1) {
+        return Err(Failure::illegal_argument("The partitions must be greater than 0"));
+    }
+    for (key, number) in [("partitions", partitions), ("replication-factor", factor)] {
+        line.extend(number.map(|number| format!(" {key}={number}")));
+    }
+    context.announce_request(&line)?;
+    let cluster = context.cluster();
+    let is_ignored = options.has("if-not-exists") && cluster.partition_named(topic, 0).is_some();
+    if is_ignored && forwarding::reaches_controller(cluster, None) {
+        return context.finish(Ok(admin::collision_warning(topic).into()));
+    }
+    context.finish_with_request(&line)
+}
+
+fn configs(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
+    let is_modelled = |name: &str| is_among(TopicConfig::SETTINGS, name);
+    let mut properties = Properties::default();
+    for pair in options.all("config") {
+        let split = pair.split_once('=').map(|(name, value)| (name.trim(), value.trim()));
+        let Some((name, value)) = split.filter(|(_, value)| !value.is_empty() && !value.contains('=')) else {
+            return Err(Failure::illegal_argument(
+                "requirement failed: Invalid topic config: all configs to be added must be in the format \"key=val\".",
+            ));
+        };
+        if !is_modelled(name) && !is_unmodelled_topic_setting(name) {
+            return Err(Failure::illegal_argument(&format!("Unknown topic config name: {name}")));
+        }
+        properties.set(name, value);
+    }
+    Ok(properties.modelled(&is_modelled, context))
+}
+
+/// ` assignment=…` for a story line. The flag lists all partitions; the request has only those after the `present` ones.
+fn assignment(options: &Options<'_>, present: usize) -> Outcome<String> {
+    let Some(written) = options.get("replica-assignment").filter(|written| !written.is_empty()) else {
+        return Ok(String::new());
+    };
+    let mut lists = Vec::new();
+    for list in written.split(',') {
+        lists.push(list.split(':').map(|id| parse_int(id.trim()).map(BrokerId)).collect::<Outcome<Vec<_>>>()?);
+    }
+    if let Some(mistake) = admin::assignment_mistake(&Vec::from_iter(&lists)) {
+        return Err(Failure::illegal_argument(&mistake));
+    }
+    let new = lists.iter().skip(present).map(|replicas| topics::ids(replicas));
+    Ok(format!(" assignment={}", Vec::from_iter(new).join("/")))
+}
+
+/// Kafka asks for all matching topics at once, so a refusal of one does not keep the others from changing.
+fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
+    let count = options.integer("partitions")?;
+    let line = |topic: &str, context: &Context<'_>| -> Outcome<String> {
+        let Some(count) = count else { return Ok(format!("delete-topic {}", quoted(topic))) };
+        let assignment = assignment(options, context.host.partition_count(topic))?;
+        Ok(format!("create-partitions {} {count}{assignment}", quoted(topic)))
+    };
+    context.announce_request(&line(options.required("topic")?, context)?)?;
+    let mut result = Ok(String::new());
+    for topic in existing(filter, options, context)? {
+        result = result.and(context.request(&line(&topic, context)?)?);
+    }
+    context.finish(result)
+}

@@ -1,0 +1,368 @@
+//! The definition of a tool, and what all tools share: reading flags, `--help`, `--version` and reporting errors.
+//!
+//! Most tools parse their arguments with jopt-simple (without abbreviations). Those with subcommands use argparse4j, whose
+//! messages differ.
+//!
+//! Source: CommandDefaultOptions, CommandLineUtils.
+
+use replication::base::config::Setting;
+
+use crate::context::{Context, ignored};
+use crate::failure::{Failure, Outcome};
+use crate::text::nearest;
+
+const KAFKA_VERSION: &str = "4.3.1";
+
+#[derive(Clone, Copy)]
+pub struct Flag {
+    pub name: &'static str,
+    /// Its argument as `--help` names it, in brackets if optional; empty if it takes none. TOPIC, BROKER, GROUP,
+    /// TRANSACTIONAL-ID and FILE are completed.
+    pub value: &'static str,
+    /// A flag without help is not modelled: it is accepted, and a note says that it has no effect.
+    pub help: &'static str,
+    /// Values to complete, separated by blanks.
+    pub choices: &'static str,
+    /// The settings that its argument names.
+    pub settings: &'static [Setting],
+    /// It is deprecated, and counts as this other flag.
+    pub replaced_by: &'static str,
+    pub short: Option<char>,
+    pub is_repeatable: bool,
+}
+
+pub const fn flag(name: &'static str, value: &'static str, help: &'static str) -> Flag {
+    Flag { name, value, help, choices: "", settings: &[], replaced_by: "", short: None, is_repeatable: false }
+}
+
+pub const fn switch(name: &'static str, help: &'static str) -> Flag {
+    flag(name, "", help)
+}
+
+pub const fn unmodelled(name: &'static str, value: &'static str) -> Flag {
+    flag(name, value, "").repeatable()
+}
+
+pub const fn deprecated(name: &'static str, value: &'static str, replaced_by: &'static str) -> Flag {
+    Flag { replaced_by, ..unmodelled(name, value) }
+}
+
+impl Flag {
+    pub const fn choices(self, choices: &'static str) -> Flag {
+        Flag { choices, ..self }
+    }
+
+    pub const fn settings(self, settings: &'static [Setting]) -> Flag {
+        Flag { settings, ..self }
+    }
+
+    pub const fn short(self, letter: char) -> Flag {
+        Flag { short: Some(letter), ..self }
+    }
+
+    pub const fn repeatable(self) -> Flag {
+        Flag { is_repeatable: true, ..self }
+    }
+
+    /// Its name with the dashes.
+    pub fn written(&self) -> String {
+        [if self.name.len() == 1 { "-" } else { "--" }, self.name].concat()
+    }
+
+    fn is_unmodelled(&self) -> bool {
+        self.help.is_empty() && self.replaced_by.is_empty()
+    }
+}
+
+pub const BOOTSTRAP_SERVER: Flag = flag("bootstrap-server", "HOST:PORT", "Optional here: any address is this cluster")
+    .choices("localhost:9092")
+    .repeatable();
+pub const BOOTSTRAP_CONTROLLER: Flag = unmodelled("bootstrap-controller", "HOST:PORT");
+pub const COMMAND_CONFIG: Flag = unmodelled("command-config", "FILE");
+pub const HELP: Flag = switch("help", "List the flags");
+pub const VERSION: Flag = switch("version", "Print the Kafka version that is modelled");
+
+pub struct KafkaTool {
+    pub name: &'static str,
+    pub summary: &'static str,
+    /// Each with the flags that belong to it, separated by blanks. Flags that are not named here belong to all.
+    pub subcommands: &'static [(&'static str, &'static str)],
+    /// Without arguments it runs, where other tools print their help.
+    pub runs_without_arguments: bool,
+    pub takes_operands: bool,
+    pub flags: &'static [Flag],
+    /// Flags of older versions, each with its replacement.
+    pub removed: &'static [(&'static str, &'static str)],
+    /// How the tool prints an exception. The second argument is true if it was thrown while the flags were read.
+    pub report: fn(Failure, bool) -> String,
+    pub run: fn(&mut Options<'_>, &mut Context<'_>) -> Outcome,
+}
+
+impl KafkaTool {
+    pub const DEFAULT: KafkaTool = KafkaTool {
+        name: "",
+        summary: "",
+        subcommands: &[],
+        runs_without_arguments: false,
+        takes_operands: false,
+        flags: &[],
+        removed: &[],
+        report: |exception, _| exception.message_and_trace(),
+        run: |_, _| Ok(()),
+    };
+
+    pub fn flag(&self, name: &str) -> Option<&'static Flag> {
+        self.flags.iter().find(|flag| flag.name == name || flag.short.is_some_and(|short| name.chars().eq([short])))
+    }
+
+    pub fn execute(&'static self, args: &[String], context: &mut Context<'_>) -> Outcome {
+        let mut options = Options::parse(self, args).map_err(|failure| self.reported(failure, true))?;
+        if (args.is_empty() && !self.runs_without_arguments) || options.has("help") {
+            return context.finish(Ok(self.help()));
+        }
+        if options.has("version") {
+            return context.finish(Ok(format!("{KAFKA_VERSION}\n")));
+        }
+        if self.subcommands.is_empty() && !self.takes_operands && !options.operands.is_empty() {
+            context.note(&format!("Kafka ignores words that belong to no flag: {}.", options.operands.join(", ")));
+        }
+        context.note_ignored(&self.unmodelled_flags(&|name| options.has(name)));
+        let outcome = options.check_repetitions().and_then(|()| (self.run)(&mut options, context));
+        outcome.map_err(|failure| self.reported(failure, false))
+    }
+
+    /// Turns an exception into the tool's output.
+    fn reported(&self, mut failure: Failure, while_parsing: bool) -> Failure {
+        if failure.0.class.is_empty() {
+            return failure;
+        }
+        let note = std::mem::take(&mut failure.0.note);
+        Failure::from((self.report)(failure, while_parsing)).with_note(note)
+    }
+
+    fn unmodelled_flags(&self, is_wanted: &dyn Fn(&str) -> bool) -> Vec<String> {
+        let flags = self.flags.iter().filter(|flag| flag.is_unmodelled() && is_wanted(flag.name));
+        flags.map(Flag::written).collect()
+    }
+
+    fn help(&self) -> String {
+        let mut text = format!("{}: {}\n", self.name, self.summary);
+        for flag in self.flags.iter().filter(|flag| !flag.is_unmodelled()) {
+            let prefix = if flag.help.is_empty() { "Deprecated name of --" } else { flag.help };
+            text += &help_row(&format!("{} {}", flag.written(), flag.value), &[prefix, flag.replaced_by].concat());
+        }
+        let unmodelled = self.unmodelled_flags(&|_| true);
+        if unmodelled.is_empty() { text } else { text + &ignored(&unmodelled) + "\n" }
+    }
+
+    fn unknown_flag(&self, written: &str) -> Failure {
+        let removed = self.removed.iter().chain(&[("zookeeper", "bootstrap-server")]).find(|(old, _)| *old == written);
+        let names = Vec::from_iter(self.flags.iter().map(|flag| flag.name));
+        let note = match (removed, nearest(written, &names)) {
+            (Some((_, instead)), _) => format!("This tool no longer has --{written}. Use --{instead}."),
+            (None, Some(near)) => format!("Did you mean --{near}?"),
+            (None, None) => self.see_help(),
+        };
+        let message = match self.subcommands {
+            [] => format!("{written} is not a recognized option"),
+            _ => format!("unrecognized arguments: '--{written}'"),
+        };
+        Failure::exception("joptsimple.UnrecognizedOptionException", &message).with_note(note)
+    }
+
+    fn missing_value(&self, name: &str) -> Failure {
+        let message = match self.subcommands {
+            [] => format!("Option {name} requires an argument"),
+            _ => format!("argument --{name}: expected one argument"),
+        };
+        Failure::exception("joptsimple.OptionMissingRequiredArgumentException", &message)
+    }
+
+    fn see_help(&self) -> String {
+        format!("{} --help lists its flags.", self.name)
+    }
+}
+
+/// Two lines a row, because the console is often narrow.
+pub fn help_row(term: &str, meaning: &str) -> String {
+    format!("  {term}\n      {meaning}\n")
+}
+
+/// The arguments of one command.
+pub struct Options<'a> {
+    tool: &'static KafkaTool,
+    pub args: &'a [String],
+    /// Words that belong to no flag.
+    pub operands: Vec<&'a str>,
+    /// Each flag with its value, in the order given.
+    pub given: Vec<(&'static str, &'a str)>,
+}
+
+impl<'a> Options<'a> {
+    fn parse(tool: &'static KafkaTool, args: &'a [String]) -> Outcome<Self> {
+        let mut options = Options { tool, args, operands: Vec::new(), given: Vec::new() };
+        let mut rest = args.iter().map(String::as_str).peekable();
+        while let Some(arg) = rest.next() {
+            let written = arg.strip_prefix("--").or(arg.strip_prefix('-')).unwrap_or_default();
+            if written.is_empty() || written.starts_with(['-', '=']) {
+                options.operands.push(arg);
+                continue;
+            }
+            let (written, attached) =
+                written.split_once('=').map_or((written, None), |(name, value)| (name, Some(value)));
+            let flag = tool.flag(written).ok_or_else(|| tool.unknown_flag(written))?;
+            let value = match attached {
+                Some(value) => value,
+                None if flag.value.is_empty() => "",
+                None if flag.value.starts_with('[') => rest.next_if(|next| !next.starts_with('-')).unwrap_or_default(),
+                None => rest.next().ok_or_else(|| tool.missing_value(flag.name))?,
+            };
+            options.given.push((flag.name, value));
+        }
+        Ok(options)
+    }
+
+    /// With argparse4j the last of several values counts.
+    fn check_repetitions(&self) -> Outcome {
+        let is_single =
+            |flag: &&Flag| self.tool.subcommands.is_empty() && !flag.is_repeatable && !flag.value.is_empty();
+        match self.tool.flags.iter().filter(is_single).find(|flag| self.all(flag.name).len() > 1) {
+            None => Ok(()),
+            Some(flag) => Err(Failure::exception(
+                "joptsimple.MultipleArgumentsForOptionException",
+                &format!("Found multiple arguments for option {}, but you asked for only one", flag.name),
+            )),
+        }
+    }
+
+    pub fn has(&self, name: &str) -> bool {
+        self.get(name).is_some()
+    }
+
+    pub fn get(&self, name: &str) -> Option<&'a str> {
+        self.given.iter().rfind(|(given, _)| *given == name).map(|(_, value)| *value)
+    }
+
+    pub fn all(&self, name: &str) -> Vec<&'a str> {
+        self.given.iter().filter(|(given, _)| *given == name).map(|(_, value)| *value).collect()
+    }
+
+    /// Those of these blank-separated flags that are given.
+    pub fn among(&self, names: &'static str) -> Vec<&'static str> {
+        names.split(' ').filter(|name| self.has(name)).collect()
+    }
+
+    pub fn integer(&self, name: &str) -> Outcome<Option<i32>> {
+        let Some(text) = self.get(name) else { return Ok(None) };
+        text.parse().map(Some).map_err(|_| cannot_parse(name, text, &Failure::number_format(text)))
+    }
+
+    pub fn required(&self, name: &str) -> Outcome<&'a str> {
+        self.get(name).ok_or_else(|| self.usage_error(&format!("Missing required argument \"[{name}]\"")))
+    }
+
+    /// The one of these blank-separated actions that is given.
+    pub fn action(&self, actions: &'static str) -> Outcome<&'static str> {
+        self.action_listed_as(actions, &format!("--{}", actions.replace(' ', ", --")))
+    }
+
+    pub fn action_listed_as(&self, actions: &'static str, list: &str) -> Outcome<&'static str> {
+        match self.among(actions)[..] {
+            [action] => Ok(action),
+            _ => Err(self.usage_error(&format!("Command must include exactly one action: {list}"))),
+        }
+    }
+
+    /// Fails if a flag is given together with one of the blank-separated others.
+    pub fn forbid(&self, name: &str, others: &'static str) -> Outcome {
+        match self.among(others).into_iter().find(|other| *other != name) {
+            Some(other) if self.has(name) => {
+                Err(self.usage_error(&format!("Option \"[{name}]\" can't be used with option \"[{other}]\"")))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub fn check(&self, is_mistake: bool, message: &str) -> Outcome {
+        if is_mistake { Err(self.usage_error(message)) } else { Ok(()) }
+    }
+
+    /// Kafka prints its whole table of flags after the message; here that would push the message out of sight.
+    pub fn usage_error(&self, message: &str) -> Failure {
+        Failure::line(message).with_note(self.tool.see_help())
+    }
+
+    /// Renames deprecated flags to their replacements, and returns the warnings to print. The console producer and consumer
+    /// begin the warning differently, and name the two flags in opposite order when both are given.
+    pub fn replace_deprecated(&mut self, warning_start: &str, names_old_first: bool) -> Outcome<String> {
+        let mut warnings = String::new();
+        for &Flag { name: old, replaced_by: new, .. } in self.tool.flags {
+            if new.is_empty() || !self.has(old) {
+                continue;
+            }
+            let (first, second) = if names_old_first { (old, new) } else { (new, old) };
+            self.check(self.has(new), &format!("Options --{first} and --{second} cannot be specified together."))?;
+            self.given.iter_mut().filter(|(name, _)| *name == old).for_each(|(name, _)| *name = new);
+            warnings += &format!(
+                "{warning_start} --{old} is deprecated and will be removed in a future version. Use --{new} instead.\n"
+            );
+        }
+        Ok(warnings)
+    }
+
+    // The methods below are for the tools with subcommands.
+
+    pub fn subcommand(&self) -> Outcome<&'static str> {
+        let subcommands = self.tool.subcommands;
+        let word = self.operands.first();
+        let chosen = subcommands.iter().find(|(name, _)| Some(name) == word);
+        let owns = |(_, flags): &(&str, &str), flag: &str| flags.split(' ').any(|own| own == flag);
+        let foreign = self.given.iter().find(|(flag, _)| {
+            subcommands.iter().any(|other| owns(other, flag)) && !chosen.is_some_and(|chosen| owns(chosen, flag))
+        });
+        let message = match (word, chosen, self.operands.get(1), foreign) {
+            (_, Some((name, _)), None, None) => return Ok(name),
+            (Some(word), None, ..) => {
+                let names = Vec::from_iter(subcommands.iter().map(|(name, _)| *name));
+                format!("invalid choice: '{word}' (choose from '{}')", names.join("', '"))
+            }
+            (_, _, Some(extra), _) => format!("unrecognized arguments: '{extra}'"),
+            (.., Some((flag, _))) => format!("unrecognized arguments: '--{flag}'"),
+            _ => "too few arguments".into(),
+        };
+        Err(Failure::illegal_argument(&message))
+    }
+
+    pub fn argument(&self, name: &str) -> Outcome<&'a str> {
+        self.get(name).ok_or_else(|| self.argument_error(name, " is required"))
+    }
+
+    pub fn int_argument(&self, name: &str) -> Outcome<i32> {
+        let text = self.argument(name)?;
+        text.parse().map_err(|_| self.conversion_error(name, text, "Integer"))
+    }
+
+    pub fn optional_int_argument(&self, name: &str) -> Outcome<Option<i32>> {
+        if self.has(name) { self.int_argument(name).map(Some) } else { Ok(None) }
+    }
+
+    pub fn long_argument(&self, name: &str) -> Outcome<i64> {
+        let text = self.argument(name)?;
+        text.parse().map_err(|_| self.conversion_error(name, text, "Long"))
+    }
+
+    fn conversion_error(&self, name: &str, text: &str, class: &str) -> Failure {
+        self.argument_error(name, &format!(": could not convert '{text}' to {class} (For input string: \"{text}\")"))
+    }
+
+    fn argument_error(&self, name: &str, problem: &str) -> Failure {
+        let short =
+            self.tool.flag(name).and_then(|flag| flag.short).map_or(String::new(), |short| format!("/-{short}"));
+        Failure::illegal_argument(&format!("argument --{name}{short}{problem}"))
+    }
+}
+
+pub fn cannot_parse(name: &str, text: &str, cause: &Failure) -> Failure {
+    let message = format!("Cannot parse argument '{text}' of option {name}");
+    Failure::exception("joptsimple.OptionArgumentConversionException", &message).caused_by(cause)
+}

@@ -1,0 +1,154 @@
+//! `kafka-configs --describe`: each setting with its synonyms, which are its values at every level, the winning one first.
+//!
+//! Differs: `--all` lists only the settings that the model has, and a single broker has no dynamic ones.
+//!
+//! Source: ConfigCommand.describeResourceConfig, ConfigHelper.describeConfigs; observed on 4.3.1.
+
+use replication::base::config::{BrokerConfig, ConfigResource, ProcessConfig, TopicConfig, broker_setting_name};
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::map::Map;
+use replication::quorum::image::MetadataImage;
+use simulation::cluster::Cluster;
+
+use super::admin::execution_failure;
+use super::{Text, hash_order};
+
+const TOPIC: &str = "DYNAMIC_TOPIC_CONFIG";
+const CLUSTER: &str = "DYNAMIC_DEFAULT_BROKER_CONFIG";
+const STATIC: &str = "STATIC_BROKER_CONFIG";
+const DEFAULT: &str = "DEFAULT_CONFIG";
+/// Kafka does not describe its internal settings. Source: ConfigDef.defineInternal.
+const INTERNAL: [&str; 2] = ["log.initial.task.delay.ms", "producer.id.expiration.check.interval.ms"];
+
+/// Set on internal topics only, each with its name at the broker and its default.
+const INERT: [(&str, &str, &str); 3] = [
+    ("cleanup.policy", "log.cleanup.policy", "delete"),
+    ("compression.type", "compression.type", "producer"),
+    ("segment.bytes", "log.segment.bytes", "1073741824"),
+];
+
+/// Without a name, all of the kind.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Entities {
+    Topics(Option<String>),
+    Brokers(Option<String>),
+    BrokerDefaults,
+}
+
+/// A level, the setting's name there, and its value if it has one.
+type Synonym<'a> = (&'a str, &'a str, Option<&'a str>);
+
+/// The arguments of the command line.
+pub fn arguments(entities: &Entities, all: bool) -> String {
+    let (kind, name) = match entities {
+        Entities::Topics(name) => ("topics", name),
+        Entities::Brokers(name) => ("brokers", name),
+        Entities::BrokerDefaults => ("brokers --entity-default", &None),
+    };
+    let name = name.as_ref().map_or(String::new(), |name| format!(" --entity-name {name}"));
+    format!("--describe --entity-type {kind}{name}{}", if all { " --all" } else { "" })
+}
+
+/// The tool repeats its `arguments` when it fails.
+pub fn describe(cluster: &Cluster, entities: &Entities, all: bool, arguments: &str) -> Text {
+    let Some(image) = cluster.metadata().filter(|_| cluster.brokers().any(|(_, slot)| slot.process.is_some())) else {
+        let call = if matches!(entities, Entities::Topics(_)) { "listTopics" } else { "listNodes" };
+        let message = format!("Timed out waiting for a node assignment. Call: {call}");
+        return Err(error_heading(arguments) + &execution_failure(ErrorCode::RequestTimedOut, &message));
+    };
+    let missing =
+        |kind: &str, name: &str| format!("The {kind} '{name}' doesn't exist and doesn't have dynamic config.\n");
+    let mut brokers = image.brokers.iter().filter(|(_, broker)| !broker.fenced).map(|(id, _)| *id);
+    Ok(match entities {
+        Entities::Topics(Some(name)) if image.topic_ids.contains_key(name.as_str()) => topic(image, name, all),
+        Entities::Topics(Some(name)) if all => {
+            let trace = execution_failure(ErrorCode::UnknownTopicOrPartition, "");
+            return Err(format!("All configs for topic {name} are:\n{}{trace}", error_heading(arguments)));
+        }
+        Entities::Topics(Some(name)) => missing("topic", name),
+        Entities::Topics(None) => {
+            let names = hash_order::string_set(image.topic_ids.keys().map(|name| &**name));
+            names.into_iter().map(|name| topic(image, name, all)).collect()
+        }
+        Entities::Brokers(Some(name)) => match brokers.find(|id| id.0.to_string() == *name) {
+            Some(id) => broker(cluster, image, id, all),
+            None => missing("broker", name),
+        },
+        Entities::Brokers(None) => brokers.map(|id| broker(cluster, image, id, all)).chain([defaults(image)]).collect(),
+        Entities::BrokerDefaults => defaults(image),
+    })
+}
+
+pub(crate) fn error_heading(arguments: &str) -> String {
+    format!("Error while executing config command with args '{arguments}'\n")
+}
+
+fn topic(image: &MetadataImage, name: &str, all: bool) -> String {
+    let mut section = Section::default();
+    for setting in TopicConfig::SETTINGS {
+        let own = stored(image, ConfigResource::Topic(name.into()), setting.name);
+        if all || own.is_some() {
+            let default = (DEFAULT, broker_setting_name(setting.name), Some(setting.default));
+            section.add(&[(TOPIC, setting.name, own), cluster_wide(image, setting.name), default]);
+        }
+    }
+    for (setting, synonym, default) in INERT {
+        if let Some(own) = stored(image, ConfigResource::Topic(name.into()), setting) {
+            section.add(&[(TOPIC, setting, Some(own)), (DEFAULT, synonym, Some(default))]);
+        }
+    }
+    section.under(format!("{} configs for topic {name} are:\n", if all { "All" } else { "Dynamic" }))
+}
+
+fn broker(cluster: &Cluster, image: &MetadataImage, id: BrokerId, all: bool) -> String {
+    let process = cluster.slot(NodeId::Broker(id)).map(|slot| &slot.config.process);
+    let (true, Some(ProcessConfig::Broker(config))) = (all, process) else {
+        return format!("Dynamic configs for broker {} are:\n", id.0);
+    };
+    let mut section = Section::default();
+    for setting in TopicConfig::SETTINGS {
+        let default = (DEFAULT, broker_setting_name(setting.name), Some(setting.default));
+        section.add(&[cluster_wide(image, setting.name), default]);
+    }
+    for setting in BrokerConfig::SETTINGS.iter().filter(|setting| !INTERNAL.contains(&setting.name)) {
+        let own = config.get(setting.name).filter(|value| value != setting.default);
+        let default = Some(setting.default).filter(|value| !value.is_empty());
+        section.add(&[(STATIC, setting.name, own.as_deref()), (DEFAULT, setting.name, default)]);
+    }
+    section.under(format!("All configs for broker {} are:\n", id.0))
+}
+
+fn defaults(image: &MetadataImage) -> String {
+    let mut section = Section::default();
+    let synonyms = TopicConfig::SETTINGS.iter().map(|setting| cluster_wide(image, setting.name));
+    synonyms.filter(|(.., value)| value.is_some()).for_each(|synonym| section.add(&[synonym]));
+    section.under("Default configs for brokers in the cluster are:\n".into())
+}
+
+fn cluster_wide<'a>(image: &'a MetadataImage, name: &'a str) -> Synonym<'a> {
+    (CLUSTER, broker_setting_name(name), stored(image, ConfigResource::Cluster, name))
+}
+
+fn stored<'a>(image: &'a MetadataImage, resource: ConfigResource, name: &str) -> Option<&'a str> {
+    image.configs.get(&(resource, name.into())).map(|value| &**value)
+}
+
+/// The lines of one entity, by the setting's name.
+#[derive(Default)]
+struct Section(Map<String, String>);
+
+impl Section {
+    /// The first level gives the name, the first that has a value gives the value.
+    fn add(&mut self, levels: &[Synonym<'_>]) {
+        let (_, name, _) = levels[0];
+        let value = levels.iter().find_map(|(.., value)| *value).unwrap_or("null");
+        let set = levels.iter().filter_map(|(level, name, value)| Some(format!("{level}:{name}={}", (*value)?)));
+        let synonyms = set.collect::<Vec<_>>().join(", ");
+        self.0.insert(name.into(), format!("  {name}={value} sensitive=false synonyms={{{synonyms}}}\n"));
+    }
+
+    fn under(self, heading: String) -> String {
+        self.0.values().fold(heading, |text, line| text + line)
+    }
+}

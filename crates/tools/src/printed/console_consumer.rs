@@ -1,0 +1,175 @@
+//! `kafka-console-consumer`: one line per consumed record.
+//!
+//! Works for any consumer of a run. Not printed: the exception that ended reading.
+//!
+//! Source: ConsoleConsumer, DefaultMessageFormatter.
+
+use std::fmt::Write;
+
+use replication::base::id::{NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::log::record::Record;
+use replication::message::application::Completion;
+use replication::node::Node;
+use simulation::cluster::Cluster;
+use simulation::event::Step;
+use simulation::world::World;
+
+use super::console_producer::acted;
+
+/// `--formatter-property`s, and `--max-messages`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Formatter {
+    pub timestamp: bool,
+    pub partition: bool,
+    pub offset: bool,
+    pub epoch: bool,
+    pub headers: bool,
+    pub key: bool,
+    pub value: bool,
+    /// `key.separator`, which Kafka puts between all fields.
+    pub separator: String,
+    pub max_messages: Option<u64>,
+}
+
+impl Default for Formatter {
+    /// Only the value.
+    fn default() -> Self {
+        Formatter {
+            timestamp: false,
+            partition: false,
+            offset: false,
+            epoch: false,
+            headers: false,
+            key: false,
+            value: true,
+            separator: "\t".into(),
+            max_messages: None,
+        }
+    }
+}
+
+/// How many records it has printed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Count {
+    pub messages: u64,
+    /// Whether it has exited after `--max-messages`.
+    pub is_over: bool,
+}
+
+pub fn command(cluster: &Cluster, name: &str, formatter: &Formatter) -> String {
+    let mut command = String::from("kafka-console-consumer.sh");
+    let node = cluster.client_named(name).and_then(|id| cluster.node(NodeId::Client(id)));
+    if let Some(Node::Consumer(consumer)) = node
+        && let Some(group) = consumer.group()
+        && let Some(topic) = group.topics.iter().next()
+    {
+        let _ = write!(command, " --topic {topic} --group {}", group.name);
+    } else if let Some(Node::Consumer(consumer)) = node
+        && let Some(first) = consumer.assigned().keys().next()
+    {
+        let _ = write!(command, " --topic {} --partition {}", first.topic, first.partition);
+    }
+    for (property, printed) in [
+        ("timestamp", formatter.timestamp),
+        ("partition", formatter.partition),
+        ("offset", formatter.offset),
+        ("epoch", formatter.epoch),
+        ("headers", formatter.headers),
+        ("key", formatter.key),
+    ] {
+        if printed {
+            let _ = write!(command, " --formatter-property print.{property}=true");
+        }
+    }
+    if !formatter.value {
+        command += " --formatter-property print.value=false";
+    }
+    if let Some(most) = formatter.max_messages {
+        let _ = write!(command, " --max-messages {most}");
+    }
+    command
+}
+
+/// What one step made it print.
+pub fn lines(step: &Step, world: &World, name: &str, formatter: &Formatter, count: &mut Count) -> String {
+    let mut out = String::new();
+    for_each_record(step, world, name, &mut |partition, offset, record| {
+        if count.is_over {
+            return;
+        }
+        line(&mut out, formatter, partition.partition, offset, record);
+        count.messages += 1;
+        if formatter.max_messages == Some(count.messages) {
+            count.is_over = true;
+            out += &total(count.messages);
+        }
+    });
+    out
+}
+
+/// The last line of the tool.
+pub(crate) fn total(messages: u64) -> String {
+    format!("Processed a total of {messages} messages\n")
+}
+
+/// Visits the records that one step handed to the consumer's application.
+pub(crate) fn for_each_record(
+    step: &Step,
+    world: &World,
+    name: &str,
+    visit: &mut dyn FnMut(TopicPartition, Offset, &Record),
+) {
+    if world.cluster.client_named(name).is_none_or(|id| acted(step) != Some(NodeId::Client(id))) {
+        return;
+    }
+    for completion in &step.completed {
+        let Completion::Received { partition, batches, left_out, from, next } = completion else {
+            continue;
+        };
+        for batch in batches.iter().filter(|batch| !left_out.contains(&batch.base_offset)) {
+            for (offset, record) in (batch.base_offset.0..).zip(batch.records.iter()) {
+                if (from.0..next.0).contains(&offset) {
+                    visit(*partition, Offset(offset), record);
+                }
+            }
+        }
+    }
+}
+
+/// Source: DefaultMessageFormatter.writeTo.
+fn line(out: &mut String, formatter: &Formatter, partition: i32, offset: Offset, record: &Record) {
+    let mut fields: Vec<String> = Vec::new();
+    if formatter.timestamp {
+        fields.push(format!("CreateTime:{}", record.timestamp()));
+    }
+    if formatter.partition {
+        fields.push(format!("Partition:{partition}"));
+    }
+    if formatter.offset {
+        fields.push(format!("Offset:{}", offset.0));
+    }
+    if formatter.epoch {
+        // The tool copies each record for its formatter without the epoch. Source: ConsoleConsumer.process; observed on 4.3.1.
+        fields.push("Epoch:NOT_PRESENT".into());
+    }
+    if formatter.headers {
+        let headers = record.headers().iter().map(|header| format!("{}:{}", header.key, header.value));
+        let headers: Vec<String> = headers.collect();
+        fields.push(match headers.is_empty() {
+            true => "NO_HEADERS".into(),
+            false => headers.join(","),
+        });
+    }
+    let text = |text: &Option<std::sync::Arc<str>>| text.as_deref().unwrap_or("null").to_string();
+    if formatter.key {
+        fields.push(text(&record.key()));
+    }
+    if formatter.value {
+        fields.push(text(&record.value()));
+    }
+    if !fields.is_empty() {
+        out.push_str(&fields.join(&formatter.separator));
+        out.push('\n');
+    }
+}

@@ -1,0 +1,168 @@
+//! The three tables of `kafka-consumer-groups --describe`.
+//!
+//! Source: ConsumerGroupCommand.printOffsets, printMembers, printStates.
+
+use std::cmp::Reverse;
+
+use replication::base::config::GroupProtocol;
+use replication::base::group::{GroupState, MemberId};
+use replication::base::id::NamedPartition;
+use replication::base::sort::sort_by_key;
+use simulation::cluster::Cluster;
+use simulation::digest::Digest;
+use simulation::group::{GroupSummary, MemberSummary};
+use simulation::names::Label;
+
+use super::{Show, offset_at, table};
+use crate::printed::offsets::Time;
+use crate::printed::topics::uuid_text;
+
+/// What the tool says on standard error before the table.
+pub(crate) fn notice(group: &GroupSummary) -> String {
+    match group.state {
+        Some(GroupState::Stable) => String::new(),
+        Some(GroupState::Empty) => format!("\nConsumer group '{}' has no active members.\n", group.name),
+        _ => format!("\nWarning: Consumer group '{}' is rebalancing.\n", group.name),
+    }
+}
+
+pub(crate) fn details(cluster: &Cluster, group: &GroupSummary, show: Show, verbose: bool) -> String {
+    match show {
+        Show::Offsets => offsets(cluster, group, verbose),
+        Show::Members => members(cluster, group, verbose),
+        Show::State => state(group, verbose),
+    }
+}
+
+/// A made-up id in the form that Kafka's has in the member's protocol.
+fn member_id(cluster: &Cluster, id: MemberId) -> String {
+    let bits = (u128::from(Digest::of(&("member", id))) << 64) | u128::from(Digest::of(&id));
+    if cluster
+        .group_consumers()
+        .any(|(client, _, config)| client == id.client && config.group_protocol == GroupProtocol::Consumer)
+    {
+        return uuid_text(bits);
+    }
+    let hex = format!("{bits:032x}");
+    [&id.client.label(cluster), &hex[..8], &hex[8..12], &hex[12..16], &hex[16..20], &hex[20..]].join("-")
+}
+
+/// CONSUMER-ID, HOST and CLIENT-ID.
+fn identity(cluster: &Cluster, member: &MemberSummary) -> [String; 3] {
+    [member_id(cluster, member.id), "/127.0.0.1".into(), member.id.client.label(cluster)]
+}
+
+fn or_dash(value: Option<impl ToString>) -> String {
+    value.map_or("-".into(), |value| value.to_string())
+}
+
+fn unless_classic(group: &GroupSummary, value: impl ToString) -> String {
+    or_dash((group.protocol != GroupProtocol::Classic).then_some(value))
+}
+
+fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
+    let mut members = Vec::from_iter(&group.members);
+    sort_by_key(&mut members, |member| Reverse(member.assigned.len()));
+    let owned = members.into_iter().flat_map(|member| member.assigned.iter().map(move |name| (name, Some(member))));
+    let unowned = group.offsets.keys().filter(|name| group.owner(name).is_none()).map(|name| (name, None));
+    let rows = Vec::from_iter(owned.chain(unowned).map(|(name, member)| {
+        let committed = group.offsets.get(name);
+        let epoch = or_dash(committed.and_then(|committed| committed.leader_epoch));
+        // LOG-END-OFFSET is what ListOffsets gives a consumer: the high watermark.
+        let (current, end) = (committed.map(|committed| committed.offset.0), offset_at(cluster, name, Time::Latest));
+        let [current, end, lag] = [current, end, end.zip(current).map(|(end, current)| end - current)].map(or_dash);
+        let [id, host, client] = member.map_or(["-"; 3].map(String::from), |member| identity(cluster, member));
+        [
+            group.name.to_string(),
+            name.topic.to_string(),
+            name.partition.to_string(),
+            epoch,
+            current,
+            end,
+            lag,
+            id,
+            host,
+            client,
+        ]
+    }));
+    let columns = [
+        ("GROUP", 15, true),
+        ("TOPIC", 15, true),
+        ("PARTITION", 10, true),
+        ("LEADER-EPOCH", 15, verbose),
+        ("CURRENT-OFFSET", 15, true),
+        ("LOG-END-OFFSET", 15, true),
+        ("LAG", 15, true),
+        ("CONSUMER-ID", 15, true),
+        ("HOST", 15, true),
+        ("CLIENT-ID", 0, true),
+    ];
+    if rows.is_empty() { String::new() } else { table(columns, rows) }
+}
+
+fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
+    let rows = group.members.iter().map(|member| {
+        let [id, host, client] = identity(cluster, member);
+        [
+            group.name.to_string(),
+            id,
+            host,
+            client,
+            member.assigned.len().to_string(),
+            unless_classic(group, member.epoch),
+            assignment(&member.assigned),
+            unless_classic(group, group.assignment_epoch),
+            unless_classic(group, assignment(&member.target)),
+        ]
+    });
+    let columns = [
+        ("GROUP", 15, true),
+        ("CONSUMER-ID", 15, true),
+        ("HOST", 15, true),
+        ("CLIENT-ID", 15, true),
+        // The blank after this column is printed even if it is the last.
+        ("#PARTITIONS", if verbose { 15 } else { 16 }, true),
+        ("CURRENT-EPOCH", 15, verbose),
+        ("CURRENT-ASSIGNMENT", 20, verbose),
+        ("TARGET-EPOCH", 15, verbose),
+        ("TARGET-ASSIGNMENT", 20, verbose),
+    ];
+    table(columns, rows.collect())
+}
+
+/// `orders:0,1;payments:0`
+fn assignment(partitions: &[NamedPartition]) -> String {
+    let topics = partitions.chunk_by(|a, b| a.topic == b.topic).map(|of_topic| {
+        let numbers = Vec::from_iter(of_topic.iter().map(|name| name.partition.to_string()));
+        format!("{}:{}", of_topic[0].topic, numbers.join(","))
+    });
+    or_dash(topics.reduce(|all, topic| all + ";" + &topic))
+}
+
+fn state(group: &GroupSummary, verbose: bool) -> String {
+    let state = group.state.unwrap_or_default();
+    let strategy = match (group.protocol, state) {
+        (GroupProtocol::Consumer, _) => "uniform",
+        (GroupProtocol::Classic, GroupState::Stable) => "range",
+        (GroupProtocol::Classic, _) => "-",
+    };
+    let row = [
+        group.name.to_string(),
+        or_dash(group.coordinator.map(|broker| format!("{broker}:9092  ({})", broker.0))),
+        strategy.into(),
+        state.name().into(),
+        unless_classic(group, group.epoch),
+        unless_classic(group, group.assignment_epoch),
+        group.members.len().to_string(),
+    ];
+    let columns = [
+        ("GROUP", 15, true),
+        ("COORDINATOR (ID)", 25, true),
+        ("ASSIGNMENT-STRATEGY", 20, true),
+        ("STATE", 20, true),
+        ("GROUP-EPOCH", 15, verbose),
+        ("TARGET-ASSIGNMENT-EPOCH", 25, verbose),
+        ("#MEMBERS", 0, true),
+    ];
+    table(columns, vec![row])
+}

@@ -1,0 +1,175 @@
+//! `kafka-consumer-groups`.
+//!
+//! Differs: without a coordinator the tool tries for some seconds before it gives up; here it says so at once. Looking
+//! at a group does not create `__consumer_offsets`. Described groups and partitions are sorted where Kafka has hash order.
+//!
+//! Source: ConsumerGroupCommand.
+
+mod describe;
+mod reset;
+
+use replication::base::config::GroupProtocol;
+use replication::base::coordinator::OFFSETS_TOPIC;
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{NamedPartition, NodeId};
+use replication::base::time::Millis;
+use simulation::cluster::Cluster;
+use simulation::group::GroupSummary;
+
+pub(crate) use self::describe::{details, notice};
+pub(crate) use self::reset::ResetError;
+pub use self::reset::{Reset, ResetTo};
+use super::admin::{execution_failure, timed_out_call};
+use super::hash_order;
+use super::offsets::{self, Time};
+
+/// The default of `--timeout`, which the tool passes to every call. Source: ConsumerGroupCommandOptions.
+pub const TIMEOUT: Millis = Millis(30_000);
+
+#[derive(Clone, PartialEq, Debug)]
+pub enum GroupsTool {
+    List { state: bool, protocol: bool },
+    Describe { group: Option<String>, show: Show, verbose: bool },
+    DryRun(Reset),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Show {
+    Offsets,
+    Members,
+    State,
+}
+
+impl GroupsTool {
+    #[inline(never)]
+    pub fn command(&self) -> String {
+        let flag = |is_set: bool, flag| if is_set { flag } else { "" };
+        match self {
+            GroupsTool::List { state, protocol } => {
+                format!("kafka-consumer-groups.sh --list{}{}", flag(*protocol, " --type"), flag(*state, " --state"))
+            }
+            GroupsTool::Describe { group, show, verbose } => {
+                let scope = group.as_ref().map_or("--all-groups".into(), |group| format!("--group {group}"));
+                let flags = [
+                    flag(*show == Show::Members, " --members"),
+                    flag(*show == Show::State, " --state"),
+                    flag(*verbose, " --verbose"),
+                ];
+                format!("kafka-consumer-groups.sh --describe {scope}{}", flags.concat())
+            }
+            GroupsTool::DryRun(reset) => reset.command(),
+        }
+    }
+
+    #[inline(never)]
+    pub(super) fn output(&self, cluster: &Cluster) -> String {
+        if let Some(timeout) = without_brokers(cluster) {
+            return timeout;
+        }
+        match self {
+            GroupsTool::List { state, protocol } => list(&existing(cluster), *state, *protocol),
+            GroupsTool::Describe { group: None, show, verbose } => {
+                let describe = |group| notice(group) + &details(cluster, group, *show, *verbose);
+                existing(cluster).iter().map(describe).collect()
+            }
+            GroupsTool::Describe { group: Some(name), show, verbose } => match find(cluster, name) {
+                Ok(group) => notice(&group) + &details(cluster, &group, *show, *verbose),
+                Err(printed) => printed,
+            },
+            GroupsTool::DryRun(reset) => reset.plan(cluster).1,
+        }
+    }
+}
+
+/// What the tool prints when no broker runs.
+pub(crate) fn without_brokers(cluster: &Cluster) -> Option<String> {
+    let all_down = cluster.brokers().all(|(_, slot)| slot.node().is_none());
+    all_down.then(|| execution_failed(ErrorCode::RequestTimedOut, "Timed out waiting for a node assignment."))
+}
+
+/// The groups that a coordinator knows, sorted by name.
+pub(crate) fn existing(cluster: &Cluster) -> Vec<GroupSummary> {
+    cluster.groups().into_iter().filter(|group| group.state.is_some()).collect()
+}
+
+/// A group to describe, or the error that the tool prints.
+pub(crate) fn find(cluster: &Cluster, name: &str) -> Result<GroupSummary, String> {
+    let missing = || execution_failed(ErrorCode::GroupIdNotFound, &format!("Group {name} not found."));
+    look_up(cluster, name)?.ok_or_else(missing)
+}
+
+/// What the coordinator knows of a group; `Err` is what the tool prints when none answers.
+fn look_up(cluster: &Cluster, name: &str) -> Result<Option<GroupSummary>, String> {
+    let group = cluster.group(name);
+    let coordinator = cluster.group_coordinator(name).and_then(|id| cluster.slot(NodeId::Broker(id)));
+    let answers = match cluster.partition_named(OFFSETS_TOPIC, 0) {
+        Some(_) => coordinator.is_some_and(|slot| !slot.paused) && !group.as_ref().is_some_and(|group| group.loading),
+        // The tool's own FindCoordinator would create the topic, given enough brokers.
+        None => cluster.brokers().all(|(_, slot)| {
+            slot.config.broker().offsets_topic_replication_factor as usize <= cluster.brokers().count()
+        }),
+    };
+    match answers {
+        true => Ok(group.filter(|group| group.state.is_some())),
+        false => Err(failed(ErrorCode::RequestTimedOut, "describeConsumerGroups(api=FIND_COORDINATOR)")),
+    }
+}
+
+pub(crate) fn type_name(group: &GroupSummary) -> &'static str {
+    if group.protocol == GroupProtocol::Classic { "Classic" } else { "Consumer" }
+}
+
+/// The Admin client collects the groups in a hash map. Source: KafkaAdminClient.ListGroupsResults; observed on 4.3.1.
+pub(crate) fn list(groups: &[GroupSummary], state: bool, protocol: bool) -> String {
+    let names = hash_order::string_set(groups.iter().map(|group| &*group.name));
+    let groups = Vec::from_iter(names.iter().filter_map(|name| groups.iter().find(|group| *group.name == **name)));
+    if !state && !protocol {
+        return groups.iter().map(|group| format!("{}\n", group.name)).collect();
+    }
+    let width = groups.iter().map(|group| group.name.chars().count()).fold(15, usize::max) + 10;
+    let rows = groups
+        .iter()
+        .map(|group| [&*group.name, type_name(group), group.state.unwrap_or_default().name()].map(String::from));
+    table([("GROUP", width, true), ("TYPE", 20, protocol), ("STATE", 20, state)], rows.collect())[1..].into()
+}
+
+/// An empty line, the header and the rows. A column is its title, its least width (0: not padded), and whether it is shown.
+fn table<const N: usize>(columns: [(&str, usize, bool); N], rows: Vec<[String; N]>) -> String {
+    let widths: [usize; N] = std::array::from_fn(|n| match columns[n].1 {
+        0 => 0,
+        least => rows.iter().map(|row| row[n].chars().count()).fold(least, usize::max),
+    });
+    let line = |row: &[String; N]| {
+        let cells = (0..N).filter(|n| columns[*n].2).map(|n| format!("{:1$}", row[n], widths[n]));
+        Vec::from_iter(cells).join(" ") + "\n"
+    };
+    format!("\n{}{}", line(&columns.map(|(title, ..)| title.into())), String::from_iter(rows.iter().map(line)))
+}
+
+fn offset_at(cluster: &Cluster, name: &NamedPartition, time: Time) -> Option<i64> {
+    offsets::offset(cluster, cluster.partition_named(&name.topic, name.partition)?, time).ok()?
+}
+
+pub(crate) const FAILED: &str = "\nError: Executing consumer group command failed due to";
+
+fn execution_failed(error: ErrorCode, text: &str) -> String {
+    format!("{FAILED} {}: {text}\n{}", error.exception(), execution_failure(error, text))
+}
+
+fn message(error: ErrorCode, call: &str) -> String {
+    if error == ErrorCode::RequestTimedOut { timed_out_call(call) } else { error.message().into() }
+}
+
+pub fn failed(error: ErrorCode, call: &str) -> String {
+    execution_failed(error, &message(error, call))
+}
+
+pub fn deleted(group: &str, error: ErrorCode) -> String {
+    if !error.is_error() {
+        return format!("Deletion of requested consumer groups ('{group}') was successful.\n");
+    }
+    let cause = format!("{}: {}", error.exception(), message(error, "deleteConsumerGroups"));
+    format!(
+        "\nError: Deletion of some consumer groups failed:\n* Group '{group}' could not be deleted due to: {cause}\n"
+    )
+}

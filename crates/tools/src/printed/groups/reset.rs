@@ -1,0 +1,192 @@
+//! `kafka-consumer-groups --reset-offsets`: the tool works out the offsets itself, and commits them as a non-member.
+//!
+//! Source: ConsumerGroupCommand.resetOffsets, OffsetsUtils.
+
+use replication::base::error_code::ErrorCode;
+use replication::base::group::{Assignment, GroupState};
+use replication::base::id::NamedPartition;
+use simulation::cluster::Cluster;
+
+use super::{FAILED, failed, look_up, offset_at, table};
+use crate::printed::log_line::{Level, log_line};
+use crate::printed::offsets::Time;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Reset {
+    pub group: String,
+    /// Topics, or single partitions of them. Empty for `--all-topics`.
+    pub scope: Vec<(String, Option<i32>)>,
+    pub to: ResetTo,
+    pub execute: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum ResetTo {
+    Earliest,
+    Latest,
+    Current,
+    Offset(i64),
+    ShiftBy(i64),
+    /// In ms.
+    Age(i64),
+}
+
+type NewOffsets = Vec<(NamedPartition, i64)>;
+
+/// Why the tool works out no offsets, with what it prints.
+pub(crate) enum ResetError {
+    /// The tool still exits with status 0.
+    Cluster(String),
+    Usage(String),
+}
+
+impl From<String> for ResetError {
+    fn from(printed: String) -> Self {
+        ResetError::Cluster(printed)
+    }
+}
+
+impl Reset {
+    pub fn command(&self) -> String {
+        let topics = self.scope.iter().map(|(topic, partition)| match partition {
+            Some(partition) => format!(" --topic {topic}:{partition}"),
+            None => format!(" --topic {topic}"),
+        });
+        let scope: String = if self.scope.is_empty() { " --all-topics".into() } else { topics.collect() };
+        let to = match self.to {
+            ResetTo::Earliest => "--to-earliest".into(),
+            ResetTo::Latest => "--to-latest".into(),
+            ResetTo::Current => "--to-current".into(),
+            ResetTo::Offset(offset) => format!("--to-offset {offset}"),
+            ResetTo::ShiftBy(records) => format!("--shift-by {records}"),
+            ResetTo::Age(ms) => format!("--by-duration PT{}.{:03}S", ms / 1_000, ms % 1_000),
+        };
+        let mode = if self.execute { "--execute" } else { "--dry-run" };
+        format!("kafka-consumer-groups.sh --reset-offsets --group {}{scope} {to} {mode}", self.group)
+    }
+
+    /// The offsets to commit, and what the tool prints if that succeeds.
+    pub fn plan(&self, cluster: &Cluster) -> (NewOffsets, String) {
+        let mut notices = String::new();
+        match self.new_offsets(cluster, &mut notices) {
+            Err(ResetError::Cluster(printed) | ResetError::Usage(printed)) => (Vec::new(), printed),
+            Ok(offsets) => {
+                let rows = offsets.iter().map(|(name, offset)| {
+                    [self.group.clone(), name.topic.to_string(), name.partition.to_string(), offset.to_string()]
+                });
+                let columns = [
+                    ("GROUP", self.group.chars().count().max(15), true),
+                    ("TOPIC", 15, true),
+                    ("PARTITION", 10, true),
+                    ("NEW-OFFSET", 0, true),
+                ];
+                let printed = notices + &table(columns, rows.collect());
+                (offsets, printed)
+            }
+        }
+    }
+
+    pub(crate) fn new_offsets(&self, cluster: &Cluster, notices: &mut String) -> Result<NewOffsets, ResetError> {
+        let group = look_up(cluster, &self.group)?;
+        if let Some(state) = group.as_ref().and_then(|group| group.state).filter(|state| *state != GroupState::Empty) {
+            let (group, state) = (&self.group, state.name());
+            *notices = format!(
+                "\nError: Assignments can only be reset if the group '{group}' is inactive, but the current state is {state}.\n"
+            );
+            return Ok(Vec::new());
+        }
+        let committed = group.map(|group| group.offsets).unwrap_or_default();
+        let partitions =
+            if self.scope.is_empty() { committed.keys().cloned().collect() } else { self.partitions(cluster)? };
+        let exists = |name: &NamedPartition| {
+            cluster.partition_named(&name.topic, name.partition).and_then(|id| cluster.registration(id)).is_some()
+        };
+        let missing = Vec::from_iter(partitions.iter().filter(|name| !exists(name)).map(ToString::to_string));
+        if !missing.is_empty() {
+            let text = format!("The partitions \"{}\" do not exist", missing.join(","));
+            return Err(thrown(ErrorCode::UnknownTopicOrPartition, &text));
+        }
+        let leader =
+            |name: &NamedPartition| cluster.registration(cluster.partition_named(&name.topic, name.partition)?)?.leader;
+        let offline = Vec::from_iter(partitions.iter().filter(|name| leader(name).is_none()).map(ToString::to_string));
+        if !offline.is_empty() {
+            let text = format!("The partitions \"{}\" have no leader", offline.join(","));
+            return Err(thrown(ErrorCode::LeaderNotAvailable, &text));
+        }
+        let offsets = partitions.into_iter().map(|name| {
+            let offset =
+                self.new_offset(cluster, &name, committed.get(&name).map(|committed| committed.offset.0), notices)?;
+            Ok((name, offset))
+        });
+        offsets.collect()
+    }
+
+    /// Source: OffsetsUtils.parseTopicPartitionsToReset.
+    fn partitions(&self, cluster: &Cluster) -> Result<Assignment, ResetError> {
+        let mut names = Vec::new();
+        for (topic, number) in &self.scope {
+            let named = |partition| NamedPartition { topic: topic.as_str().into(), partition };
+            match (number, cluster.partition_named(topic, 0)) {
+                (Some(number), _) => names.push(named(*number)),
+                (None, Some(first)) => {
+                    let of_topic = cluster.partitions().into_iter().filter(|id| id.topic == first.topic);
+                    names.extend(of_topic.map(|id| named(id.partition)));
+                }
+                (None, None) => {
+                    let unknown = ErrorCode::UnknownTopicOrPartition;
+                    return Err(thrown(unknown, unknown.message()));
+                }
+            }
+        }
+        Ok(names.into_iter().collect())
+    }
+
+    fn new_offset(
+        &self,
+        cluster: &Cluster,
+        name: &NamedPartition,
+        current: Option<i64>,
+        notices: &mut String,
+    ) -> Result<i64, ResetError> {
+        let bound = |time| {
+            offset_at(cluster, name, time)
+                .ok_or_else(|| failed(ErrorCode::RequestTimedOut, "listOffsets(api=METADATA)"))
+        };
+        let (start, end) = (bound(Time::Earliest)?, bound(Time::Latest)?);
+        let wanted = match (self.to, current) {
+            (ResetTo::Earliest, _) => start,
+            (ResetTo::Latest, _) | (ResetTo::Current, None) => end,
+            (ResetTo::Current, Some(current)) => return Ok(current),
+            (ResetTo::Offset(offset), _) => offset,
+            (ResetTo::ShiftBy(records), Some(current)) => current.saturating_add(records),
+            (ResetTo::ShiftBy(_), None) => {
+                return Err(ResetError::Usage(format!(
+                    "Cannot shift offset for partition {name} since there is no current committed offset\n"
+                )));
+            }
+            (ResetTo::Age(ms), _) => {
+                offset_at(cluster, name, Time::At((cluster.now.as_millis() - ms).max(0))).unwrap_or_else(|| {
+                    let NamedPartition { topic, partition } = name;
+                    *notices += &format!(
+                        "\nWarn: Partition {partition} from topic {topic} is empty. Falling back to latest known offset.\n"
+                    );
+                    end
+                })
+            }
+        };
+        let offset = wanted.max(start).min(end);
+        if offset != wanted {
+            let relation = if wanted > end { "higher than latest" } else { "lower than earliest" };
+            let text = format!(
+                "New offset ({wanted}) is {relation} offset for topic partition {name}. Value will be set to {offset}"
+            );
+            *notices += &log_line(cluster.now, Level::Warn, &text, "org.apache.kafka.tools.OffsetsUtils");
+        }
+        Ok(offset)
+    }
+}
+
+/// An exception that reaches the tool's main function without an ExecutionException around it.
+fn thrown(error: ErrorCode, text: &str) -> ResetError {
+    ResetError::Cluster(format!("{FAILED} {text}\n{}: {text}\n", error.exception()))
+}

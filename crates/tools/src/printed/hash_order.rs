@@ -1,0 +1,49 @@
+//! The order in which Java goes through a `HashMap` or `HashSet`: by bucket, and within one in the order of insertion.
+//!
+//! Kafka's tools print topics and brokers in this order. Source: java.util.HashMap of Java 17.
+
+use replication::base::id::{BrokerId, java_hash};
+use replication::base::sort::sort_by_key;
+
+/// Buckets of a set that was made without a size.
+const DEFAULT_BUCKETS: usize = 16;
+
+/// Topics, given in alphabetical order, as `kafka-topics --describe` prints them. They pass through two maps: a copy, which
+/// leaves room for one more entry, and the result. Source: KafkaAdminClient.describeTopics, DescribeTopicsResult.all.
+pub fn described_topics(mut names: Vec<&str>) -> Vec<&str> {
+    for size in [names.len() + 1, names.len()] {
+        sort_by_key(&mut names, |name| bucket(string_hash(name), buckets(size)));
+    }
+    names
+}
+
+/// As a `HashSet<String>` has them.
+pub fn string_set<'a>(names: impl IntoIterator<Item = &'a str>) -> Vec<&'a str> {
+    set(names, string_hash)
+}
+
+/// As a `HashSet<Integer>` has them: ascending while all ids are small.
+pub fn broker_set(ids: impl IntoIterator<Item = BrokerId>) -> Vec<BrokerId> {
+    set(ids, |id| id.0 as u32)
+}
+
+fn set<T: Copy + Ord>(items: impl IntoIterator<Item = T>, hash: fn(T) -> u32) -> Vec<T> {
+    let mut seen = replication::base::set::Set::new();
+    let mut items: Vec<T> = items.into_iter().filter(|item| seen.insert(*item)).collect();
+    let buckets = buckets(items.len()).max(DEFAULT_BUCKETS);
+    sort_by_key(&mut items, |item| bucket(hash(*item), buckets));
+    items
+}
+
+/// A table doubles when it is more than three quarters full.
+fn buckets(size: usize) -> usize {
+    (size * 4).div_ceil(3).next_power_of_two()
+}
+
+fn bucket(hash: u32, buckets: usize) -> usize {
+    (hash ^ (hash >> 16)) as usize % buckets
+}
+
+fn string_hash(text: &str) -> u32 {
+    java_hash(text) as u32
+}

@@ -1,0 +1,45 @@
+//! `kafka-log-dirs --describe`: the size of every replica, on each broker that is running and unfenced.
+//!
+//! `offsetLag` is a replica's own high watermark minus its own log end, never below 0, so it is 0 for a lagging follower too.
+//!
+//! Source: LogDirsCommand, ReplicaManager.getLogEndOffsetLag; observed on 4.3.1.
+
+use replication::base::id::{BrokerId, TopicPartition};
+use simulation::cluster::Cluster;
+
+use super::hash_order;
+use super::reassignment::is_alive;
+use super::topics::ids;
+use simulation::names::{Label, partition_name};
+
+/// The brokers that the tool can ask.
+pub fn brokers(cluster: &Cluster) -> Vec<BrokerId> {
+    let running = cluster.brokers().filter(|(_, slot)| slot.process.is_some()).map(|(id, _)| id);
+    hash_order::broker_set(running.filter(|id| is_alive(cluster, *id)))
+}
+
+/// An empty list of topics stands for all.
+pub fn describe(cluster: &Cluster, brokers: &[BrokerId], topics: &[&str]) -> String {
+    let described: Vec<String> = brokers.iter().map(|id| broker(cluster, *id, topics)).collect();
+    format!(
+        "Querying brokers for log directories information\nReceived log directory information from brokers {}\n\
+         {{\"brokers\":[{}],\"version\":1}}\n",
+        ids(brokers),
+        described.join(",")
+    )
+}
+
+fn broker(cluster: &Cluster, id: BrokerId, topics: &[&str]) -> String {
+    let is_listed =
+        |partition: &TopicPartition| topics.is_empty() || topics.contains(&&*partition.topic.label(cluster));
+    let replicas = cluster.partitions().into_iter().filter(is_listed).filter_map(|partition| {
+        let size: i64 = cluster.log(id, partition)?.batches().map(|batch| batch.size_in_bytes()).sum();
+        let name = partition_name(cluster, partition);
+        Some(format!(r#"{{"partition":"{name}","size":{size},"offsetLag":0,"isFuture":false}}"#))
+    });
+    let replicas = replicas.collect::<Vec<_>>().join(",");
+    format!(
+        r#"{{"broker":{},"logDirs":[{{"partitions":[{replicas}],"error":null,"logDir":"/tmp/kafka-logs"}}]}}"#,
+        id.0
+    )
+}

@@ -1,0 +1,261 @@
+//! The exact output of Kafka's command-line tools, standard output and standard error together.
+//!
+//! A read-only tool's output (`kafka-topics --describe`, `kafka-get-offsets`) follows from the state at a position. An
+//! admin tool's follows from the response to its earlier request, and a console client's from all steps so far.
+//!
+//! Differs: a read-only tool takes no time here. In Kafka it asks brokers, which may have different metadata or keep it
+//! waiting. Commands are shown without `--bootstrap-server`.
+//!
+//! Source: org.apache.kafka.tools.
+
+use std::fmt;
+
+use replication::base::id::NamedPartition;
+use simulation::cluster::Cluster;
+use simulation::history::{History, Position};
+
+pub mod admin;
+pub mod configs;
+pub mod console_consumer;
+pub mod console_producer;
+pub(crate) mod delete_records;
+pub(crate) mod forwarding;
+pub(crate) mod generate;
+pub mod groups;
+pub(crate) mod hash_order;
+pub(crate) mod log_dirs;
+mod log_line;
+pub mod offsets;
+pub mod raft;
+pub mod reassignment;
+pub mod topics;
+pub mod txn;
+
+/// A partition by its topic's name, such as `orders.placed-0`.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+pub struct PartitionName {
+    pub topic: String,
+    pub partition: i32,
+}
+
+impl PartitionName {
+    pub fn named(&self) -> NamedPartition {
+        NamedPartition { topic: self.topic.as_str().into(), partition: self.partition }
+    }
+}
+
+impl fmt::Display for PartitionName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}-{}", self.topic, self.partition)
+    }
+}
+
+/// What a tool prints: `Ok` if it exits with status 0, `Err` if it fails.
+pub type Text = Result<String, String>;
+
+/// What a line of a story asks to be printed.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Tool {
+    Describe(topics::Described),
+    DescribeConfigs {
+        entities: configs::Entities,
+        all: bool,
+    },
+    GetOffsets(offsets::Wanted),
+    Groups(groups::GroupsTool),
+    ListTopics {
+        exclude_internal: bool,
+    },
+    LogDirs,
+    Transactions(txn::Query),
+    DescribeQuorum(raft::Report),
+    ReassignmentList,
+    ReassignmentVerify(Vec<(PartitionName, Vec<i32>)>),
+    ReassignmentGenerate {
+        topics: Vec<String>,
+        brokers: Vec<i32>,
+    },
+    /// What a tool said about the answer to a request of this name.
+    Answer(String),
+    ConsoleProducer(String),
+    ConsoleConsumer {
+        name: String,
+        formatter: console_consumer::Formatter,
+    },
+}
+
+/// A command line and its output.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Printout {
+    /// As one would type it, without where the cluster is.
+    pub command: String,
+    /// Each line ends with a line feed.
+    pub output: String,
+    /// It has ended: nothing more will be printed.
+    pub done: bool,
+    /// The tool exits with a status other than 0.
+    pub failed: bool,
+}
+
+impl Printout {
+    /// The printout of a tool that has ended.
+    pub fn of(command: String, text: Text) -> Self {
+        let failed = text.is_err();
+        let (Ok(output) | Err(output)) = text;
+        Printout { command, output, done: true, failed }
+    }
+
+    pub fn text(self) -> Text {
+        if self.failed { Err(self.output) } else { Ok(self.output) }
+    }
+}
+
+impl Tool {
+    /// The command line of a read-only tool.
+    pub fn looking_command(&self) -> Option<String> {
+        Some(match self {
+            Tool::Describe(wanted) => topics::command(wanted),
+            Tool::DescribeConfigs { entities, all } => {
+                format!("kafka-configs.sh {}", configs::arguments(entities, *all))
+            }
+            Tool::ListTopics { exclude_internal: false } => "kafka-topics.sh --list".into(),
+            Tool::ListTopics { exclude_internal: true } => "kafka-topics.sh --list --exclude-internal".into(),
+            Tool::GetOffsets(wanted) => offsets::command(wanted),
+            Tool::Groups(tool) => tool.command(),
+            Tool::DescribeQuorum(report) => report.command(),
+            Tool::Transactions(query) => query.command(),
+            Tool::LogDirs => "kafka-log-dirs.sh --describe".into(),
+            Tool::ReassignmentList => "kafka-reassign-partitions.sh --list".into(),
+            Tool::ReassignmentVerify(_) => {
+                "kafka-reassign-partitions.sh --verify --reassignment-json-file plan.json".into()
+            }
+            Tool::ReassignmentGenerate { brokers, .. } => {
+                let brokers: Vec<String> = brokers.iter().map(ToString::to_string).collect();
+                let command =
+                    "kafka-reassign-partitions.sh --generate --topics-to-move-json-file topics.json --broker-list ";
+                command.to_string() + &brokers.join(",")
+            }
+            Tool::Answer(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
+        })
+    }
+}
+
+/// The output of a read-only tool.
+pub fn look(cluster: &Cluster, tool: &Tool) -> Option<Printout> {
+    let output = match tool {
+        Tool::Describe(wanted @ topics::Described { from: Some(broker), .. })
+            if !forwarding::reaches_controller(cluster, wanted.from) =>
+        {
+            let remark =
+                format!("# what b{broker} believes; kafka-topics.sh --describe would time out without the controller");
+            return Some(Printout::of(remark, topics::try_describe(cluster, wanted)));
+        }
+        Tool::Describe(wanted) => topics::try_describe(cluster, wanted),
+        Tool::DescribeQuorum(report) => raft::describe(cluster, *report),
+        Tool::Transactions(query) => query.output(cluster),
+        Tool::LogDirs => Ok(log_dirs::describe(cluster, &log_dirs::brokers(cluster), &[])),
+        Tool::ReassignmentList | Tool::ReassignmentVerify(_) if !forwarding::reaches_controller(cluster, None) => {
+            Err(admin::listing_timed_out())
+        }
+        Tool::DescribeConfigs { entities, all } => {
+            configs::describe(cluster, entities, *all, &configs::arguments(entities, *all))
+        }
+        Tool::ListTopics { exclude_internal } => topics::list(cluster, *exclude_internal),
+        Tool::GetOffsets(wanted) => offsets::get_offsets(cluster, wanted),
+        Tool::Groups(tool) => Ok(tool.output(cluster)),
+        Tool::ReassignmentList => Ok(reassignment::list(cluster)),
+        Tool::ReassignmentVerify(plan) => reassignment::verify(cluster, plan),
+        Tool::ReassignmentGenerate { topics, brokers } => generate::generate(cluster, topics, brokers),
+        Tool::Answer(_) | Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. } => return None,
+    };
+    Some(Printout::of(tool.looking_command()?, output))
+}
+
+/// A tool's output at the history's current position. `tag` resolves a request's name.
+pub fn print(history: &mut History, tool: &Tool, tag: impl Fn(&str) -> Option<u32>) -> Printout {
+    if let Tool::DescribeQuorum(report) = tool {
+        return raft::describe_after_election(history.world(), *report);
+    }
+    if let Some(printout) = look(&history.world().cluster, tool) {
+        return printout;
+    }
+    match tool {
+        Tool::Answer(name) => {
+            let position = history.position();
+            let asked = tag(name).and_then(|tag| admin::printout(history, tag, position));
+            asked.unwrap_or_else(|| Printout::of(String::new(), Ok(String::new())))
+        }
+        _ => Console::new(tool.clone()).print(history),
+    }
+}
+
+/// The output of the console clients that were printed most recently. It is valid for one history, as long as that only grows.
+#[derive(Clone, Debug, Default)]
+pub struct ConsoleCache(Vec<Console>);
+
+impl ConsoleCache {
+    const CAPACITY: usize = 8;
+
+    /// A console client's output at the history's current position; `None` for any other tool.
+    pub fn print(&mut self, history: &mut History, tool: &Tool) -> Option<Printout> {
+        if !matches!(tool, Tool::ConsoleProducer(_) | Tool::ConsoleConsumer { .. }) {
+            return None;
+        }
+        let cached = self.0.iter().position(|console| console.tool == *tool);
+        let console = cached.map_or_else(|| Console::new(tool.clone()), |index| self.0.remove(index));
+        self.0.insert(0, console);
+        self.0.truncate(Self::CAPACITY);
+        Some(self.0[0].print(history))
+    }
+}
+
+/// Caches a console client's output by step, so that printing it again costs only the new steps.
+#[derive(Clone, Debug)]
+struct Console {
+    tool: Tool,
+    /// Steps that were looked at.
+    seen: Position,
+    /// By the position after the step that printed it.
+    printed: Vec<(Position, String)>,
+    count: console_consumer::Count,
+}
+
+impl Console {
+    fn new(tool: Tool) -> Self {
+        Console { tool, seen: 0, printed: Vec::new(), count: console_consumer::Count::default() }
+    }
+
+    /// The output at the history's current position. Always pass the same history.
+    fn print(&mut self, history: &mut History) -> Printout {
+        let position = history.position();
+        if position > self.seen {
+            let Console { tool, seen, printed, count } = self;
+            history.each_step(*seen, position, &mut |step, world| {
+                let lines = match tool {
+                    Tool::ConsoleProducer(name) => console_producer::lines(step, world, name),
+                    Tool::ConsoleConsumer { name, formatter } => {
+                        console_consumer::lines(step, world, name, formatter, count)
+                    }
+                    _ => return,
+                };
+                if !lines.is_empty() {
+                    printed.push((step.number, lines));
+                }
+            });
+            self.seen = position;
+        }
+        let so_far = self.printed.iter().take_while(|(at, _)| *at <= position);
+        Printout {
+            command: match &self.tool {
+                Tool::ConsoleProducer(name) => console_producer::command(history.world(), name),
+                Tool::ConsoleConsumer { name, formatter } => {
+                    console_consumer::command(&history.world().cluster, name, formatter)
+                }
+                _ => String::new(),
+            },
+            output: so_far.map(|(_, lines)| lines.as_str()).collect(),
+            done: self.count.is_over,
+            failed: false,
+        }
+    }
+}

@@ -1,0 +1,110 @@
+//! Settings given as flags or in properties files, and which of them reach the engine.
+
+use replication::base::config::{Kind, Setting};
+
+use crate::context::Context;
+use crate::options::Options;
+use crate::text::quoted;
+
+/// Kafka's other topic settings. A name that is neither here nor in the engine is a mistake. Source: LogConfig.
+const UNMODELLED_TOPIC_SETTINGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level compression.type \
+    compression.zstd.level delete.retention.ms file.delete.delay.ms flush.ms follower.replication.throttled.replicas \
+    index.interval.bytes leader.replication.throttled.replicas local.retention.bytes local.retention.ms max.compaction.lag.ms \
+    message.timestamp.after.max.ms message.timestamp.before.max.ms message.timestamp.type min.cleanable.dirty.ratio \
+    min.compaction.lag.ms preallocate remote.log.copy.disable remote.log.delete.on.disable remote.storage.enable \
+    retention.bytes retention.ms segment.bytes segment.index.bytes segment.jitter.ms segment.ms";
+
+pub fn is_unmodelled_topic_setting(name: &str) -> bool {
+    is_listed(UNMODELLED_TOPIC_SETTINGS, name)
+}
+
+/// Whether a blank-separated list has this word.
+pub fn is_listed(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
+}
+
+pub fn is_among(settings: &[Setting], name: &str) -> bool {
+    settings.iter().any(|setting| setting.name == name)
+}
+
+/// The values of a setting, if they are a fixed set.
+pub fn choices(kind: Kind) -> &'static [&'static str] {
+    match kind {
+        Kind::Bool => &["true", "false"],
+        Kind::Acks => &["0", "1", "all"],
+        Kind::Isolation => &["read_uncommitted", "read_committed"],
+        Kind::GroupProtocol => &["classic", "consumer"],
+        Kind::OffsetReset => &["earliest", "latest", "none"],
+        Kind::Millis { .. } | Kind::Int { .. } | Kind::Text => &[],
+    }
+}
+
+/// Names and values in the order given. Of several values for one name the last counts.
+#[derive(Clone, Debug, Default)]
+pub struct Properties(pub Vec<(String, String)>);
+
+impl Properties {
+    /// Source: Properties.load, without its escapes.
+    pub fn parse(text: &str) -> Properties {
+        let mut properties = Properties::default();
+        let mut line = String::new();
+        for part in text.lines().map(str::trim) {
+            if line.is_empty() && part.starts_with(['#', '!']) {
+                continue;
+            }
+            line += part.strip_suffix('\\').unwrap_or(part);
+            if part.ends_with('\\') || line.is_empty() {
+                continue;
+            }
+            let (name, rest) = line.split_at(line.find([' ', '\t', '=', ':']).unwrap_or(line.len()));
+            let rest = rest.trim_start();
+            properties.set(name, rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start());
+            line.clear();
+        }
+        properties
+    }
+
+    /// The file of `--PREFIX-config`, overridden by each `--PREFIX-property name=value`.
+    pub fn of(prefix: &str, options: &Options<'_>, context: &mut Context<'_>) -> Properties {
+        let mut properties = Properties::default();
+        if let Some(path) = options.get(&format!("{prefix}-config")) {
+            match context.file(path) {
+                Some(text) => properties = Properties::parse(text),
+                // Such a file mostly holds credentials, which nothing here needs.
+                None => context.note(&format!("There is no file {path} here, so no settings were read from it.")),
+            }
+        }
+        for pair in options.all(&format!("{prefix}-property")) {
+            let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
+            properties.set(name, value);
+        }
+        properties
+    }
+
+    pub fn get(&self, name: &str) -> Option<&str> {
+        self.0.iter().find(|(known, _)| known == name).map(|(_, value)| &**value)
+    }
+
+    pub fn set(&mut self, name: &str, value: &str) {
+        match self.0.iter_mut().find(|(known, _)| known == name) {
+            Some((_, old)) => *old = value.into(),
+            None => self.0.push((name.into(), value.into())),
+        }
+    }
+
+    pub fn is_true(&self, name: &str, default: bool) -> bool {
+        self.get(name).map_or(default, |value| value.trim().eq_ignore_ascii_case("true"))
+    }
+
+    /// Keeps the settings that are modelled, and names the others in a note.
+    pub fn modelled(&self, is_modelled: &dyn Fn(&str) -> bool, context: &mut Context<'_>) -> Properties {
+        let names = self.0.iter().map(|(name, _)| name);
+        context.note_ignored(&Vec::from_iter(names.filter(|name| !is_modelled(name)).cloned()));
+        Properties(self.0.iter().filter(|(name, _)| is_modelled(name)).cloned().collect())
+    }
+
+    /// ` name=value` for each, to end a story line with.
+    pub fn story_words(&self) -> String {
+        self.0.iter().map(|(name, value)| format!(" {name}={}", quoted(value))).collect()
+    }
+}

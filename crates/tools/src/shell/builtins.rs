@@ -1,0 +1,109 @@
+//! The few shell commands that Kafka's tools are usually combined with. Each refuses the flags it does not have.
+
+use super::expand::{check_size, unescape};
+use super::filters;
+use crate::context::{Context, Draft};
+use crate::failure::{Failure, Outcome};
+use crate::host::SECOND;
+use crate::text::{base_name, is_digits, join_lines};
+
+/// Returns its standard output.
+pub type Builtin = fn(&[String], &mut Context<'_>) -> Outcome<String>;
+
+const MAX_NUMBERS: u64 = 100_000;
+const MAX_SLEEP_SECONDS: u64 = 600;
+
+pub static BUILTINS: [(&str, Builtin); 19] = [
+    ("cat", |paths, context| filters::input(&Vec::from_iter(paths.iter().map(String::as_str)), context)),
+    ("echo", echo),
+    ("printf", printf),
+    ("seq", seq),
+    ("grep", filters::grep),
+    ("sort", filters::sort),
+    ("uniq", filters::uniq),
+    ("cut", filters::cut),
+    ("wc", filters::wc),
+    ("head", filters::head),
+    ("tail", filters::tail),
+    ("sleep", |args, context| context.sleep(sleep_duration(args)?).map(|()| String::new())),
+    ("rm", rm),
+    ("edit", edit),
+    ("vi", edit),
+    ("vim", edit),
+    ("nano", edit),
+    ("ls", |_, context| Ok(join_lines(&Vec::from_iter(context.files.keys().map(String::as_str))))),
+    ("cd", |_, _| Ok(String::new())),
+];
+
+pub fn find(name: &str) -> Option<Builtin> {
+    BUILTINS.iter().find(|(known, _)| *known == name).map(|(_, builtin)| *builtin)
+}
+
+fn echo(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
+    let flags = args.first().and_then(|first| first.strip_prefix('-'));
+    let flags = flags.filter(|flags| flags.chars().all(|flag| flag == 'e' || flag == 'n')).unwrap_or_default();
+    let text = args[usize::from(!flags.is_empty())..].join(" ");
+    let text = if flags.contains('e') { unescape(&text, "") } else { text };
+    Ok(if flags.contains('n') { text } else { text + "\n" })
+}
+
+/// The format is repeated until the values are used up.
+fn printf(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
+    let mut values = args.iter();
+    let (format, mut text) = (unescape(values.next().map_or("", String::as_str), ""), String::new());
+    loop {
+        let (left, mut chars) = (values.len(), format.chars());
+        while let Some(c) = chars.next() {
+            match (c == '%').then(|| chars.next()) {
+                None | Some(Some('%')) => text.push(c),
+                Some(Some('s' | 'd')) => text += values.next().map_or("", String::as_str),
+                Some(_) => return Err(Failure::usage("printf with %s, %d, \\n and \\t")),
+            }
+        }
+        check_size(text.len())?;
+        if values.len() == 0 || values.len() == left {
+            return Ok(text);
+        }
+    }
+}
+
+fn seq(args: &[String], _: &mut Context<'_>) -> Outcome<String> {
+    let (first, last) = match Vec::from_iter(args.iter().map(|arg| arg.parse::<u64>().ok()))[..] {
+        [Some(last)] => (1, last),
+        [Some(first), Some(last)] => (first, last),
+        _ => return Err(Failure::usage("seq [FIRST] LAST")),
+    };
+    if last.saturating_sub(first) >= MAX_NUMBERS {
+        return Err(Failure::too_large("numbers", MAX_NUMBERS as usize));
+    }
+    Ok((first..=last).map(|number| format!("{number}\n")).collect())
+}
+
+/// In µs.
+pub fn sleep_duration(args: &[String]) -> Outcome<u64> {
+    let written = args.join(" ");
+    let (amount, unit) = written.strip_suffix('m').map_or((written.trim_end_matches('s'), 1), |amount| (amount, 60));
+    let (whole, fraction) = amount.split_once('.').unwrap_or((amount, ""));
+    if !is_digits(&[whole, fraction].concat()) {
+        return Err(Failure::usage("sleep SECONDS"));
+    }
+    let micros = [whole, &[fraction, "000000"].concat()[..6]].concat().parse::<u64>().unwrap_or(u64::MAX);
+    match micros.saturating_mul(unit) {
+        micros if micros <= MAX_SLEEP_SECONDS * SECOND => Ok(micros),
+        _ => Err(Failure::too_large("seconds", MAX_SLEEP_SECONDS as usize)),
+    }
+}
+
+fn edit(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
+    let path = args.first().ok_or_else(|| Failure::usage("edit FILE"))?;
+    let text = context.file(path).unwrap_or_default().into();
+    context.draft = Some(Draft { name: base_name(path).into(), text, is_awaited: false });
+    Ok(String::new())
+}
+
+fn rm(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
+    for path in filters::Arguments::parse(args, "f", "", "rm FILE")?.operands {
+        context.files.remove(base_name(path));
+    }
+    Ok(String::new())
+}

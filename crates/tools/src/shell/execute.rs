@@ -1,0 +1,290 @@
+//! Runs one parsed command line: variables, pipes and redirections, and the choice between a tool, a builtin and a story line.
+
+use super::builtins::{self, sleep_duration};
+use super::expand::{self, Variables, check_size};
+use super::parse::{self, SimpleCommand};
+use super::paste::{Unwrapped, program_name, unwrap};
+use super::{Deferred, MAX_BYTES};
+use crate::context::{Context, Draft, Files, Mode, Output, Stream};
+use crate::failure::{Failure, Outcome};
+use crate::host::{ConsoleHost, let_last_action_spread};
+use crate::kafka::{self, Job, TOOLS};
+use crate::options::help_row;
+use crate::properties::is_listed;
+use crate::text::{base_name, is_name_char, is_word_char, nearest, quoted, split_while};
+
+const MAX_NESTING: usize = 8;
+const NULL_DEVICE: &str = "/dev/null";
+
+const HELP: &str = "
+Story lines:  crash b1, stop b1, start b1 and all others
+Time:         sleep 10 lets ten seconds of model time pass
+Files:        edit FILE, cat, ls, rm, > FILE, < FILE, <<EOF
+Text:         echo, printf, seq, grep, cut, sort, uniq, head, tail, wc -l
+Keys:         Tab completes, Up and Down recall, Ctrl+C stops
+";
+
+/// Where a stream of a command goes.
+#[derive(Clone, Debug)]
+pub enum Sink {
+    /// On to the terminal, or to the shell around this one.
+    Inherit(Stream),
+    Pipe,
+    File(String),
+}
+
+/// What a command inherits from its place in the line.
+#[derive(Clone, Default)]
+pub struct Surroundings {
+    pub stdin: Option<String>,
+    /// Standard output goes to a pipe or a file.
+    pub is_piped: bool,
+    /// No other command of the line comes after it.
+    pub is_last: bool,
+    pub nesting: usize,
+}
+
+pub struct Execution<'a> {
+    pub host: &'a mut dyn ConsoleHost,
+    pub files: &'a mut Files,
+    pub variables: &'a mut Variables,
+    /// The clients that keep running, each with where its standard error goes.
+    pub jobs: Vec<(Job, Sink)>,
+    pub draft: Option<Draft>,
+    pub deferred: Option<Deferred>,
+}
+
+impl Execution<'_> {
+    /// The status is that of the last command that ran.
+    pub fn run(&mut self, commands: &[SimpleCommand<'_>], outer: &Surroundings) -> Output {
+        let (mut output, mut pipe, mut is_skipped, mut size) = (Output::default(), String::new(), false, 0);
+        for (index, command) in commands.iter().enumerate() {
+            let is_piped_into = command.joint == "|";
+            if !is_piped_into {
+                is_skipped = command.joint == if output.status == 0 { "||" } else { "&&" };
+            }
+            if is_skipped || (command.words.is_empty() && command.redirections.is_empty()) {
+                continue;
+            }
+            let (piped, next) = (std::mem::take(&mut pipe), commands.get(index + 1));
+            let feeds_pipe = next.is_some_and(|next| next.joint == "|");
+            let mut own = Surroundings {
+                stdin: if is_piped_into { Some(piped) } else { outer.stdin.clone() },
+                is_piped: outer.is_piped || feeds_pipe,
+                is_last: outer.is_last && next.is_none(),
+                nesting: outer.nesting,
+            };
+            let mut sinks =
+                [if feeds_pipe { Sink::Pipe } else { Sink::Inherit(Stream::Stdout) }, Sink::Inherit(Stream::Stderr)];
+            let (mut printed, earlier_jobs) = (Output::default(), self.jobs.len());
+            let spread = if index > 0 && !is_piped_into { let_last_action_spread(self.host) } else { Ok(()) };
+            let outcome = spread
+                .map_err(Failure::refusal)
+                .and_then(|()| self.redirect(command, &mut own, &mut sinks))
+                .and_then(|()| self.run_command(&command.words, own, &mut printed));
+            printed.end(outcome);
+            self.jobs[earlier_jobs..].iter_mut().for_each(|(_, stderr)| stderr.clone_from(&sinks[1]));
+            size += printed.chunks.iter().map(|chunk| chunk.text.len()).sum::<usize>();
+            output.status = printed.status;
+            let routed = route(printed, &sinks, self.files, &mut pipe, &mut output);
+            // The same text may pass through several pipes.
+            if let Err(failure) = routed.and(check_size(size / 8)) {
+                output.end(Err(failure));
+                break;
+            }
+        }
+        output
+    }
+
+    fn redirect(
+        &mut self,
+        command: &SimpleCommand<'_>,
+        own: &mut Surroundings,
+        [stdout, stderr]: &mut [Sink; 2],
+    ) -> Outcome {
+        for &(operator, target) in &command.redirections {
+            let word = expand::word(target, self.variables)?.join(" ");
+            match operator {
+                "<" => own.stdin = Some(Context::new(self.host, self.files, Mode::Console).read_file(&word)?.into()),
+                "<<<" => own.stdin = Some(word + "\n"),
+                // Quotes around the marker keep variables from being expanded.
+                "<<" | "<<-" if word != target => own.stdin = Some(command.document.clone()),
+                "<<" | "<<-" => own.stdin = Some(expand::substitute(&command.document, self.variables, "$")?),
+                "2>&1" => stderr.clone_from(stdout),
+                _ => {
+                    if !operator.ends_with(">>") && word != NULL_DEVICE {
+                        self.files.remove(base_name(&word));
+                    }
+                    append(self.files, &word, "")?;
+                    if operator.starts_with(['2', '&']) {
+                        *stderr = Sink::File(word.clone());
+                    }
+                    if !operator.starts_with('2') {
+                        (*stdout, own.is_piped) = (Sink::File(word), true);
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn run_command(&mut self, written: &[&str], own: Surroundings, output: &mut Output) -> Outcome {
+        let mut written = written.strip_prefix(&["export"]).unwrap_or(written);
+        while let Some((name, value)) = written.first().and_then(|word| assignment(word)) {
+            let value = expand::word(value, self.variables)?.join(" ");
+            check_size(self.variables.values().map(String::len).sum::<usize>() + value.len())?;
+            self.variables.insert(name.into(), value);
+            written = &written[1..];
+        }
+        if written.first() == Some(&"watch") {
+            let note = "The command ran once. For output that follows the run, choose the tool in the list above.";
+            output.push(Stream::Note, note);
+        }
+        let (mut words, mut size) = (Vec::new(), 0);
+        for word in written {
+            let arguments = match word.strip_prefix("<(").and_then(|rest| rest.strip_suffix(')')) {
+                Some(script) => vec![self.capture(script, &own, output)?],
+                None => expand::word(word, self.variables)?,
+            };
+            size += arguments.iter().map(|argument| argument.len() + 1).sum::<usize>();
+            check_size(size)?;
+            words.extend(arguments);
+        }
+        match unwrap(&words) {
+            Unwrapped::Words([]) => Ok(()),
+            Unwrapped::Words([program, args @ ..]) => self.run_program(program, args, own, output),
+            Unwrapped::Script(script) => self.run_script(script, own).map(|inner| {
+                output.chunks.extend(inner.chunks);
+                output.status = inner.status;
+            }),
+        }
+    }
+
+    /// Tools take JSON in place of a file's name, so `<(command)` can stand for the command's output.
+    fn capture(&mut self, script: &str, own: &Surroundings, output: &mut Output) -> Outcome<String> {
+        let inner = self.run_script(script, Surroundings { is_piped: true, ..own.clone() })?;
+        let (captured, status) = (inner.stdout(), inner.status);
+        output.chunks.extend(inner.chunks.into_iter().filter(|chunk| chunk.stream != Stream::Stdout));
+        if status == 0 { Ok(captured) } else { Err(Failure::default()) }
+    }
+
+    fn run_script(&mut self, script: &str, own: Surroundings) -> Outcome<Output> {
+        if own.nesting >= MAX_NESTING {
+            return Err(Failure::too_large("nested shells", MAX_NESTING));
+        }
+        let (mut commands, mut rest) = (Vec::new(), script);
+        while !rest.is_empty() {
+            let line = parse::first_line(rest)?.complete()?;
+            commands.extend(line.commands);
+            rest = line.rest;
+        }
+        Ok(self.run(&commands, &Surroundings { is_last: false, nesting: own.nesting + 1, ..own }))
+    }
+
+    fn run_program(&mut self, program: &str, args: &[String], own: Surroundings, output: &mut Output) -> Outcome {
+        let name = program_name(program);
+        // `cut` is a story command too: `cut b3-b1` cuts a connection.
+        let is_story_cut = name == "cut" && own.stdin.is_none() && !args.iter().any(|arg| arg.starts_with('-'));
+        let builtin = builtins::find(&name).filter(|_| !is_story_cut);
+        if name == "sleep" && own.is_last {
+            self.deferred = Some(Deferred::Sleep(sleep_duration(args)?));
+            return Ok(());
+        }
+        if builtin.is_none() && !kafka::is_kafka_program(&name) {
+            return self.run_other(program, &name, args, own.is_last).map(|text| output.push(Stream::Stdout, &text));
+        }
+        let mut context = Context::new(self.host, self.files, Mode::Console);
+        (context.stdin, context.must_end) = (own.stdin, own.is_piped);
+        let outcome = match builtin {
+            Some(builtin) => builtin(args, &mut context).map(|text| context.stdout(&text)),
+            None => kafka::execute(&name, args, &mut context),
+        };
+        output.chunks.extend(context.output.chunks);
+        self.jobs.extend(context.job.map(|job| (job, Sink::Inherit(Stream::Stderr))));
+        self.draft = context.draft.or(self.draft.take());
+        outcome
+    }
+
+    /// `help`, a story line, or a mistake. Returns the output.
+    fn run_other(&mut self, program: &str, name: &str, args: &[String], is_last: bool) -> Outcome<String> {
+        if name == "help" {
+            let tools = String::from_iter(TOOLS.iter().map(|tool| help_row(tool.name, tool.summary)));
+            return Ok(format!("Kafka's tools (each has --help):\n{tools}{HELP}"));
+        }
+        let commands = self.host.story_commands();
+        let mut names = Vec::from_iter(commands.iter().map(|command| split_while(command.name, |c| c != ' ').0));
+        if names.contains(&name) {
+            return self
+                .run_story_line(args.iter().fold(name.into(), |line, arg| line + " " + &story_word(arg)), is_last);
+        }
+        if name.starts_with("docker") || is_listed("podman kubectl sudo systemctl kill pkill", name) {
+            let start = args.iter().take(2).fold(name.to_string(), |line, arg| line + " " + arg);
+            let note = format!("{start} is not modelled. Brokers go down and up by stop b1, crash b1 and start b1.");
+            return Err(Failure::refusal(note));
+        }
+        names.extend(TOOLS.iter().map(|tool| tool.name));
+        let guess = nearest(name, &names).map_or(String::new(), |near| format!(" Did you mean {near}?"));
+        Err(Failure::refusal(format!("{program}: command not found. Type help for what runs here.{guess}")))
+    }
+
+    fn run_story_line(&mut self, line: String, is_last: bool) -> Outcome<String> {
+        if let Some(printout) = self.host.print_line(&line) {
+            return Ok(printout.text()?);
+        }
+        if is_last {
+            self.deferred = Some(Deferred::Line(line));
+            return Ok(String::new());
+        }
+        self.host.act(&line).map_err(Failure::refusal)
+    }
+}
+
+/// Sends a command's standard output and standard error to their sinks, and everything else to `output`.
+pub fn route(
+    printed: Output,
+    [stdout, stderr]: &[Sink; 2],
+    files: &mut Files,
+    pipe: &mut String,
+    output: &mut Output,
+) -> Outcome {
+    for chunk in printed.chunks {
+        let unchanged = Sink::Inherit(chunk.stream);
+        let sink = match chunk.stream {
+            Stream::Stdout => stdout,
+            Stream::Stderr => stderr,
+            Stream::Note | Stream::Input => &unchanged,
+        };
+        match sink {
+            Sink::Inherit(stream) => output.push(*stream, &chunk.text),
+            Sink::Pipe => *pipe += &chunk.text,
+            Sink::File(path) => append(files, path, &chunk.text)?,
+        }
+    }
+    Ok(())
+}
+
+fn append(files: &mut Files, path: &str, text: &str) -> Outcome {
+    if path == NULL_DEVICE {
+        return Ok(());
+    }
+    if files.values().map(String::len).sum::<usize>() + text.len() > MAX_BYTES {
+        return Err(Failure::refusal(format!("The console's files hold at most {MAX_BYTES} bytes together.")));
+    }
+    *files.entry(base_name(path).into()).or_default() += text;
+    Ok(())
+}
+
+/// `NAME=value`
+fn assignment(word: &str) -> Option<(&str, &str)> {
+    let (name, rest) = split_while(word, is_word_char);
+    rest.strip_prefix('=').filter(|_| name.starts_with(|c: char| !c.is_ascii_digit())).map(|value| (name, value))
+}
+
+/// Gives an argument back the quotes that the shell took. A word that needs none stays bare, so that the story language
+/// can read `acks = 1` as it does in a file.
+fn story_word(arg: &str) -> String {
+    let (key, rest) = split_while(arg, is_name_char);
+    let (key, value) = arg.split_at(if !key.is_empty() && rest.starts_with('=') { key.len() + 1 } else { 0 });
+    let is_bare = value.starts_with('=') && value[1..].chars().all(is_name_char);
+    if is_bare { arg.into() } else { key.to_string() + &quoted(value) }
+}
