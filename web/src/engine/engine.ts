@@ -1,5 +1,6 @@
 // The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
 
+import type { Shell } from './shell';
 import type {
   Board,
   Cause,
@@ -58,6 +59,8 @@ export interface Engine {
   open(text: string, byHand?: string, until?: number, mostWork?: number, isShipped?: boolean): Session;
   /** Like `open`, but the caller plays it slice by slice. A reel has nothing to compute and lacks it. */
   startOpening?(...request: Parameters<Engine['open']>): PartlyOpen;
+  /** A new shell for the console. A reel lacks it. */
+  startShell?(): Shell;
 }
 
 export interface PartlyOpen {

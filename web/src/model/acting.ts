@@ -13,7 +13,7 @@ import type { Playing } from './playing';
 import type { Presenter } from './presenter';
 import type { PlayedAct, Run, Written } from './run';
 import { preparing, type Slices } from './slices';
-import type { StoryHead } from './state';
+import type { Shown, StoryHead } from './state';
 import { openedViews } from './state';
 import { atOnce, holding, type Work } from './work';
 
@@ -95,9 +95,8 @@ export class Acting {
     const { run } = this.#presenter;
     const { shown } = this.#presenter.state;
     if (run === null || shown === null) return { error: null };
-    // In the slow motion of free play, the last step can lie seconds before the time on screen.
-    const isBetweenSteps = shown.live && shown.time >= shown.board.time + 1;
-    const wait = isBetweenSteps ? `run to ${Math.floor(shown.time) - shown.timeline.begin.time}us\n` : '';
+    const until = waitBeforeAct(shown);
+    const wait = until === undefined ? '' : `run to ${until}us\n`;
     try {
       const played = yield* run.trying(shown.position, wait + line);
       yield* holding(played.copy, [100]);
@@ -211,6 +210,11 @@ export class Acting {
     });
     this.#presenter.ask();
   }
+}
+
+/** In the slow motion of free play, the last step can lie seconds before the time on screen. An act then waits until that time. */
+export function waitBeforeAct({ live, time, board, timeline }: Shown): number | undefined {
+  return live && time >= board.time + 1 ? Math.floor(time) - timeline.begin.time : undefined;
 }
 
 /** The position at this time in another run, clamped to that run. */

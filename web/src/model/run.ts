@@ -167,10 +167,9 @@ export class Run {
     }
   }
 
-  /** With all its lines. Throws a `StoryError` when the line is wrong. */
-  printInFull(position: number, line: string): Printed[] {
-    this.#session.board(position, nothingSeen);
-    return this.#session.print(line, true);
+  /** For the console's shell, which reads the session at the position on screen. */
+  withSession<T>(work: (session: Session) => T): T {
+    return work(this.#session);
   }
 
   lanes(edges: Float64Array, perMark: number, full: readonly number[], others: readonly number[]): Lanes {

@@ -2,11 +2,11 @@
 // is drawn by the room `terminal`, into the place kept for it here.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Printed } from '../engine/view';
+import type { OutputSpan, Printed } from '../engine/view';
 import { clientsOf, type OpenConsole, options, toolsOf } from '../model/console';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
-import { consoleWords, optionName, printed } from '../text/console';
+import { consoleWords, meaningOf, optionName } from '../text/console';
 import { page } from '../text/page';
 import type { Tool } from '../text/tools';
 import { icon } from './icon';
@@ -32,9 +32,9 @@ export function consolePanel({ shown, console: open }: State, send: Send): Templ
 function liveOutput(runs: readonly Printed[], isTranscript: boolean): TemplateResult {
   return html`${isTranscript ? nothing : html`<code class="prompt">${runs[0]?.command ?? ''}</code>`}
     <pre class="output" tabindex="0" role="group" aria-label=${consoleWords.output}>${runs.map(
-      ({ command, output, done }) => [
+      ({ command, spans, done }) => [
         isTranscript ? html`<b class="ran">${command}</b>${'\n'}` : nothing,
-        ...explainedOutput(output),
+        ...explainedOutput(spans),
         isTranscript && !done ? html`<i class="quiet">${consoleWords.waiting}</i>${'\n'}` : nothing,
       ],
     )}</pre>`;
@@ -101,12 +101,13 @@ function select(
 }
 
 /** No whitespace between the spans: together they are the exact output. */
-export function explainedOutput(output: string): (string | TemplateResult)[] {
-  return printed(output).map(({ text, meaning }) =>
-    meaning === null
-      ? text
-      : html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${text}</button>`,
-  );
+export function explainedOutput(spans: readonly OutputSpan[]): (string | TemplateResult)[] {
+  return spans.map((span) => {
+    const meaning = meaningOf(span);
+    return meaning === null
+      ? span.text
+      : html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${span.text}</button>`;
+  });
 }
 
 /** What the field under a click, or with the focus, means. */

@@ -2,8 +2,8 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Candidate } from '../engine/view';
 import { terminalWords as words } from '../text/terminal';
-import { type Candidate, type Completion, complete, sharedStart, starters } from './complete';
 import type { Terminal } from './terminal';
 
 const MAX_SUGGESTIONS = 30;
@@ -16,11 +16,20 @@ interface Host {
   perform(work: () => void): void;
 }
 
+/** What Tab inserts: the only candidate, or the beginning that all share. */
+export function sharedStart([first, ...others]: readonly Candidate[]): string {
+  let text = first?.text ?? '';
+  if (others.length === 0) return /[^=]$/.test(text) ? `${text} ` : text;
+  while (others.some((other) => !other.text.startsWith(text))) text = text.slice(0, -1);
+  return text;
+}
+
 export class Prompt {
   readonly #terminal: Terminal;
   readonly #host: Host;
   #text = '';
-  #completion: Completion = { from: 0, candidates: [] };
+  /** `from` is where the text begins that a candidate replaces. */
+  #completion = { from: 0, candidates: [] as Candidate[] };
   /** How far back in the history the text is from, and what had been typed before going there. */
   #back = 0;
   #draft = '';
@@ -31,7 +40,7 @@ export class Prompt {
   }
 
   template(): TemplateResult {
-    const isRecord = this.#terminal.foreground !== undefined;
+    const isRecord = this.#terminal.isProducing;
     return html`<div class="command-line">
         <span aria-hidden="true">${isRecord ? '>' : '$'}</span>
         <textarea rows=${Math.min(MAX_ROWS, this.#text.split('\n').length)} spellcheck="false" autocapitalize="off" autocomplete="off"
@@ -47,7 +56,7 @@ export class Prompt {
           .slice(0, MAX_SUGGESTIONS)
           .map(
             (candidate) =>
-              html`<button type="button" title=${candidate.help ?? nothing} @click=${() => this.#insert([candidate])}>${candidate.text}</button>`,
+              html`<button type="button" title=${candidate.help || nothing} @click=${() => this.#insert([candidate])}>${candidate.text}</button>`,
           )}
       </div>`;
   }
@@ -57,10 +66,9 @@ export class Prompt {
     const field = this.#host.field();
     if (field === null) return;
     this.#text = field.value;
-    this.#completion =
-      this.#text === ''
-        ? { from: 0, candidates: starters(this.#terminal) }
-        : complete(this.#text.slice(0, field.selectionStart), this.#terminal);
+    const before = this.#text.slice(0, field.selectionStart);
+    const { typed, candidates } = this.#terminal.complete(this.#text === '' ? undefined : before);
+    this.#completion = { from: before.length - typed.length, candidates };
     this.#host.draw();
   }
 
@@ -78,7 +86,7 @@ export class Prompt {
 
   #submit(): void {
     const text = this.#text;
-    if (text.trim() === '' && this.#terminal.foreground === undefined) return;
+    if (text.trim() === '' && !this.#terminal.isProducing) return;
     this.#back = 0;
     this.#replace('');
     this.#host.perform(() => this.#terminal.enter(text));
@@ -93,7 +101,7 @@ export class Prompt {
     const { selectionStart: start, selectionEnd: end } = event.target as HTMLTextAreaElement;
     const key = (event.ctrlKey ? 'Ctrl+' : '') + event.key;
     const isEmpty = this.#text === '';
-    const isRecord = this.#terminal.foreground !== undefined;
+    const isRecord = this.#terminal.isProducing;
     if (key === 'Enter' && !this.#terminal.needsMore(this.#text)) this.#submit();
     // On an empty line Tab moves the focus, so the keyboard is never trapped.
     else if (key === 'Tab' && !isEmpty && isRecord) this.#replace('\t', start, end);

@@ -1,105 +1,110 @@
-// A console session without its DOM: the transcript, history, files, and the producers and consumers that are running.
+// A console session without its DOM. The engine's shell runs the commands; this keeps the transcript and the history, and
+// repeats the shell's changes to the run through the store, like any other action.
 
-import type { ActMark, StoryError } from '../engine/view';
+import type { Shell, ShellPlace } from '../engine/shell';
+import type {
+  ActMark,
+  Completion,
+  ConsoleEditor,
+  ConsoleEntry,
+  ConsoleJob,
+  ConsoleReply,
+  ConsoleText,
+  OutputSpan,
+  StoryError,
+} from '../engine/view';
+import { waitBeforeAct } from '../model/acting';
+import { lastAct } from '../model/branch';
 import type { Store } from '../model/store';
-import { notes } from '../text/terminal';
-import { Cluster } from './cluster';
-import { type Context, Failure, type Job, joinLines, refusal, splitLines } from './command';
-import { parseLine, type SimpleCommand } from './shell/parse';
-import { cleanPaste, PROMPT } from './shell/pasted';
-import { attempt, Shell } from './shell/shell';
+import { terminalWords as words } from '../text/terminal';
 
-const MAX_CHARACTERS = 1_000_000;
 const MAX_ENTRIES = 200;
 
 export interface Entry {
+  id: number;
   command: string;
-  output: { kind: 'output' | 'input' | 'note'; text: string }[];
+  output: ConsoleText[];
   failed: boolean;
   /** Its change to the run, if it made one. */
   act: ActMark | undefined;
+  /** A client that it started is still running, in this run or in another. */
+  hasJob: boolean;
 }
 
-export interface RunningJob {
-  job: Job;
-  entry: Entry;
-  /** The act that started it. Before that act, and in other runs, the job does not exist. */
-  start: ActMark;
-}
-
-export interface Editor {
-  name: string;
-  text: string;
-  /** What waits for the file: the command that asked for it, and the rest of the paste. */
-  pending: string | null;
-}
+/** A call to the shell that has not been made yet. */
+type Request = (shell: Shell, place: ShellPlace) => ConsoleReply;
 
 export class Terminal {
-  readonly cluster: Cluster;
-  readonly files = new Map<string, string>();
   readonly history: string[] = [];
   entries: Entry[] = [];
-  editor: Editor | null = null;
+  editor: ConsoleEditor | null = null;
   readonly #store: Store;
-  readonly #shell = new Shell();
-  #jobs: RunningJob[] = [];
-  /** While a long line is being played: what was pasted or typed after it. */
-  #queued: string | null = null;
+  #shell: Shell | undefined;
+  /** A copy of the shell's files, for a new shell after the engine has panicked. */
+  #files: [string, string][] = [];
+  #requests: Request[] = [];
+  /** A long story line is being played, and the requests wait for it. */
+  #isBusy = false;
+  #hasActed = false;
 
   constructor(store: Store) {
     this.#store = store;
-    this.cluster = new Cluster(store);
   }
 
-  get jobs(): RunningJob[] {
-    return this.#jobs.filter(({ start }) => this.cluster.isInEffect(start));
+  /** The clients that run at the moment shown, with their output by then. */
+  get jobs(): ConsoleJob[] {
+    if (!this.entries.some(({ hasJob }) => hasJob)) return [];
+    return this.#call((shell, [session, position]) => shell.jobs(session, position)) ?? [];
   }
 
-  /** The producer that takes what is typed. */
-  get foreground(): RunningJob | undefined {
-    return this.jobs.findLast(({ job }) => job.input !== undefined);
+  /** A producer takes what is typed. */
+  get isProducing(): boolean {
+    return this.jobs.some(({ takesInput }) => takesInput);
   }
 
-  /** Whether Enter should add a line instead of running the text. An empty last line runs it anyway. */
+  /** Whether an act lies in the past of the moment shown, in the run on screen. */
+  isInEffect({ position, line }: ActMark): boolean {
+    const { shown } = this.#store.state;
+    if (shown === null || position > shown.position) return false;
+    return shown.timeline.acts.some((act) => act.position === position && act.line === line);
+  }
+
   needsMore(text: string): boolean {
-    if (this.foreground !== undefined || text.endsWith('\n') || text.length > MAX_CHARACTERS) return false;
-    try {
-      return text.endsWith('\\') || parseLine(cleanPaste(text).replace(PROMPT, '')).incomplete !== undefined;
-    } catch (error) {
-      if (error instanceof Failure) return false;
-      throw error;
-    }
+    return !this.isProducing && this.#call((shell) => shell.needsMore(text)) === true;
+  }
+
+  complete(beforeCursor: string | undefined): Completion {
+    const found = this.#call((shell, [session, position]) => shell.complete(session, position, beforeCursor));
+    return found ?? { typed: '', candidates: [] };
+  }
+
+  annotate(output: string): OutputSpan[] {
+    return this.#call((shell) => shell.annotate(output)) ?? [{ text: output, meaning: null, values: [] }];
   }
 
   /** Runs what was typed or pasted. */
   enter(text: string): void {
-    this.#change(() => {
-      const { foreground } = this;
-      if (text.length > MAX_CHARACTERS) {
-        this.#attempt(this.#addEntry(`${text.slice(0, 60)}…`), () => {
-          throw refusal(notes.tooLarge('characters', MAX_CHARACTERS));
-        });
-      } else if (this.#queued !== null) this.#queued += `\n${cleanPaste(text)}`;
-      else if (foreground !== undefined) this.#feed(foreground, text === '' ? [''] : splitLines(text));
-      else {
-        for (const running of this.jobs.filter(({ job }) => job.isDone?.())) this.#stop(running);
-        // Somebody who has paused wants to see exactly that moment.
-        if (this.#store.state.playing === 'forwards') this.cluster.letLastActSpread();
-        this.#runPaste(cleanPaste(text));
-      }
-    });
+    const playing = this.#isBusy || this.#store.state.playing === 'forwards';
+    this.#requests.push((shell, place) => shell.enter(...place, text, playing));
+    this.#runRequests();
   }
 
-  /** Ctrl+C */
-  stop(running = this.foreground ?? this.jobs.at(-1)): void {
-    if (this.#queued !== null) this.#store.send({ want: 'stop-opening' });
-    else if (running !== undefined) this.#change(() => this.#stop(running));
+  /** Stops a job. Without one it is Ctrl+C. */
+  stop(job?: ConsoleJob): void {
+    if (this.#isBusy) this.#store.send({ want: 'stop-opening' });
+    else {
+      this.#requests.push((shell, place) => shell.stop(...place, job?.id));
+      this.#runRequests();
+    }
   }
 
   saveFile(): void {
     if (this.editor === null) return;
     const { name, text, pending } = this.editor;
-    this.files.set(name, joinLines(splitLines(text)));
+    this.#call((shell) => {
+      shell.writeFile(name, text === '' || text.endsWith('\n') ? text : `${text}\n`);
+      this.#files = shell.files();
+    });
     this.closeEditor();
     if (pending !== null) this.enter(pending);
   }
@@ -109,146 +114,121 @@ export class Terminal {
   }
 
   clear(): void {
-    this.entries = this.#jobs.map(({ entry }) => entry);
+    this.entries = this.entries.filter(({ hasJob }) => hasJob);
+  }
+
+  free(): void {
+    if (isAlive(this.#shell)) this.#shell.free();
+    this.#shell = undefined;
+  }
+
+  /** Null while there is no run or no engine. */
+  #call<T>(work: (shell: Shell, place: ShellPlace) => T): T | null {
+    return this.#store.read((run, { shown }) => {
+      if (!isAlive(this.#shell)) this.#startShell();
+      const shell = this.#shell;
+      if (shown === null || shell === undefined) return null;
+      return run.withSession((session) => work(shell, [session, shown.position, waitBeforeAct(shown)]));
+    });
+  }
+
+  /** After a panic the files are restored. Variables are lost, and running clients stay in the run without their jobs. */
+  #startShell(): void {
+    this.#shell = this.#store.engine.startShell?.();
+    for (const [name, text] of this.#files) this.#shell?.writeFile(name, text);
+    for (const entry of this.entries) Object.assign(entry, { id: 0, hasJob: false });
   }
 
   /** Draws the page once for all that a paste does, then plays what follows from it. */
-  #change(work: () => void): void {
+  #runRequests(): void {
     this.#store.read((_, { playing }) => {
-      const before = this.cluster.lastAct;
-      work();
-      if (this.#queued !== null) return;
+      while (!this.#isBusy) {
+        const request = this.#requests.shift();
+        if (request === undefined) break;
+        const reply = this.#call(request);
+        if (reply !== null) this.#apply(reply);
+      }
+      this.#files = this.#call((shell) => shell.files()) ?? this.#files;
+      if (this.#isBusy) return;
       const wasInterrupted = playing === 'forwards' && this.#store.state.playing === null;
-      if (wasInterrupted || this.cluster.lastAct !== before) this.#store.send({ want: 'play', direction: 'forwards' });
+      if (wasInterrupted || this.#hasActed) this.#store.send({ want: 'play', direction: 'forwards' });
+      this.#hasActed = false;
     });
+    if (!this.#isBusy) this.#requests = [];
   }
 
-  #runPaste(text: string): void {
-    const hasPrompts = PROMPT.test(text);
-    let rest = text;
-    while (rest !== '') {
-      rest = this.#runLine(
-        rest
-          .replace(PROMPT, '')
-          .replace(/^\s*> (?=\S*kafka-)/, '')
-          .trimStart(),
-      );
-      const { foreground } = this;
-      if (foreground !== undefined || hasPrompts) {
-        // Up to the next command, the lines are a producer's input, or output that was copied along.
-        const lines = splitLines(rest);
-        const next = lines.findIndex((line) => PROMPT.test(line) || /^>?\^[CD]|^\S*kafka-\S+ +--/.test(line));
-        const between = lines.splice(0, next < 0 ? lines.length : next);
-        rest = lines.join('\n').replace(/^>?\^[CD].*\n?/, '');
-        const filled = between.filter((line) => !/^>?\s*$/.test(line));
-        if (foreground !== undefined) {
-          this.#feed(
-            foreground,
-            filled.map((line) => line.replace(/^>/, '')),
-          );
-          if (next >= 0) this.#stop(foreground);
-        } else if (filled.length > 0) this.entries.at(-1)?.output.push({ kind: 'note', text: notes.skippedOutput });
+  #apply({ moves, entries, editor, deferred, rest }: ConsoleReply): void {
+    const store = this.#store;
+    for (const move of moves) {
+      if ('lines' in move) {
+        const error = store.act(move.lines);
+        if (error !== null) throw new Error(`the run refuses what its copy did: ${error.message}`);
+        this.#hasActed = true;
+      } else {
+        store.send({ want: 'go-ahead', time: move.time });
+        store.send({ want: 'go', position: move.position });
       }
-      if (this.#queued !== null) {
-        this.#queued = rest;
-        return;
-      }
-      if (rest !== '') this.cluster.letLastActSpread();
     }
+    const last = entries.map((entry) => this.#record(entry)).at(-1);
+    this.editor = editor ?? this.editor;
+    if (deferred === null || last === undefined) return;
+    if (rest !== '') this.#requests.unshift((shell, place) => shell.resume(...place, rest));
+    if ('line' in deferred) this.#actInSlices(last, deferred.line);
+    else store.send({ want: 'go-ahead', time: (store.state.shown?.time ?? 0) + deferred.micros });
   }
 
-  #actInSlices(entry: Entry, line: string): void {
-    const done = (error: StoryError | null) => {
-      const rest = this.#queued;
-      if (rest === null) return this.cluster.acted(error);
-      this.#queued = null;
-      this.#change(() => {
-        this.#attempt(entry, () => this.cluster.acted(error));
-        if (rest !== '') this.cluster.letLastActSpread();
-        this.#runPaste(rest);
-      });
-    };
-    const stopped = () => {
-      this.#queued = null;
-      entry.failed = true;
-      entry.output.push({ kind: 'note', text: notes.stopped });
-    };
-    if (this.#store.actInSlices(line, done, stopped)) this.#queued = '';
-  }
-
-  /** Runs the first command line of a text, and returns what is still to run. */
-  #runLine(text: string): string {
-    if (/^(#|$)/.test(text)) return text.replace(/^.*\n?/, '');
-    const entry = this.#addEntry(text);
-    const { editor } = this;
-    let rest = '';
-    let isSequence = false;
-    this.#attempt(entry, (context) => {
-      const line = parseLine(text);
-      if (line.incomplete !== undefined) throw refusal(line.incomplete);
-      rest = line.rest;
-      isSequence = line.commands.filter(({ after, words }) => after !== '|' && words.length > 0).length > 1;
-      entry.command = text.slice(0, text.length - rest.length).trimEnd();
-      this.#runCommands(entry.command, line.commands, context);
-    });
-    if (this.history.at(-1) !== entry.command) this.history.push(entry.command);
-    if (this.editor === null || this.editor === editor) return rest;
-    // Running `a; b` again for the sake of b would repeat a.
-    if (isSequence) this.editor.pending = null;
-    if (rest !== '') this.editor.pending = `${this.editor.pending ?? ''}\n${rest}`;
-    return '';
-  }
-
-  #runCommands(source: string, commands: SimpleCommand[], context: Context): void {
-    if (source === 'clear' || source === 'cls') this.clear();
-    else if (source === 'history') context.stdout(joinLines(this.history));
-    else this.#shell.run(commands, context);
-  }
-
-  #feed(running: RunningJob, lines: string[]): void {
-    const { entry, job } = running;
-    entry.output.push({ kind: 'input', text: joinLines(lines.map((line) => `>${line}`)) });
-    if (!this.#attempt(entry, () => job.input?.(lines))) this.#stop(running);
-  }
-
-  #stop(running: RunningJob): void {
-    if (!this.#jobs.includes(running)) return;
-    this.#jobs = this.#jobs.filter((other) => other !== running);
-    this.entries = [...this.entries.filter((other) => other !== running.entry), running.entry];
-    this.#attempt(running.entry, () => running.job.stop());
-  }
-
-  #addEntry(command: string): Entry {
-    const entry = { command, output: [], failed: false, act: undefined };
-    this.entries = [...this.entries.slice(1 - MAX_ENTRIES), entry];
+  /** Adds an entry to the transcript, or adds to the one with its id. */
+  #record({ id, kind, command, output, failed, action, hasJob }: ConsoleEntry): Entry {
+    const known = this.entries.find((entry) => entry.id === id);
+    const entry = known ?? { id, command, output: [], failed, act: undefined, hasJob };
+    if (known === undefined || kind === 'job-end') {
+      const firstKept = this.entries.length - MAX_ENTRIES + 1;
+      const kept = this.entries.filter((other, index) => other !== entry && (index >= firstKept || other.hasJob));
+      this.entries = [...kept, entry];
+    }
+    entry.output = entry.output.concat(output);
+    entry.failed ||= failed;
+    entry.act ??= this.#store.state.shown?.timeline.acts.findLast(({ position }) => position === action);
+    entry.hasJob = hasJob;
+    if (kind === 'clear') this.clear();
+    if (kind === 'history') entry.output.push({ kind: 'output', text: this.history.join('\n') });
+    if (kind !== 'input' && kind !== 'job-end' && this.history.at(-1) !== command) {
+      this.history.push(command);
+    }
     return entry;
   }
 
-  #attempt(entry: Entry, work: (context: Context) => void): boolean {
-    const before = this.cluster.lastAct;
-    const context = this.#context(entry);
-    const ok = attempt(context, () => work(context));
-    entry.failed ||= !ok;
-    if (this.cluster.lastAct !== before) entry.act ??= this.cluster.lastAct;
-    return ok;
-  }
-
-  #context(entry: Entry): Context {
-    const { cluster, files } = this;
-    const write = (kind: 'output' | 'note') => (text: string) => text !== '' && entry.output.push({ kind, text });
-    return {
-      cluster,
-      files,
-      stdin: null,
-      isPiped: false,
-      stdout: write('output'),
-      stderr: write('output'),
-      note: write('note'),
-      actInSlices: (line) => this.#actInSlices(entry, line),
-      keepRunning: (job) => cluster.lastAct && this.#jobs.push({ job, entry, start: cluster.lastAct }),
-      edit: (name, draft, thenRunAgain) => {
-        this.editor = { name, text: files.get(name) ?? draft, pending: thenRunAgain ? entry.command : null };
-      },
+  #actInSlices(entry: Entry, line: string): void {
+    const fail = (text: string) => {
+      entry.failed = true;
+      entry.output.push({ kind: 'note', text });
     };
+    const done = (error: StoryError | null) => {
+      const { shown } = this.#store.state;
+      if (error !== null) fail(words.storyError(error));
+      else if (shown !== null) {
+        entry.act = lastAct(shown.timeline);
+        this.#hasActed = true;
+      }
+      // A short line is done before `actInSlices` returns, and the loop over the requests is still running.
+      if (!this.#isBusy) return;
+      this.#isBusy = false;
+      this.#runRequests();
+    };
+    const stopped = () => {
+      this.#isBusy = false;
+      this.#requests = [];
+      fail(words.stopped);
+    };
+    this.#isBusy = this.#store.actInSlices(line, done, stopped);
+  }
+}
+
+/** A restart of the engine, by any element of the page, ends all its objects. */
+function isAlive(shell: Shell | undefined): shell is Shell {
+  try {
+    return shell?.needsMore('') === false;
+  } catch {
+    return false;
   }
 }

@@ -2,11 +2,12 @@
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
+import type { ConsoleEditor } from '../engine/view';
 import { closedBefore } from '../model/console';
 import type { Store } from '../model/store';
 import { terminalWords as words } from '../text/terminal';
 import { Prompt } from './prompt';
-import { type Editor, Terminal } from './terminal';
+import { Terminal } from './terminal';
 import { transcript } from './transcript';
 
 export class TerminalView {
@@ -56,6 +57,7 @@ export class TerminalView {
 
   end(): void {
     this.close();
+    this.#terminal.free();
   }
 
   #perform(work: () => void): void {
@@ -87,7 +89,7 @@ export class TerminalView {
     );
   }
 
-  #editor(editor: Editor): TemplateResult {
+  #editor(editor: ConsoleEditor): TemplateResult {
     const save = () => this.#perform(() => this.#terminal.saveFile());
     const cancel = () => this.#perform(() => this.#terminal.closeEditor());
     const type = (event: Event) => {

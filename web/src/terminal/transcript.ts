@@ -3,57 +3,57 @@
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { ConsoleJob } from '../engine/view';
 import { explainedOutput } from '../panel/console';
 import { terminalWords as words } from '../text/terminal';
-import { joinLines, splitLines } from './command';
-import type { Entry, RunningJob, Terminal } from './terminal';
+import type { Entry, Terminal } from './terminal';
 
 /** Of one output; pipes and files get all lines. */
 const SHOWN_LINES = 400;
 
-export function transcript(terminal: Terminal, stop: (job: RunningJob) => void): TemplateResult {
-  const { entries, jobs, foreground, cluster } = terminal;
+export function transcript(terminal: Terminal, stop: (job: ConsoleJob) => void): TemplateResult {
+  const { jobs, entries } = terminal;
+  const foreground = jobs.findLast(({ takesInput }) => takesInput);
   const background = jobs.filter((job) => job !== foreground);
-  const listed = entries.filter((entry) => !background.some((job) => job.entry === entry));
+  const listed = entries.filter(({ id }) => !background.some(({ entry }) => entry === id));
   const item = (entry: Entry, at: number) => {
-    const isUndone = entry.act !== undefined && !cluster.isInEffect(entry.act);
+    const isUndone = entry.act !== undefined && !terminal.isInEffect(entry.act);
     const isLast = at === listed.length - 1;
     const status = isUndone ? words.notInEffect : entry.failed ? words.failed : '';
+    // Only the latest output explains its fields: each of them is a tab stop.
     return html`<div class="typed ${isUndone ? 'undone' : entry.failed ? 'failed' : ''}">
       <p class="typed-head"><b>${entry.command}</b> <span class="typed-status">${status}</span></p>
-      ${guard([entry.output.length, isLast], () => output(entry, isLast))}
-      ${entry === foreground?.entry ? lastLines(foreground.job.output(), true) : nothing}
+      ${guard([entry.output.length, isLast], () => output(entry, isLast ? terminal : null))}
+      ${entry.id === foreground?.entry ? lastLines(foreground.output, terminal) : nothing}
     </div>`;
   };
+  const running = (job: ConsoleJob) => html`<div class="job">
+    <p class="typed-head"><b>${job.command}</b></p>
+    <button type="button" class="quiet-button" @click=${() => stop(job)}>${words.stop}</button>
+    <div class="scrollback" role="group" tabindex="0" aria-label=${words.runningOutput(job.command)}>
+      <div>
+        ${entries.filter(({ id }) => id === job.entry).map((entry) => output(entry, null))}
+        ${job.output === '' ? note(words.waitingForRecords) : lastLines(job.output, null)}
+      </div>
+    </div>
+  </div>`;
   return html`<div class="transcript scrollback" role="log" tabindex="0" aria-label=${words.transcript}>
       <div>${repeat(listed, (entry) => entry, item)}</div>
     </div>
-    ${background.map(
-      (running) => html`<div class="job">
-        <p class="typed-head"><b>${running.entry.command}</b></p>
-        <button type="button" class="quiet-button" @click=${() => stop(running)}>${words.stop}</button>
-        <div class="scrollback" role="group" tabindex="0" aria-label=${words.runningOutput(running.entry.command)}>
-          <div>${output(running.entry, false)}${jobOutput(running.job.output())}</div>
-        </div>
-      </div>`,
-    )}`;
+    ${background.map(running)}`;
 }
 
-function jobOutput(text: string): TemplateResult {
-  return text === '' ? note(words.waitingForRecords) : lastLines(text, false);
-}
-
-/** Only the latest output explains its fields: each of them is a tab stop. */
-function output(entry: Entry, explains: boolean): TemplateResult[] {
+/** Without an `annotator`, the fields of the output are not explained. */
+function output(entry: Entry, annotator: Terminal | null): TemplateResult[] {
   return entry.output.map(({ kind, text }) =>
-    kind === 'note' ? note(text) : lastLines(text, explains && kind === 'output'),
+    kind === 'note' ? note(text) : lastLines(text, kind === 'output' ? annotator : null),
   );
 }
 
-function lastLines(text: string, explains: boolean): TemplateResult {
-  const lines = splitLines(text);
-  const shown = joinLines(lines.slice(-SHOWN_LINES));
-  return html`<pre>${explains ? explainedOutput(shown) : shown}</pre>
+function lastLines(text: string, annotator: Terminal | null): TemplateResult {
+  const lines = text === '' ? [] : text.replace(/\n$/, '').split('\n');
+  const shown = [...lines.slice(-SHOWN_LINES), ''].join('\n');
+  return html`<pre>${annotator === null ? shown : explainedOutput(annotator.annotate(shown))}</pre>
     ${lines.length > SHOWN_LINES ? note(words.earlierLines(lines.length - SHOWN_LINES)) : nothing}`;
 }
 

@@ -1,5 +1,6 @@
 // The console: what Kafka's command line prints, and what each field or line of it means.
 
+import type { OutputMeaning, OutputSpan } from '../engine/view';
 import type { Tool } from './tools';
 
 export const consoleWords = {
@@ -57,34 +58,18 @@ export function optionName(tool: Tool, option: string): string {
   return name === 'time' ? `--time ${value}` : name === 'only' ? `--${value}` : `--${name}`;
 }
 
-/** A span of output, with an explanation if it has one. */
-export interface Piece {
-  text: string;
-  /** The name of a field. */
-  field: string | null;
-  meaning: string | null;
-}
-
-/** Splits output into spans that concatenate to exactly the original. */
-export function printed(output: string): Piece[] {
-  return output.split(/(\n+)/).flatMap((line): Piece[] => {
-    const whole = lines.find(([form]) => form.test(line));
-    if (whole !== undefined) return [{ text: line, field: null, meaning: whole[1](line.match(whole[0]) ?? []) }];
-    return line.split(/(\t+)/).flatMap((text): Piece[] => {
-      if (text === '') return [];
-      const [, field, value] = text.match(/^([A-Z][A-Za-z ]*): ?(.*)$/) ?? [];
-      const meaning = field === undefined ? undefined : meanings[field]?.(value ?? '');
-      return [{ text, field: meaning === undefined ? null : (field ?? null), meaning: meaning ?? null }];
-    });
-  });
+export function meaningOf({ meaning, values }: OutputSpan): string | null {
+  if (meaning === null) return null;
+  const sentence = meanings[meaning];
+  return typeof sentence === 'string' ? sentence : sentence(...values);
 }
 
 const none = 'none';
 
-/** By the names that Kafka prints. */
-const meanings: Record<string, (value: string) => string> = {
+/** Fields by the names that Kafka prints, then kinds of lines. */
+const meanings: Record<OutputMeaning, string | ((...values: string[]) => string)> = {
   Topic: (value) => `The name of the topic, ${value}.`,
-  TopicId: () =>
+  TopicId:
     'Given when the topic was created and never used again: a topic deleted and created anew under the same name has another. Kafka draws it at random.',
   PartitionCount: (value) => `The topic has ${value} ${value === '1' ? 'partition' : 'partitions'}, numbered from 0.`,
   ReplicationFactor: (value) =>
@@ -114,76 +99,30 @@ const meanings: Record<string, (value: string) => string> = {
       : `Who led when the partition was left without a leader: broker ${value}. When ISR and ELR are both empty it is the one that may lead again. It may lack committed records.`,
   'Adding Replicas': (value) => `A reassignment is adding: ${value}. They join once they have caught up.`,
   'Removing Replicas': (value) => `A reassignment is removing: ${value}. They go once the added ones are in the ISR.`,
+  offset: (topic, partition, offset) =>
+    `Offset ${offset} in partition ${partition} of ${topic}. With --time latest it is the high watermark: what is below it can be read. With --time earliest it is where the log starts.`,
+  'offset-skipped':
+    'The leader gave no offset, or there is none. The tool says so and goes on with the other partitions.',
+  elected: 'The controller has written another leader for these. Brokers learn of it as they read the metadata log.',
+  'already-elected': 'Nothing was to be done: the leader these have is the one that was asked for.',
+  'election-failed': 'The controller found nobody that it may make the leader.',
+  exception: 'The head of a stack trace, of which the places in Kafka’s own files are left out here.',
+  'elections-failed': 'The tool ends with an error when at least one election failed.',
+  plan: 'A plan: partitions with the brokers that shall hold them, the preferred leader first. “any” leaves the directory to the broker.',
+  rollback: 'What stands above is where the partitions are now: executing it would move them back.',
+  'move-started':
+    'The controller has noted the new replicas. They fetch like any follower; old ones go when all new ones are in the ISR.',
+  'move-cancelled': 'Added replicas go again. The others stay, in the order the reassignment gave them.',
+  'move-in-progress': 'Some added replica is not in the ISR yet.',
+  'move-completed': 'The replicas are those of the plan, in its order.',
+  'no-move': 'Nothing moves, and the replicas are not those of the plan.',
+  throttles: 'A limit set for the move is taken away again. There are no throttles in this model.',
+  move: 'A partition on the move: all who hold it or will, who is being added, who will be removed once these are in the ISR.',
+  created: 'The controller has written the topic. Brokers learn of it as they read the metadata log.',
+  'metric-names': 'Names of metrics write both characters as underscores.',
+  retry: 'A batch is sent again. Its records are not lost, and the application hears nothing of it.',
+  'send-failed': 'A record failed for good, and the tool goes on. It may be stored all the same.',
+  'unknown-broker': 'The tool asked for nothing: it knows of no such broker among those that are alive.',
+  'no-directory-moves': 'Between the directories of one broker nothing is being moved. In this model nothing ever is.',
+  error: 'The tool or the controller refused, or no answer came in time.',
 };
-
-export const consoleFields: readonly string[] = Object.keys(meanings);
-
-/** Lines that are explained as a whole. */
-const lines: readonly (readonly [RegExp, (found: readonly string[]) => string])[] = [
-  [
-    /^([\w.-]+):(\d+):(\d+)$/,
-    ([, topic, partition, offset]) =>
-      `Offset ${offset} in partition ${partition} of ${topic}. With --time latest it is the high watermark: what is below it can be read. With --time earliest it is where the log starts.`,
-  ],
-  [
-    /^Skip getting offsets/,
-    () => 'The leader gave no offset, or there is none. The tool says so and goes on with the other partitions.',
-  ],
-  [
-    /^Successfully completed leader election/,
-    () => 'The controller has written another leader for these. Brokers learn of it as they read the metadata log.',
-  ],
-  [
-    /^Valid replica already elected/,
-    () => 'Nothing was to be done: the leader these have is the one that was asked for.',
-  ],
-  [/^Error completing leader election/, () => 'The controller found nobody that it may make the leader.'],
-  [
-    /^\t?(?:Suppressed: |Caused by: )?(?:org|java)\.[\w.]+Exception: /,
-    () => 'The head of a stack trace, of which the places in Kafka’s own files are left out here.',
-  ],
-  [/replica\(s\) could not be elected$/, () => 'The tool ends with an error when at least one election failed.'],
-  [
-    /^\{"version":1/,
-    () =>
-      'A plan: partitions with the brokers that shall hold them, the preferred leader first. “any” leaves the directory to the broker.',
-  ],
-  [/^Save this to use/, () => 'What stands above is where the partitions are now: executing it would move them back.'],
-  [
-    /^Successfully started partition reassignment/,
-    () =>
-      'The controller has noted the new replicas. They fetch like any follower; old ones go when all new ones are in the ISR.',
-  ],
-  [
-    /^Successfully cancelled/,
-    () => 'Added replicas go again. The others stay, in the order the reassignment gave them.',
-  ],
-  [/is still in progress\.$/, () => 'Some added replica is not in the ISR yet.'],
-  [/^Reassignment of partition .* is completed\.$/, () => 'The replicas are those of the plan, in its order.'],
-  [/^There is no active reassignment/, () => 'Nothing moves, and the replicas are not those of the plan.'],
-  [
-    /^Clearing (broker|topic)-level throttles/,
-    () => 'A limit set for the move is taken away again. There are no throttles in this model.',
-  ],
-  [
-    /: replicas: .*\.$/,
-    () =>
-      'A partition on the move: all who hold it or will, who is being added, who will be removed once these are in the ISR.',
-  ],
-  [/^Created topic /, () => 'The controller has written the topic. Brokers learn of it as they read the metadata log.'],
-  [/^WARNING: Due to limitations in metric names/, () => 'Names of metrics write both characters as underscores.'],
-  [
-    /^\[[\d :,-]+\] WARN /,
-    () => 'A batch is sent again. Its records are not lost, and the application hears nothing of it.',
-  ],
-  [/^\[[\d :,-]+\] ERROR /, () => 'A record failed for good, and the tool goes on. It may be stored all the same.'],
-  [
-    /^Error: Unknown broker id/,
-    () => 'The tool asked for nothing: it knows of no such broker among those that are alive.',
-  ],
-  [
-    /^None of the specified partition moves/,
-    () => 'Between the directories of one broker nothing is being moved. In this model nothing ever is.',
-  ],
-  [/^Error /, () => 'The tool or the controller refused, or no answer came in time.'],
-];

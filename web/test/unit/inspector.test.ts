@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import describeSource from '../../../crates/tools/src/printed/topics.rs?raw';
 import readMessage from '../../../crates/view/src/read_message.rs?raw';
 import type { Board } from '../../src/engine/view';
 import type { Thing } from '../../src/model/thing';
 import { inspect } from '../../src/panel/inspector';
-import { consoleFields, printed } from '../../src/text/console';
 import { fieldMeanings, leadershipOf, stateMeaning } from '../../src/text/inspector';
 import { elected, judged, produced, start } from '../fixtures/boards';
 
@@ -82,65 +80,5 @@ describe('the inspector', () => {
 
   it('has a meaning for every state of a process', () => {
     expect(Object.values(stateMeaning).every((meaning) => meaning.endsWith('.'))).toBe(true);
-  });
-});
-
-describe('the console', () => {
-  const output =
-    'Topic: orders.placed\tTopicId: Px1g16dlj5HuLKWifvQd8Q\tPartitionCount: 1\tReplicationFactor: 3\tConfigs: \n' +
-    '\tTopic: orders.placed\tPartition: 0\tLeader: none\tReplicas: 1,2,3\tIsr: \tElr: 1,2\tLastKnownElr: \n';
-
-  it('loses no letter of the output', () => {
-    expect(
-      printed(output)
-        .map(({ text }) => text)
-        .join(''),
-    ).toBe(output);
-  });
-
-  it('explains every field that is printed', () => {
-    const fields = printed(output).filter(({ field }) => field !== null);
-    expect(fields.map(({ field }) => field)).toEqual([
-      ...['Topic', 'TopicId', 'PartitionCount', 'ReplicationFactor', 'Configs'],
-      ...['Topic', 'Partition', 'Leader', 'Replicas', 'Isr', 'Elr', 'LastKnownElr'],
-    ]);
-    for (const { meaning } of fields) expect(meaning).toMatch(/\.$/);
-    expect(fields[7]?.meaning).toMatch(/offline/);
-  });
-
-  it('knows every field that the engine can print', () => {
-    const names = [...describeSource.matchAll(/(?:\\t|")([A-Z][A-Za-z ]+): ?\{/g)].map(([, name]) => name as string);
-    expect(names.length).toBeGreaterThan(8);
-    expect(names.filter((name) => !consoleFields.includes(name))).toEqual([]);
-  });
-
-  it('leaves an error of the command line as it is', () => {
-    const error = "Error while executing topic command : Topic 'x' does not exist as expected\n";
-    expect(printed(error).every(({ field }) => field === null)).toBe(true);
-  });
-
-  // A line of each layout that Kafka's tools print.
-  it.each([
-    'orders.placed:0:42',
-    'Skip getting offsets for topic-partition t-0 due to error: org.apache.kafka.common.errors.TimeoutException: x',
-    'org.apache.kafka.tools.AdminCommandFailedException: 1 replica(s) could not be elected',
-    'Caused by: org.apache.kafka.common.errors.InvalidConfigurationException: x',
-    'Error: Unknown broker id 4',
-    'None of the specified partition moves are active.',
-    'Successfully completed leader election (PREFERRED) for partitions foo-0, foo-1',
-    'Valid replica already elected for partitions foo-2',
-    'Error completing leader election (UNCLEAN) for partition: foo-3: EXCEPTION_CLASS: message',
-    '{"version":1,"partitions":[{"topic":"foo","partition":0,"replicas":[1],"log_dirs":["any"]}]}',
-    'Successfully started partition reassignments for foo-0,foo-1',
-    'Reassignment of partition foo-0 is completed.',
-    'Reassignment of partition foo-1 is still in progress.',
-    'There is no active reassignment of partition foo-2, but replica set is 0,1 rather than 2,3.',
-    'foo-0: replicas: 0,1,2,3. adding: 3. removing: 0.',
-    'Successfully cancelled partition reassignment for: foo-0',
-    '[2026-01-05 10:00:00,123] WARN [Producer clientId=console-producer] Got error produce response (Sender)',
-  ])('explains the line: %s', (line) => {
-    const pieces = printed(`${line}\n`);
-    expect(pieces.map(({ text }) => text).join('')).toBe(`${line}\n`);
-    expect(pieces[0]?.meaning).toMatch(/\.$/);
   });
 });
