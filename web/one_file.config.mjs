@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { gzip } from 'pako';
 import { defineConfig } from 'vite';
+import { scriptAndModule } from '../tools/one_file.mjs';
 import { reels } from '../tools/reels/reels.mjs';
 import { noAddressInGlue } from './vite.config.mjs';
 
@@ -16,7 +17,12 @@ export default defineConfig({
     outDir: 'dist-package',
     emptyOutDir: false,
     target: 'es2022',
-    lib: { entry: 'web/src/element/index.ts', formats: ['es'], fileName: () => 'highwater-playground.inline.js' },
+    lib: {
+      entry: 'web/src/element/index.ts',
+      formats: ['iife'],
+      name: 'highwaterExports',
+      fileName: () => 'highwater-playground.inline.js',
+    },
     rolldownOptions: { output: { codeSplitting: false, minify: true } },
   },
   worker: { plugins: () => [noAddressInGlue()] },
@@ -25,6 +31,7 @@ export default defineConfig({
     moduleWithin('planner', 'planner_module.ts'),
     noReels(),
     noAddressInGlue(),
+    scriptAndModule(),
   ],
 });
 

@@ -182,6 +182,8 @@ export class ShareDialog {
   #choices(): TemplateResult | typeof nothing {
     const { tab, embed, dark, idle } = this.#chosen;
     switch (tab) {
+      case 'link':
+        return pageAddress(this.#host).startsWith('file:') ? html`<p class="share-about">${words.onDisk}</p>` : nothing;
       case 'embed':
         return embedForm(embed, (choices) => this.#choose({ embed: choices }));
       case 'picture':

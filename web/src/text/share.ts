@@ -117,6 +117,7 @@ export const shareWords = {
     text: 'Copy text',
     diagram: 'Copy diagram',
   },
+  onDisk: 'This link names a file on your computer. The part that begins with # opens in any copy of the playground.',
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying. It is selected: press Ctrl+C, or ⌘C on a Mac.',
   download: 'Download SVG',

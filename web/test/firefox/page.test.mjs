@@ -4,7 +4,11 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { preview } from 'vite';
+import { pasted, writeOneFileForms } from '../fixtures/one_file_forms.mjs';
 import { openFirefox, until } from './driver.mjs';
+
+/** WebDriver's code for the key. */
+const ENTER = '\uE007';
 
 let server;
 let firefox;
@@ -110,4 +114,61 @@ test('an embed in a narrow place plays from its reel', async () => {
   await firefox.run(() => document.querySelector('highwater-playground').play());
   await until(async () => (await of('position')) > begin + 5, 'it plays');
   assert.equal(await of('digest'), null);
+});
+
+test('from the disk: highwater.html, and the one-file script in a plain script tag', async (t) => {
+  const files = await writeOneFileForms();
+  const told = (pattern) => until(async () => pattern.test(await text('#headline')), String(pattern));
+
+  await t.test('free play', async () => {
+    await firefox.goto(files.page);
+    await until(() => of('digest'), 'the engine is there');
+    await firefox.click(button('Send a record'));
+    await told(/^Record 6 is safe/);
+  });
+
+  await t.test('the console', async () => {
+    await firefox.click(button('Tools'));
+    await firefox.click(button('Console'));
+    await until(() => text('.command-line'), 'the console is open');
+    await firefox.press(within('.command-line textarea'), `kafka-topics --describe${ENTER}`);
+    await until(async () => /PartitionCount: 1/.test(await text('[role=log][aria-label^=Commands]')), 'the output');
+  });
+
+  await t.test('a story', async () => {
+    await firefox.goto(`${files.page}?story=replication_factor_one`);
+    await told(/^notes has one copy/);
+    const begin = await of('position');
+    await firefox.click(button('Next step'));
+    await until(async () => (await of('position')) > begin, 'it plays');
+  });
+
+  await t.test('a paste, answered in a worker', async () => {
+    await firefox.run(() => {
+      // The page answers on its main thread if the worker fails, so the worker's reply is watched for.
+      const script = document.createElement('script');
+      script.text = `Worker = class extends Worker {
+        constructor(...all) {
+          super(...all);
+          this.addEventListener('message', () => { document.documentElement.dataset.worker = 'replied'; });
+        }
+      }`;
+      document.head.append(script);
+    });
+    await firefox.click(button('Your cluster'));
+    const cluster = `(${within('.cluster-room')})().shadowRoot`;
+    await until(() => firefox.run(`() => ${cluster}.querySelector('#paste') !== null`), 'the field for the paste');
+    await firefox.press(`() => ${cluster}.querySelector('#paste')`, pasted.text);
+    await firefox.click(`() => ${cluster}.querySelector('.entry .primary')`);
+    await until(async () => (await firefox.run(`() => ${cluster}.textContent`)).includes(pasted.answer), 'the answer');
+    assert.equal(await firefox.run(() => document.documentElement.dataset.worker), 'replied');
+  });
+
+  await t.test('a plain script tag', async () => {
+    await firefox.goto(files.embed);
+    await told(/^notes has one copy/);
+    const begin = await of('position');
+    await firefox.click(button('Next step'));
+    await until(async () => (await of('position')) > begin, 'it plays');
+  });
 });
