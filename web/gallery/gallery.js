@@ -1,5 +1,12 @@
 // @ts-check
-// The gallery's copy buttons.
+// The gallery's script tag and copy buttons.
+
+// The tag names the folder that the gallery is served from, by the rules of web/src/share/site_folder.ts.
+const served = new URL('./', location.href);
+const isPreview = /^(localhost|127\.0\.0\.1|0\.0\.0\.0|\[::1\])$/.test(served.hostname);
+const folder = isPreview ? served.pathname : served.href;
+const tag = /** @type {Element} */ (document.querySelector('header .code pre'));
+if (folder !== '/') tag.textContent = tag.textContent.replace('/highwater/', () => folder);
 
 for (const button of document.querySelectorAll('.code button')) {
   const label = button.textContent;

@@ -5,6 +5,7 @@ import { beside, hasPageBeside, isLocal } from '../engine/beside';
 import { embedFormWords as words } from '../text/share';
 import { checkbox } from './checkbox';
 import { type EmbedFormat, embedFormats, folderOf } from './embed';
+import { siteFolder } from './site_folder';
 
 export interface EmbedChoices {
   format: EmbedFormat;
@@ -18,11 +19,9 @@ const KEY = 'highwater-embed';
 
 export function rememberedChoices(): EmbedChoices {
   const { format, folder, withScript, bare } = stored();
-  // An address on the writer's own computer would work for no reader.
-  const usualFolder = hasPageBeside && !isLocal(beside('./')) ? beside('./') : '/highwater/';
   return {
     format: embedFormats.find((known) => known === format) ?? 'html',
-    folder: typeof folder === 'string' ? folder : usualFolder,
+    folder: typeof folder === 'string' ? folder : siteFolder(hasPageBeside ? beside('./') : null),
     withScript: withScript !== false,
     bare: bare !== false,
   };

@@ -122,7 +122,7 @@ test('an embed opens in full at its moment, where Share gives a frame and rememb
   };
   const folder = full.getByLabel('Where does your site serve the files?');
   await openEmbedTab();
-  assert.equal(await folder.inputValue(), '/highwater/');
+  assert.equal(await folder.inputValue(), '/some/where/');
   await folder.fill(` "${site.address}highwater-playground.js" `);
   await full.getByText('works only on your computer').waitFor();
   await full.getByRole('radio', { name: 'iframe' }).check();
@@ -150,6 +150,7 @@ test('the gallery has every story, loads only what is looked at, and plays them 
   );
   assert.deepEqual(asked.toSorted(), ['gallery.css', 'gallery.html', 'gallery.js', 'highwater-playground.js']);
 
+  await page.getByText('<script type="module" src="/some/where/highwater-playground.js"></script>').waitFor();
   await page.getByLabel('Dark').check();
   await page.getByRole('button', { name: 'Copy code' }).last().click();
   await page.getByText('Copied', { exact: true }).waitFor();

@@ -11,6 +11,7 @@ import { asciidoc, markdown, mdx, vue, withFrontMatter } from './pages.mjs';
  * @property {string} pages The folder of the pages.
  * @property {string} assets The folder that gets `highwater/`.
  * @property {string} output The folder of the built site.
+ * @property {string} [base] The path that the site is published under, if not `/`.
  * @property {string} [served] Where `highwater/` is in the built site, if not at its top.
  * @property {string} [stories] The folder of payments.story, if the generator does not publish it from beside the page.
  * @property {string} [src]
@@ -22,6 +23,8 @@ import { asciidoc, markdown, mdx, vue, withFrontMatter } from './pages.mjs';
  * @property {number} [port] MkDocs navigates on the client only at the address that its configuration names.
  * @property {RegExp} [tolerated] Known errors in the browser's console.
  */
+
+const base = '/handbook/';
 
 /** Where a page is published as a folder, `src` is looked for in that folder first. */
 const firstTry = /second\/payments\.story/;
@@ -54,6 +57,7 @@ export const generators = {
     dark: ['.theme-toggle'],
   },
   vitepress: {
+    base,
     dialect: vue,
     tool: 'vitepress',
     build: 'vitepress build',
@@ -75,6 +79,7 @@ export const generators = {
     dark: ['#mdbook-theme-toggle', '#mdbook-theme-navy'],
   },
   docusaurus: {
+    base,
     dialect: mdx,
     tool: 'docusaurus',
     build: 'docusaurus build',
@@ -87,18 +92,20 @@ export const generators = {
     clientSide: true,
   },
   starlight: {
+    base,
     // A click cancels Starlight's prefetch of the page.
     tolerated: new RegExp(`${firstTry.source}|(second|pasted)/ failed`),
     dialect: mdx,
     tool: 'astro',
     build: 'astro build',
-    target: (page) => `/${page}/`,
+    target: (page) => `${base}${page}/`,
     pages: 'src/content/docs',
     assets: 'public',
     stories: 'public',
     output: 'dist',
   },
   astro: {
+    base,
     tolerated: firstTry,
     dialect: withFrontMatter('layout: ../Page.astro'),
     tool: 'astro',
@@ -107,10 +114,11 @@ export const generators = {
     assets: 'public',
     stories: 'public',
     output: 'dist',
-    target: (page) => `/${page}/`,
+    target: (page) => `${base}${page}/`,
     clientSide: true,
   },
   quarto: {
+    base,
     dialect: { ...withFrontMatter(), extension: 'qmd' },
     tool: 'conda',
     build: 'quarto render --quiet',
@@ -121,11 +129,12 @@ export const generators = {
     dark: ['.quarto-color-scheme-toggle'],
   },
   hugo: {
+    base,
     tolerated: firstTry,
     dialect: withFrontMatter(),
     tool: 'conda',
     build: 'hugo',
-    target: (page) => `/${page}/`,
+    target: (page) => `${base}${page}/`,
     pages: 'content',
     assets: 'static',
     output: 'public',
@@ -133,6 +142,7 @@ export const generators = {
     numbered: 'highwater {linenos=table}',
   },
   jekyll: {
+    base,
     dialect: withFrontMatter('layout: page'),
     tool: 'jekyll',
     build: 'jekyll build --quiet',
@@ -155,6 +165,7 @@ export const generators = {
     src: '_attachments/payments.story',
   },
   reveal: {
+    base,
     dialect: markdown,
     tool: 'reveal',
     build: 'cp -R ../node_modules/reveal.js/dist reveal',

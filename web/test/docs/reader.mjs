@@ -28,7 +28,7 @@ export async function visit(folder, options, work) {
   const { page, problems } = await openPage({ browser });
   await page.setViewportSize({ width: 1300, height: 900 });
   await page.context().route(
-    ({ hostname }) => hostname !== '127.0.0.1',
+    ({ protocol, hostname }) => protocol !== 'file:' && hostname !== '127.0.0.1',
     (route) => route.abort(),
   );
   page.on(

@@ -19,10 +19,12 @@ const types = {
 };
 
 /** @param {string} folder */
-export async function serve(folder, { port = 0, headers = {}, wasm = types['.wasm'] } = {}) {
+export async function serve(folder, { port = 0, base = '/', headers = {}, wasm = types['.wasm'] } = {}) {
   const server = createServer((request, answer) => {
     const path = decodeURIComponent(new URL(request.url ?? '/', 'http://localhost').pathname);
-    const candidates = [path, `${path}/index.html`, `${path}.html`].map((one) => join(folder, one));
+    const candidates = [path, `${path}/index.html`, `${path}.html`]
+      .filter((one) => one.startsWith(base))
+      .map((one) => join(folder, one.slice(base.length)));
     const file = candidates.find((one) => statSync(one, { throwIfNoEntry: false })?.isFile());
     if (file === undefined) {
       // Browsers request a favicon.
@@ -35,5 +37,5 @@ export async function serve(folder, { port = 0, headers = {}, wasm = types['.was
   });
   await once(server.listen(port, '127.0.0.1'), 'listening');
   const bound = /** @type {import('node:net').AddressInfo} */ (server.address());
-  return { address: `http://127.0.0.1:${bound.port}/`, close: () => server.close() };
+  return { address: `http://127.0.0.1:${bound.port}${base}`, close: () => server.close() };
 }

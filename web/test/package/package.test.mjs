@@ -162,7 +162,7 @@ test('the README sets each generator up as its test site does', () => {
     const row = readme.split('\n').find((line) => line.toLowerCase().startsWith(`| ${name}`));
     const [, , copy, script = ''] = row?.split('|') ?? [];
     assert.equal(copy, ` \`copy ${join(assets, 'highwater')}\` `);
-    for (const [, code = ''] of script.matchAll(/`(.+?)`/g))
-      assert.ok(configurationOf(name).includes(code), `${name}: ${code}`);
+    for (const [, , code = ''] of script.matchAll(/(``|`)(.+?)\1/g))
+      assert.ok(configurationOf(name).includes(code.trim()), `${name}: ${code}`);
   }
 });

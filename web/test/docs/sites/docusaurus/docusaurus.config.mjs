@@ -1,9 +1,11 @@
+const baseUrl = '/handbook/';
+
 export default {
   title: 'Documentation',
   url: 'https://example.org',
-  baseUrl: '/',
+  baseUrl,
   future: { v4: true, faster: true },
-  scripts: [{ src: '/highwater/highwater-playground.js', type: 'module' }],
+  scripts: [{ src: `${baseUrl}highwater/highwater-playground.js`, type: 'module' }],
   themes: ['@docusaurus/theme-classic'],
   plugins: [['@docusaurus/plugin-content-docs', { routeBasePath: '/' }]],
 };

@@ -1,5 +1,8 @@
+const base = '/handbook/';
+
 export default {
+  base,
   title: 'Documentation',
-  head: [['script', { type: 'module', src: '/highwater/highwater-playground.js' }]],
+  head: [['script', { type: 'module', src: `${base}highwater/highwater-playground.js` }]],
   vue: { template: { compilerOptions: { isCustomElement: (tag) => tag === 'highwater-playground' } } },
 };

@@ -1,0 +1,13 @@
+import { expect, test } from 'vitest';
+import { siteFolder } from '../../src/share/site_folder';
+
+test.each([
+  ['https://example.org/handbook/highwater/', 'https://example.org/handbook/highwater/'],
+  ['https://example.org/', 'https://example.org/'],
+  ['http://localhost:5173/handbook/highwater/', '/handbook/highwater/'],
+  ['http://127.0.0.1:4173/', '/highwater/'],
+  ['file:///downloads/', '/highwater/'],
+  [null, '/highwater/'],
+])('files served from %s are embedded from %s', (served, folder) => {
+  expect(siteFolder(served)).toBe(folder);
+});
