@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { chromium } from 'playwright-core';
-import { launchOptions } from '../../../tools/browser.mjs';
+import { testLaunchOptions } from '../../../tools/browser.mjs';
 import { pasted, writeOneFileForms } from '../fixtures/one_file_forms.mjs';
 import { playUntil } from './clock.mjs';
 import { chooseStory, control, desktop, headline, openTool, playToRest } from './controls.mjs';
@@ -16,7 +16,7 @@ let files;
 let browser;
 before(async () => {
   [browser, files] = await Promise.all([
-    chromium.launch(/** @type {import('playwright-core').LaunchOptions} */ (launchOptions())),
+    chromium.launch(/** @type {import('playwright-core').LaunchOptions} */ (testLaunchOptions())),
     writeOneFileForms(),
   ]);
 });
