@@ -83,7 +83,7 @@ means-quorum-role = { $role ->
     [resigned] It has resigned as leader, and writes nothing.
    *[unattached] It knows no leader. It waits for one, or for its election time-out.
 }
-means-quorum-epoch = Rises with every election. Each epoch has at most one leader.
+means-quorum-epoch = Rises with every election in the quorum. Each epoch has at most one leader.
 means-vote = Its vote in that election. It is kept on disk.
 means-quorum-log-end = An idle quorum appends empty records, which the stage leaves out.
 means-quorum-high-watermark = A majority has everything below, as far as it knows.
@@ -286,7 +286,7 @@ means-coordinator = { $loading ->
 label-owner = owner
 value-nobody = nobody
 means-owner = According to the coordinator.
-means-current-offset = The committed offset, from which the next owner resumes.
+means-current-offset = The group's committed offset, from which the next owner resumes.
 label-pending = pending
 means-pending = It is saved if its transaction commits.
 means-group-lag = The high watermark minus the saved offset. Markers and aborted records count.

@@ -24,7 +24,7 @@ field-meaning = { $name ->
     [committedOffset] The next offset to read; -1 if none was committed.
     [committedLeaderEpoch] The leader epoch of the last consumed record, so that the next reader can detect a truncation.
     [producerId] Identifies an idempotent producer to the broker.
-    [producerEpoch] The epoch of the producer id. An older one is refused.
+    [producerEpoch] The producer epoch. An older one is refused.
     [isTransactional] The batch belongs to a transaction.
     [transactionalId] Identifies the producer across restarts, and determines its coordinator.
     [transactionTimeoutMs] The coordinator aborts a transaction that is open for longer.

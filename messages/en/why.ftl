@@ -166,7 +166,7 @@ why-needs-high-watermark = It first has to reach the high watermark, { $high_wat
 why-needs-epoch-start = It first has to reach { $epoch_start_offset }, where the leader's epoch began. It is at { $log_end_offset }.
 why-never-fetched-in-epoch = Broker { $broker } has not fetched in epoch { $epoch } yet, so the leader does not know how far it is.
 why-fetched-as-former = The leader's last fetch from broker { $broker } came before that broker restarted. It does not count.
-why-joins-with-next-fetch = It has caught up. The leader proposes it to the controller at its next fetch.
+why-joins-with-next-fetch = It meets the conditions for joining. The leader proposes it to the controller at its next fetch.
 why-isr-needs-controller = Nobody leaves or joins the ISR of { $partition } before the controller hears of it from
     broker { $leader }, the leader.
 why-proposal-pending = { $refused ->
@@ -277,7 +277,7 @@ why-shutdown-waits = { COUNT($brokers) ->
 why-session-ends = If no heartbeat of broker { $broker } comes, its session ends in { DURATION($ends_in) }. The controller
     checks every { DURATION($every) }, then fences it and takes it out of its ISRs.
 why-next-heartbeat = Broker { $broker } sends its next heartbeat in { DURATION($ends_in) }.
-why-old-session = The previous process of broker { $broker } is still registered and its session has not expired, so the new
+why-old-session = The previous process of broker { $broker } is still registered and its session may still be alive, so the new
     one is refused for another { DURATION($ends_in) }.
 why-needs-own-registration = It is unfenced when it has read its own registration, at { $registration_offset } of the metadata
     log. It is at { $metadata_offset }.

@@ -4,7 +4,7 @@
 // length becomes its changed indexes, `{ "3": change }`; any other `[[removed indexes], ...added items]`.
 //
 // An added item is `[slot, change]`, relative to the last item in that slot, or else literal, and then takes the next
-// slot.
+// slot. An added array is `[array]`.
 //
 // A number under one of `clock.names` is relative to `clock.now`. Everything else is literal.
 
@@ -54,6 +54,7 @@ function changeOfArray(before, now, clock, slots) {
 }
 
 function came(value, clock, slots) {
+  if (Array.isArray(value)) return [written(value, clock)];
   if (!isObject(value)) return value;
   const last = slots.last(value);
   const brief = last === undefined ? written(value, clock) : [last.slot, change(last.value, value, clock, slots)];

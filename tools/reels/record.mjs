@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { gzip } from 'pako';
 import { storyCards } from './cards.mjs';
 import { change, Slots } from './change.mjs';
+import { withText } from './sentences.mjs';
 import { ALL, wholeBoard } from './whole_board.mjs';
 
 /** µs of model time before and after whatever happens. Event pace folds only waits longer than their sum. */
@@ -53,16 +54,17 @@ function reelOf(engine, listing, next, text = engine.storyText(listing.name), po
   const timeline = session.timeline(0);
   const clock = { names: times, now: timeline.begin.time };
   const slots = new Slots();
-  let before = { board: null, why: null };
+  let before = { board: null, why: null, lines: null };
   const recorded = positionsOf(session, timeline);
   const frames = recorded.map((position, i) => {
     const board = session.board(position, wholeBoard(timeline.partitions));
     const why = Object.fromEntries(
-      board.partitions.map(({ name }) => [name, session.why({ kind: 'high-watermark', partition: name })]),
+      board.partitions.map(({ name }) => [name, withText(session.answer({ kind: 'high-watermark', partition: name }))]),
     );
+    const lines = withText(session.log(position, 1).filter(({ lastPosition }) => lastPosition === position));
     clock.now = board.time;
-    const frame = change(before, { board, why }, clock, slots);
-    before = { board, why };
+    const frame = change(before, { board, why, lines }, clock, slots);
+    before = { board, why, lines };
     const isLast = position === timeline.end.position || recorded[i + 1] === position + 1;
     return [position, board.time, frame, ...(isLast ? [] : [session.board(position + 1, wholeBoard([])).time])];
   });

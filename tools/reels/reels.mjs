@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { shippedStories } from '../shipped_stories.mjs';
 import { record } from './record.mjs';
+import { sources } from './sentences.mjs';
 
 /** Names of files and what is in them. */
 export async function reels(engineFolder) {
@@ -15,8 +16,9 @@ export async function reels(engineFolder) {
     ...readdirSync(here),
     '../../crates/scenario/stories.json',
     '../../web/src/model/free_play.story',
+    '../../web/src/text/formatter.ts',
   ].map((file) => readFileSync(join(here, file)));
-  const hash = [module, JSON.stringify(shippedStories()), ...inputs]
+  const hash = [module, JSON.stringify(shippedStories()), ...inputs, ...sources]
     .reduce((sum, part) => sum.update(part), createHash('sha256'))
     .digest('hex');
   const folder = join(engineFolder, 'reels');

@@ -3,6 +3,7 @@
 //! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
 
 mod console;
+mod explanation;
 mod opening;
 mod request;
 

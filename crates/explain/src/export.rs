@@ -27,7 +27,6 @@ pub struct Note {
     pub processes: Option<Vec<String>>,
 }
 
-#[inline(never)]
 pub fn events(events: &[Happened], limit: usize) -> ExportedEvents {
     let kept = &events[..events.len().min(limit)];
     ExportedEvents {

@@ -124,7 +124,6 @@ impl Inspection {
     }
 }
 
-#[inline(never)]
 pub fn inspect(board: &Board, selection: &Selection) -> Inspected {
     Inspected { inspection: inspection(board, selection), questions: questions_about(board, selection) }
 }

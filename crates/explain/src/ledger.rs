@@ -36,7 +36,6 @@ pub struct Problem {
 }
 
 /// `expanded` is a producer and the number of one of its records.
-#[inline(never)]
 pub fn explain(ledger: Ledger, expanded: Option<(&str, u32)>) -> ExplainedLedger {
     let (count, harmed) = (ledger.folded, ledger.folded_harmed);
     ExplainedLedger {

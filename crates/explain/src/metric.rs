@@ -14,7 +14,6 @@ pub struct ExplainedMetric {
     pub meaning: Message,
 }
 
-#[inline(never)]
 pub fn explain(&MetricView { mbean, name, value }: &MetricView) -> ExplainedMetric {
     // The value of the bean's last key, such as `Produce` in `…,delayedOperation=Produce`.
     let variant = mbean.rsplit('=').next();

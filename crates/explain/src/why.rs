@@ -31,7 +31,6 @@ pub struct Step {
     pub branches: Vec<Vec<Step>>,
 }
 
-#[inline(never)]
 pub fn answer(question: &Question, chain: &[Cause]) -> Answer {
     Answer { title: question::heading(question, chain.first().map(|cause| &cause.because)), chain: steps(chain) }
 }

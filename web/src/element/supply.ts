@@ -12,7 +12,7 @@ import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
 import { FREE_PLAY_REEL } from '../model/free_play';
 import type { Wanted } from '../model/opening';
-import { fetchBeyond, needsBeyond } from '../text/beyond';
+import { fetchBeyond } from '../text/beyond';
 
 /** How long (ms) to wait for a reel or the cards. The page can do without them. */
 const OPTIONAL_FILE_MS = 5_000;
@@ -62,8 +62,6 @@ export class Supply {
     const reel = readReel(text);
     if (story !== FREE_PLAY_REEL) this.#fromReels.set(story, { listing: reel.listing, text: reel.text });
     if (reel.next !== null) this.#next.set(story, reel.next);
-    // If they do not come, loading the engine tries again and reports the failure.
-    if (needsBeyond(reel.text)) await fetchBeyond();
     return roomOf(reel, this.#cards, this.#receiver);
   }
 

@@ -44,6 +44,7 @@ function arrayAfter(before: Value[], [went, ...came]: Value[], clock: Clock, slo
 function arrived(one: Value, clock: Clock, slots: Slots): Value {
   if (one === null || typeof one !== 'object') return one;
   if (Array.isArray(one)) {
+    if (one.length === 1) return read(one[0] as Value, clock);
     const [slot, change] = one as [number, Value];
     slots[slot] = after(slots[slot] as Value, change, clock, slots);
     return slots[slot] as Value;

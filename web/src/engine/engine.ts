@@ -1,9 +1,17 @@
 // The engine's interface. crates/bindings implements it; web/test/fixtures has a small fake.
 
+import type {
+  Answer,
+  ExplainedLedger,
+  ExplainedMetric,
+  ExportedEvents,
+  Inspected,
+  LogLine,
+  NextTimer,
+} from './explain';
 import type { Shell } from './shell';
 import type {
   Board,
-  Cause,
   CommandListing,
   ConfigListing,
   ConfigView,
@@ -12,7 +20,6 @@ import type {
   Lanes,
   Ledger,
   Mark,
-  MetricView,
   MomentKindView,
   PlayedOn,
   Printed,
@@ -91,6 +98,8 @@ export interface Session {
   lanes(edges: Float64Array, perMark: number, full: Uint32Array, others: Uint32Array): Lanes;
   /** The earliest pending timer of each kind, soonest first, at the position last passed to `board`. */
   scheduled(): Scheduled[];
+  /** The most notable of those timers, in words. `now` is the time on screen (µs). */
+  nextTimer(now: number): NextTimer | null;
   /** An independent copy of the run. */
   fork(): Session;
   /** Seeks to a position and returns the requested part of its state. */
@@ -99,16 +108,24 @@ export interface Session {
   positionAt(time: number): Mark;
   /** The last `count` events up to and including the position, oldest first. */
   happened(position: number, count: number): Happened[];
+  /** The same events as lines of the log. */
+  log(position: number, count: number): LogLine[];
+  /** The first `limit` events after `from` and up to `to`. */
+  exportEvents(from: number, to: number, limit: number): ExportedEvents;
   /** All explicit settings at the position last passed to `board`. */
   configs(): ConfigView[];
   /** The partition that a record with this key goes to, by the hash of the key; nothing for an unknown topic. */
   partitionFor(topic: string, key: string): number | undefined;
   /** The chain of causes that answers a question, at the position last passed to `board`. */
-  why(question: Question): Cause[];
+  answer(question: Question): Answer | null;
+  /** What the inspector shows of a `Thing`, and the questions about it. Null on a reel. */
+  inspect(position: number, seen: Seen, thing: { kind: string }): Inspected | null;
   /** The fate of the `newest` records sent, and of all lost or duplicated ones. */
   ledger(newest: number): Ledger;
+  /** The same with its totals in words, and the history of the `n`-th record of `producer`. */
+  explainLedger(newest: number, producer?: string, n?: number): ExplainedLedger;
   /** What a broker or controller reports to JMX at the position last asked for by `board`; nothing while it is down. */
-  metrics(process: string): MetricView[];
+  explainMetrics(process: string): ExplainedMetric[];
   /**
    * What a story line that prints, such as `describe`, would print there; of an empty line what administrators have run so
    * far. Throws a `StoryError` when the line does not print. A long output keeps only its last lines, unless `inFull`.

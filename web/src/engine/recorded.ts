@@ -2,8 +2,9 @@
 // (`EngineHost.recorded`).
 
 import type { Engine, EngineHost, Question, Seen, Session } from './engine';
+import type { Answer, ExplainedMetric, LogLine } from './explain';
 import type { Reel, ReelFrame } from './reel';
-import type { Board, Cause, Happened, Lanes, Mark, MetricView, StoryListing, TimelinePart } from './view';
+import type { Board, Happened, Lanes, Mark, StoryListing, TimelinePart } from './view';
 
 /** `stories` is the list of shipped stories, or empty until that is loaded. */
 export function roomOf(
@@ -96,8 +97,22 @@ export class RecordedSession implements Session {
     return upTo.slice(first);
   }
 
-  why(question: Question): Cause[] {
-    return question.kind === 'high-watermark' ? (this.#frame.why[question.partition] ?? []) : [];
+  log(position: number, count: number): LogLine[] {
+    const from = this.happened(position, count)[0]?.position ?? Number.POSITIVE_INFINITY;
+    const frames = this.#reel.frames.filter((frame) => frame.position >= from && frame.position <= position);
+    // A line that later events extend is recorded again at each of them. Only its newest form counts.
+    const isExtendedBy = (line: LogLine, next?: LogLine) =>
+      next !== undefined && next.position <= line.lastPosition && next.lastPosition > line.lastPosition;
+    return frames.flatMap(({ lines }) => lines).filter((line, i, all) => !isExtendedBy(line, all[i + 1]));
+  }
+
+  answer(question: Question): Answer | null {
+    const isRecorded = question.kind === 'high-watermark' && question.broker === undefined;
+    return isRecorded ? (this.#frame.why[question.partition] ?? null) : null;
+  }
+
+  inspect(): null {
+    return null;
   }
 
   text(): string {
@@ -126,7 +141,11 @@ export class RecordedSession implements Session {
     throw needsEngine();
   }
 
-  metrics(): MetricView[] {
+  explainLedger = throwNeedsEngine;
+  exportEvents = throwNeedsEngine;
+  nextTimer = throwNeedsEngine;
+
+  explainMetrics(): ExplainedMetric[] {
     return [];
   }
 

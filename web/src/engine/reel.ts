@@ -2,7 +2,8 @@
 // at build time (tools/reels/record.mjs).
 
 import { type Clock, changed, type Slots } from './change';
-import type { Board, Cause, Happened, Lanes, MomentKindView, StoryListing, TimelinePart } from './view';
+import type { Answer, LogLine } from './explain';
+import type { Board, Happened, Lanes, MomentKindView, StoryListing, TimelinePart } from './view';
 
 export interface Reel {
   /** The version of the engine that recorded it. */
@@ -27,7 +28,9 @@ export interface ReelFrame {
   lasts: number;
   readonly board: Board;
   /** Why each partition's high watermark is where it is, by the partition's name. */
-  readonly why: Record<string, Cause[]>;
+  readonly why: Record<string, Answer>;
+  /** The log lines that end at this position. Like `why`, they hold text instead of messages. */
+  readonly lines: LogLine[];
 }
 
 interface WrittenReel extends Omit<Reel, 'frames'> {
@@ -37,10 +40,10 @@ interface WrittenReel extends Omit<Reel, 'frames'> {
 
 export function readReel(text: string): Reel {
   const { times, frames, ...reel } = JSON.parse(text) as WrittenReel;
-  const decoded: Pick<ReelFrame, 'board' | 'why'>[] = [];
+  const decoded: Pick<ReelFrame, 'board' | 'why' | 'lines'>[] = [];
   const clock: Clock = { names: times, now: 0 };
   const slots: Slots = [];
-  let shown: unknown = { board: null, why: null };
+  let shown: unknown = { board: null, why: null, lines: null };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
   const decode = (nth: number) => {
     for (const [, time, change] of frames.slice(decoded.length, nth + 1)) {
@@ -58,6 +61,9 @@ export function readReel(text: string): Reel {
       lasts,
       get board() {
         return decode(nth).board;
+      },
+      get lines() {
+        return decode(nth).lines;
       },
       get why() {
         return decode(nth).why;

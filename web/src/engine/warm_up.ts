@@ -23,6 +23,7 @@ export function* rehearsal(engine: Engine): Generator<void> {
     yield;
     session.board(session.positionAt(acted.time + 6000).position, { ...nothingSeen, records: 4, whole: 1, idle: true });
     session.happened(position, 40);
+    session.log(position, 40);
     yield;
     session.ledger(1);
     session.fork().free();

@@ -5,7 +5,8 @@ import { MetricHistory, MOST_MOMENTS, readingTimes, type Series } from '../model
 import type { Shown } from '../model/state';
 import type { Store } from '../model/store';
 import { TabbedDialog } from '../panel/tabbed_dialog';
-import { metricMeaning, chartWords as words } from '../text/metrics';
+import { say } from '../text/messages';
+import { chartWords as words } from '../text/metrics';
 import { clock } from '../text/quantity';
 import style from './metric_charts.css?inline';
 
@@ -81,7 +82,7 @@ export class MetricCharts {
       <ul>${chosen.map((series) => this.#chart(series, shown))}</ul>`;
   }
 
-  #chart({ mbean, name, changes }: Series, { timeline: { begin, end }, time }: Shown): TemplateResult {
+  #chart({ mbean, name, meaning, changes }: Series, { timeline: { begin, end }, time }: Shown): TemplateResult {
     const peak = changes.reduce((most, change) => ((change.value ?? 0) > (most.value ?? 0) ? change : most));
     const x = (at: number) => (100 * (at - begin.time)) / Math.max(1, end.time - begin.time);
     const bars = changes.map(({ time: from, value }, i) =>
@@ -93,7 +94,7 @@ export class MetricCharts {
     };
     return html`<li>
       <h3 title=${mbean}>${name}</h3>
-      <p class="quiet">${metricMeaning(mbean, name)}</p>
+      <p class="quiet">${say(meaning)}</p>
       <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.changes(changes)}>
         <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, x(time))} 0V1" />
       </svg>

@@ -1,6 +1,7 @@
 // Playing past the end of the run. At event pace a copy of the run searches for the next moment; if there is none within six
 // minutes, playing stops and reports the pending timers. At steady pace time just goes on.
 
+import type { NextTimer } from '../engine/explain';
 import type { Mark, Scheduled } from '../engine/view';
 import { groupsOf, mayShowAfter } from './grouping';
 import type { Presenter } from './presenter';
@@ -14,6 +15,7 @@ export interface Stopped {
   looked: number | null;
   /** The earliest pending timer of each kind. */
   scheduled: readonly Scheduled[];
+  next: NextTimer | null;
 }
 
 /** Steady pace plays on by this much wall time at once (ms), and at least by so much model time (µs). */
@@ -42,8 +44,8 @@ export function searchOn(presenter: Presenter, run: Run): 'found' | 'not-yet' | 
 }
 
 export function stoppedAt(run: Run, place: Mark): Stopped {
-  const scheduled = run.scheduledAfter(place.position);
-  return { at: place.time, looked: scheduled.length === 0 || run.isOver ? null : run.lookAheadFor, scheduled };
+  const timers = run.scheduledAfter(place);
+  return { at: place.time, looked: timers.next === null || run.isOver ? null : run.lookAheadFor, ...timers };
 }
 
 /** Plays on to a time, and gives the place there. */

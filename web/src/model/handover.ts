@@ -78,9 +78,9 @@ export class Handover {
   }
 
   get due(): EngineHost | null {
-    const { playing, shown } = this.#presenter.state;
-    // Free play never stands still.
-    return playing === null || shown?.live || this.#waiting.length > 0 ? this.#next : null;
+    const { playing, shown, selected } = this.#presenter.state;
+    // Free play never stands still, and only the engine can inspect a selection.
+    return playing === null || selected !== null || shown?.live || this.#waiting.length > 0 ? this.#next : null;
   }
 
   /** Moves the run to the engine, at the same position. Returns the queued intents. */

@@ -85,7 +85,7 @@ export type Intent =
   | { want: 'ledger'; open: boolean }
   | { want: 'ledger-part'; part: OpenLedger['part'] }
   /** Opens a row and selects its record, or nothing where the record is gone; none closes it. */
-  | { want: 'ledger-row'; row: string | null; record: Thing | null }
+  | { want: 'ledger-row'; row: { producer: string; n: number } | null; record: Thing | null }
   | { want: 'return-to'; branch: number }
   | { want: 'rename'; branch: number; title: string }
   | { want: 'undo' }

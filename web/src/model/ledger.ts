@@ -5,17 +5,12 @@ import type { Thing } from './thing';
 
 export interface OpenLedger {
   part: 'records' | 'costs';
-  /** The name of the expanded row. */
-  row: string | null;
+  /** The expanded row. A record keeps its producer and number at every moment of a run. */
+  row: Pick<LedgerRow, 'producer' | 'n'> | null;
 }
 
 /** How many of the newest records are listed. */
 export const ROWS = 200;
-
-/** The same record has the same name at every moment of a run. */
-export function rowName({ producer, n }: LedgerRow): string {
-  return `${producer} ${n}`;
-}
 
 /** The record on the board: in the leader's log, or else wherever it lies. */
 export function recordOf({ partition, copies }: LedgerRow): Thing | null {

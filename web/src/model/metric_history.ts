@@ -1,5 +1,6 @@
 // Kafka's metrics over the course of a run, added up over the cluster as a dashboard would show them.
 
+import type { Sentence } from '../engine/explain';
 import { nothingSeen } from '../engine/sight';
 import type { Mark } from '../engine/view';
 import type { Run } from './run';
@@ -7,6 +8,7 @@ import type { Run } from './run';
 export interface Series {
   mbean: string;
   name: string;
+  meaning: Sentence;
   /** The first reading and each change after it. The value is null while no process reports the metric. */
   changes: (Mark & { value: number | null })[];
 }
@@ -39,11 +41,11 @@ export class MetricHistory {
     const { position, time, brokers, controllers } = run.board(run.positionOf(at), nothingSeen);
     const processes = [...brokers, ...controllers.filter(({ active }) => active)];
     const totals = new Map<string, number>();
-    for (const { mbean, name, value } of processes.flatMap(({ node }) => run.metrics(node))) {
+    for (const { mbean, name, value, meaning } of processes.flatMap(({ node }) => run.metrics(node))) {
       const key = `${mbean} ${name}`;
       const others = totals.get(key) ?? 0;
       totals.set(key, name === 'MaxLag' ? Math.max(others, value) : others + value);
-      if (!this.#series.has(key)) this.#series.set(key, { mbean, name, changes: [] });
+      if (!this.#series.has(key)) this.#series.set(key, { mbean, name, meaning, changes: [] });
     }
     for (const [key, { changes }] of this.#series) {
       const value = totals.get(key) ?? null;

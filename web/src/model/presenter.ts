@@ -1,18 +1,19 @@
 // Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
 
-import type { EngineHost, Question, Seen } from '../engine/engine';
+import type { EngineHost, Seen } from '../engine/engine';
+import type { ExplainedLedger, ExplainedMetric } from '../engine/explain';
 import { nothingSeen } from '../engine/sight';
-import type { Board, Ledger, Mark, MetricView, Printed, StoryListing } from '../engine/view';
+import type { Board, Mark, Printed, StoryListing } from '../engine/view';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { wallOf } from './course';
 import { aimedAt } from './draft';
 import { captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
-import { ROWS } from './ledger';
+import { type OpenLedger, ROWS } from './ledger';
 import { narrationAt } from './narration';
 import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
-import { partitionInView, questionFor } from './question';
+import { partitionInView } from './question';
 import { eventsNeeded, LOG_LINES } from './recent_events';
 import type { Run } from './run';
 import { initialState, type Shown, type State } from './state';
@@ -102,12 +103,8 @@ export class Presenter {
       narration,
       caption: narration?.caption ?? captionAt(plan.timeline, position),
       focus,
-      happened: isNew
-        ? run.happened(position, eventsNeeded(plan.timeline, board, this.state.sideOpen))
-        : before.happened,
-      ...(isNew
-        ? this.#answer(board, position)
-        : { question: before.question, chain: before.chain, metrics: before.metrics }),
+      happened: isNew ? run.happened(position, eventsNeeded(plan.timeline, board)) : before.happened,
+      ...(isNew ? this.#side(run, board, focus) : sideOf(before)),
       printed: this.#printed(plan, board, position),
       aim: this.#aim(run),
       ledger: this.#ledger(isNew ? null : before.ledger),
@@ -163,10 +160,9 @@ export class Presenter {
     const { run, plan } = this;
     const { shown } = this.state;
     if (shown === null || run === null || plan === null) return;
-    const { board, focus, position } = shown;
+    const { board, focus } = shown;
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    const happened = this.state.sideOpen ? run.happened(position, LOG_LINES) : shown.happened;
-    this.set({ shown: { ...shown, rows, lanes, happened, ...this.#answer(board, position) } });
+    this.set({ shown: { ...shown, rows, lanes, ...this.#side(run, board, focus) } });
     if (plan.open !== this.openRow && hasManyRows(plan.timeline)) {
       // With many rows only the open one is paced, so the course depends on it.
       this.replan();
@@ -176,10 +172,10 @@ export class Presenter {
 
   speak(): void {
     const { shown } = this.state;
-    if (shown === null) return;
-    const events = shown.happened.filter(({ position }) => position === shown.position);
+    if (shown === null || this.run === null) return;
+    const lines = this.run.log(shown.position, 1).filter(({ lastPosition }) => lastPosition === shown.position);
     const caption = shown.timeline.captions.find(({ position }) => position === shown.position) ?? null;
-    this.set({ spoken: spokenMoment(shown.time, caption, events) });
+    this.set({ spoken: spokenMoment(shown.time, caption, lines) });
   }
 
   timeOf(position: number): number {
@@ -207,8 +203,17 @@ export class Presenter {
   }
 
   /** At the position of the last board. `known` is a cached result. */
-  #ledger(known: Ledger | null): Ledger | null {
-    return this.state.ledger === null || this.run === null ? null : (known ?? this.run.ledger(ROWS));
+  #ledger(known: ExplainedLedger | null): ExplainedLedger | null {
+    const { ledger } = this.state;
+    return ledger === null || this.run === null ? null : (known ?? this.run.explainLedger(ROWS, ledger.row));
+  }
+
+  /** Expands a row of the open ledger, or none. */
+  expandLedgerRow(row: OpenLedger['row']): void {
+    const { ledger, shown } = this.state;
+    if (ledger === null || shown === null) return;
+    this.state = { ...this.state, ledger: { ...ledger, row } };
+    this.set({ shown: { ...shown, ledger: this.#ledger(null) } });
   }
 
   #nextKind(plan: PlaybackPlan, position: number): Shown['next'] {
@@ -217,23 +222,34 @@ export class Presenter {
     return !byHand && this.storyAfter() !== undefined ? 'story' : 'play-on';
   }
 
-  #answer(board: Board, position: number): Pick<Shown, 'question' | 'chain' | 'metrics'> {
+  /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
+  #side(run: Run, board: Board, focus: readonly string[]): Side {
     const { selected, asked, openPartition, sideOpen } = this.state;
-    if (!sideOpen) return { question: null, chain: [], metrics: [] };
-    const run = this.run;
-    const focus = this.plan === null ? [] : focusAt(this.plan.timeline, position);
+    if (!sideOpen) return { log: [], question: null, answer: null, inspected: null, metrics: [] };
+    const log = run.log(board.position, LOG_LINES);
+    const inspected = selected === null ? null : run.inspect(board.position, this.sight, selected);
     const open = partitionInView(board, selected, openPartition, focus);
-    const question = asked ?? questionFor(board, selected, open);
-    const metrics = run === null ? [] : metricsOf(run, selected);
-    if (run === null || question === null) return { question: null, chain: [], metrics };
-    const chain = run.why(question);
-    if (chain.length > 0 || open === null) return { question, chain, metrics };
-    const instead: Question = { kind: 'high-watermark', partition: open.name };
-    return { question: instead, chain: run.why(instead), metrics };
+    let question = asked ?? inspected?.questions[0]?.question ?? null;
+    let answer = question === null ? null : run.answer(question);
+    if (!answer?.chain.length && open !== null) {
+      question = { kind: 'high-watermark', partition: open.name };
+      answer = run.answer(question);
+    }
+    return { log, question, answer, inspected, metrics: metricsOf(run, selected) };
   }
 }
 
-function metricsOf(run: Run, selected: Thing | null): MetricView[] {
+type Side = Pick<Shown, 'log' | 'question' | 'answer' | 'inspected' | 'metrics'>;
+
+const sideOf = ({ log, question, answer, inspected, metrics }: Side): Side => ({
+  log,
+  question,
+  answer,
+  inspected,
+  metrics,
+});
+
+function metricsOf(run: Run, selected: Thing | null): ExplainedMetric[] {
   if (selected?.kind === 'broker') return run.metrics(`b${selected.id}`);
   return selected?.kind === 'controller' ? run.metrics(selected.node) : [];
 }

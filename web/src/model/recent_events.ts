@@ -9,9 +9,8 @@ export const LOG_LINES = 12;
 /** Truncated records stay on the stage for so long (µs), or until others take their place. */
 export const CUT_SHOWN = 250_000;
 
-/** Without the running log the last event is enough, unless the stage has truncated records to show. */
-export function eventsNeeded({ moments }: Timeline, { position, time }: Mark, showsLog: boolean): number {
-  if (showsLog) return LOG_LINES;
+/** The last event is enough, unless the stage has truncated records to show. */
+export function eventsNeeded({ moments }: Timeline, { position, time }: Mark): number {
   for (let index = firstFrom(moments, position + 1) - 1; ; index--) {
     const moment = moments[index];
     if (moment === undefined || time - moment.time > CUT_SHOWN) return 1;

@@ -1,23 +1,31 @@
 // An engine session, with the story and actions needed to rebuild it in a fresh engine.
 
 import { type Engine, isStoryError, type PartlyOpen, type Question, type Seen, type Session } from '../engine/engine';
+import type {
+  Answer,
+  ExplainedLedger,
+  ExplainedMetric,
+  ExportedEvents,
+  Inspected,
+  LogLine,
+  NextTimer,
+} from '../engine/explain';
 import { nothingSeen } from '../engine/sight';
 import { joined, type Timeline } from '../engine/timeline';
 import type {
   Board,
-  Cause,
   ConfigView,
   Happened,
   Lanes,
   Ledger,
   Mark,
-  MetricView,
   MomentKindView,
   PlayedOn,
   Printed,
   Scheduled,
   Travelled,
 } from '../engine/view';
+import type { Thing } from './thing';
 import { atOnce, holding, opening, PIECE, reaching, trying, type Work } from './work';
 
 export interface Act {
@@ -137,12 +145,28 @@ export class Run {
     return this.#session.happened(position, count);
   }
 
-  why(question: Question): Cause[] {
-    return this.#session.why(question);
+  log(position: number, count: number): LogLine[] {
+    return this.#session.log(position, count);
   }
 
-  metrics(process: string): MetricView[] {
-    return this.#session.metrics(process);
+  exportEvents(from: number, to: number, limit: number): ExportedEvents {
+    return this.#session.exportEvents(from, to, limit);
+  }
+
+  answer(question: Question): Answer | null {
+    return this.#session.answer(question);
+  }
+
+  inspect(position: number, seen: Seen, thing: Thing): Inspected | null {
+    return this.#session.inspect(position, seen, thing);
+  }
+
+  metrics(process: string): ExplainedMetric[] {
+    return this.#session.explainMetrics(process);
+  }
+
+  explainLedger(newest: number, expanded: { producer: string; n: number } | null): ExplainedLedger {
+    return this.#session.explainLedger(newest, expanded?.producer, expanded?.n);
   }
 
   ledger(newest: number): Ledger {
@@ -176,11 +200,11 @@ export class Run {
     return this.#session.lanes(edges, perMark, Uint32Array.from(full), Uint32Array.from(others));
   }
 
-  /** The pending timers at a position. */
-  scheduledAfter(position: number): Scheduled[] {
+  /** The pending timers at a place, and the most notable one in words. */
+  scheduledAfter({ position, time }: Mark): { scheduled: Scheduled[]; next: NextTimer | null } {
     this.board(position, this.#seen ?? nothingSeen);
     this.#board = null;
-    return this.#session.scheduled();
+    return { scheduled: this.#session.scheduled(), next: this.#session.nextTimer(time) };
   }
 
   digest(): string {

@@ -1,17 +1,15 @@
 // The page's state. Only the store writes it; every panel reads it.
 
 import type { Question } from '../engine/engine';
+import type { Answer, ExplainedLedger, ExplainedMetric, Inspected, LogLine } from '../engine/explain';
 import type {
   Board,
   Caption,
-  Cause,
   CommandListing,
   ConfigView,
   EventRule,
   Happened,
   Lanes,
-  Ledger,
-  MetricView,
   Printed,
   RuleListing,
   StoryError,
@@ -59,14 +57,18 @@ export interface Shown extends PlaybackPlan {
   narration: Narration | null;
   focus: string[];
   happened: Happened[];
+  /** This and the next four are empty while the side panel is closed. */
+  log: LogLine[];
   question: Question | null;
-  chain: Cause[];
+  answer: Answer | null;
+  /** Of the selection; null until the engine has loaded. */
+  inspected: Inspected | null;
   /** Of the selected broker or controller. */
-  metrics: MetricView[];
+  metrics: ExplainedMetric[];
   /** What the console prints; none while it is closed. */
   printed: Printed[] | null;
   /** None while it is closed. */
-  ledger: Ledger | null;
+  ledger: ExplainedLedger | null;
   /** The partition that the key of the draft leads to; none without a key. */
   aim: number | null;
   next: 'step' | 'story' | 'play-on';

@@ -285,7 +285,7 @@ export class Store {
         if (state.ledger !== null) presenter.set({ ledger: { ...state.ledger, part: intent.part } });
         return;
       case 'ledger-row':
-        if (state.ledger !== null) presenter.set({ ledger: { ...state.ledger, row: intent.row } });
+        presenter.expandLedgerRow(intent.row);
         if (intent.row !== null && !sameThing(intent.record, state.selected)) presenter.select(intent.record);
         return;
       case 'return-to':

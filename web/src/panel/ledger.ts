@@ -4,27 +4,23 @@ import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, svg, type TemplateResult } from 'lit/html.js';
-import type { Ledger, LedgerCopy, LedgerRow, SettingValue } from '../engine/view';
+import type { ExplainedLedger, History, Problem } from '../engine/explain';
+import type { LedgerCopy, LedgerRow } from '../engine/view';
 import type { Send } from '../model/intent';
-import { type OpenLedger, recordOf, rowName } from '../model/ledger';
+import { type OpenLedger, recordOf } from '../model/ledger';
 import type { State } from '../model/state';
 import type { Entry } from '../text/glossary';
 import {
-  chainOf,
   copyTitle,
   type FateSign,
   fateSign,
   fateWord,
-  foldedRows,
-  lossSentence,
   placeOf,
   recordName,
-  summary,
   toldWord,
-  twiceSentence,
   ledgerWords as words,
 } from '../text/ledger';
-import { settingReason, settingsTitle, settingText } from '../text/loss';
+import { say } from '../text/messages';
 import { page } from '../text/page';
 import { icon } from './icon';
 import { costs } from './ledger_costs';
@@ -37,17 +33,17 @@ export function ledgerPanel({ shown, ledger: open, diskLayer }: State, send: Sen
   return html`<section class="ledger" part="ledger" aria-labelledby="ledger-title">
     ${head(ledger, open, send)}
     <div class="ledger-scroll">
-      ${guard([ledger, open, diskLayer], () => (open.part === 'costs' ? costs(ledger.costs) : records(ledger, open, diskLayer, send)))}
+      ${guard([ledger, open, diskLayer], () => (open.part === 'costs' ? costs(ledger.ledger.costs) : records(ledger, open, diskLayer, send)))}
     </div>
   </section>`;
 }
 
-function head({ counts }: Ledger, open: OpenLedger, send: Send): TemplateResult {
+function head({ summary }: ExplainedLedger, open: OpenLedger, send: Send): TemplateResult {
   const part = (part: OpenLedger['part'], name: string) =>
     html`<button type="button" class="quiet-button" aria-pressed=${open.part === part} @click=${() => send({ want: 'ledger-part', part })}>${name}</button>`;
   return html`<div class="ledger-head">
     <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
-    <p class="quiet ledger-summary">${summary(counts)}</p>
+    <p class="quiet ledger-summary">${say(summary)}</p>
     <div class="ledger-parts" role="group" aria-label=${words.part}>
       ${part('records', words.records)}${part('costs', words.costs)}
     </div>
@@ -71,7 +67,12 @@ function close(event: Event, send: Send): void {
   tools?.focus();
 }
 
-function records(ledger: Ledger, open: OpenLedger, diskLayer: boolean, send: Send): TemplateResult {
+function records(
+  { ledger, omitted, history }: ExplainedLedger,
+  open: OpenLedger,
+  diskLayer: boolean,
+  send: Send,
+): TemplateResult {
   if (ledger.rows.length === 0) return html`<p class="quiet ledger-note">${words.noneYet}</p>`;
   const head = (name: string, column: string) => html`<th scope="col" class=${column}>${name}</th>`;
   return html`<table class="ledger-table">
@@ -82,16 +83,18 @@ function records(ledger: Ledger, open: OpenLedger, diskLayer: boolean, send: Sen
           ${head(words.place, 'place')}${head(words.told, 'told')}${head(words.copies, 'copies')}${head(words.fate, 'fate')}
         </tr>
       </thead>
-      <tbody>${ledger.rows.map((row) => record(row, open, send))}</tbody>
+      <tbody>${ledger.rows.map((row) => record(row, row.producer === open.row?.producer && row.n === open.row.n ? history : null, send))}</tbody>
     </table>
-    ${ledger.folded === 0 ? nothing : html`<p class="quiet ledger-note">${foldedRows(ledger.folded, ledger.foldedHarmed)}</p>`}
+    ${omitted === null ? nothing : html`<p class="quiet ledger-note">${say(omitted)}</p>`}
     ${legend(diskLayer, send)}`;
 }
 
-function record(row: LedgerRow, open: OpenLedger, send: Send): TemplateResult {
-  const name = rowName(row);
-  const isOpen = open.row === name;
-  const toggle = () => send({ want: 'ledger-row', row: isOpen ? null : name, record: isOpen ? null : recordOf(row) });
+/** The row is expanded if it has a history. */
+function record(row: LedgerRow, history: History | null, send: Send): TemplateResult {
+  const { producer, n } = row;
+  const isOpen = history !== null;
+  const toggle = () =>
+    send({ want: 'ledger-row', row: isOpen ? null : { producer, n }, record: isOpen ? null : recordOf(row) });
   return html`<tr class="ledger-row ${row.fate} ${isOpen ? 'open' : ''}" @click=${toggle}>
       <th scope="row" class="record"><button type="button" class="plain" aria-expanded=${isOpen}>${opener}${recordName(row)}</button></th>
       <td class="producer">${row.producer}</td>
@@ -101,7 +104,7 @@ function record(row: LedgerRow, open: OpenLedger, send: Send): TemplateResult {
       <td class="copies">${row.copies.map(copy)}</td>
       <td class="fate">${sign(fateSign(row))} ${fateWord(row)}</td>
     </tr>
-    ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${chain(row)}</td></tr>` : nothing}`;
+    ${isOpen ? html`<tr class="ledger-chain"><td class="text" colspan="7">${chain(row, history)}</td></tr>` : nothing}`;
 }
 
 /** Number of the broker and whether it is there, on disk or in the page cache. */
@@ -111,35 +114,21 @@ function copy(one: LedgerCopy): TemplateResult {
 }
 
 /** The cause of a problem comes first, then the record's history. */
-function chain(row: LedgerRow): TemplateResult {
+function chain(row: LedgerRow, { problems, steps }: History): TemplateResult {
   const seen = new Set<Entry>();
-  const lost = lossSentence(row);
-  const chain = chainOf(row);
   return html`<div class="became" role="group" aria-label=${words.chain(recordName(row))}>
-    ${
-      row.loss === null || lost === null
-        ? nothing
-        : verdict(lost, row.loss.keptWith, settingsTitle(row.loss.keptWith, 'loss', row.loss.promised), seen)
-    }
-    ${row.onceWith === null ? nothing : verdict(twiceSentence(row), row.onceWith, settingsTitle(row.onceWith, 'twice', true), seen)}
-    <ol class="chain">${chain.map((sentence) => html`<li>${withTerms(sentence, seen)}</li>`)}</ol>
+    ${problems.map((problem) => verdict(problem, seen))}
+    <ol class="chain">${steps.map((step) => html`<li>${withTerms(say(step), seen)}</li>`)}</ol>
   </div>`;
 }
 
-function verdict(sentence: string, ways: readonly SettingValue[][], title: string, seen: Set<Entry>): TemplateResult {
-  return html`<div class="verdict"><p>${withTerms(sentence, seen)}</p>${settings(ways, title)}</div>`;
-}
-
-function settings(ways: readonly SettingValue[][], title: string): TemplateResult {
-  return html`<p class="kept-with">${title}</p>
-    ${
-      ways.length === 0
-        ? nothing
-        : html`<ul class="settings">${ways.map(
-            (way) =>
-              html`<li>${way.map((setting, n) => html`${n === 0 ? '' : ' '}<code>${settingText(setting)}</code>`)}: ${settingReason(way)}</li>`,
-          )}</ul>`
-    }`;
+function verdict({ message, prevention: { title, remedies } }: Problem, seen: Set<Entry>): TemplateResult {
+  const items = remedies.map(
+    ({ settings, reason }) =>
+      html`<li>${settings.map((setting, n) => html`${n === 0 ? '' : ' '}<code>${say(setting)}</code>`)}: ${say(reason)}</li>`,
+  );
+  return html`<div class="verdict"><p>${withTerms(say(message), seen)}</p><p class="kept-with">${say(title)}</p>
+    ${items.length === 0 ? nothing : html`<ul class="settings">${items}</ul>`}</div>`;
 }
 
 function legend(diskLayer: boolean, send: Send): TemplateResult {

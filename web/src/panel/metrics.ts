@@ -1,10 +1,11 @@
 // What a broker or controller reports to JMX, as a table below what else is known of it.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { MetricView } from '../engine/view';
-import { metricMeaning, metricWords } from '../text/metrics';
+import type { ExplainedMetric } from '../engine/explain';
+import { say } from '../text/messages';
+import { metricWords } from '../text/metrics';
 
-export function metrics(reported: readonly MetricView[]): TemplateResult | typeof nothing {
+export function metrics(reported: readonly ExplainedMetric[]): TemplateResult | typeof nothing {
   if (reported.length === 0) return nothing;
   const beans = [...new Set(reported.map(({ mbean }) => mbean))];
   return html`<h4 id="metrics-title" class="metrics-title">${metricWords.title}</h4>
@@ -19,9 +20,9 @@ export function metrics(reported: readonly MetricView[]): TemplateResult | typeo
     </table>`;
 }
 
-function row({ mbean, name, value }: MetricView): TemplateResult {
+function row({ name, value, meaning }: ExplainedMetric): TemplateResult {
   return html`<tr>
-    <th scope="row"><code>${withBreaks(name, /(?<=[a-z])(?=[A-Z])/)}</code><span class="quiet">${metricMeaning(mbean, name)}</span></th>
+    <th scope="row"><code>${withBreaks(name, /(?<=[a-z])(?=[A-Z])/)}</code><span class="quiet">${say(meaning)}</span></th>
     <td>${value}</td>
   </tr>`;
 }

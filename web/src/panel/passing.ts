@@ -4,7 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
-import { crowd, folded, scheduledWords, stoppedWords } from '../text/time';
+import { say } from '../text/messages';
+import { crowd, folded, stoppedWords } from '../text/time';
 
 export function passing({ passing, playing, shown, pace }: State): string {
   if (passing?.fold != null) return folded(passing.fold, playing === 'backwards');
@@ -19,15 +20,13 @@ export function passing({ passing, playing, shown, pace }: State): string {
 /** Says why playback stopped, and offers the next timer, preferably one that is not routine. */
 export function stopped({ stopped, lanesOpen }: State, send: Send): TemplateResult | typeof nothing {
   if (stopped === null) return nothing;
-  const { scheduled, looked, at } = stopped;
-  const next = scheduled.find(({ routine }) => !routine) ?? scheduled[0];
-  if (next === undefined) return html`<p class="note">${stoppedWords.nothingAtAll}</p>`;
+  const { next, looked } = stopped;
+  if (next === null) return html`<p class="note">${stoppedWords.nothingAtAll}</p>`;
   if (looked === null) return html`<p class="note">${stoppedWords.atItsEnd}</p>`;
   if (!lanesOpen) return html`<p class="note stopped">${frameWords.settled}</p>`;
-  const { what, when, does } = scheduledWords(next, at);
   return html`<div class="note stopped">
     <p>${frameWords.settled}</p>
-    <p>${frameWords.nextTimer} <strong>${what} ${when}</strong>. <span class="quiet">${does}</span>
+    <p>${frameWords.nextTimer} <strong>${say(next.due)}</strong>. <span class="quiet">${say(next.effect)}</span>
       <button type="button" class="quiet-button" @click=${() => send({ want: 'go-ahead', time: next.time })}>${stoppedWords.goThere}</button></p>
   </div>`;
 }

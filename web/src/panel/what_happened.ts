@@ -2,11 +2,12 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { LogLine } from '../engine/explain';
 import type { Send } from '../model/intent';
 import { partitionInView } from '../model/question';
 import type { Shown, State } from '../model/state';
 import type { Entry } from '../text/glossary';
-import { type LogLine, logLines } from '../text/happened';
+import { say } from '../text/messages';
 import { page } from '../text/page';
 import { clock } from '../text/quantity';
 import { ruleSign } from './rule_sign';
@@ -17,24 +18,19 @@ export function whatHappened({ shown, selected, openPartition }: State, off: str
   const inView = partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? '';
   return html`<section class="happened ${off}" part="what-happened" aria-labelledby="happened-title">
     <h3 id="happened-title">${page.whatHappened}</h3>
-    <div class="log">${guard([shown.happened, inView], () => lines(shown, inView, send))}</div>
+    <div class="log">${guard([shown.log, inView], () => lines(shown, inView, send))}</div>
   </section>`;
 }
 
-function lines({ happened, position, timeline }: Shown, inView: string, send: Send): TemplateResult {
-  const since = happened.filter((line) => line.position > timeline.begin.position);
-  if (since.length === 0) return html`<p class="quiet">${page.nothingYet}</p>`;
-  const newest = since.at(-1)?.position;
+function lines({ log: all, position }: Shown, inView: string, send: Send): TemplateResult {
+  if (all.length === 0) return html`<p class="quiet">${page.nothingYet}</p>`;
   const seen = new Set<Entry>();
-  const one = (
-    line: LogLine,
-  ) => html`<li class=${line.position === newest && line.position === position ? 'newest' : ''}>
+  const one = (line: LogLine) => html`<li class=${line.lastPosition === position ? 'newest' : ''}>
     <button type="button" class="plain at" @click=${() => send({ want: 'go', position: line.position, time: line.time })}>${clock(line.time)}</button>
-    <span>${withTerms(line.text, seen)} ${ruleSign(line.rule, send)}${
+    <span>${withTerms(say(line.message), seen)} ${ruleSign(line.rule, send)}${
       line.refused ? whyRefused(line.position, send) : ''
     }${line.partition === null || line.partition === inView ? '' : html` <code>${line.partition}</code>`}</span>
   </li>`;
-  const all = logLines(since);
   const from = firstInSight(all);
   const earlier = all.slice(0, from);
   return html`${earlier.length === 0 ? nothing : html`<details class="earlier"><summary>${page.earlier(earlier.length)}</summary><ol class="log-lines">${earlier.map(one)}</ol></details>`}

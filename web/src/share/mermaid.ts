@@ -1,8 +1,9 @@
 // An interval as a Mermaid sequence diagram: messages as arrows in the order in which they ended, notes for what happened where.
 
-import type { Board, Event, Happened, MessageView, Travelled } from '../engine/view';
+import type { Note } from '../engine/explain';
+import type { Board, MessageView, Travelled } from '../engine/view';
 import { messageLabel } from '../scene/message';
-import { happenedSentence } from '../text/happened';
+import { withPartition } from '../text/messages';
 import { clock, nodeName } from '../text/quantity';
 import { shareWords } from '../text/share';
 import type { Interval } from './interval';
@@ -17,7 +18,7 @@ interface Row {
 }
 
 export function mermaid({ events, travelled, to, more }: Interval, board: Board, story: string): string {
-  const rows = [...travelled.map((one) => arrow(one, to)), ...events.flatMap((one) => note(one, board))];
+  const rows = [...travelled.map((one) => arrow(one, to)), ...events.notes.map((one) => note(one, board))];
   const sorted = rows.toSorted((a, b) => a.position - b.position);
   const used = new Set(sorted.flatMap(({ nodes }) => nodes));
   const known = participants(board);
@@ -68,48 +69,17 @@ function labelOf(message: MessageView): string {
     : shareWords.partitions(words, message.parts.length);
 }
 
-/** Events that an arrow already shows get no note. */
-const arrows: ReadonlySet<Event['kind']> = new Set([
-  'produce-sent',
-  'fetched',
-  'fetch-answered',
-  'acknowledged',
-  'refused',
-  'answered',
-]);
-
-function note({ position, time, event }: Happened, board: Board): Row[] {
-  if (arrows.has(event.kind)) return [];
-  const nodes = placeOf(event, board);
-  const partition = 'partition' in event && event.partition !== null ? `${event.partition}: ` : '';
-  const words = wrapped(`${clock(time)} ${partition}${happenedSentence(event)}`);
-  return [
-    {
-      // After the arrow that brought it about.
-      position: position + 0.5,
-      nodes,
-      write: (alias, all) =>
-        `Note over ${nodes.length === 0 ? all : over(nodes.map(alias))}: ${words.map(coded).join('<br/>')}`,
-    },
-  ];
-}
-
-/** Where something happened: at one process, between two, or at the controller; nowhere in the cluster for a person's act. */
-function placeOf(event: Event, board: Board): string[] {
-  if (event.kind === 'acted') return [];
-  const active = board.controllers.find(({ active }) => active) ?? board.controllers[0];
-  const controller = active?.node ?? board.brokers[0]?.node ?? '';
-  const broker = (id: number): string => board.brokers.find((one) => one.id === id)?.node ?? `b${id}`;
-  if (/^broker-(un)?fenced$|^broker-unregistered$/.test(event.kind)) return [controller];
-  if ('broker' in event && typeof event.broker === 'number') return [broker(event.broker)];
-  if ('node' in event) return [event.node];
-  if ('producer' in event) return [event.producer];
-  if ('consumer' in event) return [event.consumer];
-  if (/^link-/.test(event.kind) && 'from' in event && 'to' in event) {
-    const ends = [event.from, event.to].filter((node): node is string => typeof node === 'string');
-    if (ends.length > 0) return ends;
-  }
-  return [controller];
+function note(event: Note, { controllers, brokers }: Board): Row {
+  const controller = controllers.find(({ active }) => active) ?? controllers[0] ?? brokers[0];
+  const nodes = event.processes ?? [controller?.node ?? ''];
+  const words = wrapped(`${clock(event.time)} ${withPartition(event)}`);
+  return {
+    // After the arrow that caused it.
+    position: event.position + 0.5,
+    nodes,
+    write: (alias, all) =>
+      `Note over ${nodes.length === 0 ? all : over(nodes.map(alias))}: ${words.map(coded).join('<br/>')}`,
+  };
 }
 
 function over(aliases: readonly string[]): string {

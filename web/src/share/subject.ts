@@ -6,7 +6,7 @@ import type { Run } from '../model/run';
 import type { Shown, State } from '../model/state';
 import type { Store } from '../model/store';
 import { frameOf } from '../scene/frame';
-import { happenedSentence } from '../text/happened';
+import { say } from '../text/messages';
 import { storyTitle } from '../text/page';
 import { shareWords } from '../text/share';
 import { placeOf } from './address';
@@ -62,21 +62,21 @@ export class Subject {
 
   /** A sentence or two on this moment: its caption, else what happened last. */
   get words(): string {
-    const { caption, happened } = this.#shown;
+    const { caption, position } = this.#shown;
     if (caption !== null) return `${caption.headline} ${caption.text}`;
-    const last = happened.at(-1);
-    return last === undefined ? this.title : happenedSentence(last.event);
+    const last = this.#store.read((run) => run.log(position, 1).at(-1));
+    return last ? say(last.message) : this.title;
   }
 
   text(from: number, to: number): string {
     const interval = this.#interval(from, to, false);
-    if (interval === null || interval.events.length + interval.captions.length === 0) return '';
+    if (interval === null || interval.events.lines.length + interval.captions.length === 0) return '';
     return textOf(interval, this.title);
   }
 
   diagram(from: number, to: number, idle: boolean): string {
     const interval = this.#interval(from, to, idle);
-    if (interval === null || interval.events.length + interval.travelled.length === 0) return '';
+    if (interval === null || interval.events.lines.length + interval.travelled.length === 0) return '';
     return mermaid(interval, this.#shown.board, this.title);
   }
 

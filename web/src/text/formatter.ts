@@ -3,7 +3,7 @@
 
 import { FluentBundle, FluentNumber, FluentResource, FluentType, type FluentValue } from '@fluent/bundle';
 import type { Arg, Message } from '../engine/explain';
-import { clock, durationParts, sentenceCase } from './quantity';
+import { clock, durationParts, sentenceCase } from './quantity.ts';
 
 /** Offsets and ids are printed as Kafka prints them, without digit grouping. */
 class PlainNumber extends FluentNumber {

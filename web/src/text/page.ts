@@ -165,3 +165,17 @@ export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly H
     { keys: ['Home', 'End'], does: 'to the start, to the end of what was played' },
   ],
 };
+
+export const whyWords = {
+  root: 'Root cause',
+  stepsBetween: (count: number) => `${count} steps between`,
+  branchesMore: (count: number) => `${count} more`,
+  severalHold: 'All of these at once:',
+};
+
+export const inspectorWords = {
+  actions: 'Actions',
+  close: 'Clear selection',
+  gone: 'This is not on the board at this moment. Step to a moment when it is.',
+  needsEngine: 'The details appear when the engine has loaded.',
+};

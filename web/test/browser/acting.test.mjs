@@ -238,7 +238,7 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
     await page.locator('.hw-controller').first().click();
     await page.keyboard.press('Escape');
     await control(page, 'Stage').click();
-    await inspector.getByText(/leads no partition by that/).waitFor();
+    await inspector.getByText(/does not make it a partition leader/).waitFor();
     await broker(page, 1).click();
     await page.keyboard.press('Escape');
     await inspector.getByText('It does not lead orders.placed-1, which broker 2 leads.').waitFor();

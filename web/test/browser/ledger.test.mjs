@@ -52,7 +52,7 @@ test('a lost record is found with its cause and the setting that would have kept
     await ledger(page).getByText('This would have changed it:').waitFor();
     await ledger(page).locator('code', { hasText: 'acks=all' }).waitFor();
     await ledger(page)
-      .getByText(/Broker 1 cut it from its log at 11\.248 s, when it followed epoch 1/)
+      .getByText(/Broker 1 truncated it from its log at 11\.248 s, when it followed epoch 1/)
       .waitFor();
     assert.deepEqual(await faults(page), []);
 

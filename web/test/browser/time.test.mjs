@@ -131,11 +131,7 @@ test('a finding is a flag, and what is done by hand a pin, with the place where 
     const name = 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs';
     await page.locator('highwater-playground').evaluate((element, name) => element.setAttribute('story', name), name);
     await page.getByRole('button', { name: /^I-07 does not hold in orders\.placed-0: / }).click({ force: true });
-    await page
-      .locator('.log')
-      .getByText(/I-07|must hold/)
-      .first()
-      .waitFor();
+    await page.locator('.log').getByText(/I-07/).first().waitFor();
     await slider(page).press('Home');
     await crashBroker(page, 2);
     await control(page, 'Pause').click();

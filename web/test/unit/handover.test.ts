@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { Answer } from '../../src/engine/explain';
 import { roomOf } from '../../src/engine/recorded';
 import type { Reel } from '../../src/engine/reel';
 import { closedBefore } from '../../src/model/console';
@@ -44,9 +45,10 @@ function reelWithout(missing: number | null): Reel {
       continue;
     }
     const why = Object.fromEntries(
-      board.partitions.map(({ name }) => [name, session.why({ kind: 'high-watermark', partition: name })]),
+      board.partitions.map(({ name }) => [name, session.answer({ kind: 'high-watermark', partition: name }) as Answer]),
     );
-    frames.push({ position, time: board.time, lasts: Number.POSITIVE_INFINITY, board, why });
+    const lines = session.log(position, 12).filter((line) => line.position === position);
+    frames.push({ position, time: board.time, lasts: Number.POSITIVE_INFINITY, board, why, lines });
   }
   const happened = session.happened(timeline.end.position, 1000);
   const lanes = session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array());
@@ -82,7 +84,7 @@ describe('while only the reel is there', () => {
   it('the story plays to its end and back without asking for the engine', () => {
     const { store, wanted } = opened();
     store.send({ want: 'details', open: true });
-    expect(store.state.shown?.chain).toHaveLength(1);
+    expect(store.state.shown?.answer?.chain).toHaveLength(1);
     store.send({ want: 'end' });
     const end = at(store);
     expect(end).toBeGreaterThan(4);

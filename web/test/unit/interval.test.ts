@@ -72,15 +72,17 @@ describe('an interval of the first story', () => {
     const run = open('the_life_of_a_batch');
     const { begin, end, captions } = run.timeline;
     const [from, to] = [captions[2]?.position ?? 0, captions[4]?.position ?? 0];
-    const { events, captions: told, more } = intervalOf(run, from, to, false);
+    const {
+      events: { lines: events },
+      captions: told,
+      more,
+    } = intervalOf(run, from, to, false);
     expect(events.every(({ position }) => position > from && position <= to)).toBe(true);
     expect(told.map(({ id }) => id)).toEqual(captions.slice(2, 5).map(({ id }) => id));
     expect(more).toBe(false);
     const all = whole(run);
-    expect(all.events.filter(({ position }) => position > from && position <= to)).toEqual(events);
-    expect(all.events.length).toBe(
-      run.happened(end.position, 10_000).filter(({ position }) => position > begin.position).length,
-    );
+    expect(all.events.lines.filter(({ position }) => position > from && position <= to)).toEqual(events);
+    expect(all.events.lines).toEqual(run.log(end.position, 10_000).filter(({ position }) => position > begin.position));
   });
 });
 
@@ -92,7 +94,7 @@ describe('every story', () => {
         const interval = whole(run, idle);
         const diagram = readMermaid(mermaid(interval, run.board(run.timeline.end.position, nothingSeen), name));
         expect(diagram.arrows.length, name).toBeGreaterThan(0);
-        expect(interval.events.length, name).toBeLessThanOrEqual(300);
+        expect(interval.events.lines.length, name).toBeLessThanOrEqual(300);
       }
       expect(textOf(whole(run), name).length, name).toBeGreaterThan(100);
       run.free();
@@ -136,9 +138,14 @@ describe('hostile words', () => {
       { message: { ...message, kind: 'other', parts: [] }, ended: 6, lost: true },
       { message: { ...message, kind: 'produce-answer', from: 'b1', to: words }, ended: null, lost: false },
     ];
+    const acted = { position: 5, time: 5, partition: null, message: { id: 'event-acted', args: { line: words } } };
     const interval: Interval = {
       ...{ from: 0, to: 9, captions: [], travelled, more: true },
-      events: [{ position: 5, time: 5, event: { kind: 'acted', line: words }, rule: 'acted' }],
+      events: {
+        lines: [{ ...acted, lastPosition: 5, rule: 'acted', refused: false }],
+        notes: [{ ...acted, processes: [] }],
+        truncated: false,
+      },
     };
     const read = readMermaid(mermaid(interval, oneOfTwo, words));
     expect(read.arrows.map(({ line }) => line)).toEqual(['->>', '-x', '--)']);

@@ -9,11 +9,10 @@ const moments = [
 const timeline = { moments } as unknown as Timeline;
 
 test.each([
-  ['before a truncation', 9, 999_999, false, 1],
-  ['at it', 10, 1_000_000, false, LOG_LINES],
-  ['while its records are on the stage', 20, 1_250_000, false, LOG_LINES],
-  ['once they have gone', 21, 1_250_001, false, 1],
-  ['with the running log open', 21, 1_250_001, true, LOG_LINES],
-])('events that are read %s', (_, position, time, showsLog, count) => {
-  expect(eventsNeeded(timeline, { position, time }, showsLog)).toBe(count);
+  ['before a truncation', 9, 999_999, 1],
+  ['at it', 10, 1_000_000, LOG_LINES],
+  ['while its records are on the stage', 20, 1_250_000, LOG_LINES],
+  ['once they have gone', 21, 1_250_001, 1],
+])('events that are read %s', (_, position, time, count) => {
+  expect(eventsNeeded(timeline, { position, time })).toBe(count);
 });

@@ -7,12 +7,10 @@ import { type Reel, readReel } from '../../src/engine/reel';
 import { stored } from '../../src/engine/stored';
 import type { StoryCard } from '../../src/engine/story_card';
 import { joined } from '../../src/engine/timeline';
-import type { Cause, Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
+import type { Lanes, StoryListing, TimelinePart } from '../../src/engine/view';
 import { groupsOf } from '../../src/model/grouping';
 import { eventCourse } from '../../src/model/pacing';
-import { becauseSentence } from '../../src/text/because';
-import { needsBeyond } from '../../src/text/beyond';
-import { logLines } from '../../src/text/happened';
+import { format } from '../../src/text/catalog';
 // @ts-expect-error: a script without types.
 import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
 import { seen } from '../fixtures/seen';
@@ -50,21 +48,6 @@ it('no reel is larger than a picture in a document', () => {
   expect(large).toEqual([]);
 });
 
-it('what a reel answers is said without the words that come with the engine, unless its story asks for them', async () => {
-  const said = ({ because, branches }: Cause): string[] => [
-    becauseSentence(because),
-    ...branches.flatMap(({ chain }) => chain.flatMap(said)),
-  ];
-  for (const { name } of engine.stories()) {
-    const { text, happened, frames } = await reelOf(name);
-    if (needsBeyond(text)) continue;
-    logLines(happened);
-    for (const { why } of frames) Object.values(why).flat().flatMap(said);
-  }
-  const asked: Cause = { because: { kind: 'none-refused', node: 'b1', amongLast: null }, branches: [] };
-  expect(() => said(asked)).toThrow(/before its words were there/);
-}, 60_000);
-
 it('a reel shows what the engine shows, at every position that it has and at every time that event pace does not fold', async () => {
   const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
   const listings = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
@@ -87,9 +70,10 @@ it('a reel shows what the engine shows, at every position that it has and at eve
       check(time, board.time, where);
       for (const { name: partition } of board.partitions) {
         const question = { kind: 'high-watermark', partition } as const;
-        check(shown.why(question), played.why(question), where);
+        check(shown.answer(question), inWords(played.answer(question)), where);
       }
       check(shown.happened(position, 12), played.happened(position, 12), where);
+      check(shown.log(position, 12), inWords(played.log(position, 12)), where);
     }
     const { position } = timeline.end;
     for (const records of [0, 3, 10_000]) {
@@ -117,6 +101,11 @@ it('a position in a wait is shown for as long as nothing else happens', async ()
   }
   played.free();
 });
+
+/** A reel has text wherever the engine gives a message, so that it needs no catalog. */
+function inWords(explanation: unknown): unknown {
+  return JSON.parse(JSON.stringify(explanation, (_, value) => (typeof value?.id === 'string' ? format(value) : value)));
+}
 
 function allLanes(session: Pick<Session, 'lanes'>, { partitions }: TimelinePart): Lanes {
   return session.lanes(new Float64Array(), 1, Uint32Array.from(partitions.keys()), new Uint32Array());

@@ -45,7 +45,7 @@ describe('opening', () => {
     expect(store.state.playing).toBeNull();
     store.send({ want: 'details', open: true });
     expect(store.state.shown?.question).toEqual({ kind: 'high-watermark', partition: 'orders.placed-0' });
-    expect(store.state.shown?.chain).toHaveLength(1);
+    expect(store.state.shown?.answer?.chain).toHaveLength(1);
   });
 
   it.each([
@@ -290,7 +290,7 @@ describe('stepping', () => {
     expect(store.state.spoken).toBe('');
     pass();
     expect(at(store)).toBe(1);
-    expect(store.state.spoken).toContain('order-service sent 3 records to broker 1 with acks=all.');
+    expect(store.state.spoken).toContain('orders.placed-0: It is produce-sent.');
     store.send({ want: 'step', by: -1 });
     expect(at(store)).toBe(0);
     store.send({ want: 'step', by: -1 });
@@ -316,7 +316,7 @@ describe('acting', () => {
       'produce orders.placed key=ord-7 value="x y" partition=0 acks=1 from=order-service',
     );
     store.send({ want: 'details', open: true });
-    expect(store.state.shown?.happened.map(({ event }) => event.kind)).toEqual(['acted', 'acknowledged']);
+    expect(store.state.shown?.log.map(({ message }) => message)).toEqual(['It is acted.', 'It is acknowledged.']);
     expect(store.state.draft.key).toBe('ord-8');
   });
 

@@ -19,7 +19,6 @@ pub struct SuggestedQuestion {
 }
 
 /// The most relevant comes first. Titles name their partition only if the questions concern several.
-#[inline(never)]
 pub fn questions_about(board: &Board, selection: &Selection) -> Vec<SuggestedQuestion> {
     let questions = questions(board, selection);
     let mut partitions = questions.iter().filter_map(partition_of);

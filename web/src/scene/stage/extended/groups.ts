@@ -2,7 +2,7 @@
 
 import type { Question } from '../../../engine/engine';
 import type { Board, GroupView } from '../../../engine/view';
-import { aboutGroup } from '../../../model/question';
+import { lagQuestion } from '../../../model/question';
 import { addMember } from '../../../model/recipes';
 import { memberLines, groupText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
@@ -61,7 +61,7 @@ export function groupScenes(frame: Frame, layout: StageLayout, height: number): 
       group,
       title: text.name(group.name),
       lag: text.lag(group),
-      question: frame.canAct ? aboutGroup(group)[0] : undefined,
+      question: frame.canAct ? lagQuestion(group) : undefined,
       status: [text.coordinator(group), text.state(group) || (hidden > 0 ? text.more(hidden) : generation)].filter(
         Boolean,
       ),

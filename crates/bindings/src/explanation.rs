@@ -1,0 +1,89 @@
+//! The session's explanations, as messages that the page formats.
+
+use explain::inspector::Selection;
+use serde::Deserialize;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::{Session, out, request, whole};
+
+#[wasm_bindgen]
+impl Session {
+    /// `happened`, as lines of the event log.
+    pub fn log(&mut self, position: f64, count: u32) -> JsValue {
+        out(&explain::event::log(&self.showing.happened(whole(position), count as usize)))
+    }
+
+    #[wasm_bindgen(js_name = exportEvents)]
+    pub fn export_events(&mut self, from: f64, to: f64, limit: u32) -> JsValue {
+        let limit = limit as usize;
+        out(&explain::export::events(
+            &self.showing.happened_between(whole(from), whole(to), limit.saturating_add(1)),
+            limit,
+        ))
+    }
+
+    /// `why`, as messages. Null if the question is malformed.
+    pub fn answer(&mut self, question: JsValue) -> JsValue {
+        out(&request::question(question).map(|question| explain::why::answer(&question, &self.showing.why(&question))))
+    }
+
+    /// Null if the selection is malformed.
+    pub fn inspect(&mut self, position: f64, viewport: JsValue, selected: JsValue) -> Result<JsValue, JsValue> {
+        let board = self.showing.board(whole(position), &request::viewport(viewport)?);
+        Ok(out(&selection(selected).map(|selection| explain::inspector::inspect(&board, &selection))))
+    }
+
+    /// `ledger`, with its totals and the history of the `n`-th record of `producer`.
+    #[wasm_bindgen(js_name = explainLedger)]
+    #[must_use]
+    pub fn explain_ledger(&self, newest: u32, producer: Option<String>, n: Option<u32>) -> JsValue {
+        out(&explain::ledger::explain(self.showing.ledger(newest as usize), producer.as_deref().zip(n)))
+    }
+
+    #[wasm_bindgen(js_name = explainMetrics)]
+    #[must_use]
+    pub fn explain_metrics(&self, process: &str) -> JsValue {
+        out(&Vec::from_iter(self.showing.metrics(process).iter().map(explain::metric::explain)))
+    }
+
+    #[wasm_bindgen(js_name = nextTimer)]
+    #[must_use]
+    pub fn next_timer(&self, now: f64) -> JsValue {
+        out(&explain::timer::next(&self.showing.scheduled(), now as i64))
+    }
+}
+
+/// The fields of all kinds of selection. A tagged enum would bring serde's buffering code into the module.
+#[derive(Deserialize)]
+struct SelectionFields {
+    kind: String,
+    node: Option<String>,
+    name: Option<String>,
+    partition: Option<String>,
+    key: Option<String>,
+    from: Option<String>,
+    to: Option<String>,
+    id: Option<f64>,
+    broker: Option<f64>,
+    offset: Option<f64>,
+}
+
+fn selection(value: JsValue) -> Option<Selection> {
+    let SelectionFields { kind, node, name, partition, key, from, to, id, broker, offset } =
+        serde_wasm_bindgen::from_value(value).ok()?;
+    Some(match kind.as_str() {
+        "broker" => Selection::Broker { id: id? as i32 },
+        "controller" => Selection::Controller { node: node? },
+        "partition" => Selection::Partition { name: name? },
+        "replica" => Selection::Replica { partition: partition?, broker: broker? as i32 },
+        "record" => Selection::Record { partition: partition?, broker: broker? as i32, offset: offset? as i64 },
+        "message" => Selection::Message { key: key? },
+        "parked" => Selection::Parked { key: key? },
+        "producer" => Selection::Producer { node: node? },
+        "consumer" => Selection::Consumer { node: node? },
+        "group" => Selection::Group { name: name? },
+        "connection" => Selection::Connection { from: from?, to },
+        _ => return None,
+    })
+}

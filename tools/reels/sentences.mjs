@@ -1,0 +1,15 @@
+// A reel holds its sentences as text, so that it plays before the message catalog has loaded.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { createFormatter } from '../../web/src/text/formatter.ts';
+
+const folder = new URL('../../messages/en/', import.meta.url);
+export const sources = readdirSync(folder).map((file) => readFileSync(new URL(file, folder), 'utf8'));
+const format = createFormatter(sources);
+
+/** A copy of an explanation in which the fields `message` and `title` are formatted. */
+export function withText(value) {
+  return JSON.parse(
+    JSON.stringify(value, (name, field) => (name === 'message' || name === 'title' ? format(field) : field)),
+  );
+}
