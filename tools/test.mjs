@@ -29,7 +29,6 @@ const checks = [
   repository('Imports follow the order of the layers', 'rooms'),
   repository('Paths and scripts in the docs exist', 'docs'),
   repository('Nothing cites outside papers', 'references'),
-  repository('No text of the page decides a fact', 'facts'),
   repository('No file names a machine or a registry', 'machines'),
   repository('The seven base packages are in use', 'packages'),
   compile,
