@@ -4,7 +4,7 @@ use std::path::Path;
 
 use clap::{CommandFactory, FromArgMatches, Parser};
 
-use crate::{bless, budget, completions, fuzz, import, lab, plan, play};
+use crate::{bless, budget, completions, fuzz, import, lab, plan, play, why};
 
 /// Runs stories on a model of Apache Kafka's replication.
 #[derive(Parser)]
@@ -18,6 +18,8 @@ enum Command {
     Trace(play::StoryArgs),
     /// Check the expectations of stories, and every invariant after every step
     Check(play::CheckArgs),
+    /// Answer the page's questions about a partition, process or group at a moment of a story
+    Why(why::Args),
     /// Turn the output of Kafka's tools into a story
     Import(import::Args),
     /// Print what restarts, failures and reassignments would do to your cluster
@@ -52,6 +54,7 @@ pub fn dispatch(arguments: &[String]) -> Result<(), String> {
         Command::Run(args) => play::play(&args.story, false),
         Command::Trace(args) => play::play(&args.story, true),
         Command::Check(args) => play::check(&args.stories),
+        Command::Why(args) => why::run(&args),
         Command::Import(args) => import::run(&args),
         Command::Plan(args) => plan::run(&args),
         Command::Fuzz(args) => fuzz::run(&args),

@@ -18,6 +18,7 @@ mod naming;
 mod plan;
 mod play;
 mod progress;
+mod why;
 
 use std::process::ExitCode;
 

@@ -149,3 +149,42 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
     let output = Command::new("sh").args(["-exc", &script]).current_dir(folder).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
+
+#[test]
+fn why_prints_what_the_manual_shows() {
+    let (status, output) = highwater(&["why", "the_life_of_a_batch", "Orders.Placed-0", "44", "--at", "appended"], b"");
+    let shown = fences(MANUAL, "text").into_iter().find(|text| text.contains("Why is offset 44")).unwrap();
+    assert!(status == Some(0) && output.starts_with(shown), "{output}");
+}
+
+#[test]
+fn why_answers_at_the_given_moment() {
+    // Kafka commits a record once every in-sync replica has fetched past it.
+    for (moment, heading) in
+        [("appended", "Why is offset 44 not committed?"), ("committed", "Why is offset 44 committed?")]
+    {
+        let (_, output) = highwater(&["why", "the_life_of_a_batch", "orders.placed-0", "44", "--at", moment], b"");
+        assert!(output.contains(heading), "{output}");
+    }
+    // The controller waits for the 9 s session of a crashed leader to end.
+    let story = b"cluster brokers=2\ntopic t assignment=1,2\nbegin\ncrash b1\nrun 20s";
+    for (moment, heading) in [("2 S", "Why does broker 1 lead?"), ("15s", "Why does broker 2 lead?")] {
+        let (_, output) = highwater(&["why", "-", "t-0", "--at", moment], story);
+        assert!(output.contains(heading), "{output}");
+    }
+}
+
+#[test]
+fn why_names_what_it_cannot_find() {
+    let mistakes: [(&[&str], &str); 5] = [
+        (&["orders.placed-7"], "did you mean orders.placed-0"),
+        (&["orders.placed-0", "b9"], "b9: after orders.placed-0, expected"),
+        (&["b1", "orders.placed-0"], "expected two processes"),
+        (&["--at", "apended"], "did you mean appended?"),
+        (&["--at", "900s"], "add a `run` line"),
+    ];
+    for (words, hint) in mistakes {
+        let (status, output) = highwater(&[&["why", "the_life_of_a_batch"], words].concat(), b"");
+        assert!(status == Some(1) && output.contains(hint), "{output}");
+    }
+}

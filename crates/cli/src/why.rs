@@ -1,0 +1,163 @@
+//! `highwater why`: the questions that the page offers about a selection, with their answers.
+
+use explain::Catalog;
+use explain::inspector::Selection;
+use explain::why::{Step, answer, questions_about};
+use scenario::language::value::{duration, print_duration};
+use scenario::story::Story;
+use view::board::Board;
+use view::seen::Seen;
+use view::session_view::SessionView;
+use view::timeline::{Mark, TimelinePart};
+use view::why::Question;
+
+use crate::input::read_story;
+use crate::naming::unknown_name_error;
+
+#[derive(clap::Args)]
+pub struct Args {
+    /// A story file, the name of a shipped story, or - for standard input
+    #[arg(value_hint = clap::ValueHint::FilePath)]
+    story: String,
+    /// A partition, process or group: orders-0, b2, shop. A partition may be followed by a broker (its replica), an offset
+    /// (that record) or both, and a process by another (the messages between them) [default: every high watermark]
+    #[arg(num_args = 0..=3)]
+    subject: Vec<String>,
+    /// The id of a caption, or a time since the story's begin, such as 3.2s [default: the story's end]
+    #[arg(long, value_name = "MOMENT")]
+    at: Option<String>,
+}
+
+pub fn run(args: &Args) -> Result<(), String> {
+    let text = read_story(&args.story, &[])?;
+    let mut session = SessionView::open(&text).map_err(|first| {
+        let all = Vec::from_iter(Story::mistakes(&text).iter().map(|error| format!("{}: {error}", args.story)));
+        if all.is_empty() { format!("{}: {}", args.story, first.message) } else { all.join("\n") }
+    })?;
+    let timeline = session.timeline(0);
+    let Mark { position, time } = moment(&mut session, &timeline, args.at.as_deref())?;
+    let is_subject = |name: &&String| args.subject.first().is_some_and(|first| first.eq_ignore_ascii_case(name));
+    let open = timeline.partitions.iter().filter(is_subject).cloned().collect();
+    let board = session.board(position, &Seen { records: usize::MAX, whole: usize::MAX, open, ..Seen::default() });
+
+    let questions: Vec<Question> = match &args.subject[..] {
+        [] => Vec::from_iter(
+            board
+                .partitions
+                .iter()
+                .map(|found| Question::HighWatermark { partition: found.name.clone(), broker: None }),
+        ),
+        [name, more @ ..] => {
+            Vec::from_iter(questions_about(&board, &selection(&board, name, more)?).into_iter().map(|one| one.question))
+        }
+    };
+    let catalog = Catalog::english();
+    outln!("At {}, step {position}.", print_duration(time.max(0) as u64));
+    let mut answered = 0;
+    for question in questions {
+        let answer = answer(&question, &session.why(&question));
+        if !answer.chain.is_empty() {
+            let partition = explain::why::partition_of(&question).map_or(String::new(), |name| format!("{name}: "));
+            outln!("\n{partition}{}", catalog.format(&answer.title));
+            print_chain(&catalog, &answer.chain, "  ", "  ");
+            answered += 1;
+        }
+    }
+    if answered == 0 {
+        outln!("There is nothing to explain about that at this moment.");
+    }
+    Ok(())
+}
+
+/// One cause a line. Causes that hold at the same time are items of a list.
+fn print_chain(catalog: &Catalog, chain: &[Step], first_indent: &str, indent: &str) {
+    for (index, step) in chain.iter().enumerate() {
+        outln!("{}{}", if index == 0 { first_indent } else { indent }, catalog.format(&step.message));
+        for branch in &step.branches {
+            print_chain(catalog, branch, &format!("{indent}- "), &format!("{indent}  "));
+        }
+    }
+}
+
+fn moment(session: &mut SessionView, timeline: &TimelinePart, at: Option<&str>) -> Result<Mark, String> {
+    let Some(at) = at.map(str::trim) else { return Ok(timeline.end) };
+    if let Some(caption) = timeline.captions.iter().find(|caption| caption.id == at) {
+        return Ok(Mark { position: caption.position, time: caption.time });
+    }
+    let Some(micros) = duration(&at.to_lowercase().replace(' ', "")) else {
+        let ids = Vec::from_iter(timeline.captions.iter().map(|caption| caption.id.clone()));
+        let unknown =
+            if ids.is_empty() { "this story has no captions".into() } else { unknown_name_error("caption", at, &ids) };
+        return Err(format!("--at {at}: expected a time such as 3.2s or the id of a caption; {unknown}"));
+    };
+    let end = timeline.end.time.max(0) as u64;
+    if micros > end {
+        return Err(format!(
+            "--at {at}: the story's last step is at {}; add a `run` line to go further",
+            print_duration(end)
+        ));
+    }
+    Ok(session.position_at(micros as i64))
+}
+
+fn selection(board: &Board, name: &str, more: &[String]) -> Result<Selection, String> {
+    match (find(board, name)?, more) {
+        (found, []) => Ok(found),
+        (Selection::Partition { name }, _) => within_partition(board, name, more),
+        (first, [second]) => match (node(&first), node(&find(board, second)?)) {
+            (Some(from), Some(to)) => Ok(Selection::Connection { from, to: Some(to) }),
+            _ => Err(format!("{name} {second}: expected two processes, or a partition first")),
+        },
+        _ => Err(format!("{name} {}: only a partition takes two more words", more.join(" "))),
+    }
+}
+
+/// A replica or a record. Without a broker, the record is the leader's copy, or else the first replica's.
+fn within_partition(board: &Board, partition: String, words: &[String]) -> Result<Selection, String> {
+    let (mut broker, mut offset) = (None, None);
+    for word in words {
+        match (word.parse::<i64>(), find(board, word)) {
+            (Ok(number), _) if offset.is_none() => offset = Some(number),
+            (_, Ok(Selection::Broker { id })) if broker.is_none() => broker = Some(id),
+            _ => {
+                return Err(format!(
+                    "{word}: after {partition}, expected one of this cluster's brokers, an offset, or both"
+                ));
+            }
+        }
+    }
+    let found = board.partitions.iter().find(|found| found.name == partition);
+    let broker =
+        broker.or(found.and_then(|found| found.leader.or(found.assigned.first().copied()))).unwrap_or_default();
+    Ok(match offset {
+        Some(offset) => Selection::Record { partition, broker, offset },
+        None => Selection::Replica { partition, broker },
+    })
+}
+
+fn node(selection: &Selection) -> Option<String> {
+    match selection {
+        Selection::Broker { id } => Some(format!("b{id}")),
+        Selection::Controller { node } | Selection::Producer { node } | Selection::Consumer { node } => {
+            Some(node.clone())
+        }
+        _ => None,
+    }
+}
+
+/// Whatever has this name on the board. Letter case matters only where two names differ in nothing else.
+fn find(board: &Board, name: &str) -> Result<Selection, String> {
+    let mut all = Vec::new();
+    all.extend(board.partitions.iter().map(|one| (&one.name, Selection::Partition { name: one.name.clone() })));
+    all.extend(board.brokers.iter().map(|one| (&one.node, Selection::Broker { id: one.id })));
+    all.extend(board.controllers.iter().map(|one| (&one.node, Selection::Controller { node: one.node.clone() })));
+    all.extend(board.producers.iter().map(|one| (&one.node, Selection::Producer { node: one.node.clone() })));
+    all.extend(board.consumers.iter().map(|one| (&one.node, Selection::Consumer { node: one.node.clone() })));
+    all.extend(board.groups.iter().flatten().map(|one| (&one.name, Selection::Group { name: one.name.clone() })));
+    let exact = all.iter().find(|(known, _)| *known == name);
+    let found = exact.or_else(|| all.iter().find(|(known, _)| known.eq_ignore_ascii_case(name)));
+    found.map(|(_, selection)| selection.clone()).ok_or_else(|| {
+        let names = Vec::from_iter(all.iter().map(|(known, _)| known.to_string()));
+        format!("at this moment {}", unknown_name_error("partition, process or group", name, &names))
+    })
+}
