@@ -12,6 +12,8 @@ use crate::failure::{Failure, Outcome};
 use crate::text::nearest;
 
 const KAFKA_VERSION: &str = "4.3.1";
+/// Arguments and the items of the lists in them, other than JSON. That is enough to place every partition of the largest cluster.
+pub const MAX_ITEMS: usize = 10_000;
 
 #[derive(Clone, Copy)]
 pub struct Flag {
@@ -200,6 +202,10 @@ pub struct Options<'a> {
 
 impl<'a> Options<'a> {
     fn parse(tool: &'static KafkaTool, args: &'a [String]) -> Outcome<Self> {
+        let lists = args.iter().filter(|arg| !arg.contains('{'));
+        if lists.map(|arg| arg.split([',', ':']).count()).sum::<usize>() > MAX_ITEMS {
+            return Err(Failure::too_large("arguments and list items", MAX_ITEMS));
+        }
         let mut options = Options { tool, args, operands: Vec::new(), given: Vec::new() };
         let mut rest = args.iter().map(String::as_str).peekable();
         while let Some(arg) = rest.next() {

@@ -3,7 +3,8 @@
 use replication::base::config::{Kind, Setting};
 
 use crate::context::Context;
-use crate::options::Options;
+use crate::failure::{Failure, Outcome};
+use crate::options::{MAX_ITEMS, Options};
 use crate::text::quoted;
 
 /// Kafka's other topic settings. A name that is neither here nor in the engine is a mistake. Source: LogConfig.
@@ -45,7 +46,10 @@ pub struct Properties(pub Vec<(String, String)>);
 
 impl Properties {
     /// Source: Properties.load, without its escapes.
-    pub fn parse(text: &str) -> Properties {
+    pub fn parse(text: &str) -> Outcome<Properties> {
+        if text.lines().count() > MAX_ITEMS {
+            return Err(Failure::too_large("lines of settings", MAX_ITEMS));
+        }
         let mut properties = Properties::default();
         let mut line = String::new();
         for part in text.lines().map(str::trim) {
@@ -61,15 +65,15 @@ impl Properties {
             properties.set(name, rest.strip_prefix(['=', ':']).unwrap_or(rest).trim_start());
             line.clear();
         }
-        properties
+        Ok(properties)
     }
 
     /// The file of `--PREFIX-config`, overridden by each `--PREFIX-property name=value`.
-    pub fn of(prefix: &str, options: &Options<'_>, context: &mut Context<'_>) -> Properties {
+    pub fn of(prefix: &str, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
         let mut properties = Properties::default();
         if let Some(path) = options.get(&format!("{prefix}-config")) {
             match context.file(path) {
-                Some(text) => properties = Properties::parse(text),
+                Some(text) => properties = Properties::parse(text)?,
                 // Such a file mostly holds credentials, which nothing here needs.
                 None => context.note(&format!("There is no file {path} here, so no settings were read from it.")),
             }
@@ -78,7 +82,7 @@ impl Properties {
             let (name, value) = pair.split_once('=').unwrap_or((pair, ""));
             properties.set(name, value);
         }
-        properties
+        Ok(properties)
     }
 
     pub fn get(&self, name: &str) -> Option<&str> {

@@ -1,6 +1,6 @@
 //! Small functions on lines, lists and names.
 
-use replication::base::set::Set;
+use replication::base::sort::sort;
 
 /// Splits at line feeds only. A final line feed does not begin another line.
 pub fn lines(text: &str) -> Vec<&str> {
@@ -37,8 +37,11 @@ pub fn split_while(text: &str, passes: fn(char) -> bool) -> (&str, &str) {
 
 /// The items that occur more than once, each once. Source: ToolsUtils.duplicates.
 pub fn duplicates(items: &[String]) -> Vec<&str> {
-    let (mut seen, mut reported) = (Set::new(), Set::new());
-    items.iter().map(String::as_str).filter(|item| !seen.insert(*item) && reported.insert(*item)).collect()
+    let mut sorted = Vec::from_iter(items.iter().zip(0usize..));
+    sort(&mut sorted);
+    let mut second_places = Vec::from_iter(sorted.chunk_by(|a, b| a.0 == b.0).filter_map(|same| Some(same.get(1)?.1)));
+    sort(&mut second_places);
+    second_places.into_iter().map(|place| &*items[place]).collect()
 }
 
 pub fn to_strings(numbers: &[i32]) -> Vec<String> {

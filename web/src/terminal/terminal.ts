@@ -208,6 +208,7 @@ export class Terminal {
       if (error !== null) fail(words.storyError(error));
       else if (shown !== null) {
         entry.act = lastAct(shown.timeline);
+        if (entry.act?.printed) entry.output.push({ kind: 'output', text: entry.act.printed });
         this.#hasActed = true;
       }
       // A short line is done before `actInSlices` returns, and the loop over the requests is still running.

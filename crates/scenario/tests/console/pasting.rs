@@ -129,6 +129,10 @@ fn a_refusal_gives_its_reason_and_changes_nothing() {
         ("X='bash -c \"$X\"'; bash -c \"$X\"", "nested shells"),
         (&format!("X=abcdefgh; {}", "X=$X$X; ".repeat(20)), "at most 8000000 bytes"),
         (&format!("seq 99999 > f; {}", "cat f f >> f; ".repeat(3)), "at most 8000000 bytes"),
+        ("kafka-console-consumer --topic orders --command-config f", "at most 10000 lines of settings"),
+        (&format!("kafka-get-offsets --partitions {}1", "1,".repeat(10_000)), "at most 10000 arguments"),
+        (&String::from_iter((0..1_001).map(|n| format!("rm f;V{n}=;"))), "at most 1000 variables"),
+        (&String::from_iter((0..1_001).map(|n| format!("cd >{n};"))), "at most 1000 files"),
         (&"x".repeat(1_000_001), "at most 1000000 characters"),
     ] {
         let printed = terminal.enter(text);

@@ -163,7 +163,7 @@ fn changes(options: &Options<'_>, context: &Context<'_>) -> Outcome<Properties> 
             "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter",
         );
     }
-    let mut settings = Properties::parse(path.map_or(Ok(""), |path| context.read_file(path))?);
+    let mut settings = Properties::parse(path.map_or(Ok(""), |path| context.read_file(path))?)?;
     for pair in added.map_or(Vec::new(), |added| split_outside_brackets(added.trim_end_matches(','), ',')) {
         let [name, value] = split_outside_brackets(pair, '=')[..] else {
             return invalid(

@@ -111,7 +111,7 @@ fn check_flags(options: &Options<'_>) -> Outcome {
 }
 
 fn settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Properties> {
-    let mut settings = Properties::of("command", options, context);
+    let mut settings = Properties::of("command", options, context)?;
     if let Some(group) = options.get("group") {
         if let Some(other) = settings.get("group.id").filter(|other| *other != group) {
             return Err(options.usage_error(&format!(
@@ -138,7 +138,7 @@ fn settings(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Propert
 }
 
 fn formatter(options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Formatter> {
-    let given = Properties::of("formatter", options, context);
+    let given = Properties::of("formatter", options, context)?;
     let given = given.modelled(&|name| is_listed(FORMATTER_PROPERTIES, name), context);
     let prints = |field: &str| given.is_true(&format!("print.{field}"), field == "value");
     Ok(Formatter {

@@ -92,13 +92,13 @@ pub struct Producer {
 
 impl Producer {
     fn start(topic: &str, options: &Options<'_>, context: &mut Context<'_>) -> Outcome<Producer> {
-        let mut settings = Properties::of("command", options, context);
+        let mut settings = Properties::of("command", options, context)?;
         for Flag { name, help, .. } in TOOL.flags {
             if let Some((setting, value)) = help.strip_prefix(SETS).zip(options.get(name)) {
                 settings.set(setting, value);
             }
         }
-        let reader = Properties::of("reader", options, context);
+        let reader = Properties::of("reader", options, context)?;
         let reader =
             LineReader::new(reader.modelled(&|name| is_listed(READER_PROPERTIES, &format!("{name}=")), context));
         let settings = settings.modelled(&|name| is_among(ProducerConfig::SETTINGS, name), context);

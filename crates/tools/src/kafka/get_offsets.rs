@@ -59,7 +59,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let is_wanted = |topic: &str, partition: i32| {
         !(exclude_internal && is_internal(topic))
             && selected.iter().any(|(topics, ranges)| {
-                topics.contains(&topic) && ranges.iter().any(|range| range.contains(&partition))
+                topics.binary_search(&topic).is_ok() && ranges.iter().any(|range| range.contains(&partition))
             })
     };
     let (skipped, offsets) = offsets::select(context.cluster(), time, &is_wanted)?;

@@ -57,7 +57,7 @@ fn add(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
             "You must supply the configuration file of the controller you are adding when using add-controller.",
         )
     })?;
-    let properties = Properties::parse(context.file(path).unwrap_or_default());
+    let properties = Properties::parse(context.file(path).unwrap_or_default())?;
     let id = properties.get("node.id").and_then(|id| id.parse().ok()).or(super::server::id_in_file_name(path));
     let id = id.ok_or_else(|| {
         Failure::refusal("Say which controller: put node.id=N into that file, or name it like c4.properties.")

@@ -14,6 +14,8 @@ use crate::properties::is_listed;
 use crate::text::{base_name, is_name_char, is_word_char, nearest, quoted, split_while};
 
 const MAX_NESTING: usize = 8;
+/// Of files, and of variables.
+const MAX_NAMES: usize = 1_000;
 const NULL_DEVICE: &str = "/dev/null";
 
 const HELP: &str = "
@@ -133,6 +135,9 @@ impl Execution<'_> {
         while let Some((name, value)) = written.first().and_then(|word| assignment(word)) {
             let value = expand::word(value, self.variables)?.join(" ");
             check_size(self.variables.values().map(String::len).sum::<usize>() + value.len())?;
+            if self.variables.len() >= MAX_NAMES && !self.variables.contains_key(name) {
+                return Err(Failure::too_large("variables", MAX_NAMES));
+            }
             self.variables.insert(name.into(), value);
             written = &written[1..];
         }
@@ -269,6 +274,9 @@ fn append(files: &mut Files, path: &str, text: &str) -> Outcome {
     }
     if files.values().map(String::len).sum::<usize>() + text.len() > MAX_BYTES {
         return Err(Failure::refusal(format!("The console's files hold at most {MAX_BYTES} bytes together.")));
+    }
+    if files.len() >= MAX_NAMES && !files.contains_key(base_name(path)) {
+        return Err(Failure::too_large("files", MAX_NAMES));
     }
     *files.entry(base_name(path).into()).or_default() += text;
     Ok(())
