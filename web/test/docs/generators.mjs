@@ -12,6 +12,7 @@ import { asciidoc, markdown, mdx, vue, withFrontMatter } from './pages.mjs';
  * @property {string} assets The folder that gets `highwater/`.
  * @property {string} output The folder of the built site.
  * @property {string} [base] The path that the site is published under, if not `/`.
+ * @property {boolean} [addsBase] It puts that path in front of a script's address itself.
  * @property {string} [served] Where `highwater/` is in the built site, if not at its top.
  * @property {string} [stories] The folder of payments.story, if the generator does not publish it from beside the page.
  * @property {string} [src]
@@ -119,6 +120,7 @@ export const generators = {
   },
   quarto: {
     base,
+    addsBase: true,
     dialect: { ...withFrontMatter(), extension: 'qmd' },
     tool: 'conda',
     build: 'quarto render --quiet',

@@ -33,9 +33,9 @@ const shared = await visit(files, {}, async (page, address) => {
   await page.getByRole('tab', { name: 'Embed' }).click();
   await page.locator('.share-preview').waitFor();
   const code = new Map();
-  for (const [name, { dialect, base = '/', served = 'highwater' }] of Object.entries(generators)) {
+  for (const [name, { dialect, base = '/', addsBase, served = 'highwater' }] of Object.entries(generators)) {
     await page.getByRole('radio', { name: formats[dialect.extension] ?? 'Markdown fence' }).check();
-    await page.getByLabel('Where does your site serve the files?').fill(base + served);
+    await page.getByLabel('Where does your site serve the files?').fill((addsBase ? '/' : base) + served);
     await page.getByLabel('With the script tag').setChecked(name !== 'vitepress');
     code.set(name, await page.locator('.share textarea').inputValue());
   }

@@ -28,7 +28,7 @@ export async function serve(folder, { port = 0, base = '/', headers = {}, wasm =
     const file = candidates.find((one) => statSync(one, { throwIfNoEntry: false })?.isFile());
     if (file === undefined) {
       // Browsers request a favicon.
-      answer.writeHead(path.startsWith('/favicon.') ? 204 : 404).end();
+      answer.writeHead(/\/favicon\.\w+$/.test(path) ? 204 : 404).end();
       return;
     }
     const type = (extname(file) === '.wasm' ? wasm : types[extname(file)]) ?? 'application/octet-stream';
