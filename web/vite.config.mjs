@@ -124,5 +124,5 @@ function firstPicture(id, bundle) {
 
 /** The words that come with the engine are one file. */
 function beyond(id) {
-  return /\/web\/src\/text\/(catalog|narration)\.ts$/.test(id) ? 'beyond' : null;
+  return /\/web\/src\/text\/catalog\.ts$/.test(id) ? 'beyond' : null;
 }

@@ -3,7 +3,9 @@
 //! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
 
 mod console;
+mod editing;
 mod explanation;
+mod narration;
 mod opening;
 mod request;
 

@@ -19,8 +19,20 @@ macro_rules! english {
 
 /// The words that the functions use.
 const FORMAT: &[&str] = english!["format"];
-const SENTENCES: &[&str] =
-    english!["common", "errors", "events", "inspector", "ledger", "metrics", "protocol", "questions", "timers", "why"];
+const SENTENCES: &[&str] = english![
+    "acts",
+    "common",
+    "errors",
+    "events",
+    "inspector",
+    "ledger",
+    "metrics",
+    "narration",
+    "protocol",
+    "questions",
+    "timers",
+    "why"
+];
 
 /// The sentences of one language.
 pub struct Catalog {

@@ -13,6 +13,7 @@ pub mod inspector;
 pub mod ledger;
 pub mod loss;
 pub mod metric;
+pub mod narration;
 mod subject;
 pub mod timer;
 pub mod why;

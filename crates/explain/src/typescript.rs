@@ -43,6 +43,11 @@ fn declarations() -> String {
     }
     declare!(
         crate::Subject,
+        crate::narration::Narration,
+        crate::narration::Outcome,
+        crate::narration::LostRecords,
+        crate::narration::Suggestion,
+        crate::narration::Action,
         crate::event::LogLine,
         crate::export::ExportedEvents,
         crate::export::Note,

@@ -6,6 +6,7 @@
 
 pub mod catalog;
 pub mod checking;
+pub mod editing;
 pub mod effort;
 mod group_facts;
 pub mod language;

@@ -35,6 +35,21 @@ pub fn with_setting(text: &str, whose: &str, name: &str, value: &str) -> Result<
     Ok(text)
 }
 
+/// The story with another number of controllers on its `cluster` line. One is the default single controller.
+pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, StoryError> {
+    let mut written: Vec<String> = text_lines(split_recorded(text).0).map(String::from).collect();
+    let Place::Change(at) = place(&read(&written)?, "", "")? else { unreachable!("the cluster has a line") };
+    let voters = count.to_string();
+    let quorum = [("controllers", &*voters), ("kraft.version", "1"), ("process.roles", "broker,controller")];
+    for key in ["controllers", "controller-ids", "active", "quorum-epoch", "process.roles", "kraft.version"] {
+        written[at] = with_key(&written[at], key, "")?;
+    }
+    for (key, value) in quorum.into_iter().take(if combined { 3 } else { 2 }).filter(|_| count > 1) {
+        written[at] = with_key(&written[at], key, value)?;
+    }
+    Ok(written.join("\n") + "\n")
+}
+
 /// The story without what it expects of the run, which another setting may well change. The lines stay as comments.
 pub fn without_expectations(text: &str) -> String {
     let (script, _) = split_recorded(text);

@@ -29,6 +29,7 @@ use crate::effort::Effort;
 use crate::language::command::{Command, Line, Pace};
 use crate::language::error::{Code, StoryError};
 use crate::language::limits;
+use crate::language::sign::Focus;
 use crate::language::value::{At, NodeName, PartitionName, print_duration};
 use crate::reading::{Memory, node, partition};
 use crate::story::Story;
@@ -51,7 +52,7 @@ pub struct Caption {
     pub headline: String,
     pub text: String,
     /// What to look at.
-    pub focus: Vec<String>,
+    pub focus: Focus,
 }
 
 /// A line that was carried out.

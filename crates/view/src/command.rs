@@ -123,7 +123,7 @@ fn argument(arg: &Arg) -> ArgListing {
         many: arg.need == Need::Many,
         describe: arg.kind.describe(),
         help: arg.help.to_string(),
-        choices: choices(arg.kind),
+        choices: arg.kind.choices().iter().map(ToString::to_string).collect(),
     }
 }
 
@@ -144,6 +144,7 @@ fn arg_kind(kind: Kind) -> ArgKind {
         | Kind::Name
         | Kind::NewLabel
         | Kind::Thing
+        | Kind::Focus
         | Kind::Text
         | Kind::Headers
         | Kind::Assignment
@@ -153,17 +154,6 @@ fn arg_kind(kind: Kind) -> ArgKind {
         | Kind::StartPosition
         | Kind::OffsetSpec
         | Kind::Subject => ArgKind::Text,
-    }
-}
-
-fn choices(kind: Kind) -> Vec<String> {
-    let of = |words: &[&str]| words.iter().map(|word| (*word).to_string()).collect();
-    match kind {
-        Kind::Acks => of(&["0", "1", "all"]),
-        Kind::Isolation => of(&["read_uncommitted", "read_committed"]),
-        Kind::Bool => of(&["true", "false"]),
-        Kind::Word(words) => of(words),
-        _ => Vec::new(),
     }
 }
 

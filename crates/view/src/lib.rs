@@ -4,11 +4,14 @@
 //! coordinates, and no sentences but those in which Kafka's rules state themselves. Times are µs since the story's `begin`. A partition is named `orders.placed-0`; a process `b1` (broker),
 //! `c1` (controller), or by its client's name.
 
+pub mod act;
 pub mod board;
 pub mod check;
 pub mod command;
 pub mod config;
+pub mod consequence;
 pub mod console;
+pub mod editing;
 pub mod event;
 pub mod event_rule;
 pub mod group_fact;
@@ -34,6 +37,7 @@ pub mod rule;
 pub mod seen;
 pub mod session_view;
 pub mod story;
+pub mod subjects;
 pub mod time;
 pub mod timeline;
 pub mod travelled;

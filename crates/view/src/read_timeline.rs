@@ -8,9 +8,9 @@ use simulation::raft::Quorum;
 use simulation::track::MomentKind;
 
 use crate::internal::{self, Places};
-use crate::name;
 use crate::time::Clock;
 use crate::timeline::{ActMark, Caption, FindingMark, Mark, MomentKindView, TimelinePart};
+use crate::{act, name, subjects};
 
 /// Every kind of moment, in the order by which a time line speaks of them.
 pub fn moment_kinds() -> Vec<MomentKindView> {
@@ -52,7 +52,8 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
                 time: mark(caption.at, clock).time,
                 headline: caption.headline.clone(),
                 text: caption.text.clone(),
-                focus: caption.focus.clone(),
+                focus: caption.focus.things.clone(),
+                subjects: subjects::of_caption(caption, &last),
             })
             .collect(),
         acts: session
@@ -67,6 +68,10 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
                     }
                     _ => act.line.text.clone(),
                 },
+                command: act::command_name(&act.line).into(),
+                processes: act::processes(act, session.history()),
+                new_topic: act::new_topic(&act.line.command),
+                label: if act.by_hand { act::label(&act.line) } else { String::new() },
                 by_hand: act.by_hand,
                 printed: act.printed.clone(),
             })

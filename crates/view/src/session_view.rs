@@ -21,6 +21,7 @@ use simulation::observe::rules::{BY_HAND, MUST_HOLD};
 
 use crate::board::Board;
 use crate::config::{ConfigView, set_in};
+use crate::consequence::{self, Consequence, Losses};
 use crate::console::Cursor;
 use crate::event::{Event, Given, Happened};
 use crate::internal::Places;
@@ -58,6 +59,7 @@ pub struct SessionView {
     read: Map<u64, Vec<(Event, &'static str)>>,
     /// What was looked up for answers.
     past: Past,
+    consequences: consequence::Reader,
     watched: Watched,
     /// As of the last time line that was asked for.
     places: Places,
@@ -113,6 +115,7 @@ impl SessionView {
             session,
             read: Map::new(),
             past: Past::default(),
+            consequences: consequence::Reader::default(),
             watched: Watched::default(),
             places: Places::default(),
         })
@@ -295,6 +298,20 @@ impl SessionView {
         ledger(self.session.history(), self.clock, newest, &self.carried)
     }
 
+    /// What happened after a position, up to the current one, and what is lost now.
+    pub fn consequences(&mut self, after: u64) -> (Vec<Consequence>, Losses) {
+        let history = self.session.history_mut();
+        (self.consequences.since(history, after), self.consequences.losses(history, after))
+    }
+
+    pub fn seek(&mut self, position: u64) {
+        self.session.history_mut().seek(position);
+    }
+
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
     /// What a broker or controller reports to JMX at the position looked at last.
     pub fn metrics(&self, process: &str) -> Vec<MetricView> {
         metrics(&self.session.history().world().cluster, process)
@@ -330,6 +347,7 @@ impl SessionView {
         self.session = act.finish().map_err(|mistake| told(&mistake))?;
         self.read.retain(|known, _| *known <= position);
         self.past = Past::default();
+        self.consequences = consequence::Reader::default();
         self.watched.forget();
         Ok(self.here())
     }
@@ -339,6 +357,7 @@ impl SessionView {
         let end = self.session.undo_to(position);
         self.read.retain(|known, _| *known <= end.position);
         self.past = Past::default();
+        self.consequences = consequence::Reader::default();
         self.watched.forget();
         mark(end, self.clock)
     }

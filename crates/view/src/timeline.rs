@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::subjects::Subjects;
+
 /// A run from a position on: what came before is not sent again.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
@@ -91,6 +93,7 @@ pub struct Caption {
     pub text: String,
     /// What to look at: partitions, processes.
     pub focus: Vec<String>,
+    pub subjects: Subjects,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -100,6 +103,16 @@ pub struct ActMark {
     pub position: u64,
     pub time: i64,
     pub line: String,
+    /// The command's name: `crash`, `config topic`.
+    pub command: String,
+    /// The processes that it names.
+    pub processes: Vec<String>,
+    /// The topic that it asks to create.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub new_topic: Option<String>,
+    /// A short form of the line. Empty for an act of the story.
+    pub label: String,
     /// Done by the person at the page, not by the story.
     pub by_hand: bool,
     /// What its tool printed, if the line waited for that.

@@ -113,6 +113,8 @@ fn declarations() -> String {
         LaneOffsets,
         ClientMark,
         Caption,
+        crate::subjects::Subjects,
+        crate::editing::Completion,
         ActMark,
         CommandListing,
         MenuListing,
@@ -127,6 +129,8 @@ fn declarations() -> String {
         StoryListing,
         StoryError,
     );
+    let signs = scenario::language::sign::Sign::ALL.map(|(_, name)| format!("{name:?}"));
+    text.push_str(&format!("\nexport type SignName = {};\n", signs.join(" | ")));
     text + &events(&config) + &moment_labels() + &output_meanings()
 }
 

@@ -3,12 +3,10 @@
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { StoryError } from '../engine/view';
-import type { StoryHead } from '../model/state';
+import type { Completion, StoryError } from '../engine/view';
 import type { Store } from '../model/store';
 import { storyWords as words } from '../text/edit';
 import { fileText } from '../text/file_text';
-import { type Help, helpFor, type Proposal } from './completion';
 
 /** Larger files are not read. The engine has its own, lower limit for a story. */
 const FILE_BYTES = 4 * 1_048_576;
@@ -26,7 +24,7 @@ export class StoryText {
   /** An error that only running the text found. */
   #runError: StoryError | null = null;
   #status = '';
-  #help: Help = { command: null, proposals: [] };
+  #help: Completion = { command: null, typed: '', proposals: [] };
   #area: HTMLTextAreaElement | null = null;
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #isDraggedOver = false;
@@ -172,7 +170,12 @@ export class StoryText {
     this.#check();
     const [first] = this.#mistakes;
     if (first === undefined) {
-      const error = await store.rerun({ text: this.#text, byHand: '' }, headOf(this.#text), 'begin');
+      const head = {
+        name: null,
+        title: words.own,
+        summary: store.read(() => store.engine.storySummary(this.#text)) ?? '',
+      };
+      const error = await store.rerun({ text: this.#text, byHand: '' }, head, 'begin');
       if (error === null) {
         this.#loadRunText();
         this.#done();
@@ -221,28 +224,27 @@ export class StoryText {
   // ── what may come next ──
 
   #propose(): void {
-    const { commands, shown } = this.#store?.state ?? {};
-    const caret = this.#area?.selectionStart ?? 0;
-    const before = this.#text.slice(0, caret);
-    const line = before.slice(before.lastIndexOf('\n') + 1);
-    this.#help = commands && shown ? helpFor(line, commands, shown.board) : { command: null, proposals: [] };
+    const store = this.#store;
+    const before = this.#text.slice(0, this.#area?.selectionStart ?? 0);
+    this.#help = store?.read(() => store.engine.complete(before)) ?? this.#help;
   }
 
   #proposals(): TemplateResult {
-    const { command, proposals } = this.#help;
+    const { proposals } = this.#help;
+    const command = this.#store?.state.commands.find(({ name }) => name === this.#help.command) ?? null;
     return html`<div class="editor-help">
       <p title=${command?.help ?? ''}>${command === null ? html`<span class="quiet">${words.language}</span>` : html`<code>${command.usage}</code> <span class="quiet">${command.help}</span>`}</p>
       <ul class="editor-proposals chips" aria-label=${words.propose} title=${words.proposeKeys}>
-        ${proposals.map((one) => html`<li><button type="button" class="entry short" @click=${() => this.#insert(one)}><code>${one.text}</code></button></li>`)}
+        ${proposals.map((one) => html`<li><button type="button" class="entry short" @click=${() => this.#insert(one)}><code>${one}</code></button></li>`)}
       </ul>
     </div>`;
   }
 
-  #insert({ text, from }: Proposal): void {
+  #insert(text: string): void {
     const area = this.#area;
     if (area === null) return;
     const caret = area.selectionStart;
-    const begin = this.#text.lastIndexOf('\n', caret - 1) + 1 + from;
+    const begin = caret - this.#help.typed.length;
     const more = text.endsWith('=') ? text : `${text} `;
     area.focus();
     area.setSelectionRange(begin, caret);
@@ -273,12 +275,6 @@ export class StoryText {
     const [first] = this.#mistakes;
     if (first !== undefined) this.#goTo(first.line, first.column);
   }
-}
-
-/** The first comment line is the story's summary. */
-function headOf(text: string): StoryHead {
-  const summary = /^\s*#\s*(.*)/.exec(text)?.[1]?.trim() ?? '';
-  return { name: null, title: words.own, summary };
 }
 
 /** Sets properties one by one, because a content security policy may forbid the `style` attribute. */

@@ -12,7 +12,7 @@ import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
 import { FREE_PLAY_REEL } from '../model/free_play';
 import type { Wanted } from '../model/opening';
-import { fetchBeyond } from '../text/beyond';
+import { loadMessages } from '../text/messages';
 
 /** How long (ms) to wait for a reel or the cards. The page can do without them. */
 const OPTIONAL_FILE_MS = 5_000;
@@ -120,7 +120,7 @@ export class Supply {
 
 /** Loads the engine together with the sentences for the answers that only it gives. */
 async function engineAndWords(): Promise<EngineLoad> {
-  const words = inTime("the engine's sentences", fetchBeyond()).then(() => null, failedLoad);
+  const words = inTime("the engine's sentences", loadMessages()).then(() => null, failedLoad);
   const load = await loadEngine();
   return 'failed' in load ? load : ((await words) ?? load);
 }

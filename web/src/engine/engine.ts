@@ -7,12 +7,15 @@ import type {
   ExportedEvents,
   Inspected,
   LogLine,
+  Narration,
   NextTimer,
+  Suggestion,
 } from './explain';
 import type { Shell } from './shell';
 import type {
   Board,
   CommandListing,
+  Completion,
   ConfigListing,
   ConfigView,
   EventRule,
@@ -48,6 +51,14 @@ export interface Engine {
   withSetting(text: string, whose: string, name: string, value: string): string;
   /** Comments out the story's `expect` lines. */
   withoutExpectations(text: string): string;
+  /** Changes the `cluster` line; `combined` runs the controllers in the brokers' processes. */
+  withControllers(text: string, count: number, combined: boolean): string;
+  /** Whether the story describes somebody's own cluster under its real names. */
+  hasPastedNames(text: string): boolean;
+  withReplacedNames(text: string, byHand: string): [text: string, byHand: string];
+  /** Completions at the end of a story that is cut off at the caret. */
+  complete(text: string): Completion;
+  storySummary(text: string): string;
   /** Kafka's safety rules that a run may switch off. */
   rules(): RuleListing[];
   /** The rules that events follow; each event names its own. */
@@ -112,6 +123,10 @@ export interface Session {
   log(position: number, count: number): LogLine[];
   /** The first `limit` events after `from` and up to `to`. */
   exportEvents(from: number, to: number, limit: number): ExportedEvents;
+  /** What is told after the user's last act. Null while the story's own caption holds. */
+  narration(position: number): Narration | null;
+  /** What to try next. The engine has run it on a clone. */
+  suggestion(position: number): Suggestion | null;
   /** All explicit settings at the position last passed to `board`. */
   configs(): ConfigView[];
   /** The partition that a record with this key goes to, by the hash of the key; nothing for an unknown topic. */

@@ -9,6 +9,40 @@ export type Sentence = Message | string;
 
 export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "replica", partition: string, broker: number, } | { "kind": "record", partition: string, offset: number, } | { "kind": "client", node: string, } | { "kind": "group", name: string, } | { "kind": "rack", name: string, };
 
+export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, subjects: import('./view').Subjects, 
+/**
+ * The partition that the caption is about.
+ */
+partition: string | null, 
+/**
+ * Every election, ISR change, refusal, loss and truncation since the act, the most important first.
+ */
+changes: Array<Sentence>, 
+/**
+ * Of the last record that the user sent.
+ */
+outcome: Outcome | null, lost: Array<LostRecords>, 
+/**
+ * A suggestion that cannot wait until the cluster is at rest.
+ */
+urgent: Suggestion | null, };
+
+export type Outcome = { words: Sentence, warns: boolean, lost: boolean, producer: string, 
+/**
+ * Which of the producer's records it is.
+ */
+n: number, };
+
+export type LostRecords = { producer: string, first: number, count: number, };
+
+export type Suggestion = { words: Sentence, action: SuggestedAction, 
+/**
+ * Playback stops for it, because the chance passes sooner than one can read.
+ */
+pauses: boolean, };
+
+export type SuggestedAction = { "kind": "line", line: string, } | { "kind": "send", partition: string, acks: '1' | 'all', } | { "kind": "stories" };
+
 export type LogLine = { 
 /**
  * The position after the line's first event.

@@ -31,6 +31,11 @@ function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
     mistakes: () => [],
     withSetting: throwNeedsEngine,
     withoutExpectations: throwNeedsEngine,
+    withControllers: throwNeedsEngine,
+    hasPastedNames: throwNeedsEngine,
+    withReplacedNames: throwNeedsEngine,
+    complete: throwNeedsEngine,
+    storySummary: throwNeedsEngine,
     momentKinds: () => reel.kinds,
     purposes: () => [],
     rules: () => [],
@@ -112,6 +117,14 @@ export class RecordedSession implements Session {
   }
 
   inspect(): null {
+    return null;
+  }
+
+  narration(): null {
+    return null;
+  }
+
+  suggestion(): null {
     return null;
   }
 

@@ -950,9 +950,49 @@ export type Caption = { id: string, position: number, time: number, headline: st
 /**
  * What to look at: partitions, processes.
  */
-focus: Array<string>, };
+focus: Array<string>, subjects: Subjects, };
+
+export type Subjects = { 
+/**
+ * As `focus` names them.
+ */
+signs: Array<SignName>, 
+/**
+ * Highlighted, besides those in the caption's focus.
+ */
+processes: Array<string>, 
+/**
+ * Internal topics, whose partitions are not shown otherwise.
+ */
+topics: Array<string>, };
+
+export type Completion = { 
+/**
+ * The name of the command on the caret's line.
+ */
+command: string | null, 
+/**
+ * The text before the caret that a proposal replaces.
+ */
+typed: string, proposals: Array<string>, };
 
 export type ActMark = { position: number, time: number, line: string, 
+/**
+ * The command's name: `crash`, `config topic`.
+ */
+command: string, 
+/**
+ * The processes that it names.
+ */
+processes: Array<string>, 
+/**
+ * The topic that it asks to create.
+ */
+newTopic?: string, 
+/**
+ * A short form of the line. Empty for an act of the story.
+ */
+label: string, 
 /**
  * Done by the person at the page, not by the story.
  */
@@ -1105,6 +1145,8 @@ column: number, found: string, expected: string,
  * The sentence in English: "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3".
  */
 message: string, };
+
+export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys";
 
 export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: Learnt, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
 /**

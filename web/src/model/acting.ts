@@ -114,7 +114,9 @@ export class Acting {
     if (this.#presenter.state.shown !== at) this.#playing.go(at);
     const end = this.#branches.parting((run) => run.adopt(played));
     // A new topic comes into sight on the stage that the person is looking at.
-    const topic = /^topic\s+(\S+)/m.exec(played.line)?.[1];
+    const topic = this.#presenter.run?.timeline.acts.find(
+      (act) => act.position > at.position && act.newTopic,
+    )?.newTopic;
     if (topic !== undefined && pictureOf(this.#presenter.state) === 'stage')
       this.#presenter.set({ picture: 'stage', openPartition: `${topic}-0` });
     this.#presenter.seen = end.position;

@@ -13,7 +13,7 @@ export interface Branch {
   /** The name that the user gave it. */
   title: string | null;
   /** The action that created it; null for the unchanged story. */
-  act: { line: string; time: number } | null;
+  act: Pick<ActMark, 'label' | 'time'> | null;
   /** How many actions followed. */
   more: number;
   /** Where it forked, and from which branch; null for the first run of a story. */

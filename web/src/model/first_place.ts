@@ -4,7 +4,7 @@ import { nothingSeen } from '../engine/sight';
 import type { Mark } from '../engine/view';
 import type { Run } from './run';
 
-const SETS_UP = /^(cluster|topic|producer|console-producer|consumer)\b/i;
+const SETS_UP = ['cluster', 'topic', 'producer', 'console-producer', 'consumer'];
 
 /**
  * At its `begin`. A story without that line begins before there is a cluster, so it is opened where its setup is done: at its
@@ -13,7 +13,7 @@ const SETS_UP = /^(cluster|topic|producer|console-producer|consumer)\b/i;
 export function firstPlace(run: Run): Mark {
   const { begin, end, acts, captions } = run.timeline;
   if (begin.position > 0) return begin;
-  const action = acts.find(({ line }) => !SETS_UP.test(line));
+  const action = acts.find(({ command }) => !SETS_UP.includes(command));
   const beforeAction = action === undefined ? end.position : action.position - 1;
   const lastSetup = acts.findLast(({ position }) => position <= beforeAction)?.position ?? 0;
   const caption = captions.find(({ position }) => position >= lastSetup);

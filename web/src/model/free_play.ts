@@ -59,7 +59,11 @@ export function hurry({ producers, partitions }: Board): number {
   return isQueued && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
 }
 
-/** How far (µs) free play is computed ahead: past a broker's session, and with a broken connection past a follower's lag time. */
-export function horizon({ links }: Board): number {
-  return links.every(({ state }) => state === 'slow') ? 12_000_000 : 50_000_000;
+/** After these commands a follower may fall behind, although no connection is broken. */
+const DELAYS = ['slow', 'slow-disk', 'hold-replica'];
+
+/** How far (µs) free play is computed ahead: past a broker's session, and if a follower may lag, past its lag time. */
+export function horizon({ links }: Board, { acts }: Timeline): number {
+  const mayLag = links.some(({ state }) => state !== 'slow') || acts.some(({ command }) => DELAYS.includes(command));
+  return mayLag ? 50_000_000 : 12_000_000;
 }

@@ -76,8 +76,8 @@ export type Intent =
   | { want: 'enter'; key: string; value: string }
   /** Runs a story line at the current position. */
   | { want: 'act'; line: string }
-  /** Runs the story again with an edit of its text. */
-  | { want: 'rewrite'; edit: (story: string) => string }
+  /** Runs the story again with another number of controllers. */
+  | { want: 'controllers'; count: number; combined: boolean }
   /** Opens the console on a tool. */
   | { want: 'console'; of: OpenConsole }
   | { want: 'console-says'; words: string }

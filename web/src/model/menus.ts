@@ -68,10 +68,10 @@ export class Menus {
   }
 
   /** The story's expectations were written for its old text, so they go. */
-  rewrite(edit: (story: string) => string): void {
+  setControllers(count: number, combined: boolean): void {
     const { run, room, state } = this.#presenter;
     if (run === null) return;
-    const text = edit(room.engine.withoutExpectations(run.story));
+    const text = room.engine.withControllers(room.engine.withoutExpectations(run.story), count, combined);
     this.#acting.rerun({ text, byHand: run.byHand() }, changedHead(state.story), 'here', (error) => {
       const { menu, shown } = this.#presenter.state;
       if (menu !== null) this.#presenter.set({ menu: { ...menu, error } });

@@ -1,46 +1,28 @@
-// What is said after a person's own act. The sentences are in text/narration.ts and come with the engine.
+// What is said after a user's own act. crates/explain decides it.
 
+import type { Narration, Sentence, Suggestion } from '../engine/explain';
 import type { Timeline } from '../engine/timeline';
-import type { Board } from '../engine/view';
-import { beyond } from '../text/beyond';
-import type { Narration } from '../text/narration';
-import { actSince, firstFrom } from './grouping';
+import { say } from '../text/messages';
+import { firstFrom } from './grouping';
 import type { Run } from './run';
-
 import type { Shown } from './state';
 
-export type { Narration };
-
-/** The ledger looks at every record; beyond so many it is not asked at each step. */
-const MOST_RECORDS = 2000;
-
-/** Null while the story's own caption holds. `board` is the one that the run was asked for last. */
-export function narrationAt(run: Run, timeline: Timeline, board: Board, focus: readonly string[]): Narration | null {
-  const act = actSince(timeline, board.position);
-  if (act === null) return null;
-  const { moments, acts } = timeline;
-  const partition = board.partitions.find(({ name }) => focus.includes(name)) ?? board.partitions[0];
-  const [from, to] = [firstFrom(moments, act.position), firstFrom(moments, board.position + 1)];
-  const sent = board.producers.reduce((sum, producer) => sum + producer.sent, 0);
-  return beyond().narrate({
-    board,
-    partition,
-    act,
-    acts: acts.filter(({ byHand, position }) => byHand && position <= board.position),
-    since: new Set(
-      moments
-        .slice(Math.max(from, to - MOST_RECORDS), to)
-        .filter((moment) => moment.partition === partition?.name)
-        .map(({ kind }) => kind),
-    ),
-    rows: sent > MOST_RECORDS ? [] : run.ledger(1).rows,
-  });
+export function captionOf({ headline, text, subjects }: Narration): NonNullable<Shown['caption']> {
+  const joined = (sentences: Sentence[]) => sentences.map(say).join(' ');
+  return { headline: joined(headline), text: joined(text), subjects };
 }
 
-/** What to try next: offered once nothing more is about to happen, unless it cannot wait. */
-export function suggestionAt({ narration, next, timeline, time }: Shown): Narration['suggestion'] {
-  const suggestion = narration?.suggestion ?? null;
+/** The engine tries each suggestion on a clone, so it is asked again only after something has happened. */
+const cached = new WeakMap<Timeline, { moments: number; suggestion: Suggestion | null }>();
+
+/** What to try next in free play: offered once nothing more is about to happen, unless it cannot wait. */
+export function suggestionAt(run: Run, shown: Omit<Shown, 'suggestion'>): Suggestion | null {
+  const { live, narration, next, timeline, position, time } = shown;
+  if (!live || narration === null) return null;
   // Right after an act nothing lies ahead only because it is not computed yet.
-  const isAtRest = next !== 'step' && timeline.end.time > time;
-  return isAtRest || suggestion?.isUrgent ? suggestion : null;
+  if (narration.urgent !== null || next === 'step' || timeline.end.time <= time) return narration.urgent;
+  const moments = firstFrom(timeline.moments, position + 1);
+  if (cached.get(timeline)?.moments !== moments)
+    cached.set(timeline, { moments, suggestion: run.suggestion(position) });
+  return cached.get(timeline)?.suggestion ?? null;
 }

@@ -197,7 +197,10 @@ export class Playing {
       const position = this.#presenter.run.positionAt(place.time, place.least, place.most);
       this.#presenter.place({ position, time: shown?.live ? place.time : this.#presenter.timeOf(position) });
     }
-    if (!ended) this.#frames.ask();
+    // Pause once, when the suggestion appears. Play then lets the chance pass.
+    const { shown: after, playing } = this.#presenter.state;
+    if (playing === 'forwards' && after?.suggestion?.pauses && !shown?.suggestion?.pauses) this.pause();
+    else if (!ended) this.#frames.ask();
     else this.#arrived();
   }
 
@@ -259,7 +262,7 @@ export class Playing {
     const { pace } = this.#presenter.state;
     if (pace.kind === 'steady') return playOnSteadily(run, pace.rate) ? 'found' : 'nothing';
     if (!shown.live) return searchOn(this.#presenter, run);
-    const missing = Math.ceil(shown.time + horizon(shown.board) - run.timeline.end.time);
+    const missing = Math.ceil(shown.time + horizon(shown.board, run.timeline) - run.timeline.end.time);
     if (missing > 0) run.playOn(missing);
     this.#presenter.visited = { position: shown.position, time: shown.time };
     return run.timeline.end.time > shown.time ? 'found' : 'nothing';

@@ -8,10 +8,10 @@ import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { wallOf } from './course';
 import { aimedAt } from './draft';
-import { captionAt, focusAt, hasManyRows } from './grouping';
+import { actSince, captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { type OpenLedger, ROWS } from './ledger';
-import { narrationAt } from './narration';
+import { captionOf, suggestionAt } from './narration';
 import { nextStop, type PlaybackPlan, planPlayback } from './playback_plan';
 import { partitionInView } from './question';
 import { eventsNeeded, LOG_LINES } from './recent_events';
@@ -86,11 +86,13 @@ export class Presenter {
     const before = this.state.shown;
     const isNew = before === null || before.board !== board;
     const seenAt = Math.max(run.within(position, time), board.time);
-    const focus = focusAt(plan.timeline, position);
+    const isTold = actSince(plan.timeline, position) !== null;
+    const narration = !isNew ? before.narration : isTold ? run.narration(position) : null;
+    const told = narration && (isNew ? captionOf(narration) : before.caption);
+    const focus = narration?.partition ? [narration.partition] : focusAt(plan.timeline, position);
     const { rows, lanes } = this.#lanes(run, plan, board, focus);
-    const narration = isNew ? narrationAt(run, plan.timeline, board, focus) : before.narration;
     if (position >= this.seen) this.#furthest = { position, time };
-    const shown: Shown = {
+    const shown: Omit<Shown, 'suggestion'> = {
       ...plan,
       end: plan.end.position < position ? { position, time } : plan.end,
       board,
@@ -101,7 +103,7 @@ export class Presenter {
       lanes,
       reached: wallOf(plan.course, this.#furthest),
       narration,
-      caption: narration?.caption ?? captionAt(plan.timeline, position),
+      caption: told ?? captionAt(plan.timeline, position),
       focus,
       happened: isNew ? run.happened(position, eventsNeeded(plan.timeline, board)) : before.happened,
       ...(isNew ? this.#side(run, board, focus) : sideOf(before)),
@@ -110,10 +112,9 @@ export class Presenter {
       ledger: this.#ledger(isNew ? null : before.ledger),
       next: this.#nextKind(plan, position),
     };
-    this.set({ shown });
+    this.set({ shown: { ...shown, suggestion: suggestionAt(run, shown) } });
     // While it plays, the story of one's own act is told to a screen reader as well.
-    const told = this.state.playing === 'forwards' ? narration?.caption : undefined;
-    if (told !== undefined && !this.state.spoken.startsWith(told.headline))
+    if (told !== null && this.state.playing === 'forwards' && !this.state.spoken.startsWith(told.headline))
       this.set({ spoken: `${told.headline} ${told.text}` });
   }
 

@@ -15,7 +15,7 @@ interface Situation {
 /** The name of a client that was closed stays taken, so the acts are searched too. */
 function freeName({ board, timeline }: Situation, stem: string): string {
   const clients = [...board.producers, ...board.consumers].map(({ node }) => node);
-  const taken = new Set([...clients, ...timeline.acts.flatMap(({ line }) => line.split(/\s+/))]);
+  const taken = new Set([...clients, ...timeline.acts.flatMap(({ processes }) => processes)]);
   let number = 1;
   while (taken.has(`${stem}-${number}`)) number += 1;
   return `${stem}-${number}`;
@@ -44,17 +44,4 @@ export function addMember(situation: Situation, group?: GroupView): string | nul
 export function addTransactionalProducer(situation: Situation): string {
   const name = freeName(situation, 'writer');
   return `producer ${name} transactional.id=${name}\n${slowed(situation, name)}transaction begin ${name}`;
-}
-
-/** The story with another number of controllers on its `cluster` line. */
-export function withControllers(story: string, count: number, combined: boolean): string {
-  const quorum =
-    count === 1 ? '' : ` controllers=${count} kraft.version=1${combined ? ' process.roles=broker,controller' : ''}`;
-  return story.replace(/^[ \t]*cluster\b(.*)/im, (_, rest: string) => {
-    const kept = rest.replace(
-      /\s+(controllers|controller-ids|active|quorum-epoch|process\.roles|kraft\.version)=\S*/gi,
-      '',
-    );
-    return `cluster${kept.replace(/\s+#.*|\s*$/, (comment) => quorum + comment)}`;
-  });
 }

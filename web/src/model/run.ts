@@ -8,7 +8,9 @@ import type {
   ExportedEvents,
   Inspected,
   LogLine,
+  Narration,
   NextTimer,
+  Suggestion,
 } from '../engine/explain';
 import { nothingSeen } from '../engine/sight';
 import { joined, type Timeline } from '../engine/timeline';
@@ -159,6 +161,14 @@ export class Run {
 
   inspect(position: number, seen: Seen, thing: Thing): Inspected | null {
     return this.#session.inspect(position, seen, thing);
+  }
+
+  narration(position: number): Narration | null {
+    return this.#session.narration(position);
+  }
+
+  suggestion(position: number): Suggestion | null {
+    return this.#session.suggestion(position);
   }
 
   metrics(process: string): ExplainedMetric[] {

@@ -1,7 +1,15 @@
 // The page's state. Only the store writes it; every panel reads it.
 
 import type { Question } from '../engine/engine';
-import type { Answer, ExplainedLedger, ExplainedMetric, Inspected, LogLine } from '../engine/explain';
+import type {
+  Answer,
+  ExplainedLedger,
+  ExplainedMetric,
+  Inspected,
+  LogLine,
+  Narration,
+  Suggestion,
+} from '../engine/explain';
 import type {
   Board,
   Caption,
@@ -24,7 +32,6 @@ import type { Brought, Draft, Place, Tab } from './intent';
 import type { Rows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { Entered } from './menu';
-import type { Narration } from './narration';
 import type { Pace } from './pacing';
 import type { Picture } from './picture';
 import type { Direction } from './playback';
@@ -52,9 +59,10 @@ export interface Shown extends PlaybackPlan {
   /** The partitions that the time line shows, and how they fared. */
   rows: Rows;
   lanes: Lanes;
-  caption: Pick<Caption, 'headline' | 'text'> | null;
+  caption: Pick<Caption, 'headline' | 'text' | 'subjects'> | null;
   /** After a person's own act; its caption is the one shown. */
   narration: Narration | null;
+  suggestion: Suggestion | null;
   focus: string[];
   happened: Happened[];
   /** This and the next four are empty while the side panel is closed. */

@@ -2,8 +2,8 @@
 // panics, it rebuilds the run.
 
 import type { Engine, EngineHost, Seen } from '../engine/engine';
+import type { Suggestion } from '../engine/explain';
 import type { StoryError } from '../engine/view';
-import type { Suggestion } from '../text/suggestion';
 import type { Trouble, TroubleText } from '../text/trouble';
 import { Acting } from './acting';
 import { Branches } from './branches';
@@ -13,7 +13,6 @@ import type { Intent } from './intent';
 import type { OpenedLink } from './linked';
 import { Links } from './links';
 import { Menus } from './menus';
-import { suggestionAt } from './narration';
 import { Opening, type Wanted } from './opening';
 import { Playing } from './playing';
 import { Presenter } from './presenter';
@@ -263,8 +262,8 @@ export class Store {
       case 'act':
         this.#menus.act(intent.line);
         return;
-      case 'rewrite':
-        this.#menus.rewrite(intent.edit);
+      case 'controllers':
+        this.#menus.setControllers(intent.count, intent.combined);
         return;
       case 'console':
         presenter.set({ console: intent.of, menu: null });
@@ -384,18 +383,18 @@ export class Store {
     }
   }
 
-  #follow({ does }: Suggestion): void {
-    if (does === 'stories') this.send({ want: 'find-story', open: true });
-    else if ('line' in does) this.#menus.act(does.line);
+  #follow({ action }: Suggestion): void {
+    if (action.kind === 'stories') this.send({ want: 'find-story', open: true });
+    else if (action.kind === 'line') this.#menus.act(action.line);
     else {
-      this.#presenter.set({ draft: { ...this.state.draft, acks: does.acks } });
-      this.#acting.sendRecord(does.partition);
+      this.#presenter.set({ draft: { ...this.state.draft, acks: action.acks } });
+      this.#acting.sendRecord(action.partition);
     }
   }
 
   /** On in the story, after its end to the next one, and in free play to what is suggested. */
   #next(): void {
-    const suggestion = this.state.shown?.live ? suggestionAt(this.state.shown) : null;
+    const suggestion = this.state.shown?.suggestion ?? null;
     if (suggestion !== null) {
       this.#follow(suggestion);
       return;

@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { type Branch, isSameStory, lastAct } from '../model/branch';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
-import { actName, branchWords, runName } from '../text/branch';
+import { branchWords, runName } from '../text/branch';
 import { page, storyTitle } from '../text/page';
 import { type Icon, icon } from './icon';
 
@@ -18,7 +18,7 @@ export function past(state: State, send: Send): TemplateResult | typeof nothing 
     ${branches.length < 2 ? nothing : kept(state, send)}
     <div class="past-ways">
       ${canCompare ? way('compare', branchWords.compare, runName(other), '', branchWords.compareTitle, () => send({ want: 'return-to', branch: other.id })) : nothing}
-      ${act === undefined ? nothing : way('undo', branchWords.undo, actName(act.line), 'Control+Z', 'Control Z', () => send({ want: 'undo' }))}
+      ${act === undefined ? nothing : way('undo', branchWords.undo, act.label, 'Control+Z', 'Control Z', () => send({ want: 'undo' }))}
       ${undone === null ? nothing : way('redo', branchWords.redo, '', 'Control+Shift+Z', 'Control Shift Z', () => send({ want: 'redo' }))}
     </div>
   </div>`;

@@ -4,11 +4,11 @@ import { guard } from 'lit/directives/guard.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { ActMark } from '../engine/view';
 import type { Send } from '../model/intent';
-import { suggestionAt } from '../model/narration';
 import { actsAhead, actsBeyond } from '../model/playback_plan';
 import type { Shown, State } from '../model/state';
 import { comingAct } from '../text/coming';
 import { frameWords } from '../text/frame';
+import { say } from '../text/messages';
 import { page } from '../text/page';
 import { stopped } from './passing';
 import { withTerms } from './terms';
@@ -22,7 +22,7 @@ export function caption(state: State, send: Send): TemplateResult {
       <h2 id="headline">${headline}</h2>
       <p class="caption-text">${guard([text], () => withTerms(text))}</p>
     </div>
-    <div class="caption-way">${primaryButton(state, send)}${shortcut(state, send)}</div>
+    <div class="caption-way">${primaryButton(state, send)}${shortcut(state, send)}${changes(shown)}</div>
     ${stopped(state, send)}
   </section>`;
 }
@@ -34,10 +34,7 @@ export function primaryButton({ shown }: State, send: Send): TemplateResult | ty
 }
 
 function nextWords(shown: Shown): string | null {
-  if (shown.live) {
-    const suggestion = suggestionAt(shown);
-    return suggestion === null ? null : frameWords.tryThis(suggestion.words);
-  }
+  if (shown.live) return shown.suggestion && frameWords.tryThis(say(shown.suggestion.words));
   if (shown.next !== 'step') return shown.next === 'story' ? page.nextStory : page.playOn;
   const act = firstNamed(actsAhead(shown, shown.position));
   return act === undefined ? page.nextStep : page.next(act.what);
@@ -46,6 +43,9 @@ function nextWords(shown: Shown): string | null {
 /** Leads straight to the first thing that the story does to a process. */
 function shortcut({ shown, playing }: State, send: Send): TemplateResult | typeof nothing {
   if (shown === null || playing !== null) return nothing;
+  if (shown.suggestion?.pauses)
+    return html`<button type="button" class="plain suggestion"
+      @click=${() => send({ want: 'play', direction: 'forwards' })}>${frameWords.letItPass}</button>`;
   const { timeline, position } = shown;
   const done = timeline.acts.filter((act) => act.position > timeline.begin.position && act.position <= position);
   const beyond = firstNamed(actsBeyond(shown, position));
@@ -55,9 +55,17 @@ function shortcut({ shown, playing }: State, send: Send): TemplateResult | typeo
     @click=${() => send({ want: 'go', position: act.position, time: act.time })}>${page.orNow(what)}</button>`;
 }
 
+/** Everything that has followed the user's act, of which the caption tells the most important. */
+function changes(shown: Shown | null): TemplateResult | typeof nothing {
+  const all = shown?.narration?.changes ?? [];
+  if (all.length === 0) return nothing;
+  return html`<button type="button" class="plain suggestion" popovertarget="changes">${frameWords.changes(all.length)}</button>
+    <ol id="changes" class="changes" popover aria-label=${frameWords.changesTitle}>${all.map((one) => html`<li>${say(one)}</li>`)}</ol>`;
+}
+
 function firstNamed(acts: readonly ActMark[]): { act: ActMark; what: string } | undefined {
   for (const act of acts) {
-    const what = comingAct(act.line);
+    const what = comingAct(act);
     if (what !== null) return { act, what };
   }
   return undefined;

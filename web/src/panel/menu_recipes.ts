@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Send } from '../model/intent';
-import { addMember, addTransactionalProducer, withControllers } from '../model/recipes';
+import { addMember, addTransactionalProducer } from '../model/recipes';
 import type { Shown } from '../model/state';
 import type { Target } from '../model/target';
 import { recipeWords as words } from '../text/recipe_words';
@@ -48,7 +48,7 @@ function controllers({ board }: Shown, send: Send): TemplateResult {
   return html`<h3>${words.runAgain}</h3>
     <ul class="chips">${others.map(
       ({ count, combined }) => html`<li><button type="button" class="entry short"
-        @click=${() => send({ want: 'rewrite', edit: (story) => withControllers(story, count, combined) })}>
+        @click=${() => send({ want: 'controllers', count, combined })}>
         <span>${words.controllers(count, combined)}</span></button></li>`,
     )}</ul>`;
 }

@@ -1,9 +1,9 @@
 // The input of rendering: a board, a time, and the user's selection and options.
 
 import type { Seen } from '../engine/engine';
+import type { Narration } from '../engine/explain';
 import type { Board, Happened } from '../engine/view';
 import type { Acks } from '../model/intent';
-import type { Narration } from '../model/narration';
 import type { Shown, State } from '../model/state';
 import type { Thing } from '../model/thing';
 

@@ -3,7 +3,6 @@
 import { html, type TemplateResult } from 'lit/html.js';
 import type { Store } from '../model/store';
 import { pastedNamesWords as words } from '../text/share';
-import { replaceNames } from './replace_names';
 
 interface Outcomes {
   kept(): void;
@@ -14,12 +13,9 @@ interface Outcomes {
 
 export function pastedNamesPanel(store: Store, said: string, then: Outcomes): TemplateResult {
   const replace = async () => {
-    const topicCommands = store.state.commands
-      .filter(({ words }) => words[0]?.kind === 'topic')
-      .map(({ name }) => name);
-    const written = store.read((run) => replaceNames({ text: run.story, byHand: run.byHand() }, topicCommands));
-    if (written === null) return;
-    const error = await store.rerun(written, { name: null, title: words.title, summary: '' }, 'here');
+    const [text, byHand = ''] = store.read((run) => store.engine.withReplacedNames(run.story, run.byHand())) ?? [];
+    if (text === undefined) return;
+    const error = await store.rerun({ text, byHand }, { name: null, title: words.title, summary: '' }, 'here');
     if (error === null) then.replaced();
     else then.failed(error.message);
   };

@@ -22,18 +22,8 @@ export const branchWords = {
   redo: 'Redo',
 } as const;
 
-/** The arguments worth keeping in a branch's name. */
-const TELLING = /^(key|acks|partition|by|to|replicas)=/;
-
-/** crash b1 · produce orders.placed key=ord-1045 acks=all */
-export function actName(line: string): string {
-  const words = line.trim().split(/\s+/);
-  const short = words.filter((word) => !word.includes('=') || TELLING.test(word)).join(' ');
-  return short.length <= 48 ? short : `${short.slice(0, 47)}…`;
-}
-
 /** The name that the user gave, or else the action that started the branch. */
-export function runName({ title, act }: { title: string | null; act: { line: string; time: number } | null }): string {
+export function runName({ title, act }: { title: string | null; act: { label: string; time: number } | null }): string {
   if (title !== null) return title;
-  return act === null ? branchWords.asTold : `${actName(act.line)}, ${clock(act.time)} s`;
+  return act === null ? branchWords.asTold : `${act.label}, ${clock(act.time)} s`;
 }

@@ -1,15 +1,13 @@
 // Describes the story's next action, for the button that jumps to it.
 
+import type { ActMark } from '../engine/view';
 import { listed, nodeName } from './quantity';
 
 /** Only actions on processes are described. */
-export function comingAct(line: string): string | null {
-  const [command = '', ...rest] = line.split(/\s+/);
+export function comingAct({ command, processes }: Pick<ActMark, 'command' | 'processes'>): string | null {
   const verb = coming[command];
-  const names = rest.filter((word) => !word.includes('=')).map(nodeName);
-  return verb === undefined || names.length === 0
-    ? null
-    : `${verb} ${names.length > 3 ? `${names.length} processes` : listed(names).replace(/^controller (.*) controller /, 'controllers $1 ')}`;
+  const names = listed(processes.map(nodeName)).replace(/^controller (.*) controller /, 'controllers $1 ');
+  return verb === undefined ? null : `${verb} ${processes.length > 3 ? `${processes.length} processes` : names}`;
 }
 
 const coming: Record<string, string> = {

@@ -18,6 +18,9 @@ export const frameWords = {
   slowed: 'slowed network in slow motion',
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   tryThis: (what: string) => `Try: ${what}`,
+  letItPass: 'or let the followers copy it',
+  changes: (count: number) => `What changed (${count})`,
+  changesTitle: 'What changed since your action, the most important first',
   settled: 'The cluster has come to rest. Play shows its routine going on.',
   nextTimer: 'Next in its routine:',
 } as const;

@@ -24,8 +24,8 @@ export async function loadShare() {
     ),
   );
   // As in the page, where they are fetched along with the engine.
-  const words = await load('text/beyond.ts');
-  await words.fetchBeyond();
+  const words = await load('text/messages.ts');
+  await words.loadMessages();
   return { ...link, ...open, ...packed, ...make, ...links, ...store, close: () => server.close() };
 }
 

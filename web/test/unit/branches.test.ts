@@ -26,7 +26,7 @@ const at = (store: Store) => (store.state.shown?.position ?? 0) - firstPosition;
 const go = (store: Store, step: number) => store.send({ want: 'go', position: firstPosition + step });
 const act = (store: Store, line: string) => store.send({ want: 'act', line });
 const pause = (store: Store) => store.send({ want: 'pause' });
-const words = ({ title, act }: Branch) => title ?? act?.line ?? 'as told';
+const words = ({ title, act }: Branch) => title ?? act?.label ?? 'as told';
 const others = ({ state: { branches, branch } }: Store) => branches.filter(({ id }) => id !== branch).map(words);
 const here = ({ state: { branches, branch } }: Store) => branches.filter(({ id }) => id === branch).map(words)[0];
 const goTo = (store: Store, name: string) =>

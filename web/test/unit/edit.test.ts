@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isSet, lineNow, matches, owners, starterOf, valuesOf } from '../../src/edit/changes';
-import { helpFor } from '../../src/edit/completion';
-import type { ArgListing, CommandListing, ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
+import type { ConfigListing, ConfigScope, ConfigView } from '../../src/engine/view';
 import { boundsOf } from '../../src/text/edit';
-import { start } from '../fixtures/boards';
 
 const setting = (
   scope: ConfigScope,
@@ -95,64 +93,4 @@ it('words are looked for one by one, whatever their order', () => {
   expect(matches('LAG  time', 'replica.lag.time.max.ms', 'A follower')).toBe(true);
   expect(matches('lag producer', 'replica.lag.time.max.ms', 'A follower')).toBe(false);
   expect(matches('', 'anything')).toBe(true);
-});
-
-describe('what a line may go on with', () => {
-  const arg = (name: string, kind: ArgListing['kind'], many = false, choices: string[] = []): ArgListing => ({
-    name,
-    kind,
-    must: true,
-    many,
-    choices,
-    describe: '',
-    help: '',
-  });
-  const command = (
-    name: string,
-    words: ArgListing[],
-    keys: ArgListing[] = [],
-    settings: string[] = [],
-  ): CommandListing => ({
-    name,
-    chapter: '',
-    menus: [],
-    help: '',
-    usage: name,
-    words,
-    keys,
-    settings: settings.map((name) => ({ name, default: '', meaning: '', choices: ['true', 'false'] })),
-  });
-  const commands = [
-    command('crash', [arg('process', 'server', true)]),
-    command('config topic', [arg('topic', 'topic')], [], ['unclean.leader.election.enable']),
-    command('config cluster', [], [], ['unclean.leader.election.enable']),
-    command('elect', [arg('election', 'choice', false, ['preferred', 'unclean']), arg('partition', 'partition')]),
-    command('produce', [arg('topic', 'topic')], [arg('acks', 'choice', false, ['0', '1', 'all']), arg('key', 'text')]),
-    command('run', [arg('time', 'duration')]),
-    command('run until', [arg('subject', 'text')]),
-  ];
-  const proposed = (line: string) => helpFor(line, commands, start).proposals.map(({ text }) => text);
-
-  it.each([
-    ['', ['crash', 'config topic', 'config cluster', 'elect', 'produce', 'run', 'run until']],
-    ['co', ['config topic', 'config cluster']],
-    ['config c', ['config cluster']],
-    ['crash ', ['b1', 'b2', 'b3', 'c1', 'c2', 'c3']],
-    ['crash b1 b', ['b1', 'b2', 'b3']],
-    ['elect ', ['preferred', 'unclean']],
-    ['elect unclean ', ['orders.placed-0', 'orders.placed-1']],
-    ['config topic orders.placed unclean.leader.election.enable=t', ['true']],
-    ['produce ', ['orders.placed', 'acks=', 'key=']],
-    ['produce orders.placed acks=', ['0', '1', 'all']],
-    ['produce orders.placed acks=1 ', ['key=']],
-    ['# cra', []],
-  ])('%j', (line, texts) => {
-    expect(proposed(line)).toEqual(texts);
-  });
-
-  it('says which command it is, and from where on it is completed', () => {
-    expect(helpFor('run until x', commands, start).command?.name).toBe('run until');
-    expect(helpFor('  crash b', commands, start).proposals[0]).toEqual({ text: 'b1', from: 8 });
-    expect(helpFor('produce orders.placed acks=a', commands, start).proposals[0]).toEqual({ text: 'all', from: 27 });
-  });
 });

@@ -9,13 +9,13 @@ import { textOf } from '../../src/share/as_text';
 import { embedCode } from '../../src/share/embed';
 import { type Interval, intervalOf } from '../../src/share/interval';
 import { mermaid } from '../../src/share/mermaid';
-import { fetchBeyond } from '../../src/text/beyond';
+import { loadMessages } from '../../src/text/messages';
 import { oneOfTwo } from '../fixtures/boards';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 import { readMermaid } from '../fixtures/mermaid';
 
-await fetchBeyond();
+await loadMessages();
 
 let engine: Engine;
 

@@ -77,7 +77,7 @@ describe('opening', () => {
 /** The runs that are not on screen. */
 const others = ({ branches, branch }: State) => branches.filter(({ id }) => id !== branch).map(inWords);
 const inWords = ({ act, more }: Branch) =>
-  act === null ? 'as told' : `${act.line}${more === 0 ? '' : ` and ${more} more`}`;
+  act === null ? 'as told' : `${act.label}${more === 0 ? '' : ` and ${more} more`}`;
 
 describe('undoing', () => {
   const undone = ({ state, storyText }: Store) => ({

@@ -2,5 +2,6 @@ mod catalog;
 mod events;
 mod inspector;
 mod ledger;
+mod narration;
 mod stories;
 mod why;

@@ -20,6 +20,7 @@ use replication::log::record::numbered;
 use super::condition::Condition;
 use super::group::GroupCommand;
 use super::raft::QuorumCommand;
+use super::sign::Focus;
 use super::txn::TxnCommand;
 use super::value::{At, LinksName, NodeName, PartitionName};
 use crate::printed::Tool;
@@ -200,7 +201,7 @@ pub enum Command {
         headline: String,
         text: String,
     },
-    Focus(Vec<String>),
+    Focus(Focus),
     Pace(Pace),
     Label(String),
     Expect(Condition),

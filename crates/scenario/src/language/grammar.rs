@@ -11,6 +11,7 @@ use super::condition::{FactKind, SUBJECTS};
 use super::error::Code;
 use super::limits;
 use super::registry::COMMANDS;
+use super::sign::Sign;
 use super::spec::{Arg, Extra, Need, Spec};
 use super::value::Kind;
 
@@ -49,6 +50,7 @@ pub fn page() -> String {
         let _ = write!(out, "\n## {title}\n");
         COMMANDS.iter().filter(|spec| spec.group == *group).for_each(|spec| command(&mut out, spec));
     }
+    signs(&mut out);
     conditions(&mut out);
     settings(&mut out);
     rules(&mut out);
@@ -69,7 +71,10 @@ fn command(out: &mut String, spec: &Spec) {
     }
     out.push('\n');
     // The usage line says all about a word without help of its own, unless it is one of a few choices.
-    let words = spec.words.iter().filter(|arg| !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Thing));
+    let words = spec
+        .words
+        .iter()
+        .filter(|arg| !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Thing | Kind::Focus));
     let words = words.map(|arg| argument(&arg.name.to_uppercase(), arg));
     let mut notes: String = words.chain(spec.keys.iter().map(|arg| argument(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
@@ -125,6 +130,38 @@ fn settings(out: &mut String) {
         let scopes = Vec::from_iter(same().map(|(scope, _)| scope)).join(", ");
         let (default, meaning) = (column(|setting| setting.default), column(|setting| setting.meaning));
         let _ = writeln!(out, "| `{}` | {scopes} | {default} | {meaning} |", first.name);
+    }
+}
+
+fn signs(out: &mut String) {
+    out.push_str(
+        "\n## Signs\n\n\
+         Besides processes and partitions, `focus` names signs of the stage. A name of the story wins over a sign of the same \
+         name.\nIf a caption's `focus` names no sign, its English words choose them: \"rack\" shows the racks, and \"broker 2\" \
+         in the headline\nhighlights that broker. Once it names a sign, the words choose nothing.\n\n\
+         | sign | effect |\n| --- | --- |\n",
+    );
+    for (sign, name) in Sign::ALL {
+        let effect = match sign {
+            Sign::Fetches => "highlights the followers' fetch arrows",
+            Sign::HighWatermark => "highlights the leader's high watermark",
+            Sign::Isr => "highlights the ISR",
+            Sign::Followers => "highlights the followers' roles",
+            Sign::Producer => "highlights the producer, if there is only one",
+            Sign::Consumer => "highlights the consumer, if there is only one",
+            Sign::Controller => "shows the controller; of a quorum, its cards throughout the story",
+            Sign::Epochs => "shows the leader epoch",
+            Sign::Racks => "shows each broker's rack",
+            Sign::Disks => "shows how far each log is flushed",
+            Sign::Preferred => "marks the preferred leader",
+            Sign::SavedOffsets => "shows the offsets that consumers have saved",
+            Sign::Quorum => "shows the controllers' cards throughout the story",
+            Sign::Generation => "shows each group's generation or epoch throughout the story",
+            Sign::Keys => {
+                "with groups, transactions or a quorum, shows keys such as `o1` in their records throughout the story"
+            }
+        };
+        let _ = writeln!(out, "| `{name}` | {effect} |");
     }
 }
 

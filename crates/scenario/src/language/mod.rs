@@ -15,10 +15,11 @@ mod parse;
 pub mod raft;
 mod refusable;
 pub mod registry;
+pub mod sign;
 pub mod spec;
 pub(crate) mod spelling;
 pub mod suggest;
-pub(crate) mod token;
+pub mod token;
 pub mod txn;
 pub mod value;
 

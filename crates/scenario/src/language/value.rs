@@ -15,6 +15,7 @@ pub use tools::printed::PartitionName;
 use super::declared::{Client, Declared};
 use super::error::{Code, StoryError, choices};
 use super::limits;
+use super::sign::Sign;
 use super::suggest::did_you_mean;
 
 /// A place in the text: line and column, from 1.
@@ -93,6 +94,8 @@ pub enum Kind {
     Links,
     /// A process, a topic or a partition.
     Thing,
+    /// A thing or a sign. A name of the story wins over a sign of the same name.
+    Focus,
     Duration,
     Count {
         least: i64,
@@ -124,6 +127,7 @@ pub enum Kind {
 pub enum Value {
     Node(NodeName),
     Text(String),
+    Sign(Sign),
     Partition(PartitionName),
     Links(LinksName),
     /// In µs.
@@ -158,6 +162,10 @@ impl Kind {
                  a process (all its connections), or all"
                 .into(),
             Kind::Thing => "a process, a topic or a partition".into(),
+            Kind::Focus => {
+                let signs = Sign::ALL.map(|(_, name)| name).join(", ");
+                format!("a process, a topic, a partition, or one of the signs {signs}")
+            }
             Kind::Duration => "a time such as 60ms, 1.5s or 2min".into(),
             Kind::Count { least, most: i64::MAX } => format!("an integer ≥ {least}"),
             Kind::Count { least, most } => format!("an integer from {least} to {most}"),
@@ -181,6 +189,17 @@ impl Kind {
                  a request's name, or time"
                     .into()
             }
+        }
+    }
+
+    /// All its values, if they are a fixed set.
+    pub fn choices(self) -> &'static [&'static str] {
+        match self {
+            Kind::Acks => &["0", "1", "all"],
+            Kind::Isolation => &["read_uncommitted", "read_committed"],
+            Kind::Bool => &["true", "false"],
+            Kind::Word(words) => words,
+            _ => &[],
         }
     }
 
@@ -214,6 +233,10 @@ impl Kind {
             }
             Kind::Links => links(text, at, declared).map(Value::Links),
             Kind::Thing => thing(text, at, declared),
+            Kind::Focus => thing(text, at, declared).or_else(|error| {
+                let expected = || format!("expected {}", self.describe());
+                Sign::named(text).map(Value::Sign).ok_or_else(|| StoryError { expected: expected(), ..error })
+            }),
             Kind::Duration => duration(text).map(Value::Duration).ok_or_else(bad),
             Kind::Count { least, most } => count(text, at, least, most),
             Kind::Text | Kind::Subject => Ok(Value::Text(text.into())),

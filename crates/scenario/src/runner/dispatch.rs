@@ -74,13 +74,13 @@ impl Runner {
                     id: id.clone(),
                     headline: headline.clone(),
                     text: text.clone(),
-                    focus: Vec::new(),
+                    focus: Default::default(),
                 });
                 Ok(())
             }
-            Command::Focus(things) => {
+            Command::Focus(focus) => {
                 if let Some(caption) = self.captions.last_mut() {
-                    caption.focus.clone_from(things);
+                    caption.focus.clone_from(focus);
                 }
                 Ok(())
             }

@@ -3,8 +3,10 @@
 mod asking;
 mod board;
 mod complete;
+mod editing;
 mod ledger;
 mod producers;
+mod subjects;
 mod time_line;
 mod travelled;
 mod what_happened;

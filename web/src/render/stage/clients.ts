@@ -10,6 +10,7 @@ import type { Rect } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
 import type { StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
+import { say } from '../../text/messages';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
 import { box, type Drawing, means } from './parts';
@@ -57,6 +58,11 @@ function sendForm(place: NonNullable<StageScene['send']>, partition: string, { f
 
 function outcome(rect: Rect, { frame: { outcome }, send }: Drawing): TemplateResult | typeof nothing {
   if (outcome === null) return nothing;
-  return html`<p class="st-outcome" ?data-warns=${outcome.warns} ${styled(box(rect))}>${outcome.words}
-    <button type="button" class="plain" @click=${() => send({ want: 'ask', question: outcome.question })}>${text.why}</button></p>`;
+  const question = {
+    kind: outcome.lost ? 'loss' : 'acknowledgement',
+    producer: outcome.producer,
+    n: outcome.n,
+  } as const;
+  return html`<p class="st-outcome" ?data-warns=${outcome.warns} ${styled(box(rect))}>${say(outcome.words)}
+    <button type="button" class="plain" @click=${() => send({ want: 'ask', question })}>${text.why}</button></p>`;
 }

@@ -7,7 +7,7 @@ import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
 import { CLIENTS_HEIGHT, type StageLayout } from './layout';
-import type { Subjects } from './subjects';
+import { hasSign, isLit } from './subjects';
 
 interface Client {
   kind: 'producer' | 'consumer' | 'controller';
@@ -42,7 +42,6 @@ const SEND = 14.6;
 export function clientsScene(
   frame: Frame,
   layout: StageLayout,
-  subjects: Subjects,
   cards: ReadonlyMap<string, Rect>,
   taken = 0,
 ): ClientsScene {
@@ -51,10 +50,10 @@ export function clientsScene(
   const producers = board.producers
     .filter(({ node }) => !hasButton || !FREE_PLAY_PRODUCERS.includes(node))
     .map(producerOf);
-  const consumers = board.consumers.map((consumer) => consumerOf(consumer, subjects));
+  const consumers = board.consumers.map((consumer) => consumerOf(consumer, frame));
   const isWanted =
     frame.idleMessages ||
-    subjects.mentions('controller') ||
+    hasSign(frame, 'controller') ||
     board.messages.some(({ kind }) => kind.startsWith('alter-partition'));
   const controllers = (board.quorum === undefined ? board.controllers : [])
     .filter(
@@ -80,9 +79,7 @@ export function clientsScene(
 
   const clients = placed.map((client) => {
     const isOnlyOne = placed.filter(({ kind }) => kind === client.kind).length === 1;
-    // Among several producers a headline may name one by its acks.
-    const names = client.kind === 'producer' ? [client.name, client.lines[0] ?? ''] : [client.name];
-    const lit = names.some((name) => subjects.names(client.node, name)) || (isOnlyOne && subjects.lights(client.kind));
+    const lit = isLit(frame, client.node) || (isOnlyOne && client.kind !== 'controller' && hasSign(frame, client.kind));
     return { ...client, lines: client.lines.filter(Boolean), lit };
   });
   return {
@@ -181,8 +178,10 @@ function producerOf({ node, acks, waiting, inFlight, acknowledged, failed }: Pro
   return { kind: 'producer', node, name: node, lines };
 }
 
-function consumerOf({ node, partitions }: ConsumerView, subjects: Subjects): Client {
-  const saved = subjects.mentions('saved') ? partitions.flatMap(({ saved }) => saved ?? []).map(boardText.saved) : [];
+function consumerOf({ node, partitions }: ConsumerView, frame: Frame): Client {
+  const saved = hasSign(frame, 'saved-offsets')
+    ? partitions.flatMap(({ saved }) => saved ?? []).map(boardText.saved)
+    : [];
   const next = text.readsNext(partitions.flatMap(({ position }) => position ?? []));
   return {
     kind: 'consumer',

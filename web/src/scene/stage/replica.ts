@@ -11,7 +11,7 @@ import { lengthOf } from '../length';
 import { type RecordState, recordState, replicaSaid, roleOf } from '../replica';
 import type { Grid } from './grid';
 import { smallText } from './layout';
-import type { Subjects } from './subjects';
+import { hasSign } from './subjects';
 
 /** A replica and where it stands. */
 export interface Placed {
@@ -60,7 +60,7 @@ export interface PanelScene extends Placed {
   said: string;
 }
 
-export function panelScene(frame: Frame, placed: Placed, subjects: Subjects, em: number): PanelScene {
+export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene {
   const { partition, replica, broker, grid: window } = placed;
   const { highWatermark, lastStableOffset } = replica;
   const inSight = (offset: number | null) => (offset !== null && offset >= window.first ? window.x(offset) : null);
@@ -78,7 +78,7 @@ export function panelScene(frame: Frame, placed: Placed, subjects: Subjects, em:
   const isCrossed = free < lengthOf(`${role} · ${text.membership.in}`, smallText(em));
   const isUnlabelled = replica.role === 'leader' && highWatermark !== null && note === null;
   const marks = [
-    ...marksOf(frame, replica, subjects).filter((mark) => !isCrossed || mark !== text.membership.in),
+    ...marksOf(frame, replica).filter((mark) => !isCrossed || mark !== text.membership.in),
     ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
     ...(window.hasNotes ? [] : notes.map(({ words }) => words)),
   ];
@@ -89,7 +89,7 @@ export function panelScene(frame: Frame, placed: Placed, subjects: Subjects, em:
     indent: free === 0 && replica.role !== 'offline' ? window.cellWidth : 0,
     marks: marks.map((mark) => ` · ${mark}`).join(''),
     warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
-    lit: replica.role === 'follower' && subjects.lights('followers'),
+    lit: replica.role === 'follower' && hasSign(frame, 'followers'),
     records: records.map((record) => ({
       offset: record.offset,
       tone: record.epoch % epochTones,
@@ -111,7 +111,7 @@ function roleWords(replica: ReplicaView, broker: BrokerView): string {
   return roleOf(replica, broker).role;
 }
 
-function marksOf({ diskLayer }: Frame, replica: ReplicaView, subjects: Subjects): string[] {
+function marksOf(frame: Frame, replica: ReplicaView): string[] {
   return [
     replica.adding && boardText.adding,
     replica.removing && boardText.removing,
@@ -121,9 +121,9 @@ function marksOf({ diskLayer }: Frame, replica: ReplicaView, subjects: Subjects)
         (replica.role === 'offline' && replica.membership === 'in'
           ? text.stillInIsr
           : text.membership[replica.membership]),
-    replica.standing === 'leads' && subjects.mentions('epoch') && boardText.epoch(replica.leaderEpoch),
-    replica.preferred && subjects.mentions('preferred') && boardText.preferred,
-    (diskLayer || subjects.mentions('disk')) && boardText.flushed(replica.flushed),
+    replica.standing === 'leads' && hasSign(frame, 'epochs') && boardText.epoch(replica.leaderEpoch),
+    replica.preferred && hasSign(frame, 'preferred') && boardText.preferred,
+    (frame.diskLayer || hasSign(frame, 'disks')) && boardText.flushed(replica.flushed),
   ].filter((mark) => typeof mark === 'string');
 }
 
@@ -160,11 +160,12 @@ function tailNote(
     ends: false,
     warns: true,
   });
-  const isRecord = (one: RecordView) => (other: Pick<RecordView, 'producer' | 'n'>) =>
-    one.producer === other.producer && one.n === other.n;
+  const isRecord = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
+  const holds = (one: RecordView) => (batch: Frame['lost'][number]) =>
+    one.producer === batch.producer && one.n >= batch.first && one.n < batch.first + batch.count;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
   const doomed = records.find(({ diverges }) => diverges);
-  if (doomed !== undefined) return note(lost.some(isRecord(doomed)) ? text.lost : text.diverges, doomed.offset);
+  if (doomed !== undefined) return note(lost.some(holds(doomed)) ? text.lost : text.diverges, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
   const alone = records.find((record) => !elsewhere.some(isRecord(record)));

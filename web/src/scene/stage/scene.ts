@@ -17,7 +17,7 @@ import { gridOf } from './grid';
 import { type Cast, type Room, type RowPlace, type StageLayout, smallText, stageLayout } from './layout';
 import { type MoverScene, moversOf } from './movers';
 import { type PanelScene, panelScene } from './replica';
-import { type Subjects, subjectsOf } from './subjects';
+import { hasSign, isLit } from './subjects';
 import { type WaitScene, waitsOf } from './waits';
 
 export interface HeadingScene {
@@ -110,7 +110,6 @@ export function composeStage<Clients extends ClientsScene>(
   placeClients: (...args: Parameters<typeof clientsScene>) => Clients,
 ): StageScene & Clients {
   const layout = stageLayout(room, cast);
-  const subjects = subjectsOf(frame);
   const names = partitionsOnStage(frame, layout.headings.length);
   const partitions = viewsOf(frame, names);
   const rows = brokersOnStage(frame).brokers.map((broker, row): RowScene => {
@@ -122,15 +121,14 @@ export function composeStage<Clients extends ClientsScene>(
       return panelScene(
         frame,
         { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout) },
-        subjects,
         layout.em,
       );
     });
-    return { ...place, ...brokerWords(frame, broker, subjects), broker, replicas };
+    return { ...place, ...brokerWords(frame, broker), broker, replicas };
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
-  const clients = placeClients(frame, layout, subjects, cards);
+  const clients = placeClients(frame, layout, cards);
   const setting = { frame, layout, panels, clients, cards };
   const arrows = arrowsOf(setting);
   const all = allPartitions(frame);
@@ -147,7 +145,7 @@ export function composeStage<Clients extends ClientsScene>(
     arrows,
     movers: moversOf(setting, arrows),
     waits: waitsOf(setting),
-    lit: (['fetch', 'flag', 'isr'] as const).filter(subjects.lights),
+    lit: (['fetches', 'high-watermark', 'isr'] as const).filter((sign) => hasSign(frame, sign)),
   };
 }
 
@@ -169,11 +167,8 @@ function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: bo
 export const verbFor = (state: ProcessState): RowScene['verb'] =>
   state === 'down' ? 'start' : state === 'paused' ? 'resume' : 'crash';
 
-function brokerWords(
-  { board, live, canAct }: Frame,
-  broker: BrokerView,
-  subjects: Subjects,
-): Pick<RowScene, 'state' | 'rack' | 'verb' | 'lit'> {
+function brokerWords(frame: Frame, broker: BrokerView): Pick<RowScene, 'state' | 'rack' | 'verb' | 'lit'> {
+  const { board, live, canAct } = frame;
   // Arrows show the connections between brokers; the others are put into words.
   const links = (['cut', 'held', 'slow'] as const).flatMap((state) => {
     const ends = board.links
@@ -186,8 +181,8 @@ function brokerWords(
   });
   return {
     state: broker.state === 'down' ? text.down : [brokerState(broker), ...links].filter(Boolean).join(', '),
-    rack: broker.rack !== null && subjects.mentions('rack') ? boardText.rack(broker.rack) : '',
+    rack: broker.rack !== null && hasSign(frame, 'racks') ? boardText.rack(broker.rack) : '',
     verb: canAct ? verbFor(broker.state) : null,
-    lit: subjects.names(broker.node, boardText.broker(broker.id)),
+    lit: isLit(frame, broker.node),
   };
 }

@@ -1,39 +1,13 @@
-// What the caption speaks of. The stage lights what the headline names, and shows epochs, racks, disks and the controller only
-// while a sentence mentions them. This reads the words, so it works for anybody's story.
+// What the caption is about, as the engine names it. The stage highlights these, or draws them only then.
 
+import type { SignName } from '../../engine/view';
 import type { Frame } from '../frame';
 
-const patterns = {
-  fetch: /\bfetch|\basks?\b/i,
-  flag: /high watermark|committed|\bsafe\b/i,
-  isr: /\bISR\b|\bELR\b|in.sync/i,
-  followers: /\bfollowers\b/i,
-  producer: /producer|\bsends?\b|acks=/i,
-  consumer: /consumer|\breader/i,
-  controller: /controller/i,
-  epoch: /epoch/i,
-  rack: /\brack/i,
-  disk: /flush|page cache|power/i,
-  preferred: /preferred/i,
-  saved: /\bsave/i,
-};
+export const hasSign = ({ caption }: Frame, sign: SignName): boolean => caption?.subjects.signs.includes(sign) ?? false;
 
-type Subject = keyof typeof patterns;
+/** For what would change the layout if it came and went. */
+export const runHasSign = ({ timeline }: Frame, sign: SignName): boolean =>
+  timeline.captions.some(({ subjects }) => subjects.signs.includes(sign));
 
-export interface Subjects {
-  lights(subject: Subject): boolean;
-  mentions(subject: Subject): boolean;
-  /** A process, by its name in the story and its name on the stage. */
-  names(node: string, name: string): boolean;
-}
-
-export function subjectsOf({ caption, focus }: Frame): Subjects {
-  const headline = caption?.headline ?? '';
-  const all = `${headline} ${caption?.text ?? ''}`;
-  const words = (text: string) => ` ${text.toLowerCase().replace(/\W+/g, ' ')} `;
-  return {
-    lights: (subject) => patterns[subject].test(headline),
-    mentions: (subject) => patterns[subject].test(all),
-    names: (node, name) => focus.includes(node) || words(headline).includes(words(name)),
-  };
-}
+export const isLit = ({ caption, focus }: Frame, node: string): boolean =>
+  focus.includes(node) || (caption?.subjects.processes.includes(node) ?? false);

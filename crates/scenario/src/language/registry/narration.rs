@@ -3,6 +3,7 @@
 use super::arguments::given;
 use crate::language::command::{Command, Group, Lab, Pace};
 use crate::language::error::{Code, StoryError};
+use crate::language::sign::Focus;
 use crate::language::spec::{Args, Built, Extra, Spec, optional, repeated, required};
 use crate::language::value::{Kind, Value};
 
@@ -58,11 +59,11 @@ fn say(args: &mut Args<'_>) -> Built {
 const FOCUS: Spec = Spec {
     name: "focus",
     group: Group::Narration,
-    words: &[repeated("thing", Kind::Thing, "")],
+    words: &[repeated("thing", Kind::Focus, "")],
     keys: &[],
     extra: Extra::Nothing,
-    help: "Highlights things while the preceding caption is shown.",
-    example: "focus b2 orders-0",
+    help: "Highlights or shows things while the preceding caption is shown.",
+    example: "focus b2 orders-0 isr epochs",
     menu: &[],
     lab: Lab::Runs,
     build: focus,
@@ -73,8 +74,15 @@ fn focus(args: &mut Args<'_>) -> Built {
         let expected = "it belongs to the `say` before it";
         return Err(StoryError::new(Code::NotPossible, args.at, "focus", expected));
     }
-    let things = std::iter::from_fn(|| args.text("thing")).collect();
-    Ok(Command::Focus(things))
+    let mut focus = Focus::default();
+    while let Some((value, _)) = args.take("thing") {
+        match value {
+            Value::Text(thing) => focus.things.push(thing),
+            Value::Sign(sign) => focus.signs.push(sign),
+            _ => unreachable!("it was read as a thing or a sign"),
+        }
+    }
+    Ok(Command::Focus(focus))
 }
 
 const PACE: Spec = Spec {

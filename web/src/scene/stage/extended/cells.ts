@@ -5,14 +5,15 @@ import type { Frame } from '../../frame';
 import { lengthOf } from '../../length';
 import { smallText } from '../layout';
 import type { PanelScene } from '../replica';
+import { runHasSign } from '../subjects';
 
-export function withWords({ timeline }: Frame, scene: PanelScene, em: number): PanelScene {
+export function withWords(frame: Frame, scene: PanelScene, em: number): PanelScene {
   const { grid, replica } = scene;
   const size = smallText(em);
   const fits = (word: string) => grid.cellHeight > 2.5 * size && lengthOf(word, size) < grid.cellWidth - 8;
   // Such as o1 and p2.
   const isShortKey = /\b[ad-z]\d\b/;
-  const namesKeys = timeline.captions.some(({ headline, text }) => isShortKey.test(`${headline} ${text}`));
+  const namesKeys = runHasSign(frame, 'keys');
   const views = new Map(replica.records.map((record) => [record.offset, record]));
   const records = scene.records.map((record) => {
     const { nature, gist, key } = views.get(record.offset) ?? {};

@@ -9,7 +9,6 @@ import { bottom, type Rect } from '../../geometry';
 import { lengthOf } from '../../length';
 import { CLIENT, type ClientScene, type ClientsScene, clientsScene, doorOf } from '../clients';
 import { type StageLayout, smallText } from '../layout';
-import type { Subjects } from '../subjects';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
 
 type Verb = keyof typeof text.verbs;
@@ -27,12 +26,7 @@ const verbsIn: Partial<Record<NonNullable<TransactionView['state']>, readonly Ve
 /** In em. */
 const BUTTONS = 3.4;
 
-export function extendedClients(
-  frame: Frame,
-  layout: StageLayout,
-  subjects: Subjects,
-  cards: ReadonlyMap<string, Rect>,
-): ExtendedClients {
+export function extendedClients(frame: Frame, layout: StageLayout, cards: ReadonlyMap<string, Rect>): ExtendedClients {
   const { board } = frame;
   const { body, em, shape } = layout;
   const members = groupsOnStage(board).flatMap((group) => group.members.map(({ node }) => node));
@@ -42,7 +36,6 @@ export function extendedClients(
   const plain = clientsScene(
     { ...frame, board: { ...board, consumers } },
     shape === 'wide' ? layout : { ...layout, body: { ...body, height: Math.max(body.height, taken - body.y) } },
-    subjects,
     cards,
     taken,
   );

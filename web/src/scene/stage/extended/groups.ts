@@ -9,7 +9,7 @@ import type { Frame } from '../../frame';
 import { bottom, type Rect, right } from '../../geometry';
 import type { ClientScene } from '../clients';
 import { type Shape, type StageLayout, smallText } from '../layout';
-import { subjectsOf } from '../subjects';
+import { isLit, runHasSign } from '../subjects';
 
 export interface GroupScene {
   group: GroupView;
@@ -51,10 +51,7 @@ export function groupScenes(frame: Frame, layout: StageLayout, height: number): 
         ? beside(frame, group, { x, y, width: width - x, height: height / groups.length - 0.4 * em }, smallText(em))
         : below(frame, group, { x: 0, y, width, height: CARD_BELOW * em }, em);
     y = bottom(scene.card) + 0.4 * em;
-    const isCounted = frame.timeline.captions.some((caption) =>
-      /generation|group epoch/.test(caption.headline + caption.text),
-    );
-    const generation = isCounted ? text.generation(group) : '';
+    const generation = runHasSign(frame, 'generation') ? text.generation(group) : '';
     const hidden = group.members.length - scene.members.length;
     return {
       ...scene,
@@ -121,7 +118,7 @@ function membersOf(frame: Frame, group: GroupView, count: number, placeOf: (inde
       lines: isCareful ? [...lines, consumer.isolation] : lines,
       rect: placeOf(index),
       // A member called "a" is not meant by every article.
-      lit: subjectsOf(frame).names(node, node === 'a' ? 'member a' : node),
+      lit: isLit(frame, node),
       look: consumer?.state === undefined ? 'member' : 'member down',
     };
   });

@@ -12,7 +12,7 @@ import { linkState } from '../../message';
 import { type RecordState, recordState } from '../../replica';
 import { HEADING, type Shape, type StageLayout, smallText } from '../layout';
 import { type RowScene, verbFor } from '../scene';
-import { subjectsOf } from '../subjects';
+import { isLit, runHasSign } from '../subjects';
 
 export interface BatchScene {
   index: number;
@@ -62,7 +62,8 @@ const CELL_WIDTH = 4.8;
 const MOST_CELLS = 5;
 
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
-export function matters({ board, timeline, selected, live, idleMessages }: Frame): boolean {
+export function matters(frame: Frame): boolean {
+  const { board, timeline, selected, live, idleMessages } = frame;
   return (
     live ||
     idleMessages ||
@@ -70,8 +71,9 @@ export function matters({ board, timeline, selected, live, idleMessages }: Frame
     selected?.kind === 'controller' ||
     board.quorum?.state !== 'active' ||
     board.controllers.some(({ state }) => state !== 'running') ||
-    timeline.captions.some(({ headline, text }) => /controller|quorum|voter|majority/i.test(headline + text)) ||
-    timeline.acts.some(({ line }) => /\b(c\d+|active|standby\d)\b|-controller/.test(line))
+    runHasSign(frame, 'quorum') ||
+    runHasSign(frame, 'controller') ||
+    timeline.acts.some(({ processes }) => board.controllers.some(({ node }) => processes.includes(node)))
   );
 }
 
@@ -171,7 +173,7 @@ function voterScene(
     isWorking,
     warns: !isWorking && member.follows === null,
     tone: toneOf(member.epoch),
-    lit: subjectsOf(frame).names(node, nodeName(node)),
+    lit: isLit(frame, node),
     verb: hasVerb ? verbFor(controller.state) : null,
     batches,
     flagAfter: batches.findLast(({ state }) => state === 'below')?.rect ?? null,

@@ -24,10 +24,9 @@ const READER_WIDTH = 10;
 
 /** A caption that names an internal topic brings in its partition. */
 function withNamedTopics(frame: Frame): Frame {
-  const words = `${frame.caption?.headline} ${frame.caption?.text}`;
   // Beside two other partitions there is no column for it.
   if (frame.board.partitions.filter(({ name }) => !isInternal(name)).length > 1) return frame;
-  const named = frame.board.partitions.filter(({ name, topic }) => isInternal(name) && words.includes(topic));
+  const named = frame.board.partitions.filter(({ topic }) => frame.caption?.subjects.topics.includes(topic));
   return { ...frame, focus: [...frame.focus, ...named.map(({ name }) => name)] };
 }
 
@@ -54,19 +53,12 @@ export function extendedCast(frame: Frame): Cast {
 
 /** What is left for the plain stage to say. */
 function withoutCoordination(frame: Frame): Frame {
-  const { board, caption } = frame;
+  const { board } = frame;
   const messages = board.messages.filter((message) => !isCoordination(board, message));
   // An isolated controller says so itself, in place of every broker.
   const alone = isolated(board);
   const links = board.links.filter(({ from, to }) => !alone.includes(from) && !alone.includes(to));
-  // Beside a quorum, "epoch" and "asks" are about it, and must not bring out the partitions' epochs and fetches.
-  const bare = (words: string) =>
-    board.quorum === undefined ? words : words.replace(/(?<!leader )epoch|\basks\b/gi, '');
-  return {
-    ...frame,
-    board: { ...board, messages, links },
-    caption: caption && { ...caption, headline: bare(caption.headline), text: bare(caption.text) },
-  };
+  return { ...frame, board: { ...board, messages, links } };
 }
 
 export function extendedScene(frame: Frame, room: Room): ExtendedScene {

@@ -1,0 +1,40 @@
+//! Completion and renaming in a story's text.
+
+use view::editing;
+use wasm_bindgen::JsValue;
+use wasm_bindgen::prelude::wasm_bindgen;
+
+use crate::out;
+
+/// Completions at the end of `text`, which is a story up to the caret.
+#[wasm_bindgen]
+#[must_use]
+pub fn complete(text: &str) -> JsValue {
+    out(&editing::complete(text))
+}
+
+#[wasm_bindgen(js_name = storySummary)]
+#[must_use]
+pub fn story_summary(text: &str) -> String {
+    editing::summary(text)
+}
+
+/// Throws a `StoryError`.
+#[wasm_bindgen(js_name = withControllers)]
+pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String, JsValue> {
+    editing::with_controllers(text, count, combined).map_err(|mistake| out(&mistake))
+}
+
+#[wasm_bindgen(js_name = hasPastedNames)]
+#[must_use]
+pub fn has_pasted_names(text: &str) -> bool {
+    editing::has_pasted_names(text)
+}
+
+/// The story and the user's lines, as a pair.
+#[wasm_bindgen(js_name = withReplacedNames)]
+#[must_use]
+pub fn with_replaced_names(text: &str, by_hand: &str) -> JsValue {
+    let (text, by_hand) = editing::with_replaced_names(text, by_hand);
+    out(&vec![text, by_hand])
+}

@@ -1,0 +1,279 @@
+//! The caption of the act itself: what was done, and what to watch.
+
+use replication::base::config::ConfigResource;
+use replication::message::Request;
+use replication::message::admin::ElectionType;
+use replication::message::application::{Answer, Command as ClientCommand};
+use scenario::language::command::Command;
+use scenario::language::group::GroupCommand;
+use scenario::language::raft::QuorumCommand;
+use scenario::language::sign::Sign::{Controller, Disks, Isr, Preferred, SavedOffsets};
+use scenario::language::txn::TxnCommand;
+use scenario::language::value::{LinksName, purpose_name};
+use simulation::act::Operation;
+use view::consequence::Kind;
+use view::{name, read_board};
+
+use super::caption::{Caption, Rank};
+use super::partition::too_few;
+use super::situation::{Situation, last_operation};
+use crate::message::acks_arg;
+use crate::{Message, Subject};
+
+fn say(headline: Message, text: Message) -> Caption {
+    Caption::new(Rank::Act, headline, text, &[])
+}
+
+pub fn caption(situation: &Situation<'_>) -> Caption {
+    let answer = match last_operation(situation.session, situation.act) {
+        Some(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => {
+            situation.session.history().track().answer(*tag, situation.board.position)
+        }
+        _ => None,
+    };
+    let done = match answer {
+        Some(Answer::Response(response)) => match response.errors().first() {
+            Some((error, Some(detail))) if error.is_error() => {
+                return refused(message!("narration-error-detail", error = error.name(), detail));
+            }
+            Some((error, None)) if error.is_error() => {
+                return refused(message!("narration-error", error = error.name()));
+            }
+            _ => true,
+        },
+        Some(Answer::Disconnected) => {
+            let (headline, text) = (message!("narration-unanswered"), message!("narration-unanswered-text"));
+            return Caption::new(Rank::Done, headline, text, &[Controller]);
+        }
+        Some(Answer::NotExpected) | None => false,
+    };
+    let mut caption = match situation.command() {
+        Command::Admin(admin) => of_request(situation, &admin.request, done),
+        command => of_process(situation, command)
+            .or_else(|| of_link(situation, command))
+            .or_else(|| of_client(situation, command)),
+    }
+    .unwrap_or_else(|| of_cluster(situation));
+    caption.subjects.processes.clone_from(&situation.processes);
+    caption
+}
+
+fn refused(text: Message) -> Caption {
+    Caption::new(Rank::Refused, message!("narration-request-refused"), text, &[])
+}
+
+pub fn process_list(situation: &Situation<'_>) -> Vec<Message> {
+    situation.processes.iter().map(|node| message!("narration-process", node)).collect()
+}
+
+fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+    let nodes = process_list(situation);
+    let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
+    let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
+    let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));
+    let (headline, of_broker, signs): (_, _, &[_]) = match command {
+        Command::Crash(_) => {
+            (message!("narration-crash", nodes), message!("narration-crash-text", nodes), &[Controller])
+        }
+        Command::Stop(_) if is_client => (message!("narration-close", nodes), message!("narration-client-text"), &[]),
+        Command::Stop(_) => (message!("narration-stop", nodes), message!("narration-stop-text", nodes), &[Controller]),
+        Command::Start(_) => (message!("narration-start", nodes), message!("narration-start-text", nodes), &[]),
+        Command::Roll { .. } => (message!("narration-roll", nodes), message!("narration-roll-text", nodes), &[]),
+        Command::Pause(_) => {
+            (message!("narration-pause", nodes), message!("narration-pause-text", nodes), &[Controller])
+        }
+        Command::Resume(_) => (message!("narration-resume", nodes), message!("narration-resume-text", nodes), &[]),
+        Command::PowerLoss(_) => {
+            (message!("narration-power-loss", nodes), message!("narration-power-loss-text", nodes), &[Disks])
+        }
+        Command::LoseDisk(_) => {
+            (message!("narration-lose-disk", nodes), message!("narration-lose-disk-text", nodes), &[])
+        }
+        Command::Isolate(_) => {
+            (message!("narration-isolate", nodes), message!("narration-isolate-text", nodes), &[Controller])
+        }
+        Command::SlowDisk { per_append: by, .. } => {
+            (message!("narration-slow-disk", nodes, by), message!("narration-slow-text", by), &[])
+        }
+        _ => return None,
+    };
+    Some(match (is_broker, is_client) {
+        (true, _) => say(headline, of_broker).showing(signs),
+        (_, true) => say(headline, message!("narration-client-text")),
+        _ => say(headline, message!("narration-controller-text")).showing(&[Controller]),
+    })
+}
+
+fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+    let (from, to) = (situation.processes.first(), situation.processes.last());
+    let link = match view::act::links(command)? {
+        LinksName::One(link) => {
+            message!("narration-link", from, to, both_ways = link.both_ways, purpose = link.purpose.map(purpose_name))
+        }
+        LinksName::Of(_) => message!("narration-links-of", node = from),
+        LinksName::All => message!("narration-all-links"),
+    };
+    Some(match command {
+        Command::Cut(_) => say(message!("narration-cut", link), message!("narration-cut-text")),
+        Command::Heal(_) => say(message!("narration-heal", link), message!("narration-goes-on")),
+        Command::Slow { by, .. } => say(message!("narration-slow", link, by), message!("narration-slow-text", by)),
+        Command::Release(_) => say(message!("narration-release", link), message!("narration-goes-on")),
+        Command::Step { count, .. } => say(message!("narration-step", link, count), message!("narration-step-text")),
+        Command::Lose(_) => say(message!("narration-lose", link), message!("narration-reset-text")),
+        Command::Reset(_) => say(message!("narration-reset", link), message!("narration-reset-text")),
+        _ => say(message!("narration-hold", link), message!("narration-hold-text")),
+    })
+}
+
+fn of_client(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+    let node = situation.processes.first();
+    let acks_of = |acks| acks_arg(&read_board::acks(acks));
+    Some(match command {
+        Command::Producer { config, .. } => {
+            let text = message!("narration-add-producer-text", linger = config.linger.0 * 1000);
+            say(message!("narration-add-producer", node, acks = acks_of(config.acks)), text)
+        }
+        Command::Consumer { .. } => {
+            say(message!("narration-add-consumer", node), message!("narration-add-consumer-text"))
+        }
+        Command::Produce(produce) => {
+            let sender = situation.board.producers.iter().find(|producer| Some(&producer.node) == node);
+            let acks = sender.map_or_else(|| acks_of(produce.config.acks), |sender| acks_arg(&sender.acks));
+            let (topic, count, every) = (&produce.topic, produce.records.count, produce.every);
+            say(message!("narration-produce", topic, count, every, acks), message!("narration-produce-text", acks))
+        }
+        Command::Rate { every, .. } => {
+            say(message!("narration-rate", node, every), message!("narration-rate-text", every))
+        }
+        Command::Consume { partition, .. } => {
+            say(message!("narration-consume", node, name = partition.to_string()), message!("narration-consume-text"))
+        }
+        Command::Commit { .. } | Command::Group(GroupCommand::Commit { .. }) => {
+            say(message!("narration-commit", node), message!("narration-commit-text")).showing(&[SavedOffsets])
+        }
+        Command::Group(GroupCommand::ResetOffsets(reset)) => {
+            say(message!("narration-reset-offsets", group = reset.group), message!("narration-empty-group-text"))
+        }
+        Command::Group(GroupCommand::Delete { group }) => {
+            say(message!("narration-delete-group", group), message!("narration-empty-group-text"))
+        }
+        Command::Txn(TxnCommand::AbortHanging { .. } | TxnCommand::ForceTerminate { .. }) => {
+            say(message!("narration-abort-by-tool"), message!("narration-abort-by-tool-text"))
+        }
+        _ => return None,
+    })
+}
+
+/// `done`: the controller has accepted the request.
+fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Option<Caption> {
+    Some(match request {
+        Request::CreateTopics(request) => {
+            let topic = &*request.topics.first()?.name;
+            say(message!("narration-topic", topic, done), message!("narration-topic-text", done))
+        }
+        Request::CreatePartitions(request) => {
+            let headline = message!("narration-add-partitions", topic = &*request.topic, count = request.count, done);
+            say(headline, message!("narration-add-partitions-text"))
+        }
+        Request::DeleteTopics(request) => say(
+            message!("narration-delete-topic", topic = &*request.topic, done),
+            message!("narration-delete-topic-text"),
+        ),
+        Request::UnregisterBroker(request) => say(
+            message!("narration-unregister", broker = request.broker.0, done),
+            message!("narration-unregister-text"),
+        ),
+        Request::ElectLeaders(request) => {
+            let unclean = request.election == ElectionType::Unclean;
+            let is_in_vain = done && situation.consequences.iter().all(|one| one.kind != Kind::Elected);
+            let text = if is_in_vain {
+                message!("narration-elect-in-vain")
+            } else {
+                message!("narration-elect-text", unclean)
+            };
+            say(message!("narration-elect", unclean), text).showing(if unclean { &[] } else { &[Preferred] })
+        }
+        Request::AlterConfigs(request) => {
+            let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
+            let settings =
+                request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
+            let headline = message!("narration-config", topic, settings = Vec::from_iter(settings), done);
+            let is_min_isr = request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
+            let mut affected = situation.own_partitions().filter(|it| topic.is_none_or(|topic| it.topic == topic));
+            match affected.find(|partition| done && is_min_isr && partition.under_min_isr) {
+                Some(partition) => {
+                    Caption { partition: Some(partition.name.clone()), ..say(headline, too_few(partition)) }
+                        .showing(&[Isr])
+                }
+                None if is_min_isr => say(headline, message!("narration-min-isr-text")),
+                None => say(headline, message!("narration-config-text")),
+            }
+        }
+        Request::AlterPartitionReassignments(request) => match &request.partitions[..] {
+            [one] => {
+                let name = one.partition.to_string();
+                let Some(target) = &one.replicas else {
+                    return Some(say(message!("narration-cancel-move", name), message!("narration-cancel-move-text")));
+                };
+                let brokers = name::numbers(target);
+                let has_moved = done
+                    && situation.partition(&name).is_some_and(|it| {
+                        it.assigned == brokers && it.replicas.iter().all(|it| !it.adding && !it.removing)
+                    });
+                match has_moved {
+                    true => Caption::new(
+                        Rank::Done,
+                        message!("narration-moved", name, brokers),
+                        message!("narration-moved-text"),
+                        &[],
+                    ),
+                    false => say(message!("narration-move", name, brokers), message!("narration-move-text")),
+                }
+            }
+            all => say(message!("narration-move-several", count = all.len()), message!("narration-move-text")),
+        },
+        _ => return None,
+    })
+}
+
+fn setting(name: &str, value: &str) -> Message {
+    message!("narration-setting", name, value, is_default = value.is_empty())
+}
+
+fn of_cluster(situation: &Situation<'_>) -> Caption {
+    let node = situation.processes.first();
+    match situation.command() {
+        Command::AddBroker { .. } => say(message!("narration-add-broker", node), message!("narration-add-broker-text")),
+        Command::Quorum(QuorumCommand::AddController { .. }) => {
+            say(message!("narration-add-broker", node), message!("narration-add-controller-text"))
+        }
+        Command::Quorum(QuorumCommand::ChangeVoter { add, .. }) => {
+            say(message!("narration-change-voter", node, add), message!("narration-change-voter-text"))
+        }
+        Command::Quorum(QuorumCommand::Alias { name, .. }) => {
+            say(message!("narration-alias", node, name), message!("narration-alias-text"))
+        }
+        Command::HoldReplica { partition, held, .. } => {
+            let name = partition.as_ref().map(ToString::to_string);
+            say(message!("narration-hold-replica", node, name, held), message!("narration-hold-replica-text", held))
+        }
+        Command::Retention { partition, below, .. } => {
+            let headline = message!("narration-retention", node, name = partition.to_string(), below);
+            say(headline, message!("narration-retention-text"))
+        }
+        Command::Configure { settings, .. } => {
+            let settings = Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value)));
+            say(message!("narration-configure", node, settings), message!("narration-configure-text"))
+        }
+        Command::Rule { rule, on } => {
+            say(message!("narration-rule", rule = rule.name(), on), message!("narration-rule-text", on))
+        }
+        Command::Request { .. } => say(message!("narration-request", node), message!("narration-request-text")),
+        Command::KafkaTool => {
+            let program = situation.act.line.tool.as_ref().map(|tool| tool.program());
+            say(message!("narration-tool", program), message!("narration-tool-text"))
+        }
+        // Lines that only a story has, and those of groups and transactions, which have captions of their own.
+        _ => say(message!("narration-other"), message!("narration-other-text")),
+    }
+}

@@ -1,0 +1,112 @@
+//! The list of everything that has followed the act. What happened alike in several partitions is one sentence.
+
+use replication::base::id::TopicPartition;
+use replication::base::set::Set;
+use simulation::ghost::LossCause;
+use simulation::ledger::Ledger;
+use view::consequence::{Consequence, Kind, Reason};
+use view::{name, read_ledger};
+
+use super::record::offset_of;
+use super::situation::Situation;
+use crate::Message;
+
+const MOST_SENTENCES: usize = 30;
+/// Further partitions of one sentence are counted.
+const MOST_NAMED: usize = 6;
+
+pub fn list(situation: &Situation<'_>) -> Vec<Message> {
+    let mut groups: Vec<(&Consequence, Set<TopicPartition>)> = Vec::new();
+    let mut untold = 0;
+    for one in &situation.consequences {
+        let is_alike = |first: &Consequence| {
+            (first.kind, first.process, first.other, &first.reason, first.partition.is_some())
+                == (one.kind, one.process, one.other, &one.reason, one.partition.is_some())
+        };
+        match groups.iter().position(|(first, _)| is_alike(first)) {
+            Some(index) => _ = one.partition.map(|partition| groups[index].1.insert(partition)),
+            None if groups.len() < MOST_SENTENCES => groups.push((one, one.partition.into_iter().collect())),
+            None => untold += 1,
+        }
+    }
+    let mut all = losses(situation);
+    all.extend(groups.iter().map(|(first, partitions)| sentence(situation, first, partitions)));
+    if untold > 0 {
+        all.push(message!("narration-change-more", count = untold));
+    }
+    all
+}
+
+/// One sentence for each partition and cause.
+fn losses(situation: &Situation<'_>) -> Vec<Message> {
+    let mut groups: Vec<(_, Option<i64>, u32)> = Vec::new();
+    let new = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
+    if new.is_empty() {
+        return Vec::new();
+    }
+    let ledger = Ledger::new(situation.world(), situation.session.history().track());
+    for (batch, _) in new.into_iter().rev() {
+        let key = (batch.partition, ledger.lost(batch).cause);
+        match groups.iter_mut().find(|(known, ..)| *known == key) {
+            Some((_, _, records)) => *records += batch.records,
+            None => groups.push((key, offset_of(batch, batch.first.n + batch.records - 1), batch.records)),
+        }
+    }
+    let sentences = groups.into_iter().map(|((partition, cause), offset, records)| {
+        let (partition, exact) = (partition.map(|id| situation.partition_name(id)), situation.losses.is_complete);
+        let cause = crate::loss::cause(&read_ledger::cause(cause));
+        message!("narration-change-lost", partition, records, exact, offset, cause)
+    });
+    sentences.collect()
+}
+
+fn sentence(situation: &Situation<'_>, change: &Consequence, partitions: &Set<TopicPartition>) -> Message {
+    let names = Vec::from_iter(partitions.iter().take(MOST_NAMED).map(|id| situation.partition_name(*id)));
+    let partitions = message!("narration-partitions", names, more = partitions.len() - names.len());
+    let node = change.process.map(|id| name::node(situation.cluster(), id));
+    let other = change.other.map(|broker| broker.0);
+    let (mut limit, mut first, mut count) = (0, 0, 0);
+    let why = match &change.reason {
+        Reason::None => "none",
+        Reason::SessionEnded => "session-ended",
+        Reason::ShutsDown => "shuts-down",
+        Reason::Restarted => "restarted",
+        Reason::Unregistered => "unregistered",
+        Reason::Moved => "moved",
+        Reason::LostDirectory => "lost-directory",
+        Reason::Preferred => "preferred",
+        Reason::Available => "available",
+        Reason::LastKnownLeader => "last-known-leader",
+        Reason::Unclean => "unclean",
+        Reason::Error(name) => name,
+        Reason::Lagged(micros) => {
+            limit = *micros;
+            "lagged"
+        }
+        Reason::Removed { cause, first: from, count: records } => {
+            (first, count) = (*from, *records);
+            match cause {
+                LossCause::Truncation => "truncation",
+                LossCause::PowerLoss => "power-loss",
+                LossCause::DiskLoss => "disk-loss",
+            }
+        }
+    };
+    let error = why;
+    match change.kind {
+        Kind::Leaderless => message!("narration-change-leaderless", partitions, other, why, limit),
+        Kind::Elected => message!("narration-change-elected", node, partitions, other, why, limit),
+        Kind::ControllerElected => message!("narration-change-controller", node),
+        Kind::Truncated => message!("narration-change-truncated", node, partitions, why, first, count),
+        Kind::MetadataTruncated => message!("narration-change-metadata-truncated", node),
+        Kind::SendFailed => message!("narration-change-send-failed", node, error),
+        Kind::ProduceRefused => message!("narration-change-produce-refused", node, partitions, other, error),
+        Kind::RequestRefused => message!("narration-change-request-refused", error),
+        Kind::CallFailed => message!("narration-change-call-failed", node, error),
+        Kind::ProposalRefused => message!("narration-change-proposal-refused", node, partitions, error),
+        Kind::LeftIsr => message!("narration-change-left-isr", node, partitions, why, limit),
+        Kind::LeftElr => message!("narration-change-left-elr", node, partitions),
+        Kind::JoinedIsr => message!("narration-change-joined-isr", node, partitions, why),
+        Kind::Created => message!("narration-change-created", node, partitions),
+    }
+}

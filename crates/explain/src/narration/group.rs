@@ -1,0 +1,48 @@
+//! What a group does after an act on one of its members.
+
+use replication::base::coordinator::OFFSETS_TOPIC;
+use scenario::language::command::Command;
+use scenario::language::group::GroupCommand;
+use scenario::language::sign::Sign::SavedOffsets;
+use view::board::ProcessState;
+
+use super::caption::{Caption, Rank};
+use super::situation::Situation;
+
+pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
+    let joins = match situation.command() {
+        Command::Start(_) | Command::Resume(_) | Command::Group(GroupCommand::Subscribe { .. }) => true,
+        Command::Group(GroupCommand::Polling { on, .. }) => *on,
+        Command::Crash(_) | Command::Pause(_) | Command::Group(GroupCommand::Unsubscribe { .. }) => false,
+        _ => return None,
+    };
+    let (group, member) = situation.board.groups.iter().flatten().find_map(|group| {
+        Some((group, group.members.iter().find(|member| situation.processes.contains(&member.node))?))
+    })?;
+    let (name, node) = (&group.name, &member.node);
+    let say = |headline, text, signs: &[_]| Some(Caption::new(Rank::Client, headline, text, signs));
+    let Some(coordinator) = group.coordinator else {
+        let text = message!("narration-no-coordinator-text", stored_in = group.stored_in);
+        let mut caption = say(message!("narration-no-coordinator", name), text, &[])?;
+        caption.subjects.topics.push(OFFSETS_TOPIC.into());
+        return Some(caption);
+    };
+    let silence = match situation.board.consumers.iter().find(|consumer| consumer.node == *node)?.state {
+        Some(ProcessState::Down) => Some("down"),
+        Some(_) => Some("paused"),
+        None => (!member.polling).then_some("not-polling"),
+    };
+    if let Some(silence) = silence.filter(|_| member.listed) {
+        say(message!("narration-silent-member", node, silence), message!("narration-silent-member-text", silence), &[])
+    } else if group.state.is_some_and(|state| !matches!(state, "Stable" | "Empty")) {
+        say(message!("narration-rebalance", name), message!("narration-rebalance-text", protocol = group.protocol), &[])
+    } else if !member.listed {
+        let text = message!("narration-no-member-text", coordinator);
+        say(message!("narration-no-member", node, name, joins), text, &[SavedOffsets])
+    } else if member.owns.is_empty() {
+        say(message!("narration-spare-member", node), message!("narration-spare-member-text"), &[])
+    } else {
+        let headline = message!("narration-member-reads", node, name, owns = member.owns, many = member.owns.len() > 3);
+        say(headline, message!("narration-member-reads-text"), &[SavedOffsets])
+    }
+}

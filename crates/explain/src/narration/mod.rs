@@ -1,0 +1,119 @@
+//! Tells what follows an act.
+//!
+//! Everything is read from the state at the current position and the steps since the act, never from what is expected to
+//! come. So it is true wherever one scrubs to. Each part of the cluster proposes a caption, and the most important one is
+//! shown; `changes` lists all that happened.
+
+mod act;
+mod caption;
+mod changes;
+mod group;
+mod partition;
+mod raft;
+mod record;
+mod situation;
+mod suggestion;
+mod txn;
+
+use replication::base::id::NodeId;
+use serde::Serialize;
+use view::name;
+use view::session_view::SessionView;
+use view::subjects::Subjects;
+
+use self::caption::Caption;
+pub use self::record::Outcome;
+pub use self::situation::Audience;
+use self::situation::Situation;
+pub use self::suggestion::{Action, Suggestion};
+use crate::Message;
+
+/// The stage marks no more lost batches than this.
+const MOST_LOST: usize = 200;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Narration {
+    pub headline: Vec<Message>,
+    pub text: Vec<Message>,
+    #[cfg_attr(test, ts(type = "import('./view').Subjects"))]
+    pub subjects: Subjects,
+    /// The partition that the caption is about.
+    pub partition: Option<String>,
+    /// Every election, ISR change, refusal, loss and truncation since the act, the most important first.
+    pub changes: Vec<Message>,
+    /// Of the last record that the user sent.
+    pub outcome: Option<Outcome>,
+    pub lost: Vec<LostRecords>,
+    /// A suggestion that cannot wait until the cluster is at rest.
+    pub urgent: Option<Suggestion>,
+}
+
+/// A producer's records from number `first` on.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LostRecords {
+    pub producer: String,
+    pub first: u32,
+    pub count: u32,
+}
+
+/// The narration at the session's current position. `None` while there is no act to tell of.
+pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
+    let situation = &Situation::read(view, audience)?;
+    let urgent = suggestion::urgent(situation);
+    let caption = choose(situation, urgent.is_some());
+    let lost = situation.losses.batches.iter().rev().take(MOST_LOST).map(|(batch, _)| LostRecords {
+        producer: name::node(situation.cluster(), NodeId::Client(batch.first.producer)),
+        first: batch.first.n,
+        count: batch.records,
+    });
+    let mut headline = caption.headline;
+    if let Some(partition) = caption.partition.as_ref().filter(|name| situation.needs_naming(name)) {
+        headline[0] = message!("narration-in-partition", partition, headline = headline[0]);
+    }
+    let mut text = caption.text;
+    if caption.waits && audience == Audience::Page {
+        text.push(message!("narration-wait-shortened"));
+    }
+    Some(Narration {
+        headline,
+        text,
+        subjects: caption.subjects,
+        partition: caption.partition,
+        changes: changes::list(situation),
+        outcome: situation.record.as_ref().map(|record| record::outcome(situation, record)),
+        lost: lost.collect(),
+        urgent,
+    })
+}
+
+/// What is worth trying next at the session's current position. It has been run on a clone, and did what it promises.
+pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
+    suggestion::next(&Situation::read(view, Audience::Page)?)
+}
+
+/// `is_at_risk`: a crash of the leader now would lose the user's record.
+fn choose(situation: &Situation<'_>, is_at_risk: bool) -> Caption {
+    let mut best = act::caption(situation);
+    let mut consider = |caption: Option<Caption>| {
+        if let Some(caption) = caption.filter(|caption| caption.rank > best.rank) {
+            best = caption;
+        }
+    };
+    consider(record::loss_caption(situation));
+    if situation.board.producers.iter().any(|producer| producer.transaction.is_some()) {
+        consider(txn::caption(situation));
+    }
+    if situation.board.groups.is_some() {
+        consider(group::caption(situation));
+    }
+    if let Some(quorum) = &situation.board.quorum {
+        consider(raft::caption(situation, quorum));
+    }
+    consider(record::caption(situation, is_at_risk));
+    for partition in &situation.board.partitions {
+        consider(partition::caption(situation, partition));
+    }
+    best
+}

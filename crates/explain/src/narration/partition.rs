@@ -1,0 +1,246 @@
+//! The caption of one partition: who leads it, and who is in sync.
+
+use replication::base::id::{BrokerId, NodeId};
+use replication::base::offset::Offset;
+use replication::base::sort::sort;
+use scenario::language::command::Command;
+use scenario::language::sign::Sign::{Controller, Isr, Preferred};
+use simulation::cluster::End;
+use simulation::ghost::LossCause;
+use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, Standing};
+use view::consequence::{Kind, Reason};
+
+use super::caption::{Caption, Rank};
+use super::situation::{Situation, broker_of, is_internal};
+use super::{act, record};
+use crate::Message;
+
+/// `None` if the act has not affected the partition.
+pub fn caption(situation: &Situation<'_>, partition: &PartitionView) -> Option<Caption> {
+    let mut caption = of_state(situation, partition)?;
+    // That a broker is back holds for all its partitions.
+    if caption.headline[0].id != "narration-back" {
+        caption.partition = Some(partition.name.clone());
+    }
+    if is_internal(&partition.topic) {
+        caption.rank = if caption.rank == Rank::Leaderless { Rank::InternalLeaderless } else { Rank::Internal };
+    }
+    Some(caption)
+}
+
+fn of_state(situation: &Situation<'_>, partition: &PartitionView) -> Option<Caption> {
+    let named = Vec::from_iter(partition.replicas.iter().filter(|replica| situation.names_broker(replica.broker)));
+    let (is_crash, is_start) = match situation.command() {
+        Command::Crash(_) => (!named.is_empty(), false),
+        Command::Start(_) => (false, !named.is_empty()),
+        _ => (false, false),
+    };
+    let has = |kind| !situation.since(kind, partition).is_empty();
+    if !is_crash && !is_start && ![Kind::Leaderless, Kind::Elected, Kind::LeftIsr, Kind::JoinedIsr].into_iter().any(has)
+    {
+        return None;
+    }
+    let Some(leader) = partition.replicas.iter().find(|replica| replica.named) else {
+        return Some(leaderless(situation, partition));
+    };
+    if situation.is_down(leader.broker) {
+        return Some(leader_down(situation, leader.broker, is_crash));
+    }
+    if has(Kind::Elected) {
+        return Some(elected(situation, partition, leader));
+    }
+    let started = named.iter().find(|replica| !partition.isr.contains(&replica.broker)).or(named.first());
+    match started.filter(|_| is_start) {
+        Some(replica) => returned(situation, partition, replica, leader.broker),
+        None => membership(situation, partition, leader, &named),
+    }
+}
+
+fn leaderless(situation: &Situation<'_>, partition: &PartitionView) -> Caption {
+    let PartitionView { isr, elr, last_known_elr, .. } = partition;
+    // Without the ELR feature, the last member stays in the ISR.
+    let awaited = [isr, elr, last_known_elr].into_iter().find(|brokers| !brokers.is_empty()).unwrap_or(isr);
+    let has_crashed = |broker: &i32| {
+        let mut ends = situation.world().ghosts.ends.iter().rev();
+        let last = ends.find(|ended| ended.node == NodeId::Broker(BrokerId(*broker)));
+        situation.is_down(*broker) && last.is_some_and(|ended| ended.end != End::Stopped)
+    };
+    let dropped = situation.since(Kind::LeftElr, partition);
+    if let Some(broker) =
+        dropped.last().and_then(|dropped| broker_of(dropped)).filter(|broker| !awaited.contains(broker))
+    {
+        let headline = message!("narration-dropped-from-elr", broker);
+        let awaited = message!("narration-awaited", brokers = awaited);
+        return Caption::new(Rank::Leaderless, headline, awaited, &[Controller])
+            .after(Some(message!("narration-dropped-from-elr-why")));
+    }
+    let text = if isr.is_empty() && !elr.is_empty() && elr.iter().all(has_crashed) {
+        message!("narration-elr-crashed", brokers = elr)
+    } else {
+        message!("narration-awaited", brokers = awaited)
+    };
+    Caption::new(Rank::Leaderless, message!("narration-leaderless"), text, &[Controller])
+        .after(Some(message!("narration-leaderless-why")))
+}
+
+fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Caption {
+    let is_own_doing = is_crash && situation.names_broker(broker);
+    let is_one = situation.processes.len() == 1;
+    let headline = match (is_own_doing, is_one) {
+        (true, true) => message!("narration-crashed-leader"),
+        (true, false) => message!("narration-crashed-several", nodes = act::process_list(situation)),
+        (false, _) => message!("narration-leader-down", broker),
+    };
+    let mut controllers = situation.board.controllers.iter();
+    let mut caption = if controllers.any(|one| one.active && one.state == ProcessState::Running) {
+        Caption::new(Rank::LeaderDown, headline, message!("narration-session-runs"), &[Controller]).waiting()
+    } else {
+        Caption::new(Rank::LeaderDown, headline, message!("narration-no-controller"), &[Controller])
+    };
+    if is_own_doing && !is_one {
+        caption.subjects.processes.clone_from(&situation.processes);
+    }
+    caption
+}
+
+fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &ReplicaView) -> Caption {
+    let reason = situation.since(Kind::Elected, partition).last().map(|election| &election.reason);
+    // Until the leader has taken up its role, it is not settled what is lost.
+    let is_settled = leader.standing == Standing::Leads && situation.losses.is_complete;
+    let text = match reason {
+        Some(Reason::Unclean) => message!("narration-elected-unclean"),
+        Some(Reason::LastKnownLeader) => message!("narration-elected-last-known"),
+        _ if partition.under_min_isr => too_few(partition),
+        _ if !is_settled || situation.losses.batches.iter().any(|(_, is_new)| *is_new) => {
+            message!("narration-turn-to-it")
+        }
+        _ => record::news(situation, partition).unwrap_or_else(|| message!("narration-nothing-lost")),
+    };
+    let is_preferred = reason == Some(&Reason::Preferred);
+    let headline = message!("narration-elected", broker = leader.broker);
+    Caption::new(Rank::Elected, headline, text, if is_preferred { &[Preferred] } else { &[] })
+        .after(is_preferred.then(|| message!("narration-elected-preferred")))
+}
+
+pub fn too_few(partition: &PartitionView) -> Message {
+    message!("narration-too-few", needed = partition.effective_min_insync_replicas)
+}
+
+/// The followers that their leader has taken out of the ISR since the act, and that are still out.
+pub fn lagged(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
+    let (mut brokers, mut limit) = (Vec::new(), 0);
+    for departure in situation.since(Kind::LeftIsr, partition) {
+        if let (Reason::Lagged(micros), Some(broker)) = (&departure.reason, broker_of(departure))
+            && !partition.isr.contains(&broker)
+            && !brokers.contains(&broker)
+        {
+            brokers.push(broker);
+            limit = *micros;
+        }
+    }
+    (!brokers.is_empty()).then(|| message!("narration-lagged", brokers, limit))
+}
+
+/// The leader is the same as before the act.
+fn membership(
+    situation: &Situation<'_>,
+    partition: &PartitionView,
+    leader: &ReplicaView,
+    named: &[&ReplicaView],
+) -> Option<Caption> {
+    let is_in = |broker: &i32| partition.isr.contains(broker);
+    let brokers = Vec::from_iter(named.iter().map(|it| it.broker).filter(|it| is_in(it) && situation.is_down(*it)));
+    if !brokers.is_empty() {
+        let (headline, text) = (message!("narration-unnoticed", brokers), message!("narration-unnoticed-why"));
+        return Some(Caption::new(Rank::Unnoticed, headline, text, &[Isr, Controller]).waiting());
+    }
+    // Of the present replicas, so that one that was moved away is not told as a failure.
+    let moved = |kind, is_in_now| {
+        let since = situation.since(kind, partition);
+        let replicas = partition.replicas.iter().map(|replica| replica.broker);
+        Vec::from_iter(
+            replicas.filter(|it| is_in(it) == is_in_now && since.iter().any(|one| broker_of(one) == Some(*it))),
+        )
+    };
+    let rest = |otherwise| match partition.under_min_isr {
+        true => too_few(partition),
+        false => record::news(situation, partition).unwrap_or(otherwise),
+    };
+    let mut brokers = moved(Kind::LeftIsr, false);
+    if !brokers.is_empty() {
+        sort(&mut brokers);
+        let rank = if partition.under_min_isr { Rank::UnderMinIsr } else { Rank::LeftIsr };
+        let text = rest(message!("narration-writing-goes-on"));
+        let caption = Caption::new(rank, message!("narration-left-isr", brokers), text, &[Isr]);
+        return Some(caption.after(lagged(situation, partition)));
+    }
+    let brokers = moved(Kind::JoinedIsr, true);
+    let (headline, text) = match partition.replicas.iter().all(|replica| is_in(&replica.broker)) {
+        _ if brokers.is_empty() => return None,
+        true => (message!("narration-all-in-sync"), message!("narration-any-could-lead")),
+        false => {
+            (message!("narration-joined-isr", brokers), message!("narration-keeps-leading", leader = leader.broker))
+        }
+    };
+    Some(Caption::new(Rank::JoinedIsr, headline, rest(text), &[Isr]))
+}
+
+/// The act has started the broker of this replica.
+fn returned(
+    situation: &Situation<'_>,
+    partition: &PartitionView,
+    replica: &ReplicaView,
+    leader: i32,
+) -> Option<Caption> {
+    let broker = replica.broker;
+    if situation.is_down(broker) {
+        return None;
+    }
+    if replica.role == ReplicaRole::Offline {
+        let (headline, text) = (message!("narration-back", broker), message!("narration-registers"));
+        return Some(Caption::new(Rank::Back, headline, text, &[Controller]));
+    }
+    if replica.named {
+        return None;
+    }
+    if let Some(offset) = replica.diverges_at {
+        let headline =
+            message!("narration-back-with-tail", broker, alone = is_only_copy(situation, partition, broker, offset));
+        return Some(Caption::new(Rank::BackWithTail, headline, message!("narration-logs-part", leader, offset), &[]));
+    }
+    let cut = situation.since(Kind::Truncated, partition).into_iter().find_map(|one| match one.reason {
+        Reason::Removed { cause: LossCause::Truncation, first, .. } if broker_of(one) == Some(broker) => Some(first),
+        _ => None,
+    });
+    let alone = cut.is_some_and(|offset| is_only_copy(situation, partition, broker, offset));
+    Some(if partition.isr.contains(&broker) {
+        let text = record::news(situation, partition).unwrap_or_else(|| message!("narration-keeps-leading", leader));
+        Caption::new(Rank::BackInSync, message!("narration-back-in-sync", broker), text, &[Isr])
+            .after(cut.map(|_| message!("narration-tail-gone", alone)))
+    } else if cut.is_some() {
+        let headline = message!("narration-cuts-tail", broker, alone);
+        Caption::new(Rank::BackWithTail, headline, message!("narration-leader-decides"), &[])
+    } else {
+        let headline = message!("narration-back-as-follower", broker);
+        Caption::new(Rank::Back, headline, message!("narration-catches-up", leader), &[])
+    })
+}
+
+/// Whether no other broker has, or ever had, what this one has or last had at an offset.
+fn is_only_copy(situation: &Situation<'_>, partition: &PartitionView, broker: i32, offset: i64) -> bool {
+    let Some(id) = situation.partition_id(partition) else { return false };
+    // A leader epoch and an offset identify a record. Newest first for each broker.
+    let mut copies = Vec::new();
+    for (holder, log) in situation.cluster().logs(id) {
+        copies.extend(log.batch_at(Offset(offset)).map(|batch| (holder.0, batch.leader_epoch)));
+    }
+    let in_logs = copies.len();
+    for loss in situation.world().ghosts.losses.iter().rev().filter(|loss| loss.partition == id) {
+        let batch = loss.batches.iter().rfind(|batch| batch.base_offset.0 <= offset && offset < loss.from.0);
+        copies.extend(batch.map(|batch| (loss.broker.0, batch.leader_epoch)));
+    }
+    // After the cut, its log holds the leader's record there.
+    let has_tail = partition.replicas.iter().any(|replica| replica.broker == broker && replica.diverges_at.is_some());
+    let own = copies[if has_tail { 0 } else { in_logs }..].iter().find(|(holder, _)| *holder == broker);
+    own.is_some_and(|(_, epoch)| copies.iter().all(|(holder, other)| *holder == broker || other != epoch))
+}

@@ -1,0 +1,60 @@
+//! What the controllers of a quorum do after an act.
+
+use scenario::language::command::{Command, Group};
+use view::board::{MetadataChange, ProcessState, QuorumView};
+use view::consequence::Kind;
+
+use super::caption::{Caption, Rank};
+use super::situation::Situation;
+use crate::{Message, Subject};
+
+pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption> {
+    let QuorumView { state, majority, voters, .. } = *quorum;
+    let controllers = &situation.board.controllers;
+    let active = controllers.iter().find(|controller| controller.active).map(|controller| &controller.node);
+    let names_controller =
+        situation.processes.iter().any(|node| matches!(Subject::process(node), Subject::Controller { .. }));
+    let is_fault = match situation.command() {
+        Command::SlowDisk { .. } | Command::Retention { .. } | Command::HoldReplica { .. } => false,
+        Command::Isolate(_) | Command::Heal(_) => true,
+        _ => situation.act.line.group == Group::Processes,
+    };
+    let Some(node) = active.filter(|_| state == "active") else {
+        let (headline, text) = match state {
+            "no-majority" => {
+                (message!("narration-no-majority"), message!("narration-no-majority-text", majority, voters))
+            }
+            _ => election(quorum, active),
+        };
+        let matters = names_controller || is_fault || matches!(situation.command(), Command::Admin(_));
+        return matters.then(|| Caption::new(Rank::NoController, headline, text, &[]));
+    };
+    if !(names_controller && is_fault) && situation.consequences.iter().all(|one| one.kind != Kind::ControllerElected) {
+        return None;
+    }
+    let epoch = quorum.members.iter().find(|member| member.node == *node)?.epoch;
+    let missing = controllers.iter().filter(|controller| controller.state != ProcessState::Running);
+    let nodes = Vec::from_iter(missing.map(|controller| message!("narration-process", node = controller.node)));
+    let text = message!("narration-controller-active-text", nodes, majority, voters);
+    Some(Caption::new(Rank::ControllerActive, message!("narration-controller-active", node, epoch), text, &[]))
+}
+
+/// `former` is still active in its own eyes, but cannot reach a majority.
+fn election(quorum: &QuorumView, former: Option<&String>) -> (Message, Message) {
+    let with_role = |role| quorum.members.iter().filter(move |member| member.role == Some(role));
+    let winner = with_role("leader").find(|member| {
+        let last = member.batches.last();
+        Some(&member.node) != former
+            && last.is_some_and(|it| it.change == MetadataChange::Elected && it.committed != Some(true))
+    });
+    if let Some(winner) = winner {
+        (message!("narration-won", node = winner.node, epoch = winner.epoch), message!("narration-won-text"))
+    } else if let Some(candidate) = with_role("candidate").next() {
+        let headline = message!("narration-candidate", node = candidate.node, epoch = candidate.epoch);
+        (headline, message!("narration-candidate-text", majority = quorum.majority))
+    } else if let Some(prospective) = with_role("prospective").next() {
+        (message!("narration-prospective", node = prospective.node), message!("narration-prospective-text"))
+    } else {
+        (message!("narration-no-commit"), message!("narration-no-commit-text"))
+    }
+}

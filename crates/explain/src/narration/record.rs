@@ -1,0 +1,333 @@
+//! What has become of the record that the user sent, and of records that are lost.
+
+use replication::base::config::Acks;
+use replication::base::error_code::ErrorCode;
+use replication::base::id::{BrokerId, NodeId, RecordId};
+use replication::message::application::{Command as ClientCommand, SendError};
+use scenario::language::command::Command;
+use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
+use scenario::runner::Done;
+use serde::Serialize;
+use simulation::act::Operation;
+use simulation::ghost::{BatchGhost, Outcome as Told};
+use simulation::ledger::loss::Cause;
+use simulation::ledger::{self, Fate, Ledger};
+use simulation::names::send_error;
+use view::board::{LinkState, PartitionView, ProcessState};
+use view::consequence::{self, Kind, Reason};
+use view::session_view::SessionView;
+use view::{name, read_board, read_ledger};
+
+use super::caption::{Caption, Rank};
+use super::partition::lagged;
+use super::situation::{Situation, last_operation};
+use crate::message::acks_arg;
+use crate::{Arg, Message};
+
+/// A follower that has not confirmed a record after this long (µs) is late. In free play it takes up to 0.6 s.
+const LATE: u64 = 1_000_000;
+/// From this delay per append (µs) on, a disk is named as the cause of a wait at once.
+const SLOW_DISK: i64 = 500_000;
+
+pub struct SentRecord {
+    pub id: RecordId,
+    pub producer: String,
+    pub acks: Acks,
+    pub fate: Fate,
+    /// `None` until the producer has chosen one.
+    pub partition: Option<String>,
+    /// `None` until it has been sent.
+    pub batch: Option<BatchGhost>,
+    /// Where a leader appended it last.
+    pub offset: Option<i64>,
+    /// The brokers that have it on disk.
+    pub holders: Vec<i32>,
+    /// It is the newest of a stream of records.
+    pub is_streamed: bool,
+}
+
+/// What the producer knows, which may be less than the truth.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Outcome {
+    pub words: Message,
+    pub warns: bool,
+    pub lost: bool,
+    pub producer: String,
+    /// Which of the producer's records it is.
+    pub n: u32,
+}
+
+impl SentRecord {
+    pub fn last_of(view: &SessionView, acts: &[&Done]) -> Option<SentRecord> {
+        let (act, produce) = acts.iter().rev().find_map(|act| match &act.line.command {
+            Command::Produce(produce) => Some((act, produce)),
+            _ => None,
+        })?;
+        let history = view.session().history();
+        let (world, cluster) = (history.world(), &history.world().cluster);
+        let (id, key) = match last_operation(view.session(), act)? {
+            Operation::Command { command: ClientCommand::Send { records, .. }, .. } => {
+                records.last().map(|record| (record.id, record.payload.key_of(record.id)))?
+            }
+            Operation::Feed { client, .. } => {
+                let newest = world.ghosts.senders.get(client)?.records.len().checked_sub(1)?;
+                (RecordId { producer: *client, n: newest as u32 }, None)
+            }
+            _ => return None,
+        };
+        let (record, batch) = world.ghosts.record(id)?;
+        if record.sent_at.0 < act.from.time {
+            return None;
+        }
+        let batch = batch.map(std::borrow::Cow::into_owned);
+        let ledger = Ledger::new(world, history.track());
+        let topic = &produce.topic;
+        let foreseen = || {
+            let is_only = cluster.partition_named(topic, 1).is_none();
+            let index =
+                produce.partition.or(is_only.then_some(0)).or_else(|| view.partition_for(topic, key.as_deref()?))?;
+            cluster.partition_named(topic, index)
+        };
+        let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(foreseen);
+        Some(SentRecord {
+            id,
+            producer: name::node(cluster, NodeId::Client(id.producer)),
+            acks: ledger::acks(world, id.producer, batch.as_ref())?,
+            fate: batch
+                .as_ref()
+                .map_or_else(|| ledger.fate_outside_a_batch(id.producer), |batch| consequence::fate(&ledger, batch)),
+            partition: partition.map(|id| name::partition(cluster.metadata(), id)),
+            offset: batch.as_ref().and_then(|batch| offset_of(batch, id.n)),
+            holders: batch.iter().flat_map(|batch| ledger.holders(batch)).map(|(broker, ..)| broker.0).collect(),
+            is_streamed: produce.every.is_some(),
+            batch,
+        })
+    }
+
+    pub fn told(&self) -> Option<Told> {
+        Some(self.batch.as_ref()?.told?.outcome)
+    }
+
+    fn acks(&self) -> Arg {
+        acks_arg(&read_board::acks(self.acks))
+    }
+
+    /// A leader has refused it for lack of in-sync replicas, and still would.
+    fn is_refused(&self, situation: &Situation<'_>) -> bool {
+        let Some(partition) = self.partition.as_ref().and_then(|name| situation.partition(name)) else { return false };
+        let too_few = Reason::Error(ErrorCode::NotEnoughReplicas.name().into());
+        self.offset.is_none() && partition.under_min_isr && self.refusals(situation).contains(&&too_few)
+    }
+
+    fn refusals<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
+        let own = (
+            Kind::ProduceRefused,
+            Some(NodeId::Client(self.id.producer)),
+            self.batch.as_ref().and_then(|it| it.partition),
+        );
+        situation
+            .consequences
+            .iter()
+            .filter(|one| (one.kind, one.process, one.partition) == own)
+            .map(|one| &one.reason)
+            .collect()
+    }
+}
+
+/// Where a leader last appended the producer's record number `n`.
+pub fn offset_of(batch: &BatchGhost, n: u32) -> Option<i64> {
+    ledger::places(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
+}
+
+pub fn outcome(situation: &Situation<'_>, record: &SentRecord) -> Outcome {
+    let (acks, lost) = (record.acks(), record.fate == Fate::Lost);
+    let (words, warns) = match record.told() {
+        None if record.is_refused(situation) => (message!("narration-outcome-refused", acks), true),
+        None => (message!("narration-outcome-waiting", acks), false),
+        Some(Told::Acknowledged { .. }) if lost => {
+            (message!("narration-outcome-believes", acks, offset = record.offset), true)
+        }
+        Some(Told::Acknowledged { .. }) => (message!("narration-outcome-done", acks), false),
+        Some(_) => (message!("narration-outcome-failed", acks), true),
+    };
+    Outcome { words, warns, lost, producer: record.producer.clone(), n: record.id.n }
+}
+
+/// The records lost since the act in the partition of the latest loss. Deleting a topic is told as what it is.
+pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
+    let new = situation.losses.batches.iter().filter(|(_, is_new)| *is_new).map(|(batch, _)| batch);
+    let batch = new.clone().max_by_key(|batch| batch.sent_at)?;
+    let records: u32 = new.filter(|other| other.partition == batch.partition).map(|batch| batch.records).sum();
+    let ledger = Ledger::new(situation.world(), situation.session.history().track());
+    let lost = ledger.lost(batch);
+    let had_it =
+        ledger.holders(batch).map(|(broker, ..)| broker).chain(ledger.removals(batch).into_iter().map(|it| it.broker));
+    let had_it: Vec<BrokerId> = had_it.collect();
+    let text = match lost.cause {
+        Cause::TopicDeleted => return None,
+        Cause::NotCopied { appended_by, .. } if had_it.iter().all(|broker| *broker == appended_by) => {
+            message!("narration-only-it-had", broker = appended_by.0)
+        }
+        cause => crate::loss::cause(&read_ledger::cause(cause)),
+    };
+    let offset = offset_of(batch, batch.first.n + batch.records - 1);
+    let headline = match records {
+        1 => message!("narration-record-lost", offset),
+        _ => message!("narration-records-lost", records, exact = situation.losses.is_complete),
+    };
+    let name = batch.partition.map(|id| situation.partition_name(id));
+    let partition = name.as_ref().and_then(|name| situation.partition(name));
+    let new_leader = partition.filter(|it| !situation.since(Kind::Elected, it).is_empty()).and_then(|it| it.leader);
+    let mut caption = match new_leader {
+        Some(broker) => {
+            let mut caption = Caption::new(Rank::Lost, message!("narration-elected", broker), text, &[]);
+            caption.headline.push(headline);
+            caption
+        }
+        None => Caption::new(Rank::Lost, headline, text, &[]),
+    };
+    if let Some(acks) = batch.acks.filter(|_| lost.promised && batch.append.is_some()) {
+        caption.text.push(message!("narration-never-finds-out", acks = acks_arg(&read_board::acks(acks))));
+    }
+    Some(Caption { partition: name, ..caption })
+}
+
+/// The way of the record, if sending it is the current act. A stream of records has no single fate to tell.
+pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
+    let record = situation.record.as_ref().filter(|record| !record.is_streamed)?;
+    let is_running = |node| situation.board.producers.iter().any(|it| it.node == node && it.state.is_none());
+    if !matches!(situation.command(), Command::Produce(_))
+        || record.fate == Fate::Lost
+        || !is_running(record.producer.clone())
+    {
+        return None;
+    }
+    let partition = record.partition.as_ref().and_then(|name| situation.partition(name));
+    let mut caption = of_fate(situation, record, partition, is_at_risk);
+    if let Some(partition) = partition {
+        let is_elected = !situation.since(Kind::Elected, partition).is_empty();
+        let elected = partition.leader.filter(|_| is_elected).map(|broker| message!("narration-elected", broker));
+        caption = caption.after(lagged(situation, partition)).after(elected);
+        caption.partition = Some(partition.name.clone());
+    }
+    Some(caption)
+}
+
+fn of_fate(
+    situation: &Situation<'_>,
+    record: &SentRecord,
+    partition: Option<&PartitionView>,
+    is_at_risk: bool,
+) -> Caption {
+    let say = |headline, text, signs: &[_]| Caption::new(Rank::Client, headline, text, signs);
+    let (acks, offset) = (record.acks(), record.offset);
+    let leader = partition.and_then(|partition| partition.leader);
+    match (record.fate, record.told(), partition) {
+        (Fate::Committed, _, Some(partition)) => {
+            let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
+            say(message!("narration-safe", offset), message!("narration-safe-why", everywhere), &[HighWatermark])
+        }
+        (_, Some(Told::Failed(SendError::Timeout { .. })), _) => {
+            say(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])
+        }
+        (_, Some(Told::Failed(error)), _) => {
+            say(message!("narration-send-failed"), message!("narration-error", error = send_error(error)), &[])
+        }
+        (Fate::Undecided, ..) => say(message!("narration-undecided", offset), message!("narration-undecided-why"), &[]),
+        (_, told, Some(_)) if leader.is_none_or(|leader| situation.is_down(leader)) => {
+            let text =
+                if told.is_none() { message!("narration-keeps-trying") } else { message!("narration-sent-once", acks) };
+            say(message!("narration-no-leader-for-record"), text, &[])
+        }
+        (_, None, Some(partition)) if record.is_refused(situation) => {
+            let text = message!("narration-refused-why", needed = partition.effective_min_insync_replicas);
+            say(message!("narration-refused"), text, &[Isr])
+        }
+        (Fate::Uncommitted, _, Some(partition)) => spreading(situation, record, partition, is_at_risk),
+        _ if !record.holders.is_empty() => {
+            let headline = message!("narration-holders", brokers = record.holders, offset);
+            say(headline, message!("narration-not-at-leader"), &[])
+        }
+        _ => {
+            let obstacle =
+                leader.and_then(|leader| Some((leader, obstacle(situation, &record.producer, leader, "client")?)));
+            let text = match obstacle {
+                Some((broker, obstacle)) => message!("narration-leader-obstacle", broker, obstacle),
+                None if record.refusals(situation).is_empty() => message!("narration-waits-for", acks),
+                None => message!("narration-turned-away"),
+            };
+            say(message!("narration-sets-out"), text, &[])
+        }
+    }
+}
+
+/// The leader has the record, and has not committed it.
+fn spreading(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView, is_at_risk: bool) -> Caption {
+    let headline = message!("narration-holders", brokers = record.holders, offset = record.offset);
+    let say = |text| Caption::new(Rank::Client, headline.clone(), text, &[]);
+    if partition.under_min_isr {
+        return say(message!("narration-stands-still"));
+    }
+    let counted = partition.replicas.iter().filter(|replica| replica.counts && replica.leader_knows <= record.offset);
+    let brokers = Vec::from_iter(counted.clone().map(|it| it.broker).filter(|broker| situation.is_down(*broker)));
+    if !brokers.is_empty() {
+        return say(message!("narration-counts-on", brokers));
+    }
+    if is_at_risk {
+        return say(message!("narration-at-risk", acks = record.acks()));
+    }
+    let appended = record.batch.as_ref().and_then(|batch| ledger::places(batch).next_back());
+    let is_late = appended.is_some_and(|append| situation.cluster().now.since(append.at).0 > LATE);
+    let leader = BrokerId(partition.leader.unwrap_or_default());
+    let held_up =
+        counted.map(|replica| replica.broker).filter(|broker| partition.isr.contains(broker)).find_map(|broker| {
+            let slot = situation.cluster().slot(NodeId::Broker(BrokerId(broker)))?;
+            let is_held = situation.partition_id(partition).is_some_and(|id| slot.disk.held_back.contains(&id));
+            let known = obstacle(situation, &leader.to_string(), broker, "fetch").or(is_held.then_some("held-back"));
+            Some((broker, known.or(is_late.then_some("late"))?))
+        });
+    if let (Some((broker, obstacle)), Some(slot)) = (held_up, situation.cluster().slot(NodeId::Broker(leader))) {
+        let limit = slot.config.broker().replica_lag_time_max.0 * 1000;
+        return say(message!("narration-follower-obstacle", broker, obstacle, limit)).waiting();
+    }
+    say(match record.told() {
+        _ if record.holders.len() > 1 => message!("narration-fetch-tells"),
+        Some(_) => message!("narration-done-without-copy", acks = record.acks()),
+        None if record.acks == Acks::All => message!("narration-waits-for-followers"),
+        None => message!("narration-answers-at-once"),
+    })
+}
+
+/// What holds up the traffic of one purpose between a process and a broker, as a variant of `narration-obstacle`.
+fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -> Option<&'static str> {
+    let broker = situation.board.brokers.iter().find(|one| one.id == broker)?;
+    let has = |state| {
+        situation.board.links.iter().any(|link| {
+            let joins = link.from == peer && link.to == broker.node || link.from == broker.node && link.to == peer;
+            joins && link.state == state && link.purpose.as_deref().is_none_or(|only| only == purpose)
+        })
+    };
+    let all = [
+        (has(LinkState::Cut), "cut"),
+        (has(LinkState::Held), "held"),
+        (broker.state == ProcessState::Paused, "paused"),
+        (broker.slow_disk >= SLOW_DISK, "slow-disk"),
+    ];
+    all.into_iter().find_map(|(applies, name)| applies.then_some(name))
+}
+
+/// Of the user's record, if it was still under way in this partition at the time of the act.
+pub fn news(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
+    let record = situation.record.as_ref().filter(|record| record.partition.as_ref() == Some(&partition.name))?;
+    let committed_at = record.batch.as_ref().and_then(|batch| batch.committed).map(|(_, step)| step);
+    let offset = record.offset;
+    Some(match record.fate {
+        _ if record.is_streamed || committed_at.is_some_and(|step| step <= situation.act.from.position) => return None,
+        Fate::Undecided => message!("narration-undecided", offset),
+        Fate::Committed => message!("narration-safe-now", offset),
+        Fate::Uncommitted => message!("narration-not-safe-yet", offset),
+        Fate::Waiting if record.told().is_none() => message!("narration-still-has-it"),
+        Fate::Waiting | Fate::Lost | Fate::NotStored => return None,
+    })
+}

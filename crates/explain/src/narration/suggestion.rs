@@ -1,0 +1,225 @@
+//! What is worth trying next in free play. Followed one after another, the suggestions show a failover, a lost record and
+//! a refusal. Each is run on a clone, and offered only if it reaches its goal there.
+
+use replication::base::config::Acks;
+use replication::base::id::{BrokerId, RecordId, TopicPartition};
+use replication::base::why::Why;
+use scenario::language::command::Command;
+use scenario::session::opening::Opening;
+use serde::Serialize;
+use simulation::act::Act;
+use simulation::event::Step;
+use simulation::ghost::BatchGhost;
+use simulation::ledger::{Fate, Ledger};
+use simulation::world::World;
+use view::board::{PartitionView, ProcessState};
+
+use super::situation::Situation;
+use crate::Message;
+
+/// A trial gives up after this much model time (µs), which is more than two broker sessions, or after so many steps.
+const TRIAL_TIME: u64 = 20_000_000;
+const TRIAL_STEPS: usize = 10_000;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Suggestion {
+    pub words: Message,
+    pub action: Action,
+    /// Playback stops for it, because the chance passes sooner than one can read.
+    pub pauses: bool,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "SuggestedAction"))]
+pub enum Action {
+    Line {
+        line: String,
+    },
+    /// One record, with the key and value that the user has entered.
+    Send {
+        partition: String,
+        #[cfg_attr(test, ts(type = "'1' | 'all'"))]
+        acks: &'static str,
+    },
+    /// Open the list of stories.
+    Stories,
+}
+
+type Goal<'a> = &'a dyn Fn(&World, &Step) -> bool;
+
+/// To crash the leader while only it has a record that the producer is done with.
+pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
+    let record = situation.record.as_ref().filter(|record| !record.is_streamed && record.fate == Fate::Uncommitted)?;
+    let (batch, partition) = (record.batch.as_ref()?, situation.partition(record.partition.as_ref()?)?);
+    let (leader, id) = (partition.leader?, batch.partition?);
+    let is_done = matches!(record.told()?, simulation::ghost::Outcome::Acknowledged { .. });
+    if !is_done || record.holders != [leader] || partition.isr.len() < 2 {
+        return None;
+    }
+    let track = situation.session.history().track();
+    let is_lost = |world: &World, _: &Step| {
+        world.cluster.acting_leader(id).is_some() && Ledger::new(world, track).fate(batch) == Fate::Lost
+    };
+    let suggestion = line(situation, message!("narration-try-crash-now"), format!("crash b{leader}"), &is_lost)?;
+    Some(Suggestion { pauses: record.acks == Acks::Leader && situation.losses.batches.is_empty(), ..suggestion })
+}
+
+pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
+    let in_trouble = situation.own_partitions().find(|partition| partition.leader.is_none() || partition.under_min_isr);
+    let sent_to = || situation.partition(situation.record.as_ref()?.partition.as_ref()?);
+    let partition = in_trouble.or_else(sent_to).or_else(|| situation.own_partitions().next())?;
+    let id = situation.partition_id(partition)?;
+    let leads = situation.cluster().acting_leader(id).is_some();
+    let refusal = || {
+        let is_refused =
+            |_: &World, step: &Step, _| step.explained.iter().any(|why| matches!(why, Why::NotEnoughReplicas { .. }));
+        let is_due = leads && partition.under_min_isr && matches!(situation.command(), Command::Crash(_));
+        is_due.then(|| send(situation, message!("narration-try-send-all"), partition, "all", &is_refused))?
+    };
+    restore_majority(situation)
+        .or_else(|| commit_transaction(situation, partition))
+        .or_else(refusal)
+        .or_else(|| restart(situation, partition, id))
+        .or_else(|| leads.then(|| lesson(situation, partition, id))?)
+}
+
+fn restore_majority(situation: &Situation<'_>) -> Option<Suggestion> {
+    situation.board.quorum.as_ref().filter(|quorum| quorum.state == "no-majority")?;
+    let down = situation.board.controllers.iter().filter(|controller| controller.state == ProcessState::Down);
+    let down = Vec::from_iter(down.map(|controller| controller.node.clone()));
+    start(situation, &down, &|world, _| world.cluster.working_controller().is_some())
+}
+
+fn commit_transaction(situation: &Situation<'_>, partition: &PartitionView) -> Option<Suggestion> {
+    let writer = partition.replicas.iter().find_map(|replica| replica.holder.as_ref()?.node.as_ref())?;
+    let transaction =
+        situation.board.producers.iter().find(|producer| producer.node == *writer)?.transaction.as_ref()?;
+    let is_committed = |world: &World, _: &Step| {
+        simulation::txn::describe(&world.cluster, &transaction.id)
+            .is_some_and(|it| it.metadata.state.name() == "CompleteCommit")
+    };
+    let is_open = transaction.state == Some("in-transaction");
+    is_open.then(|| {
+        line(situation, message!("narration-try-commit"), format!("transaction commit {writer}"), &is_committed)
+    })?
+}
+
+/// Starts brokers that are down, so that they are active and the partition has a leader.
+fn restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
+    // Those that may lead come first.
+    let mut down: Vec<String> = Vec::new();
+    for broker in partition.elr.iter().chain(&partition.last_known_elr).chain(&partition.assigned) {
+        let name = BrokerId(*broker).to_string();
+        if situation.is_down(*broker) && !down.contains(&name) {
+            down.push(name);
+        }
+    }
+    let was_down =
+        Vec::from_iter(partition.assigned.iter().filter(|it| situation.is_down(**it)).map(|it| BrokerId(*it)));
+    start(situation, &down, &|world, _| {
+        let is_back = |broker: &BrokerId| world.cluster.replica(*broker, id).is_some();
+        world.cluster.acting_leader(id).is_some() && was_down.iter().any(is_back)
+    })
+}
+
+/// The first process that reaches the goal alone, or else the fewest from the front of the list that reach it together.
+fn start(situation: &Situation<'_>, down: &[String], goal: Goal<'_>) -> Option<Suggestion> {
+    let mut choices = down.chunks(1).chain((2..=down.len()).map(|count| &down[..count]));
+    choices.find_map(|names| {
+        let nodes = Vec::from_iter(names.iter().map(|node| message!("narration-process", node)));
+        line(situation, message!("narration-try-start", nodes), format!("start {}", names.join(" ")), goal)
+    })
+}
+
+/// The next thing that the user has not seen yet.
+fn lesson(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartition) -> Option<Suggestion> {
+    let did = |test: fn(&Command) -> bool| situation.acts.iter().any(|act| test(&act.line.command));
+    let name = situation.needs_naming(&partition.name).then_some(&partition.name);
+    let leader = BrokerId(partition.leader?);
+    let mut found = None;
+    if !did(|command| matches!(command, Command::Produce(_))) {
+        let is_safe =
+            |world: &World, _: &Step, record| batch_of(world, record).is_some_and(|it| it.committed.is_some());
+        found = send(situation, message!("narration-try-send"), partition, "all", &is_safe);
+    }
+    if found.is_none() && !did(|command| matches!(command, Command::Crash(_))) {
+        let has_failed_over =
+            |world: &World, _: &Step| world.cluster.acting_leader(id).is_some_and(|(new, _)| new != leader);
+        found = line(situation, message!("narration-try-crash", name), format!("crash {leader}"), &has_failed_over);
+    }
+    if found.is_none() && situation.losses.batches.is_empty() {
+        let is_at_risk = |world: &World, _: &Step, record| {
+            let is_acknowledged =
+                |batch: BatchGhost| batch.told.is_some() && batch.committed.is_none() && batch.append.is_some();
+            batch_of(world, record).is_some_and(is_acknowledged)
+        };
+        found = send(situation, message!("narration-try-risk"), partition, "1", &is_at_risk);
+    }
+    let followers = Vec::from_iter(partition.assigned.iter().filter(|it| **it != leader.0).map(|it| format!("b{it}")));
+    let are_in_sync = followers.len() > 1 && !partition.under_replicated;
+    if found.is_none() && are_in_sync && !did(|command| matches!(command, Command::Crash(all) if all.len() > 1)) {
+        let is_alone = |world: &World, _: &Step| world.cluster.registration(id).is_some_and(|it| it.isr == [leader]);
+        let crash = format!("crash {}", followers.join(" "));
+        found = line(situation, message!("narration-try-crash-followers", name), crash, &is_alone);
+    }
+    found
+        .or_else(|| Some(Suggestion { words: message!("narration-try-story"), action: Action::Stories, pauses: false }))
+}
+
+fn batch_of(world: &World, record: RecordId) -> Option<BatchGhost> {
+    Some(world.ghosts.record(record)?.1?.into_owned())
+}
+
+fn line(situation: &Situation<'_>, words: Message, line: String, goal: Goal<'_>) -> Option<Suggestion> {
+    reaches(after(situation, &line)?, goal).then_some(Suggestion {
+        words,
+        action: Action::Line { line },
+        pauses: false,
+    })
+}
+
+/// The goal is also given the record that was sent.
+fn send(
+    situation: &Situation<'_>,
+    words: Message,
+    partition: &PartitionView,
+    acks: &'static str,
+    goal: &dyn Fn(&World, &Step, RecordId) -> bool,
+) -> Option<Suggestion> {
+    // The producer that the page's Send button uses.
+    let mut plain = situation.board.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
+    let from = plain.clone().find(|producer| producer.acks == acks).or_else(|| plain.next());
+    let from = from.map_or(String::new(), |producer| format!(" from={}", producer.node));
+    let world = after(
+        situation,
+        &format!("produce {} value=v partition={} acks={acks}{from}", partition.topic, partition.partition),
+    )?;
+    let before = situation.cluster();
+    let (producer, _) =
+        world.ghosts.senders.iter().find(|(id, _)| world.cluster.sent_by(**id) > before.sent_by(**id))?;
+    let record = RecordId { producer: *producer, n: before.sent_by(*producer) };
+    let action = Action::Send { partition: partition.name.clone(), acks };
+    reaches(world, &|world, step| goal(world, step, record)).then_some(Suggestion { words, action, pauses: false })
+}
+
+/// The world right after a line that is run now. `None` if the line is not possible.
+fn after(situation: &Situation<'_>, line: &str) -> Option<World> {
+    let session = situation.session.start_act(situation.board.position, line).and_then(Opening::finish).ok()?;
+    Some(session.history().world().clone())
+}
+
+fn reaches(mut world: World, goal: Goal<'_>) -> bool {
+    let until = world.cluster.now.0 + TRIAL_TIME;
+    for _ in 0..TRIAL_STEPS {
+        if world.cluster.next_due_at().is_none_or(|due| due.0 > until) {
+            break;
+        }
+        let step = world.act(&Act::Due);
+        if goal(&world, &step) {
+            return true;
+        }
+    }
+    false
+}

@@ -1,0 +1,51 @@
+//! What a transaction does after an act on its producer.
+
+use scenario::language::command::Command;
+use view::board::ProcessState;
+
+use super::caption::{Caption, Rank};
+use super::situation::Situation;
+
+pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
+    use Command::{Crash, Pause, Produce, Producer, Resume, Start, Txn};
+    if !matches!(
+        situation.command(),
+        Crash(_) | Start(_) | Pause(_) | Resume(_) | Txn(_) | Producer { .. } | Produce(_)
+    ) {
+        return None;
+    }
+    let producer = situation.board.producers.iter().find(|producer| situation.processes.contains(&producer.node))?;
+    let (node, transaction) = (&producer.node, producer.transaction.as_ref()?);
+    // The partition whose last stable offset waits for this producer.
+    let held = situation.board.partitions.iter().find(|partition| {
+        let mut holders = partition.replicas.iter().filter_map(|replica| replica.holder.as_ref());
+        holders.any(|holder| holder.node.as_ref() == Some(node))
+    });
+    let held = held.map(|partition| &partition.name);
+    let coordinated = transaction.coordinated.as_ref().map_or("", |coordinated| coordinated.state);
+    let (headline, text) = match (producer.state, &transaction.exception, transaction.state.unwrap_or_default()) {
+        (Some(state), ..) => (
+            message!("narration-txn-stopped", node, down = state == ProcessState::Down),
+            message!("narration-txn-stopped-text", node, held),
+        ),
+        (_, Some(exception), state) => {
+            (message!("narration-txn-exception", node, exception), message!("narration-txn-exception-text", state))
+        }
+        (.., "initializing") => (message!("narration-txn-init", node), message!("narration-txn-init-text")),
+        (.., "in-transaction") => (message!("narration-txn-open", node), message!("narration-txn-open-text", held)),
+        (.., "abortable-error" | "fatal-error") => {
+            (message!("narration-txn-failed", node), message!("narration-txn-failed-text"))
+        }
+        (.., state) if state != "ready" || coordinated.starts_with("Prepare") => {
+            (message!("narration-txn-ending", node), message!("narration-txn-ending-text"))
+        }
+        _ if coordinated == "CompleteCommit" => {
+            (message!("narration-txn-committed"), message!("narration-txn-committed-text"))
+        }
+        _ if coordinated == "CompleteAbort" => {
+            (message!("narration-txn-aborted"), message!("narration-txn-aborted-text"))
+        }
+        _ => (message!("narration-txn-ready", node), message!("narration-txn-ready-text")),
+    };
+    Some(Caption::new(Rank::Client, headline, text, &[]))
+}

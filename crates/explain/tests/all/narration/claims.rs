@@ -1,0 +1,606 @@
+//! What each sentence of a narration claims, checked against the cluster at its position.
+
+use std::collections::BTreeSet;
+
+use explain::narration::Narration;
+use explain::{Arg, Message};
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::log::metadata_record::PartitionRegistration;
+use simulation::cluster::{Cluster, End};
+use simulation::txn;
+use simulation::world::World;
+use view::ledger::{Fate, Ledger, LedgerRow, Told};
+use view::name;
+
+use super::oracle::Fact;
+
+/// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
+/// that `holds` does not list.
+const RULES: [&str; 20] = [
+    "wait-shortened",
+    "leaderless-why",
+    "dropped-from-elr-why",
+    "turn-to-it",
+    "unnoticed-why",
+    "registers",
+    "leader-decides",
+    "fetch-tells",
+    "gave-up-why",
+    "undecided-why",
+    "goes-on",
+    "error",
+    "error-detail",
+    "sets-out",
+    "any-could-lead",
+    "no-commit",
+    "unanswered",
+    "abort-by-tool",
+    "txn-ready",
+    "txn-ending",
+];
+
+/// The state at one position, and what has happened since the act.
+pub struct Scene<'a> {
+    pub world: &'a World,
+    /// Since the story's begin, in µs.
+    pub time: i64,
+    pub narration: &'a Narration,
+    pub command: &'a str,
+    pub line: &'a str,
+    pub facts: Vec<&'a Fact>,
+    pub ledger: &'a Ledger,
+    /// The rows of records that were not lost before the act.
+    pub lost: Vec<&'a LedgerRow>,
+}
+
+pub fn short_id(message: &Message) -> &str {
+    message.id.strip_prefix("narration-").unwrap_or(&message.id)
+}
+
+/// An argument as words: a list gives several, and `none` gives none.
+pub fn words(message: &Message, name: &str) -> Vec<String> {
+    fn of(arg: &Arg) -> Vec<String> {
+        match arg {
+            Arg::None => Vec::new(),
+            Arg::Bool(flag) => vec![flag.to_string()],
+            Arg::Number(number) => vec![number.to_string()],
+            Arg::Text(text) => vec![text.clone()],
+            Arg::List(all) => all.iter().flat_map(of).collect(),
+            Arg::Message(inner) => of(&inner.args[0].1),
+        }
+    }
+    message.arg(name).map_or_else(Vec::new, of)
+}
+
+fn word(message: &Message, name: &str) -> Option<String> {
+    words(message, name).pop()
+}
+
+fn number(message: &Message, name: &str) -> Option<i64> {
+    word(message, name).and_then(|word| word.parse().ok())
+}
+
+/// The headline without the partition's name before it.
+pub fn headline(narration: &Narration) -> Vec<&Message> {
+    let unwrapped = narration.headline.iter().map(|message| match message.arg("headline") {
+        Some(Arg::Message(inner)) => inner,
+        _ => message,
+    });
+    unwrapped.collect()
+}
+
+impl Scene<'_> {
+    /// Everything that is wrong or missing.
+    pub fn problems(&self) -> Vec<String> {
+        let mut problems = Vec::new();
+        let outcome = self.narration.outcome.iter().map(|outcome| &outcome.words);
+        for message in headline(self.narration).into_iter().chain(&self.narration.text).chain(outcome) {
+            if self.holds(message) != Some(true) {
+                problems.push(format!("false: {message:?}"));
+            }
+        }
+        let told = Vec::from_iter(self.narration.changes.iter().filter(|message| short_id(message) != "change-lost"));
+        for message in &told {
+            let partitions = words(message, "partitions");
+            let mut partitions = partitions.iter().map(Some).chain(partitions.is_empty().then_some(None));
+            let happened_in = |partition: Option<&String>| {
+                self.facts.iter().any(|fact| tells(message, fact) && fact.partition.as_ref() == partition)
+            };
+            if !partitions.all(happened_in) {
+                problems.push(format!("did not happen: {message:?}"));
+            }
+        }
+        for fact in &self.facts {
+            let names =
+                |message: &Message| fact.partition.as_ref().is_none_or(|it| words(message, "partitions").contains(it));
+            if !told.iter().any(|message| tells(message, fact) && names(message)) && !self.is_unused(fact) {
+                problems.push(format!("untold: {fact:?}"));
+            }
+        }
+        problems.extend(self.loss_problem());
+        problems.extend(self.priority_problem());
+        problems
+    }
+
+    fn cluster(&self) -> &Cluster {
+        &self.world.cluster
+    }
+
+    /// The page leaves out the empty partitions of internal topics.
+    fn is_unused(&self, fact: &Fact) -> bool {
+        let id = fact.partition.as_ref().filter(|name| name.starts_with("__")).and_then(|name| self.id_of(name));
+        let is_empty = |id| self.cluster().logs(id).iter().all(|(_, log)| log.log_end_offset().0 == 0);
+        id.is_some_and(is_empty)
+    }
+
+    fn id_of(&self, partition: &str) -> Option<TopicPartition> {
+        name::find_partition(self.cluster().metadata()?, partition)
+    }
+
+    fn loss_problem(&self) -> Option<String> {
+        let told = self.narration.changes.iter().filter(|message| short_id(message) == "change-lost");
+        let mut told =
+            Vec::from_iter(told.flat_map(|it| vec![word(it, "partition"); number(it, "records").unwrap() as usize]));
+        let mut lost = Vec::from_iter(self.lost.iter().map(|row| row.partition.clone()));
+        told.sort();
+        lost.sort();
+        (told != lost).then(|| format!("told as lost: {told:?}, lost: {lost:?}"))
+    }
+
+    /// A loss, a missing leader and an election must not hide behind a lesser headline.
+    fn priority_problem(&self) -> Option<String> {
+        let ids = Vec::from_iter(headline(self.narration).into_iter().map(short_id));
+        let is_own = |partition: &Option<String>| {
+            partition.as_ref().is_some_and(|it| !it.starts_with("__") && self.id_of(it).is_some())
+        };
+        if self.lost.iter().any(|row| is_own(&row.partition)) && !ids.iter().any(|id| id.ends_with("-lost")) {
+            return Some("the headline does not tell the loss".into());
+        }
+        let has_failed_over =
+            self.facts.iter().any(|fact| matches!(fact.kind, "elected" | "leaderless") && is_own(&fact.partition));
+        let crashed_leader = self.cluster().partitions().into_iter().any(|id| {
+            let leader = self.cluster().registration(id).unwrap().leader;
+            is_own(&Some(name::partition(self.cluster().metadata(), id)))
+                && leader.is_some_and(|leader| self.command == "crash" && self.names(&leader.to_string()))
+        });
+        let lesser =
+            ["unnoticed", "left-isr", "joined-isr", "all-in-sync", "crash", "stop", "start", "back", "back-in-sync"];
+        if (has_failed_over || crashed_leader) && lesser.contains(&ids[0]) {
+            return Some("the headline does not tell of the leader".into());
+        }
+        let has_lagged = self
+            .here("left-isr")
+            .any(|fact| fact.reasons == ["lagged"] && !self.is_in_isr(fact.node.as_ref().unwrap()));
+        let is_told = self.narration.text.iter().any(|message| short_id(message) == "lagged");
+        (has_lagged && matches!(ids[0], "safe" | "left-isr") && !is_told)
+            .then(|| "the caption omits the ISR shrink".into())
+    }
+
+    fn names(&self, process: &str) -> bool {
+        self.line.split([' ', '-', '>', ':']).any(|word| word == process)
+            || self.line.contains(process) && process.len() > 2
+    }
+
+    /// The facts of a kind in the caption's partition.
+    fn here(&self, kind: &'static str) -> impl Iterator<Item = &&Fact> {
+        self.facts.iter().filter(move |fact| fact.kind == kind && fact.partition == self.narration.partition)
+    }
+
+    fn partition(&self) -> Option<(TopicPartition, &PartitionRegistration)> {
+        let id = self.id_of(self.narration.partition.as_ref()?)?;
+        Some((id, self.cluster().registration(id)?))
+    }
+
+    fn is_in_isr(&self, broker: &str) -> bool {
+        self.partition().is_some_and(|(_, record)| record.isr.iter().any(|id| id.to_string() == broker))
+    }
+
+    fn is_down(&self, broker: BrokerId) -> bool {
+        self.cluster().node(NodeId::Broker(broker)).is_none()
+    }
+
+    fn process(&self, name: &str) -> Option<NodeId> {
+        self.cluster().slots.keys().copied().find(|id| name::node(self.cluster(), *id) == name)
+    }
+
+    /// `None` where something that the sentence speaks of does not exist.
+    fn holds(&self, message: &Message) -> Option<bool> {
+        let id = short_id(message);
+        let checks =
+            [Self::of_partition, Self::of_record, Self::of_loss, Self::of_client, Self::of_quorum, Self::of_act];
+        for check in checks {
+            match check(self, message) {
+                Some(Verdict::Unknown) => {}
+                Some(Verdict::Is(holds)) => return Some(holds),
+                None => return None,
+            }
+        }
+        assert!(RULES.contains(&id) || id.ends_with("-text"), "no check for {id}");
+        Some(true)
+    }
+
+    fn of_partition(&self, message: &Message) -> Option<Verdict> {
+        let cluster = self.cluster();
+        let broker = || number(message, "broker").map(|id| BrokerId(id as i32));
+        let brokers = Vec::from_iter(words(message, "brokers").iter().map(|id| BrokerId(id.parse().unwrap())));
+        let (id, record) = (|| Some(self.partition()?.0), || Some(self.partition()?.1));
+        let leader = || record()?.leader;
+        let happened = |kind, broker: BrokerId| self.here(kind).any(|fact| fact.node == Some(broker.to_string()));
+        let elected_as =
+            |reason: &str| self.here("elected").last().is_some_and(|fact| fact.reasons.iter().any(|it| it == reason));
+        let is_controller_running = cluster.controllers().any(|id| {
+            let slot = cluster.slot(NodeId::Controller(id)).unwrap();
+            slot.node().is_some()
+                && !slot.paused
+                && (cluster.quorum.is_none() || cluster.active_controller() == Some(id))
+        });
+        let started =
+            || headline(self.narration).first().and_then(|it| number(it, "broker")).map(|id| BrokerId(id as i32));
+        let is_back =
+            || Some(self.command == "start" && self.names(&broker()?.to_string()) && !self.is_down(broker()?));
+        let min_isr = || Some(cluster.metadata()?.effective_min_insync_replicas(id()?) as usize);
+        Some(Verdict::Is(match short_id(message) {
+            "leaderless" => leader().is_none() && record().is_some(),
+            "awaited" => {
+                let it = record()?;
+                let first = [&it.isr, &it.elr, &it.last_known_elr].into_iter().find(|all| !all.is_empty());
+                first.map_or(brokers.is_empty(), |all| *all == brokers)
+            }
+            "elr-crashed" => {
+                let has_crashed = |broker: &BrokerId| {
+                    let end = self.world.ghosts.ends.iter().rfind(|ended| ended.node == NodeId::Broker(*broker));
+                    self.is_down(*broker) && end.is_some_and(|ended| ended.end != End::Stopped)
+                };
+                record()?.elr == brokers && brokers.iter().all(has_crashed)
+            }
+            "dropped-from-elr" => happened("left-elr", broker()?) && leader().is_none() && !self.is_down(broker()?),
+            "crashed-leader" | "crashed-several" => {
+                self.command == "crash" && self.names(&leader()?.to_string()) && self.is_down(leader()?)
+            }
+            "leader-down" => leader() == broker() && self.is_down(broker()?),
+            "session-runs" => is_controller_running,
+            "no-controller" => !is_controller_running,
+            "elected" => leader() == broker() && happened("elected", broker()?),
+            "elected-unclean" => elected_as("unclean"),
+            "elected-last-known" => elected_as("last-known-leader"),
+            "elected-preferred" => elected_as("preferred"),
+            "nothing-lost" => {
+                let is_kept = |row: &LedgerRow| {
+                    row.partition != self.narration.partition
+                        || row.committed_at.is_none()
+                        || row.fate == Fate::Lost
+                        || row.places.iter().any(|it| it.holds)
+                };
+                self.lost.iter().all(|row| row.partition != self.narration.partition)
+                    && self.ledger.rows.iter().all(is_kept)
+                    && !elected_as("unclean")
+            }
+            "too-few" | "refused-why" => {
+                number(message, "needed")? as usize == min_isr()? && record()?.isr.len() < min_isr()?
+            }
+            "stands-still" => record()?.isr.len() < min_isr()?,
+            "writing-goes-on" => record()?.isr.len() >= min_isr()? && !self.is_down(leader()?),
+            "unnoticed" => {
+                brokers.iter().all(|it| self.is_down(*it) && self.is_in_isr(&it.to_string()) && leader() != Some(*it))
+            }
+            "counts-on" => brokers.iter().all(|it| self.is_down(*it)) && self.row()?.fate == Fate::Uncommitted,
+            "left-isr" => brokers.iter().all(|it| happened("left-isr", *it) && !self.is_in_isr(&it.to_string())),
+            "lagged" => brokers.iter().all(|broker| {
+                self.here("left-isr")
+                    .any(|it| it.node == Some(broker.to_string()) && it.reasons.contains(&"lagged".into()))
+            }),
+            "joined-isr" => brokers.iter().all(|it| happened("joined-isr", *it) && self.is_in_isr(&it.to_string())),
+            "all-in-sync" => record()?.isr.len() == record()?.replicas.len(),
+            "keeps-leading" | "catches-up" => {
+                number(message, "leader")? == i64::from(leader()?.0) && self.here("elected").count() == 0
+            }
+            "back" => is_back()?,
+            "back-as-follower" => is_back()? && leader() != broker() && !record()?.isr.contains(&broker()?),
+            "back-in-sync" => is_back()? && record()?.isr.contains(&broker()?),
+            "cuts-tail" => is_back()? && happened("truncated", broker()?) && self.is_alone_if_said(message, broker()?),
+            "tail-gone" => happened("truncated", started()?) && self.is_alone_if_said(message, started()?),
+            "back-with-tail" => is_back()? && self.first_difference(id()?, broker()?, leader()?).is_some(),
+            "logs-part" => self.first_difference(id()?, started()?, leader()?) == number(message, "offset"),
+            _ => return Some(Verdict::Unknown),
+        }))
+    }
+
+    /// The first offset at which a broker has a record that the leader does not have there.
+    fn first_difference(&self, id: TopicPartition, broker: BrokerId, leader: BrokerId) -> Option<i64> {
+        let (log, other) = (self.cluster().log(broker, id)?, self.cluster().log(leader, id)?);
+        let differs = log.batches_from(other.log_start_offset()).find(|batch| {
+            other.batch_at(batch.base_offset).is_none_or(|theirs| theirs.leader_epoch != batch.leader_epoch)
+        });
+        differs.map(|batch| batch.base_offset.0.max(log.log_start_offset().0).max(other.log_start_offset().0))
+    }
+
+    /// "What only it had": the first record that it cut was never on another broker.
+    fn is_alone_if_said(&self, message: &Message, broker: BrokerId) -> bool {
+        let first =
+            self.here("truncated").find(|fact| fact.node == Some(broker.to_string())).and_then(|fact| fact.offsets);
+        let mut cut = self.ledger.rows.iter().filter(|row| {
+            row.partition == self.narration.partition
+                && row.places.len() == 1
+                && row.removed.iter().any(|removed| removed.broker == broker.0)
+                && first.is_some_and(|(offset, _)| row.places[0].offset == offset)
+        });
+        word(message, "alone").as_deref() == Some("false")
+            || cut.clone().count() == 0
+            || cut.any(|row| had_it(row) == [broker.0].into())
+    }
+
+    /// The ledger's row of the user's record.
+    fn row(&self) -> Option<&LedgerRow> {
+        let outcome = self.narration.outcome.as_ref()?;
+        self.ledger.rows.iter().find(|row| (&row.producer, row.n) == (&outcome.producer, outcome.n))
+    }
+
+    /// Where the logs of a partition hold the user's record, found by reading them.
+    fn copies(&self) -> Option<Vec<(BrokerId, i64)>> {
+        let row = self.row()?;
+        let wanted = RecordId { producer: self.cluster().client_named(&row.producer)?, n: row.n };
+        let mut copies = Vec::new();
+        for (broker, log) in self.cluster().logs(self.partition()?.0) {
+            for batch in log.batches_from(log.log_start_offset()) {
+                let index = batch.records.iter().position(|record| record.id == wanted);
+                copies.extend(index.map(|index| (broker, batch.base_offset.0 + index as i64)));
+            }
+        }
+        Some(copies)
+    }
+
+    fn of_record(&self, message: &Message) -> Option<Verdict> {
+        let cluster = self.cluster();
+        let (offset, told) = (number(message, "offset"), || Some(&self.row()?.told));
+        if word(message, "acks").is_some()
+            && !matches!(short_id(message), "never-finds-out" | "produce" | "produce-text" | "add-producer")
+            && word(message, "acks")? != self.row()?.acks
+        {
+            return Some(Verdict::Is(false));
+        }
+        let leader = || self.partition()?.1.leader;
+        let holders = || Some(BTreeSet::from_iter(self.copies()?.into_iter().map(|(broker, _)| broker)));
+        let is_committed = || {
+            let (broker, replica) = cluster.acting_leader(self.partition()?.0)?;
+            Some(self.copies()?.iter().any(|(holder, at)| *holder == broker && *at < replica.high_watermark.0))
+        };
+        let is_told_success = || Some(matches!(told()?, Told::Acknowledged { .. } | Told::Unasked { .. }));
+        let is_untold = || Some(*told()? == Told::Nothing);
+        let is_at_offset = || Some(self.row()?.places.iter().any(|place| Some(place.offset) == offset));
+        let refused = |error: Option<&str>| {
+            let producer = self.row().map(|row| row.producer.clone());
+            let own = |fact: &&Fact| fact.kind == "produce-refused" && fact.node == producer;
+            self.facts.iter().copied().filter(own).any(|fact| error.is_none_or(|error| fact.reasons == [error]))
+        };
+        Some(Verdict::Is(match short_id(message) {
+            "safe" | "safe-now" => is_committed()? && is_at_offset()?,
+            "safe-why" => {
+                word(message, "everywhere")? == "false"
+                    || self.partition()?.1.isr.iter().all(|it| holders().unwrap().contains(it))
+            }
+            "not-safe-yet" => is_committed() == Some(false) && is_at_offset()?,
+            "holders" => {
+                Vec::from_iter(holders()?.iter().map(|it| it.0.to_string())) == words(message, "brokers")
+                    && is_at_offset()?
+            }
+            "not-at-leader" => leader().is_none_or(|leader| !holders().unwrap().contains(&leader)),
+            "undecided" => {
+                cluster
+                    .acting_leader(self.partition()?.0)
+                    .is_none_or(|(it, _)| leader() != Some(it) || self.row().unwrap().fate == Fate::Undecided)
+                    && !holders()?.is_empty()
+            }
+            "no-leader-for-record" => self.partition()?.1.leader.is_none_or(|leader| self.is_down(leader)),
+            "refused" | "outcome-refused" => {
+                refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && is_untold()?
+            }
+            "turned-away" => refused(None),
+            "send-failed" => matches!(told()?, Told::Failed { .. }),
+            "gave-up" => matches!(told()?, Told::TimedOut { .. }),
+            "outcome-failed" => !is_told_success()? && !is_untold()?,
+            "keeps-trying" | "outcome-waiting" => is_untold()?,
+            "still-has-it" => is_untold()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
+            "waits-for" => self.row()?.places.iter().all(|place| !place.holds),
+            "waits-for-followers" => is_untold()? && self.row()?.acks == "all",
+            "answers-at-once" => is_untold()? && self.row()?.acks == "1",
+            "sent-once" => is_told_success()?,
+            "outcome-done" => is_told_success()? && !self.lost.contains(&self.row()?),
+            "outcome-believes" => is_told_success()? && self.row()?.fate == Fate::Lost,
+            "at-risk" | "done-without-copy" => is_told_success()? && holders()? == [leader()?].into(),
+            "leader-obstacle" | "follower-obstacle" => {
+                let broker = BrokerId(number(message, "broker")? as i32);
+                let (node, slot) = (NodeId::Broker(broker), cluster.slot(NodeId::Broker(broker))?);
+                let (peer, fits) = match short_id(message) {
+                    "leader-obstacle" => (self.process(&self.row()?.producer)?, leader()? == broker),
+                    _ => {
+                        let limit =
+                            cluster.slot(NodeId::Broker(leader()?))?.config.broker().replica_lag_time_max.0 * 1000;
+                        (
+                            NodeId::Broker(leader()?),
+                            self.is_in_isr(&broker.to_string())
+                                && is_committed() == Some(false)
+                                && number(message, "limit")? == limit,
+                        )
+                    }
+                };
+                let between = cluster
+                    .network
+                    .conditions()
+                    .iter()
+                    .filter(|(path, _)| [(node, peer), (peer, node)].contains(&(path.from, path.to)));
+                let mut between = between.map(|(_, condition)| condition);
+                fits && match &*word(message, "obstacle")? {
+                    "cut" => between.any(|condition| condition.cut),
+                    "held" => between.any(|condition| condition.held),
+                    "paused" => slot.paused,
+                    "slow-disk" => slot.slow_disk.0 > 0,
+                    "held-back" => slot.disk.held_back.contains(&self.partition()?.0),
+                    _ => self.row()?.places.last()?.at < self.time - 1_000_000,
+                }
+            }
+            _ => return Some(Verdict::Unknown),
+        }))
+    }
+
+    fn of_loss(&self, message: &Message) -> Option<Verdict> {
+        let here = Vec::from_iter(self.lost.iter().filter(|row| row.partition == self.narration.partition));
+        Some(Verdict::Is(match short_id(message) {
+            "record-lost" => {
+                here.len() == 1 && here[0].places.last().map(|place| place.offset) == number(message, "offset")
+            }
+            "records-lost" => here.len() as i64 == number(message, "records")?,
+            "only-it-had" => here.iter().any(|row| had_it(row) == [number(message, "broker").unwrap() as i32].into()),
+            "never-finds-out" => here.iter().any(|row| {
+                Some(&row.acks) == word(message, "acks").as_ref()
+                    && matches!(row.told, Told::Acknowledged { .. } | Told::Unasked { .. })
+            }),
+            // The ledger's own tests cover the causes.
+            id if id.starts_with("loss-") => {
+                here.iter().any(|row| explain::loss::cause(&row.loss.as_ref().unwrap().cause) == *message)
+            }
+            _ => return Some(Verdict::Unknown),
+        }))
+    }
+
+    fn of_client(&self, message: &Message) -> Option<Verdict> {
+        let cluster = self.cluster();
+        let node = || self.process(&word(message, "node")?);
+        let group = || cluster.group("billing").filter(|_| word(message, "name").is_none_or(|name| name == "billing"));
+        let owned = || {
+            let (client, group) = (node()?.client()?, group()?);
+            let members = Vec::from_iter(group.members.iter().filter(|member| member.id.client == client));
+            (!members.is_empty())
+                .then(|| Vec::from_iter(members.iter().flat_map(|it| &it.assigned).map(ToString::to_string)))
+        };
+        let state = || Some(txn::session(cluster, node()?.client()?)?.state.name());
+        let coordinated = || Some(txn::describe(cluster, "writer")?.metadata.state.name());
+        Some(Verdict::Is(match short_id(message) {
+            "no-coordinator" => group()?.coordinator.is_none(),
+            "no-member-text" => cluster.group_coordinator("billing")?.0 as i64 == number(message, "coordinator")?,
+            "silent-member" => {
+                let slot = cluster.slot(node()?)?;
+                owned().is_some()
+                    && match &*word(message, "silence")? {
+                        "down" => slot.node().is_none(),
+                        "paused" => slot.paused,
+                        _ => !cluster.consumer(node()?.client()?)?.group()?.polling,
+                    }
+            }
+            "rebalance" => group()?.state?.is_rebalancing(),
+            "no-member" => group().is_some() && owned().is_none(),
+            "spare-member" => owned()?.is_empty(),
+            "member-reads" => owned()? == words(message, "owns"),
+            "txn-stopped" => {
+                cluster.slot(node()?)?.node().is_none() == (word(message, "down")? == "true")
+                    && (cluster.slot(node()?)?.paused || word(message, "down")? == "true")
+            }
+            "txn-open-text" | "txn-stopped-text" => word(message, "held").is_none_or(|name| {
+                let id = self.id_of(&name).unwrap();
+                cluster.logs(id).iter().any(|(broker, _)| txn::holder(cluster, *broker, id).is_some())
+            }),
+            "txn-exception" => {
+                txn::session(cluster, node()?.client()?)?.last_thrown?.class() == word(message, "exception")?
+            }
+            "txn-init" => state()? == "initializing",
+            "txn-open" => state()? == "in-transaction",
+            "txn-failed" => state()?.ends_with("-error"),
+            "txn-committed" => coordinated()? == "CompleteCommit",
+            "txn-aborted" => coordinated()? == "CompleteAbort",
+            _ => return Some(Verdict::Unknown),
+        }))
+    }
+
+    fn of_quorum(&self, message: &Message) -> Option<Verdict> {
+        let cluster = self.cluster();
+        let controller = || self.process(&word(message, "node")?)?.controller();
+        let has_role = |role| {
+            let epoch = cluster.raft_disk(NodeId::Controller(controller()?))?.election.epoch.0;
+            Some(
+                cluster.raft_role(controller()?) == Some(role)
+                    && number(message, "epoch").is_none_or(|told| told == i64::from(epoch)),
+            )
+        };
+        let voters = || cluster.voters().len() as i64;
+        Some(Verdict::Is(match short_id(message) {
+            "no-majority" => !cluster.has_majority(),
+            "no-majority-text" | "controller-active-text" => {
+                number(message, "voters")? == voters() && number(message, "majority")? == voters() / 2 + 1
+            }
+            "controller-active" => cluster.active_controller() == controller() && has_role("leader")?,
+            "won" => has_role("leader")?,
+            "candidate" => has_role("candidate")?,
+            "prospective" => has_role("prospective")?,
+            _ => return Some(Verdict::Unknown),
+        }))
+    }
+
+    /// The caption of the act must be that of its command, and name what its line names.
+    fn of_act(&self, message: &Message) -> Option<Verdict> {
+        let commands: &[&str] = match short_id(message) {
+            "request-refused" => {
+                return Some(Verdict::Is(self.facts.iter().any(|fact| fact.kind == "request-refused")));
+            }
+            "elect-in-vain" => {
+                return Some(Verdict::Is(self.facts.iter().all(|fact| fact.kind != "elected" || self.is_unused(fact))));
+            }
+            id if id == self.command => &[],
+            "add-producer" => &["producer", "console-producer"],
+            "add-consumer" => &["consumer"],
+            "add-broker" => &["add-controller"],
+            "add-partitions" => &["create-partitions"],
+            "change-voter" => &["add-voter", "remove-voter"],
+            "hold-replica" => &["release-replica"],
+            "config" => &["config topic", "config cluster"],
+            "configure" => &["config process", "config producer", "config consumer"],
+            "move" | "moved" => &["reassign"],
+            "cancel-move" => &["reassign cancel"],
+            "close" => &["stop"],
+            "reset-offsets" => &["groups reset-offsets"],
+            "delete-group" => &["groups delete"],
+            "other" => return Some(Verdict::Is(false)),
+            _ => return Some(Verdict::Unknown),
+        };
+        let is_implicit = matches!(self.command, "add-broker" | "add-controller" | "consume" | "commit");
+        let named = ["node", "nodes", "topic", "name", "group"].into_iter().flat_map(|arg| words(message, arg));
+        let is_named = is_implicit || named.into_iter().all(|name| self.names(&name));
+        let image = self.cluster().metadata()?;
+        let partitions = || {
+            let topic = image.topic_ids.get(&*word(message, "topic")?)?;
+            Some(image.partitions.keys().filter(|id| id.topic == *topic).count() as i64)
+        };
+        let is_so = match short_id(message) {
+            "moved" => {
+                let record = self.cluster().registration(self.id_of(&word(message, "name")?)?)?;
+                Vec::from_iter(record.replicas.iter().map(|id| id.0.to_string())) == words(message, "brokers")
+            }
+            _ if word(message, "done").as_deref() != Some("true") => true,
+            "topic" => partitions().is_some(),
+            "delete-topic" => partitions().is_none(),
+            "add-partitions" => partitions() == number(message, "count"),
+            _ => true,
+        };
+        Some(Verdict::Is((commands.is_empty() || commands.contains(&self.command)) && is_named && is_so))
+    }
+}
+
+enum Verdict {
+    /// Another check knows this sentence.
+    Unknown,
+    Is(bool),
+}
+
+/// Whether a sentence of the list of changes tells this fact, in whichever partition.
+fn tells(message: &Message, fact: &Fact) -> bool {
+    let reason = word(message, "why").or_else(|| word(message, "error"));
+    short_id(message).strip_prefix("change-") == Some(fact.kind)
+        && word(message, "node") == fact.node
+        && number(message, "other") == fact.other.map(i64::from)
+        && reason.is_none_or(|reason| fact.reasons.contains(&reason))
+        && number(message, "first").zip(number(message, "count")) == fact.offsets
+}
+
+/// The brokers that have or had a record.
+fn had_it(row: &LedgerRow) -> BTreeSet<i32> {
+    let holders = row.copies.iter().filter(|copy| copy.offset.is_some()).map(|copy| copy.broker);
+    holders.chain(row.removed.iter().map(|removed| removed.broker)).collect()
+}

@@ -1,0 +1,212 @@
+//! The first minutes of free play, and cases that were once told wrongly. Leaders, ISRs and times are Kafka's defaults.
+
+use explain::narration::{Action, Audience, Narration, Suggestion, narrate, suggest};
+use view::session_view::SessionView;
+
+use super::{ENGLISH, english, narration_at};
+
+const FREE_PLAY: &str = include_str!("../../../../../web/src/model/free_play.story");
+
+struct User {
+    view: SessionView,
+    position: u64,
+    /// Headline and text of each caption since the last act.
+    captions: Vec<String>,
+}
+
+impl User {
+    fn new() -> User {
+        let view = SessionView::open(FREE_PLAY).unwrap();
+        User { position: view.session().begin().position, view, captions: Vec::new() }
+    }
+
+    /// Acts, and watches for so many seconds or until playback pauses.
+    fn does(&mut self, line: &str, seconds: u64) -> &mut User {
+        let from = self.view.act(self.position, line).unwrap().position;
+        let to = self.view.run_on(seconds * 1_000_000).end.position;
+        self.captions.clear();
+        for position in from..=to {
+            self.position = position;
+            let narration = narration_at(&mut self.view, position);
+            let caption = format!("{} | {}", english(&narration.headline), english(&narration.text));
+            if self.captions.last() != Some(&caption) {
+                self.captions.push(caption);
+            }
+            if narration.urgent.is_some_and(|urgent| urgent.pauses) {
+                break;
+            }
+        }
+        self
+    }
+
+    fn narration(&mut self) -> Narration {
+        narration_at(&mut self.view, self.position)
+    }
+
+    fn changes(&mut self) -> Vec<String> {
+        self.narration().changes.iter().map(|change| ENGLISH.format(change)).collect()
+    }
+
+    fn suggestion(&mut self) -> Suggestion {
+        self.narration().urgent.or_else(|| suggest(&mut self.view)).expect("something is suggested")
+    }
+
+    fn follows(&mut self, words: &str, seconds: u64) -> &mut User {
+        let suggestion = self.suggestion();
+        assert_eq!(ENGLISH.format(&suggestion.words), words);
+        match suggestion.action {
+            Action::Line { line } => self.does(&line, seconds),
+            Action::Send { acks: "1", .. } => self.does("produce orders value=v from=producer-acks-1", seconds),
+            _ => self.does("produce orders value=v", seconds),
+        }
+    }
+
+    #[track_caller]
+    fn saw(&mut self, captions: &[&str]) -> &mut User {
+        assert_eq!(self.captions, captions);
+        self
+    }
+
+    #[track_caller]
+    fn ends_with(&mut self, start: &str) -> &mut User {
+        assert!(self.captions.last().unwrap().starts_with(start), "{:#?}", self.captions);
+        self
+    }
+}
+
+const CRASHED_LEADER: &str = "You crashed the leader. No new one is named yet. | The controller misses its heartbeats, and \
+    waits until its session ends. That wait is shortened here.";
+
+#[test]
+fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
+    let mut user = User::new();
+    assert_eq!(narrate(&mut user.view, Audience::Page), None);
+    user.does("produce orders value=v", 3).saw(&[
+        "Your record sets out for the leader. | With acks=all the producer waits for every copy in sync.",
+        "Only broker 1 has record 6. | With acks=all the producer waits until the followers have fetched it.",
+        "Brokers 1 and 2 have record 6. | A follower tells the leader that it has a record by fetching the next one.",
+        "Brokers 1, 2 and 3 have record 6. | A follower tells the leader that it has a record by fetching the next one.",
+        "Record 6 is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
+    ]);
+    user.follows("crash the leader", 12).saw(&[
+        CRASHED_LEADER,
+        "Broker 2 leads now. | Followers, producers and consumers turn to it.",
+        "Broker 2 leads now. | It has every record that was safe, so nothing is lost. Followers and clients turn to it.",
+    ]);
+    user.follows("start broker 1 again", 5).saw(&[
+        "Broker 1 is back. | It registers with the controller, once its old session has ended.",
+        "Broker 1 is back, as a follower. | Broker 2 leads. A copy counts as in sync once its fetch shows that it has caught up.",
+        "Broker 1 is in sync again. | Broker 2 keeps leading.",
+    ]);
+    user.follows("risk a record with acks=1", 5).ends_with(
+        "Only broker 2 has record 7. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
+    );
+    user.follows("crash the leader now", 12).ends_with(
+        "Broker 1 leads now. Record 7 is lost. | Only broker 2 had it. The producer was told success (acks=1), and never finds out.",
+    );
+    assert_eq!(english(&[user.narration().outcome.unwrap().words]), "acks=1: believes record 7 is stored.");
+    user.follows("start broker 2 again", 5)
+        .ends_with("Broker 2 is in sync again. | What only it had is gone for good.");
+    assert!(user.captions.iter().any(|caption| caption.starts_with("Broker 2 cuts off what only it had.")));
+    assert!(user.changes().contains(&"Broker 2 cut offset 7 off orders-0, to match the leader's log.".into()));
+    user.follows("crash the followers", 12)
+        .ends_with("Brokers 2 and 3 are not in sync any more. | Fewer than 2 copies");
+    user.follows("send with acks=all", 3).ends_with("Refused: too few copies are in sync. | acks=all needs 2");
+}
+
+#[test]
+fn after_all_brokers_have_crashed_the_suggestion_brings_a_leader_back() {
+    let mut user = User::new();
+    user.does("crash b1", 12).does("crash b2", 12).does("crash b3", 12).ends_with("Nobody leads.");
+    assert!(user.captions.last().unwrap().contains("drops out of the eligible leader replicas (ELR)"));
+    let mut other = User { view: user.view.clone(), captions: Vec::new(), ..user };
+    user.follows("start broker 2 and broker 3 again", 5).ends_with("Broker 3 leads now.");
+
+    other.does("start b2", 5).ends_with("Broker 2 is back, but may not lead. | It did not stop cleanly");
+    other.follows("start broker 3 again", 5).ends_with("Broker 3 leads now.");
+}
+
+#[test]
+fn each_partition_has_its_own_story() {
+    let mut user = User::new();
+    user.does("create-partitions orders 3 assignment=2,3,1/3,1,2", 3)
+        .ends_with("The topic orders has 3 partitions now.");
+    assert!(user.captions.iter().all(|caption| !caption.contains("leads now")), "{:#?}", user.captions);
+    assert_eq!(
+        user.changes(),
+        ["The controller created orders-1, led by broker 2.", "The controller created orders-2, led by broker 3."]
+    );
+    user.does("crash b2", 12).ends_with("orders-1: Broker 3 leads now.");
+    assert_eq!(user.captions[0], format!("orders-1: {CRASHED_LEADER}"));
+    assert_eq!(user.narration().partition.unwrap(), "orders-1");
+    let why = "the controller got no heartbeat from it for a whole session.";
+    assert_eq!(
+        user.changes(),
+        [
+            format!("Broker 3 was elected leader of orders-1. Broker 2 had to give way: {why}"),
+            format!("Broker 2 left the ISR of orders-0, orders-1 and orders-2: {why}"),
+        ]
+    );
+}
+
+#[test]
+fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
+    for (fault, obstacle) in [("cut b3-b1", "which is cut off from it"), ("slow-disk b3 by=60s", "whose disk is slow")]
+    {
+        let mut user = User::new();
+        user.does(fault, 0).does("produce orders value=v", 50).ends_with(
+            "Record 6 is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
+        );
+        let wait = format!("The leader waits for broker 3, {obstacle}. A follower that has not caught up for 30 s");
+        assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
+    }
+}
+
+#[test]
+fn time_waits_for_the_reader_only_until_a_record_has_been_lost() {
+    let mut user = User::new();
+    assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
+    user.follows("crash the leader now", 12).does("produce orders value=v from=producer-acks-1", 3);
+    user.ends_with("Record 6 is safe.");
+}
+
+#[test]
+fn a_setting_is_told_in_words_with_what_follows_from_it() {
+    let mut user = User::new();
+    user.does("config topic orders min.insync.replicas=3", 1)
+        .ends_with("You set min.insync.replicas to 3 for orders. | With fewer");
+    user.does("stop b3", 5).ends_with("Broker 3 is not in sync any more. | Fewer than 3 copies are in sync");
+    user.does("slow b1-b2 by=2s", 1).ends_with("Messages between broker 1 and broker 2 take 2 s longer now.");
+    user.does("elect preferred orders-0", 1).ends_with("The request was refused. | ELECTION_NOT_NEEDED");
+}
+
+#[test]
+fn a_command_of_kafka_is_told_like_the_story_command_that_does_the_same() {
+    let mut user = User::new();
+    user.does("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic orders --partitions 2", 1);
+    user.ends_with("The topic orders has 2 partitions now.");
+}
+
+#[test]
+fn neither_retention_nor_a_move_is_told_as_a_loss() {
+    let mut user = User::new();
+    for line in ["retention b1 orders-0 below=2", "reassign orders-0 replicas=2,3", "reassign orders-0 replicas=3"] {
+        user.does(line, 3);
+        assert!(user.captions.iter().all(|caption| !caption.contains("lost. |")), "{:#?}", user.captions);
+        assert_eq!(user.narration().lost, []);
+    }
+}
+
+#[test]
+fn the_narration_is_the_same_however_one_got_to_a_position() {
+    let mut user = User::new();
+    user.does("produce orders value=v from=producer-acks-1", 3);
+    let before = user.position;
+    let told = user.does("crash b1", 12).narration();
+    let end = user.position;
+    user.position = before;
+    user.does("stop b1", 12).position = before;
+    user.does("crash b1", 12);
+    user.view.seek(before);
+    assert_eq!(narration_at(&mut user.view, end), told);
+}

@@ -1,0 +1,168 @@
+//! Random lines for the commands that the page's menus offer, filled in as a user would fill in their forms.
+
+use simulation::chooser::draw;
+use view::board::{Board, ProcessState};
+use view::command::{ArgKind, ArgListing, CommandListing, commands};
+
+pub struct Dice {
+    pub seed: u64,
+    thrown: u64,
+}
+
+impl Dice {
+    pub fn new(seed: u64) -> Dice {
+        Dice { seed, thrown: 0 }
+    }
+
+    pub fn below(&mut self, count: usize) -> usize {
+        self.thrown += 1;
+        draw(self.seed, &("narration", self.thrown), 0, count as u64 - 1) as usize
+    }
+
+    pub fn pick<T: Clone>(&mut self, from: &[T]) -> Option<T> {
+        (!from.is_empty()).then(|| from[self.below(from.len())].clone())
+    }
+
+    pub fn word(&mut self, from: &[&str]) -> String {
+        from[self.below(from.len())].to_string()
+    }
+}
+
+/// The commands of the menus that change the run.
+pub fn offered() -> Vec<CommandListing> {
+    commands().into_iter().filter(|command| !command.menus.is_empty() && command.chapter != "Checking").collect()
+}
+
+/// Half of all acts are drawn from these, which is what makes partitions fail and recover.
+const FREQUENT: [&str; 12] = [
+    "produce",
+    "produce",
+    "produce",
+    "produce",
+    "crash",
+    "crash",
+    "start",
+    "start",
+    "start",
+    "cut",
+    "isolate",
+    "power-loss",
+];
+
+/// Commands that are possible only after a line with these words.
+const FOLLOW_UPS: [(&str, &str); 3] = [("hold ", "step"), ("pause ", "resume"), (" rate=", "rate")];
+
+/// A command's name and a line. The engine may still refuse the line.
+pub fn random_act(
+    dice: &mut Dice,
+    offered: &[CommandListing],
+    board: &Board,
+    last_line: &str,
+) -> Option<(String, String)> {
+    let named = |name: &str| offered.iter().find(|command| command.name == name).cloned();
+    let follow_up = FOLLOW_UPS.iter().find(|(earlier, _)| last_line.contains(earlier));
+    let command = match (dice.below(4), follow_up) {
+        (0 | 2, Some((_, name))) => named(name)?,
+        (0 | 1, _) => dice.pick(offered)?,
+        _ => named(dice.pick(&FREQUENT)?)?,
+    };
+    let mut form = Form { dice, board, command: &command.name };
+    let mut words = vec![command.name.clone()];
+    for arg in command.words.iter().filter(|arg| arg.must || arg.kind == ArgKind::Partition) {
+        words.push(form.value(arg)?);
+        if arg.many && arg.kind == ArgKind::Server && form.dice.below(4) == 0 {
+            words.push(form.value(arg)?);
+        }
+    }
+    for arg in command.keys.iter().filter(|arg| arg.must) {
+        words.push(format!("{}={}", arg.name, form.value(arg)?));
+    }
+    words.extend(form.optional_fields());
+    Some((command.name.clone(), words.join(" ")))
+}
+
+struct Form<'a> {
+    dice: &'a mut Dice,
+    board: &'a Board,
+    command: &'a str,
+}
+
+impl Form<'_> {
+    fn value(&mut self, arg: &ArgListing) -> Option<String> {
+        let board = self.board;
+        let own = board.partitions.iter().filter(|partition| !partition.topic.starts_with("__"));
+        let brokers = Vec::from_iter(board.brokers.iter().map(|it| it.node.clone()));
+        let controllers = Vec::from_iter(board.controllers.iter().map(|it| it.node.clone()));
+        let producers = Vec::from_iter(board.producers.iter().map(|it| it.node.clone()));
+        let consumers = Vec::from_iter(board.consumers.iter().map(|it| it.node.clone()));
+        let processes = [&brokers[..], &brokers, &brokers, &brokers, &controllers, &producers, &consumers].concat();
+        let words = |all: &[&str]| Vec::from_iter(all.iter().map(ToString::to_string));
+        let choices = match (arg.kind, &*arg.name) {
+            (ArgKind::Server, _) if matches!(self.command, "start" | "resume") => self.stopped(),
+            (ArgKind::Server, _) if self.command.contains("voter") => controllers,
+            (ArgKind::Server, _) => processes,
+            (ArgKind::Broker, _) => brokers,
+            (ArgKind::Topic, _) => own.map(|it| it.topic.clone()).collect(),
+            (ArgKind::Partition, _) => own.map(|it| it.name.clone()).collect(),
+            (ArgKind::Producer, _) if self.command.starts_with("transaction") => words(&["writer"]),
+            (ArgKind::Producer, _) => producers,
+            (ArgKind::Consumer, _) => consumers,
+            (ArgKind::Connection, _) => {
+                let faulty = Vec::from_iter(board.links.iter().map(|link| format!("{}-{}", link.from, link.to)));
+                let (from, to) = (self.dice.pick(&brokers)?, self.dice.pick(&processes)?);
+                match matches!(self.command, "heal" | "release" | "step") {
+                    true => faulty,
+                    false => vec![
+                        format!("{from}-{to}"),
+                        format!("{from}-{to}"),
+                        format!("{from}>{to}"),
+                        format!("{from}-{to}:fetch"),
+                        from,
+                    ],
+                }
+            }
+            (ArgKind::Duration, _) => words(&["20ms", "2s", "40s"]),
+            (ArgKind::Count, _) => words(&["2", "3"]),
+            (ArgKind::Choice, _) => arg.choices.clone(),
+            (_, "replicas") => words(&["2,3", "3,1,2", "2,3,4", "1"]),
+            (_, "group") => words(&["billing"]),
+            (_, "name") if self.command == "topic" => words(&["payments"]),
+            (_, "name") => vec![format!("extra-{}", self.dice.below(100))],
+            _ => panic!("the form of {} has a field {} that this test cannot fill in", self.command, arg.name),
+        };
+        self.dice.pick(&choices)
+    }
+
+    fn stopped(&self) -> Vec<String> {
+        let board = self.board;
+        let servers = board.brokers.iter().map(|it| (&it.node, Some(it.state)));
+        let servers = servers.chain(board.controllers.iter().map(|it| (&it.node, Some(it.state))));
+        let clients = board.producers.iter().map(|it| (&it.node, it.state));
+        let all = servers.chain(clients).chain(board.consumers.iter().map(|it| (&it.node, it.state)));
+        let wanted = if self.command == "start" { ProcessState::Down } else { ProcessState::Paused };
+        all.filter(|(_, state)| *state == Some(wanted)).map(|(node, _)| node.clone()).collect()
+    }
+
+    fn optional_fields(&mut self) -> Option<String> {
+        let dice = &mut *self.dice;
+        let consumer = dice.pick(&self.board.consumers).map(|consumer| consumer.node);
+        Some(match self.command {
+            "produce" => {
+                let from = dice.pick(&self.board.producers)?.node;
+                let rest =
+                    dice.word(&["partition=0", "partition=0", "partition=1", "key=k", "count=3", "count=6 rate=1"]);
+                format!("value=v from={from} {rest}")
+            }
+            "topic" => dice.word(&["replication-factor=2", "replication-factor=3"]),
+            "config topic" | "config cluster" => {
+                dice.word(&["min.insync.replicas=1", "min.insync.replicas=3", "unclean.leader.election.enable=true"])
+            }
+            "config process" => "replica.lag.time.max.ms=4000".into(),
+            "config producer" => "linger.ms=100".into(),
+            "config consumer" => "client.rack=a".into(),
+            "groups reset-offsets" => "to=earliest execute=true".into(),
+            "commit" if dice.below(2) == 0 => format!("by={}", consumer?),
+            _ => return None,
+        })
+    }
+}

@@ -1,0 +1,24 @@
+//! A user in free play, and what is told to them.
+
+mod claims;
+mod free_play;
+mod menus;
+mod oracle;
+mod random_acts;
+
+use std::sync::LazyLock;
+
+use explain::narration::{Audience, Narration, narrate};
+use explain::{Catalog, Message};
+use view::session_view::SessionView;
+
+static ENGLISH: LazyLock<Catalog> = LazyLock::new(Catalog::english);
+
+fn english(messages: &[Message]) -> String {
+    Vec::from_iter(messages.iter().map(|message| ENGLISH.format(message))).join(" ")
+}
+
+fn narration_at(view: &mut SessionView, position: u64) -> Narration {
+    view.seek(position);
+    narrate(view, Audience::Page).expect("the user has acted")
+}

@@ -1,0 +1,258 @@
+//! Finds what really happened, without the code under test: it compares the cluster before and after every step.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::why::Why;
+use replication::log::metadata_record::PartitionRegistration;
+use replication::message::Api;
+use replication::message::application::{Answer, Completion, SendOutcome};
+use simulation::act::{Act, Direction, Operation};
+use simulation::cluster::Cluster;
+use simulation::event::Happening;
+use simulation::history::{History, Observed};
+use simulation::names::send_error;
+use simulation::observe::Change;
+use view::name;
+
+/// Kafka's default `broker.session.timeout.ms`, in µs.
+const SESSION: u64 = 9_000_000;
+
+/// A change that has to be told.
+#[derive(Debug)]
+pub struct Fact {
+    pub position: u64,
+    /// The id of its message, after `narration-change-`.
+    pub kind: &'static str,
+    pub node: Option<String>,
+    pub partition: Option<String>,
+    /// The previous leader, or the broker that refused.
+    pub other: Option<i32>,
+    /// The reasons that the state bears out, or the name of the error. Empty if none is told.
+    pub reasons: Vec<String>,
+    /// The first offset and the number of records that went from a log.
+    pub offsets: Option<(i64, i64)>,
+}
+
+#[derive(Default)]
+pub struct Oracle {
+    pub facts: Vec<Fact>,
+    /// When a heartbeat of each broker last arrived.
+    heartbeats: BTreeMap<BrokerId, u64>,
+    /// Since their last registration.
+    told_to_stop: BTreeSet<BrokerId>,
+    /// Since they were last unfenced.
+    expired: BTreeSet<BrokerId>,
+    /// Whom a leader has asked to take out of the ISR, since the follower last joined it.
+    proposed_out: BTreeSet<(TopicPartition, BrokerId)>,
+}
+
+impl Oracle {
+    /// Replaces the facts with those of the steps after `from`, up to `to`.
+    pub fn watch(&mut self, history: &History, from: u64, to: u64) {
+        self.facts.clear();
+        let mut history = history.clone();
+        let mut before = history.world_at(from).cluster;
+        let mut replay = history.replay_from(from);
+        while let Some((observed, after)) = replay.next_up_to(to) {
+            self.remember(&observed);
+            self.refusals(&observed, &after.cluster);
+            // Copying the cluster at every step would take most of the time.
+            if !observed.changes.is_empty() {
+                self.compare(&observed, &before, &after.cluster);
+                before = after.cluster.clone();
+            }
+        }
+    }
+
+    fn remember(&mut self, Observed { act, step, changes }: &Observed) {
+        if let Happening::Arrived { api: Api::BrokerHeartbeat, direction: Direction::Request, connection, .. } =
+            step.happening
+        {
+            self.heartbeats.extend(connection.from.broker().map(|broker| (broker, step.at.0)));
+        }
+        if let Act::Operate(Operation::Stop(node)) = act {
+            // In a combined node, stopping the controller stops the broker.
+            self.told_to_stop.extend(node.broker().or(node.controller().map(|id| BrokerId(id.0))));
+        }
+        for why in &step.explained {
+            if let Why::SessionExpired { broker, .. } = why {
+                self.expired.insert(*broker);
+            }
+        }
+        for change in changes {
+            if let Change::IsrProposed { partition, from, to, .. } = change {
+                self.proposed_out.extend(from.iter().filter(|id| !to.contains(id)).map(|id| (*partition, *id)));
+            }
+        }
+    }
+
+    fn add(
+        &mut self,
+        cluster: &Cluster,
+        kind: &'static str,
+        node: Option<NodeId>,
+        id: Option<TopicPartition>,
+    ) -> &mut Fact {
+        self.facts.push(Fact {
+            position: cluster.steps,
+            kind,
+            node: node.map(|node| name::node(cluster, node)),
+            partition: id.map(|id| name::partition(cluster.metadata(), id)),
+            other: None,
+            reasons: Vec::new(),
+            offsets: None,
+        });
+        self.facts.last_mut().unwrap()
+    }
+
+    fn refusals(&mut self, observed: &Observed, after: &Cluster) {
+        for change in &observed.changes {
+            let (kind, node, partition, other, error) = match change {
+                Change::ProduceAnswered { broker, client, partition, error, .. } if error.is_error() => {
+                    ("produce-refused", Some(NodeId::Client(*client)), Some(*partition), Some(broker.0), error.name())
+                }
+                Change::ProposalRefused { broker, partition, error } => {
+                    ("proposal-refused", Some(NodeId::Broker(*broker)), Some(*partition), None, error.name())
+                }
+                Change::CommitFailed { consumer: client, exception, .. }
+                | Change::PollFailed { consumer: client, exception }
+                | Change::TxnCallEnded { producer: client, exception: Some(exception), .. } => {
+                    ("call-failed", Some(NodeId::Client(*client)), None, None, &**exception)
+                }
+                Change::Told {
+                    client,
+                    completion: Completion::Sent { outcome: SendOutcome::Failed { error, .. }, .. },
+                } => ("send-failed", Some(NodeId::Client(*client)), None, None, send_error(*error)),
+                Change::Told {
+                    completion: Completion::Answered { answer: Answer::Response(response), .. }, ..
+                } if response.first_error().is_error() => {
+                    ("request-refused", None, None, None, response.first_error().name())
+                }
+                Change::ControllerActivated { controller, .. } => ("controller", Some(*controller), None, None, ""),
+                Change::MetadataTruncated { node, .. } => ("metadata-truncated", Some(*node), None, None, ""),
+                _ => continue,
+            };
+            let fact = self.add(after, kind, node, partition);
+            fact.other = other;
+            fact.reasons.extend((!error.is_empty()).then(|| error.to_string()));
+        }
+    }
+
+    fn compare(&mut self, observed: &Observed, before: &Cluster, after: &Cluster) {
+        for id in after.partitions() {
+            let new = after.registration(id).unwrap();
+            match before.registration(id) {
+                Some(old) if old != new => self.compare_records(id, old, new, before, after),
+                Some(_) => {}
+                None => _ = self.add(after, "created", new.leader.map(NodeId::Broker), Some(id)),
+            }
+        }
+        for (broker, slot) in before.brokers() {
+            for (id, log) in slot.disk.logs.keys().map(|id| (*id, before.log(broker, *id).unwrap())) {
+                let is_disk_lost =
+                    matches!(observed.act, Act::Operate(Operation::LoseDisk(_) | Operation::ControllerDisk { .. }));
+                let end = match after.log(broker, id) {
+                    Some(log) => log.log_end_offset().0,
+                    None if is_disk_lost => 0,
+                    None => continue,
+                };
+                let first = end.max(log.log_start_offset().0);
+                if first < log.log_end_offset().0 {
+                    let reason = match observed.act {
+                        Act::Operate(Operation::PowerLoss(_)) => "power-loss",
+                        Act::Operate(_) => "disk-loss",
+                        _ => "truncation",
+                    };
+                    let fact = self.add(after, "truncated", Some(NodeId::Broker(broker)), Some(id));
+                    (fact.reasons, fact.offsets) = (vec![reason.into()], Some((first, log.log_end_offset().0 - first)));
+                }
+            }
+        }
+        for (broker, _) in after.brokers() {
+            let known = |cluster: &Cluster| Some(cluster.metadata()?.brokers.get(&broker)?.clone());
+            let (Some(old), Some(new)) = (known(before), known(after)) else { continue };
+            if old.broker_epoch != new.broker_epoch {
+                self.told_to_stop.retain(|id| {
+                    *id != broker || after.node(NodeId::Broker(broker)).is_some() && is_stopping(after, broker)
+                });
+            }
+            if old.fenced && !new.fenced {
+                self.expired.remove(&broker);
+            }
+        }
+    }
+
+    fn compare_records(
+        &mut self,
+        id: TopicPartition,
+        old: &PartitionRegistration,
+        new: &PartitionRegistration,
+        before: &Cluster,
+        after: &Cluster,
+    ) {
+        let was_eligible = |broker| old.isr.contains(&broker) || old.elr.contains(&broker);
+        let is_unclean = new.leader != old.leader
+            && new.leader.is_some_and(|leader| !was_eligible(leader) && !old.adding_replicas.contains(&leader));
+        let epoch = |cluster: &Cluster, broker| Some(cluster.metadata()?.brokers.get(&broker)?.broker_epoch);
+        let has_restarted = |broker| epoch(after, broker).is_some() && epoch(before, broker) != epoch(after, broker);
+        let departure = |oracle: &Oracle, broker: BrokerId| {
+            let known = after.metadata().unwrap().brokers.get(&broker);
+            let is_silent =
+                after.quorum.is_some() || after.now.0 - oracle.heartbeats.get(&broker).unwrap_or(&0) >= SESSION;
+            holding([
+                ("session-ended", known.is_some_and(|it| it.fenced) && oracle.expired.contains(&broker) && is_silent),
+                ("shuts-down", oracle.told_to_stop.contains(&broker)),
+                ("restarted", has_restarted(broker)),
+                ("unregistered", known.is_none()),
+                ("moved", !new.replicas.contains(&broker)),
+                ("lost-directory", new.in_lost_directory.contains(&broker)),
+                ("unclean", is_unclean),
+                ("lagged", oracle.proposed_out.contains(&(id, broker)) && known.is_some_and(|it| !it.fenced)),
+            ])
+        };
+        if new.leader != old.leader {
+            let mut reasons = old.leader.map_or_else(Vec::new, |leader| departure(self, leader));
+            if let Some(leader) = new.leader {
+                // A restart can take a broker out of the ISR or the ELR in the step in which it is elected.
+                let has_no_claim = is_unclean || has_restarted(leader);
+                reasons.extend(holding([
+                    ("preferred", new.replicas[0] == leader && old.leader.is_some_and(|it| new.isr.contains(&it))),
+                    ("available", old.leader.is_none() && was_eligible(leader)),
+                    ("last-known-leader", has_no_claim && old.last_known_elr.contains(&leader)),
+                    ("unclean", is_unclean),
+                ]));
+            }
+            let kind = if new.leader.is_some() { "elected" } else { "leaderless" };
+            let fact = self.add(after, kind, new.leader.map(NodeId::Broker), Some(id));
+            (fact.other, fact.reasons) = (old.leader.map(|leader| leader.0), reasons);
+        }
+        for broker in old.isr.iter().filter(|broker| !new.isr.contains(broker)) {
+            let reasons = departure(self, *broker);
+            self.add(after, "left-isr", Some(NodeId::Broker(*broker)), Some(id)).reasons = reasons;
+        }
+        for broker in new.isr.iter().filter(|broker| !old.isr.contains(broker)) {
+            self.proposed_out.remove(&(id, *broker));
+            let reason =
+                if new.leader == Some(*broker) && old.leader.is_none_or(|leader| new.replicas.contains(&leader)) {
+                    "available"
+                } else {
+                    "none"
+                };
+            self.add(after, "joined-isr", Some(NodeId::Broker(*broker)), Some(id)).reasons = vec![reason.into()];
+        }
+        for broker in old.elr.iter().filter(|broker| !new.elr.contains(broker) && has_restarted(**broker)) {
+            self.add(after, "left-elr", Some(NodeId::Broker(*broker)), Some(id));
+        }
+    }
+}
+
+fn is_stopping(cluster: &Cluster, broker: BrokerId) -> bool {
+    let process = cluster.slot(NodeId::Broker(broker)).and_then(view::read_board::as_broker);
+    process
+        .is_some_and(|it| it.lifecycle.state == replication::broker::lifecycle::BrokerState::PendingControlledShutdown)
+}
+
+fn holding<const N: usize>(reasons: [(&str, bool); N]) -> Vec<String> {
+    reasons.into_iter().filter(|(_, holds)| *holds).map(|(name, _)| name.to_string()).collect()
+}

@@ -1,0 +1,220 @@
+//! Random acts from the page's menus. Whatever is told after them must be true, and no change may go untold.
+//!
+//! `HIGHWATER_SEEDS=2000` runs more seeds, and `HIGHWATER_SEEDS=17..18` chosen ones.
+
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use explain::narration::{Action, Suggestion, suggest};
+use replication::base::id::TopicPartition;
+use simulation::observe::MomentKind;
+use view::command::CommandListing;
+use view::ledger::{Fate, LedgerRow};
+use view::seen::Seen;
+use view::session_view::SessionView;
+
+use super::claims::{Scene, headline, short_id, words};
+use super::menus::{Dice, offered, random_act};
+use super::oracle::Oracle;
+use super::{english, narration_at};
+
+const ACTS: usize = 7;
+/// How long the user watches after an act, in ms: within a round of replication, past it, past a session, past the lag time.
+const WAITS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_000];
+/// After an act, the positions that are checked at most.
+const POSITIONS: usize = 16;
+
+fn seeds() -> Range<u64> {
+    let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..48 };
+    let text = text.to_string_lossy();
+    let (first, end) = text.split_once("..").unwrap_or(("0", &text));
+    first.parse().expect("a seed")..end.parse().expect("a number of seeds")
+}
+
+/// Twelve consecutive seeds cover one to three partitions, with and without a group, with and without a quorum.
+fn story(dice: &mut Dice) -> String {
+    let (partitions, has_group, has_quorum) =
+        (dice.seed as usize % 3 + 1, dice.seed / 3 % 2 == 1, dice.seed / 6 % 2 == 1);
+    let quorum = if has_quorum { "controllers=3 kraft.version=1" } else { "" };
+    let internal = "offsets.topic.num.partitions=1 transaction.state.log.num.partitions=1";
+    let mut lines = vec![
+        format!("cluster brokers={} seed={} {quorum} {internal}", 3 + dice.below(2), dice.seed + 1),
+        format!("topic orders assignment={} min.insync.replicas={}", ["1,2,3", "2,3,1", "3,1,2"][..partitions].join("/"), 1 + dice.below(3).min(1)),
+        "producer careful\nproducer eager acks=1\nproducer careless acks=0\nconsumer reader\nconsume orders-0 by=reader".into(),
+        "produce orders value=v partition=0 from=careful\nproduce orders value=v partition=0 from=eager".into(),
+    ];
+    if has_group {
+        let protocol = dice.word(&["classic", "consumer"]);
+        for name in ["first", "second"] {
+            lines.push(format!(
+                "consumer {name} group.id=billing group.protocol={protocol}\nsubscribe orders by={name}"
+            ));
+        }
+        lines.push("producer writer transactional.id=writer\nrun 7s".into());
+        lines.extend((dice.below(2) == 0).then(|| "transaction begin writer".into()));
+    }
+    lines.push("run 1s\nslow b1-b2 by=170ms\nslow b1-b3 by=190ms\nslow b2-b3 by=180ms\nrun 1s\nbegin".into());
+    lines.join("\n")
+}
+
+#[derive(Default)]
+struct Coverage {
+    commands: BTreeSet<String>,
+    sentences: BTreeSet<String>,
+    positions: usize,
+    suggestions: usize,
+}
+
+#[test]
+fn every_sentence_is_true_and_no_change_is_untold() {
+    let (offered, mut coverage) = (offered(), Coverage::default());
+    let failures = Vec::from_iter(seeds().filter_map(|seed| play(seed, &offered, &mut coverage).err()));
+    let Coverage { commands, sentences, positions, suggestions } = &coverage;
+    let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
+    println!(
+        "{positions} positions, {suggestions} suggestions, {} kinds of sentence; not done: {unused:?}",
+        sentences.len()
+    );
+    assert!(
+        failures.is_empty(),
+        "{} seeds failed\n\n{}",
+        failures.len(),
+        failures[..failures.len().min(12)].join("\n\n")
+    );
+    if seeds().count() >= 48 {
+        for id in
+            ["elected", "leaderless", "safe", "lagged", "change-lost", "change-truncated", "change-produce-refused"]
+        {
+            assert!(sentences.contains(id), "the seeds never led to {id}");
+        }
+    }
+    assert!(seeds().count() < 2000 || unused.is_empty(), "never done: {unused:?}");
+}
+
+fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage) -> Result<(), String> {
+    let dice = &mut Dice::new(seed);
+    let story = story(dice);
+    let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
+    let mut position = view.session().begin().position;
+    let (mut oracle, mut last_line) = (Oracle::default(), String::new());
+    for _ in 0..ACTS {
+        let board = view.board(position, &Seen::default());
+        let lost_before = lost(view);
+        let (command, line, acted) = loop {
+            let Some((command, line)) = random_act(dice, offered, &board, &last_line) else { continue };
+            if let Ok(end) = view.act(position, &line) {
+                break (command, line, end.position);
+            }
+        };
+        let end = view.run_on(1000 * dice.pick(&WAITS).unwrap()).end.position;
+        oracle.watch(view.session().history(), position, end);
+        let moments = view.session().history().track().moments_from(acted);
+        let mut positions =
+            Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
+        positions = (0..POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
+        for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > position) {
+            let narration = narration_at(view, at);
+            let ledger = view.ledger(usize::MAX);
+            let world = view.session().history().world();
+            let lost_now = lost(view);
+            let is_new = |row: &&LedgerRow| {
+                let id = (row.producer.clone(), row.n);
+                lost_now.contains(&id) && !lost_before.contains(&id)
+            };
+            let scene = Scene {
+                world,
+                time: (world.cluster.now.0 - view.session().begin().time) as i64,
+                narration: &narration,
+                command: &command,
+                line: &line,
+                facts: oracle.facts.iter().filter(|fact| fact.position <= at).collect(),
+                ledger: &ledger,
+                lost: ledger.rows.iter().filter(is_new).collect(),
+            };
+            let mut problems = scene.problems();
+            let told = [&narration.headline, &narration.text, &narration.changes].map(|part| english(part)).join(" | ");
+            if line.contains(' ') && told.contains(&line) {
+                problems.push("it shows the story line".into());
+            }
+            let is_tried = dice.below(6) == 0;
+            let suggestion = narration.urgent.clone().or_else(|| (at == end && is_tried).then(|| suggest(view))?);
+            if let Some(suggestion) = suggestion.filter(|_| at >= acted) {
+                coverage.suggestions += 1;
+                problems
+                    .extend((!works(view.clone(), at, &suggestion)).then(|| format!("does not work: {suggestion:?}")));
+            }
+            if !problems.is_empty() {
+                let acts =
+                    view.by_hand().lines().filter(|line| !line.starts_with("run to")).collect::<Vec<_>>().join("; ");
+                return Err(format!("seed {seed}, position {at}, after {acts}\n{}\n{told}", problems.join("\n")));
+            }
+            let sentences = headline(&narration).into_iter().chain(&narration.text).chain(&narration.changes);
+            coverage.sentences.extend(sentences.map(|message| short_id(message).to_string()));
+            coverage.positions += 1;
+        }
+        coverage.commands.insert(command);
+        (position, last_line) = (end, line);
+    }
+    Ok(())
+}
+
+/// What the ledger calls lost, unless the controller's leader has it or retention has deleted it after its commit.
+fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
+    let world = view.session().history().world();
+    let is_kept = |row: &LedgerRow| {
+        let id = view::name::find_partition(world.cluster.metadata()?, row.partition.as_ref()?)?;
+        let leader = world.cluster.registration(id)?.leader.map(|leader| leader.0);
+        let is_held = row.copies.iter().any(|copy| Some(copy.broker) == leader && copy.offset.is_some());
+        let start = world.ghosts.partitions.get(&id)?.deleted_below.0;
+        Some(is_held || row.committed_at.is_some() && row.places.iter().any(|place| place.offset < start))
+    };
+    let rows = view.ledger(0).rows.into_iter().filter(|row| row.fate == Fate::Lost && is_kept(row) != Some(true));
+    rows.map(|row| (row.producer, row.n)).collect()
+}
+
+/// Follows a suggestion as the page would, and looks for what its words promise.
+fn works(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
+    let before = view.board(position, &Seen::default());
+    let (counts, words_id) = (view.ledger(0).counts, short_id(&suggestion.words));
+    let line = match &suggestion.action {
+        Action::Stories => return true,
+        Action::Line { line } => line.clone(),
+        Action::Send { partition, acks } => {
+            let (topic, index) = partition.rsplit_once('-').unwrap();
+            let mut running = before.producers.iter().filter(|it| it.state.is_none() && it.transaction.is_none());
+            let from = running.clone().find(|producer| producer.acks == *acks).or(running.next());
+            format!(
+                "produce {topic} value=v partition={index} acks={acks} {}",
+                from.map_or(String::new(), |it| format!("from={}", it.node))
+            )
+        }
+    };
+    if view.act(position, &line).is_err() {
+        return false;
+    }
+    let end = view.run_on(21_000_000).end.position;
+    view.seek(end);
+    let history = view.session().history();
+    let cluster = &history.world().cluster;
+    let is_own = |id: TopicPartition| !view::name::partition(cluster.metadata(), id).starts_with("__");
+    let saw =
+        |kind| history.track().moments_from(position + 1).any(|it| it.kind == kind && it.partition.is_none_or(is_own));
+    match words_id {
+        "try-crash-now" => view.ledger(0).counts.lost > counts.lost,
+        "try-crash" => saw(MomentKind::LeaderChanged),
+        "try-crash-followers" => saw(MomentKind::IsrChanged),
+        "try-send" => saw(MomentKind::HighWatermarkMoved),
+        "try-risk" => saw(MomentKind::Acknowledged),
+        "try-send-all" => saw(MomentKind::ProduceRefused),
+        "try-commit" => {
+            simulation::txn::describe(cluster, "writer").is_some_and(|it| it.metadata.state.name() == "CompleteCommit")
+        }
+        _ if words(&suggestion.words, "nodes")[0].starts_with('c') => cluster.has_majority(),
+        // The first partition in trouble is the one that the suggestion is for.
+        _ => {
+            let mut own = before.partitions.iter().filter(|it| !it.topic.starts_with("__"));
+            let troubled = own.find(|it| it.leader.is_none() || it.under_min_isr).filter(|it| it.leader.is_none());
+            saw(MomentKind::RoleChanged) && (troubled.is_none() || saw(MomentKind::LeaderChanged))
+        }
+    }
+}

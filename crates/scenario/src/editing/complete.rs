@@ -1,0 +1,123 @@
+//! Completions at the end of a story's text, from the registry of commands and the names that the lines above declare.
+
+use super::argument_of;
+use crate::language::declared::{Client, Declared};
+use crate::language::line;
+use crate::language::registry::{COMMANDS, find};
+use crate::language::sign::Sign;
+use crate::language::spec::Spec;
+use crate::language::spelling::keyword;
+use crate::language::token::{Token, is_blank, tokens};
+use crate::language::value::Kind;
+use crate::story::text_lines;
+
+const MOST_PROPOSALS: usize = 12;
+
+#[derive(Debug, Default)]
+pub struct Completion {
+    /// The command of the last line, once its name is typed.
+    pub command: Option<&'static Spec>,
+    /// The end of the text, which a proposal replaces.
+    pub typed: String,
+    pub proposals: Vec<String>,
+}
+
+/// `text` is a story up to the caret.
+pub fn complete(text: &str) -> Completion {
+    let (above, current) = text.rsplit_once(['\n', '\r']).unwrap_or(("", text));
+    // Inside open quotes the command is still known, and nothing is proposed.
+    let parsed = tokens(1, current).or_else(|_| tokens(1, &format!("{current}\""))).unwrap_or_default();
+    let name = |index: usize| parsed.get(index).map(|word| keyword(&word.text));
+    let command = name(0).and_then(|first| find(&first, name(1).as_deref()));
+    let end = parsed.last().map_or(0, |word| word.end as usize - 1);
+    let after_words: String = current.chars().skip(end).collect();
+    let (open_word, finished) = match parsed.split_last() {
+        Some((last, finished)) if after_words.is_empty() => (Some(last), finished),
+        _ => (None, &parsed[..]),
+    };
+    let is_in_comment = !after_words.chars().all(is_blank);
+    if is_in_comment || open_word.is_some_and(|word| word.quoted) {
+        return Completion { command, ..Completion::default() };
+    }
+    let command_names = || Vec::from_iter(COMMANDS.iter().map(|spec| spec.name.to_string()));
+    let arguments = command.and_then(|spec| Some((spec, finished.get(spec.name.split(' ').count()..)?)));
+    let (typed, candidates) = match arguments {
+        Some((spec, before)) => {
+            let key = open_word.and_then(|word| word.key.as_deref());
+            (open_word.map_or("", |word| &word.text), candidates(spec, before, key, above))
+        }
+        None => (current.trim_start_matches(is_blank), command_names()),
+    };
+    let lower = typed.to_ascii_lowercase();
+    let continues = |candidate: &String| candidate != typed && candidate.to_ascii_lowercase().starts_with(&lower);
+    let proposals = candidates.into_iter().filter(continues).take(MOST_PROPOSALS).collect();
+    Completion { command, typed: typed.to_string(), proposals }
+}
+
+/// The values of `key`, or without a key the next positional values and the keys that are not given yet.
+fn candidates(spec: &Spec, before: &[Token], key: Option<&str>, above: &str) -> Vec<String> {
+    let mut all = argument_of(spec, before, key).map_or_else(Vec::new, |arg| values(arg.kind, above));
+    let settings = spec.extra.settings();
+    if let Some(key) = key {
+        let setting = settings.iter().find(|setting| setting.name == key);
+        all.extend(setting.map_or(&[][..], |setting| tools::choices(setting.kind)).iter().map(ToString::to_string));
+        return all;
+    }
+    for name in spec.keys.iter().map(|arg| arg.name).chain(settings.iter().map(|setting| setting.name)) {
+        if !before.iter().any(|word| word.key.as_deref() == Some(name)) {
+            all.push(format!("{name}="));
+        }
+    }
+    all
+}
+
+fn values(kind: Kind, above: &str) -> Vec<String> {
+    use Kind::*;
+    let mut all = Vec::from_iter(kind.choices().iter().map(ToString::to_string));
+    if !matches!(kind, Broker | Server | Process | Topic | Partition | Producer | Consumer | Links | Thing | Focus) {
+        return all;
+    }
+    let declared = declared_by(above);
+    let is_any = matches!(kind, Thing | Focus);
+    for (index, id) in declared.brokers().iter().enumerate() {
+        if kind == Links {
+            all.extend(declared.brokers()[index + 1..].iter().map(|other| format!("b{id}-b{other}")));
+        } else if is_any || matches!(kind, Broker | Server | Process) {
+            all.push(format!("b{id}"));
+        }
+    }
+    if is_any || matches!(kind, Server | Process) {
+        all.extend(declared.controllers().iter().map(|id| format!("c{id}")));
+    }
+    for (topic, partitions) in &declared.topics {
+        if is_any || kind == Topic {
+            all.push(topic.clone());
+        }
+        if is_any || kind == Partition {
+            all.extend((0..*partitions).map(|index| format!("{topic}-{index}")));
+        }
+    }
+    for (name, client) in &declared.clients {
+        if matches!(
+            (client, kind),
+            (Client::Producer(_), Producer | Process | Focus) | (Client::Consumer, Consumer | Process | Focus)
+        ) {
+            all.push(name.clone());
+        }
+    }
+    if kind == Focus {
+        all.extend(Sign::ALL.iter().map(|(_, name)| name.to_string()));
+    }
+    all
+}
+
+/// A line with a mistake still declares what it appears to.
+fn declared_by(text: &str) -> Declared {
+    let mut declared = Declared::default();
+    for text in text_lines(text) {
+        if line(1, text, &mut declared).is_err() {
+            declared.suppose(text);
+        }
+    }
+    declared
+}

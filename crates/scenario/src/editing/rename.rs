@@ -1,0 +1,189 @@
+//! Replaces the names of topics, racks and groups in an imported story, so that it can be shared.
+//!
+//! A topic may be called `topic` or `1`, so a bare name is replaced only where the command takes such a name.
+
+use replication::base::map::Map;
+
+use super::argument_of;
+use crate::language::declared::Declared;
+use crate::language::spelling::keyword;
+use crate::language::token::{Token, is_blank, tokens};
+use crate::language::value::Kind;
+use crate::language::{line, split};
+use crate::story::{split_recorded, text_lines};
+
+/// The first line of a story whose names are replaced. Links hold it, so its wording must stay.
+const NAMES_REPLACED: &str = "# The names of topics and racks are replaced.";
+
+/// Whether a story describes somebody's own cluster under its real names.
+pub fn has_pasted_names(story: &str) -> bool {
+    let is_given =
+        |line: &str| line.split(is_blank).find(|word| !word.is_empty()).is_some_and(|first| keyword(first) == "given");
+    !story.starts_with(NAMES_REPLACED) && text_lines(story).any(is_given)
+}
+
+/// A story, and what a user did in it, with numbered names and without comments.
+pub fn with_replaced_names(story: &str, by_hand: &str) -> (String, String) {
+    let mut declared = Declared::default();
+    let texts = [split_recorded(story).0, by_hand].map(|text| parse(text, &mut declared));
+    let mut names = Names::default();
+    for (word, role) in texts.iter().flatten().flatten() {
+        names.collect(word, *role);
+    }
+    // Those that only calls of tools have introduced.
+    declared.topics.keys().for_each(|topic| names.topics.add(topic));
+    declared.groups.iter().for_each(|group| names.groups.add(group));
+    let [story, by_hand] = texts.map(|lines| Vec::from_iter(lines.iter().map(|line| names.write(line))).join("\n"));
+    (format!("{NAMES_REPLACED}\n{story}\n"), by_hand)
+}
+
+/// What a word of a line can hold.
+#[derive(Clone, Copy, PartialEq)]
+enum Role {
+    /// The name of the command.
+    Command,
+    NewTopic,
+    NewPartition,
+    Topic,
+    Rack,
+    Group,
+    /// A topic or a group, among other things.
+    Thing,
+    /// A whole call of one of Kafka's tools.
+    ToolCall,
+    /// Only partitions are recognised, and racks after the word "rack".
+    Text,
+}
+
+fn parse(text: &str, declared: &mut Declared) -> Vec<Vec<(Token, Role)>> {
+    let mut lines = Vec::new();
+    for text in text_lines(text) {
+        let words = tokens(1, text).unwrap_or_default();
+        // Spelling is corrected against what the lines above declare.
+        let command = split(&words, declared);
+        // A wrong line is reported when the result is run.
+        let is_tool =
+            line(1, text, declared).map_or(command.is_none(), |line| line.is_some_and(|line| line.tool.is_some()));
+        let plain =
+            |text: &str| Token { key: None, text: text.into(), column: 1, text_column: 1, end: 1, quoted: false };
+        if is_tool {
+            // It stays one piece, because it is quoted as in a shell.
+            lines.push(vec![(plain(text.trim()), Role::ToolCall)]);
+        } else if let Some((spec, arguments)) = command {
+            let mut parsed = vec![(plain(spec.name), Role::Command)];
+            for (index, word) in arguments.iter().enumerate() {
+                let arg = argument_of(spec, &arguments[..index], word.key.as_deref());
+                let name = word.key.as_deref().or(arg.map(|arg| arg.name)).unwrap_or_default();
+                parsed.push((word.clone(), role(spec.name, name, arg.map(|arg| arg.kind))));
+            }
+            lines.push(parsed);
+        }
+    }
+    lines
+}
+
+fn role(command: &str, argument: &str, kind: Option<Kind>) -> Role {
+    match (command, argument, kind) {
+        ("given topic", "name", _) | (_, _, Some(Kind::NewTopic)) => Role::NewTopic,
+        ("given partition", "name", _) => Role::NewPartition,
+        ("describe-configs", "name", _) | ("groups reset-offsets", "of", _) | (_, _, Some(Kind::Topic)) => Role::Topic,
+        (_, "rack" | "client.rack" | "broker.rack", _) | (_, _, Some(Kind::Racks)) => Role::Rack,
+        (_, "group" | "group.id", _) => Role::Group,
+        (_, _, Some(Kind::Thing | Kind::Focus | Kind::Subject)) => Role::Thing,
+        _ => Role::Text,
+    }
+}
+
+/// The names of one kind, each with its number.
+#[derive(Default)]
+struct Numbered(Map<String, i32>);
+
+impl Numbered {
+    fn add(&mut self, name: &str) {
+        if !name.is_empty() && !self.0.contains_key(name) {
+            self.0.insert(name.into(), self.0.len() as i32 + 1);
+        }
+    }
+
+    fn get(&self, prefix: &str, name: &str) -> Option<String> {
+        self.0.get(name).map(|number| format!("{prefix}{number}"))
+    }
+}
+
+#[derive(Default)]
+struct Names {
+    topics: Numbered,
+    racks: Numbered,
+    groups: Numbered,
+}
+
+impl Names {
+    fn collect(&mut self, word: &Token, role: Role) {
+        match role {
+            Role::NewTopic => self.topics.add(&word.text),
+            Role::NewPartition => self.topics.add(word.text.rsplit_once('-').map_or("", |(topic, _)| topic)),
+            Role::Rack => word.text.split(',').for_each(|rack| self.racks.add(rack)),
+            Role::Group => self.groups.add(&word.text),
+            _ => {}
+        }
+    }
+
+    fn write(&self, line: &[(Token, Role)]) -> String {
+        let written = line.iter().map(|(word, role)| {
+            let text = match role {
+                Role::Command => word.text.clone(),
+                Role::Group => self.groups.get("group", &word.text).unwrap_or_default(),
+                _ => self.in_text(&word.text, *role),
+            };
+            // The keys of a reassignment plan are partitions.
+            let key = word.key.as_ref().map(|key| self.in_text(key, Role::Text));
+            Token { key, text, ..word.clone() }.written()
+        });
+        Vec::from_iter(written).join(" ")
+    }
+
+    /// Replaces each run of the characters that names consist of.
+    fn in_text(&self, text: &str, role: Role) -> String {
+        let is_separator = |c: char| !c.is_ascii_alphanumeric() && !matches!(c, '.' | '-' | '_');
+        let mut result = String::new();
+        let mut is_after_rack = false;
+        for piece in text.split_inclusive(is_separator) {
+            let whole = piece.trim_end_matches(is_separator);
+            let role = if is_after_rack && role == Role::Text { Role::Rack } else { role };
+            // A sentence's full stop is no part of its last word.
+            let mut readings = [whole, whole.trim_end_matches('.')].into_iter();
+            match readings.find_map(|name| Some((name, self.replacement(name, role)?))) {
+                Some((name, replacement)) => result.extend([&replacement, &piece[name.len()..]]),
+                None => result.push_str(piece),
+            }
+            is_after_rack =
+                whole.eq_ignore_ascii_case("rack") || whole == "racks" || is_after_rack && piece.ends_with(',');
+        }
+        result
+    }
+
+    fn replacement(&self, name: &str, role: Role) -> Option<String> {
+        let topic = || self.topics.get("topic", name);
+        let bare = match role {
+            Role::NewTopic | Role::Topic => topic(),
+            Role::Rack => self.racks.get("rack", name),
+            // A tool's numbers are counts and ids far more often than topics.
+            Role::ToolCall if name.parse::<u64>().is_ok() => None,
+            Role::Thing | Role::ToolCall => topic().or_else(|| self.groups.get("group", name)),
+            _ => None,
+        };
+        bare.or_else(|| self.partition(name))
+    }
+
+    /// `orders-0`, also after a broker, a consumer or a group and a dot.
+    fn partition(&self, name: &str) -> Option<String> {
+        let (topic, index) = name.rsplit_once('-').filter(|(_, index)| index.parse::<u32>().is_ok())?;
+        let topic = self.topics.get("topic", topic).or_else(|| {
+            topic.match_indices('.').find_map(|(dot, _)| {
+                let (owner, topic) = (&topic[..dot], self.topics.get("topic", &topic[dot + 1..])?);
+                Some(format!("{}.{topic}", self.groups.get("group", owner).as_deref().unwrap_or(owner)))
+            })
+        })?;
+        Some(format!("{topic}-{index}"))
+    }
+}

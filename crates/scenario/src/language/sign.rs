@@ -1,0 +1,58 @@
+//! The parts of the picture that `focus` can name besides processes, topics and partitions.
+
+/// The first six are always drawn, and a caption highlights them. The others are drawn only on request.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Sign {
+    Fetches,
+    HighWatermark,
+    Isr,
+    Followers,
+    Producer,
+    Consumer,
+    Controller,
+    Epochs,
+    Racks,
+    Disks,
+    Preferred,
+    SavedOffsets,
+    Quorum,
+    Generation,
+    Keys,
+}
+
+impl Sign {
+    /// Each sign with its name, in the order of the enum.
+    pub const ALL: [(Sign, &str); 15] = [
+        (Sign::Fetches, "fetches"),
+        (Sign::HighWatermark, "high-watermark"),
+        (Sign::Isr, "isr"),
+        (Sign::Followers, "followers"),
+        (Sign::Producer, "producer"),
+        (Sign::Consumer, "consumer"),
+        (Sign::Controller, "controller"),
+        (Sign::Epochs, "epochs"),
+        (Sign::Racks, "racks"),
+        (Sign::Disks, "disks"),
+        (Sign::Preferred, "preferred"),
+        (Sign::SavedOffsets, "saved-offsets"),
+        (Sign::Quorum, "quorum"),
+        (Sign::Generation, "generation"),
+        (Sign::Keys, "keys"),
+    ];
+
+    pub fn named(name: &str) -> Option<Sign> {
+        Sign::ALL.iter().find(|(_, known)| *known == name).map(|(sign, _)| *sign)
+    }
+
+    pub fn name(self) -> &'static str {
+        Sign::ALL[self as usize].1
+    }
+}
+
+/// What a `focus` line names.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Focus {
+    /// Processes, topics, partitions and groups.
+    pub things: Vec<String>,
+    pub signs: Vec<Sign>,
+}

@@ -1,0 +1,123 @@
+//! What a story line does and to whom, so that nobody has to parse its text.
+
+use replication::message;
+use scenario::language::command::{Command, Line};
+use scenario::language::group::GroupCommand;
+use scenario::language::raft::QuorumCommand;
+use scenario::language::registry;
+use scenario::language::token::tokens;
+use scenario::language::txn::TxnCommand;
+use scenario::language::value::{LinksName, NodeName};
+use scenario::reading;
+use scenario::runner::Done;
+use simulation::history::History;
+
+use crate::name;
+
+/// The keys that tell one act from another in a list.
+const LABEL_KEYS: [&str; 6] = ["key", "acks", "partition", "by", "to", "replicas"];
+const LABEL_CHARACTERS: usize = 48;
+
+/// The name of the line's command in the registry: `crash`, `config topic`. Of a call of one of Kafka's tools it is the
+/// tool's name, unless the call creates a topic.
+pub fn command_name(line: &Line) -> &str {
+    if new_topic(&line.command).is_some() {
+        return "topic";
+    }
+    let mut words = line.text.split_whitespace();
+    let first = words.next().unwrap_or_default();
+    registry::find(first, words.next()).map_or(first, |spec| spec.name)
+}
+
+/// The processes that an act names. A role such as `active` stands for the controller that had it then.
+pub fn processes(act: &Done, history: &History) -> Vec<String> {
+    let resolve = |process: &NodeName| match process {
+        NodeName::Role(_) => {
+            let cluster = history.clone().world_at(act.from.position).cluster;
+            reading::node(&cluster, process).map_or_else(|| process.to_string(), |id| name::node(&cluster, id))
+        }
+        _ => process.to_string(),
+    };
+    let mut all = Vec::new();
+    for name in named_processes(&act.line.command).iter().map(resolve) {
+        if !all.contains(&name) {
+            all.push(name);
+        }
+    }
+    all
+}
+
+fn named_processes(command: &Command) -> Vec<NodeName> {
+    use Command::*;
+    let one = match command {
+        Crash(all) | Stop(all) | Start(all) | Pause(all) | Resume(all) | PowerLoss(all) | LoseDisk(all) => {
+            return all.clone();
+        }
+        Isolate(all) | Roll { brokers: all, .. } | SlowDisk { brokers: all, .. } => return all.clone(),
+        AddBroker { id, .. } | HoldReplica { broker: id, .. } => NodeName::Broker(id.0),
+        Retention { broker: process, .. } | Configure { process, .. } | Request { to: process, .. } => process.clone(),
+        Quorum(QuorumCommand::Alias { of: controller, .. } | QuorumCommand::ChangeVoter { controller, .. }) => {
+            controller.clone()
+        }
+        Quorum(QuorumCommand::AddController { id, .. }) => NodeName::Controller(id.0),
+        Admin(admin) => match &admin.request {
+            message::Request::UnregisterBroker(request) => NodeName::Broker(request.broker.0),
+            _ => return Vec::new(),
+        },
+        _ => match (links(command), client(command)) {
+            (Some(LinksName::One(link)), _) => return vec![link.from.clone(), link.to.clone()],
+            (Some(LinksName::Of(process)), _) => process.clone(),
+            (_, Some(client)) => NodeName::Client(client.clone()),
+            _ => return Vec::new(),
+        },
+    };
+    vec![one]
+}
+
+/// The connections that a command acts on.
+pub fn links(command: &Command) -> Option<&LinksName> {
+    use Command::*;
+    match command {
+        Cut(links) | Heal(links) | Hold(links) | HoldRequests(links) | Release(links) | Lose(links) | Reset(links) => {
+            Some(links)
+        }
+        Slow { links, .. } | Step { links, .. } => Some(links),
+        _ => None,
+    }
+}
+
+fn client(command: &Command) -> Option<&String> {
+    use GroupCommand::{Commit, Polling, Subscribe, Unsubscribe};
+    use TxnCommand::{Call, Copy, Offsets};
+    Some(match command {
+        Command::Producer { name, .. } | Command::Consumer { name, .. } => name,
+        Command::Produce(produce) => &produce.from.name,
+        Command::Rate { producer, .. } => producer,
+        Command::Txn(Call { producer, .. } | Offsets { producer, .. } | Copy { producer, .. }) => producer,
+        Command::Consume { by, .. } => &by.name,
+        Command::Commit { by, .. } => by,
+        Command::Group(Subscribe { by, .. } | Unsubscribe { by } | Commit { by, .. } | Polling { by, .. }) => by,
+        _ => return None,
+    })
+}
+
+/// The topic that a command asks to create.
+pub fn new_topic(command: &Command) -> Option<String> {
+    let Command::Admin(admin) = command else { return None };
+    let message::Request::CreateTopics(request) = &admin.request else { return None };
+    request.topics.first().map(|topic| topic.name.to_string())
+}
+
+/// The line without its less telling arguments, short enough for a button.
+pub fn label(line: &Line) -> String {
+    let words = tokens(1, &line.text).unwrap_or_default();
+    let telling = words.iter().filter(|word| word.key.as_deref().is_none_or(|key| LABEL_KEYS.contains(&key)));
+    let label = match line.tool {
+        Some(_) => line.text.clone(),
+        None => Vec::from_iter(telling.map(|word| word.written())).join(" "),
+    };
+    if label.chars().count() <= LABEL_CHARACTERS {
+        return label;
+    }
+    label.chars().take(LABEL_CHARACTERS - 1).chain(['…']).collect()
+}

@@ -1,0 +1,423 @@
+//! What followed an act: elections, ISR changes, refusals and truncations, each with its reason, and the records lost.
+//!
+//! The track says in which steps these happened. Only those steps are replayed, and each only once.
+
+use std::sync::Arc;
+
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::set::Set;
+use replication::base::why::Why;
+use replication::broker::lifecycle::BrokerState;
+use replication::message::application::{Answer, Completion, ReadError, SendOutcome};
+use simulation::ghost::{BatchGhost, Election, LossCause};
+use simulation::history::{History, Observed, Position};
+use simulation::ledger::{Fate, Ledger, places};
+use simulation::names::send_error;
+use simulation::observe::{Change, MomentKind};
+use simulation::world::World;
+
+use crate::internal;
+use crate::read_board::as_broker;
+
+/// Limits that keep the cost of one position independent of the length of the run. Of each sort of step (elections, ISR
+/// changes, the rest) only the first and the newest are read. The rest is searched for among so many moments at either end.
+const FIRST_STEPS: usize = 32;
+const NEWEST_STEPS: usize = 128;
+const MOMENTS: usize = 5000;
+/// Of each producer, the batches that are checked for losses.
+const NEWEST_BATCHES: usize = 512;
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Consequence {
+    /// After the step.
+    pub position: Position,
+    pub kind: Kind,
+    pub partition: Option<TopicPartition>,
+    /// Whom it happened to.
+    pub process: Option<NodeId>,
+    /// The previous leader, or the broker that refused.
+    pub other: Option<BrokerId>,
+    pub reason: Reason,
+}
+
+/// The most important first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Kind {
+    Leaderless,
+    Elected,
+    ControllerElected,
+    /// A log got shorter.
+    Truncated,
+    MetadataTruncated,
+    /// A producer told its application of a failure.
+    SendFailed,
+    /// A broker answered a Produce with an error.
+    ProduceRefused,
+    /// An administrator's or a raw request.
+    RequestRefused,
+    /// A commit, a poll or a transactional call threw.
+    CallFailed,
+    ProposalRefused,
+    LeftIsr,
+    /// Only by an unclean restart. An ELR that is emptied because the ISR is large enough again is no news.
+    LeftElr,
+    JoinedIsr,
+    Created,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Reason {
+    /// The kind says it all.
+    None,
+    SessionEnded,
+    ShutsDown,
+    Restarted,
+    Unregistered,
+    /// A reassignment, or its cancellation, removed the replica.
+    Moved,
+    LostDirectory,
+    /// It had not caught up for the leader's `replica.lag.time.max.ms`, here in µs.
+    Lagged(i64),
+    Preferred,
+    /// A member of the ISR or the ELR became available.
+    Available,
+    LastKnownLeader,
+    Unclean,
+    /// The offsets `first..first + count` went from a log.
+    Removed {
+        cause: LossCause,
+        first: i64,
+        count: i64,
+    },
+    /// Kafka's name of an error or an exception.
+    Error(Arc<str>),
+}
+
+/// The lost records among the newest of each producer.
+#[derive(Clone, Debug, Default)]
+pub struct Losses {
+    /// Oldest first for each producer, each with whether it was lost since the act.
+    pub batches: Vec<(BatchGhost, bool)>,
+    /// No producer has more batches than were checked.
+    pub is_complete: bool,
+}
+
+/// Caches what was read. It has to be replaced when the run changes.
+#[derive(Clone, Debug, Default)]
+pub struct Reader {
+    steps: Map<Position, Vec<Consequence>>,
+    /// The first records of the batches that were lost at a position.
+    lost_at: Option<(Position, Set<RecordId>)>,
+}
+
+impl Reader {
+    /// The consequences after a position, up to the current one, in no particular order.
+    pub fn since(&mut self, history: &mut History, after: Position) -> Vec<Consequence> {
+        let positions = notable_steps(history, after);
+        self.steps.retain(|position, _| positions.contains(position));
+        let unread = Vec::from_iter(positions.iter().copied().filter(|position| !self.steps.contains_key(position)));
+        history.steps_at(&unread, &mut |observed, world| {
+            self.steps.insert(observed.step.number, of_step(&observed, world));
+        });
+        let world = history.world();
+        let mut all = Vec::from_iter(self.steps.values().flatten().cloned());
+        for loss in world.ghosts.losses.iter().rev().take_while(|loss| loss.step > after) {
+            // Offsets below the start of the log were deleted before.
+            let Some(first) = loss.batches.first().map(|batch| batch.base_offset.max(loss.to).0) else { continue };
+            all.push(Consequence {
+                position: loss.step,
+                kind: Kind::Truncated,
+                partition: Some(loss.partition),
+                process: Some(NodeId::Broker(loss.broker)),
+                other: None,
+                reason: Reason::Removed { cause: loss.cause, first, count: loss.from.0 - first },
+            });
+        }
+        if !all.is_empty() {
+            let hidden = internal::unused(&world.cluster);
+            all.retain(|one| one.partition.is_none_or(|partition| !hidden.contains(&partition)));
+        }
+        all
+    }
+
+    /// What is lost at the current position.
+    pub fn losses(&mut self, history: &mut History, after: Position) -> Losses {
+        let mut losses = lost_in(history.world(), history);
+        if losses.batches.is_empty() {
+            return losses;
+        }
+        if self.lost_at.as_ref().is_none_or(|(position, _)| *position != after) {
+            let before = lost_in(&history.world_at(after), history);
+            self.lost_at = Some((after, before.batches.iter().map(|(batch, _)| batch.first).collect()));
+        }
+        for (batch, is_new) in &mut losses.batches {
+            *is_new = self.lost_at.as_ref().is_some_and(|(_, before)| !before.contains(&batch.first));
+        }
+        losses
+    }
+}
+
+/// The ledger calls every record lost that the acting leader does not have. Two kinds of them are not.
+pub fn fate(ledger: &Ledger<'_>, batch: &BatchGhost) -> Fate {
+    let fate = ledger.fate(batch);
+    let ghost = batch.partition.and_then(|id| ledger.world.ghosts.partitions.get(&id));
+    let Some(ghost) = ghost.filter(|ghost| fate == Fate::Lost && ghost.deleted_at.is_none()) else { return fate };
+    if batch.committed.is_some() && places(batch).any(|place| place.base_offset < ghost.deleted_below) {
+        // Retention has deleted it.
+        Fate::Committed
+    } else if ledger.holders(batch).any(|(broker, ..)| Some(broker) == ghost.registration.leader) {
+        // A reassignment has removed the last leader's replica, and the new leader has not taken up its role yet.
+        Fate::Undecided
+    } else {
+        fate
+    }
+}
+
+fn lost_in(world: &World, history: &History) -> Losses {
+    let ledger = Ledger::new(world, history.track());
+    let mut losses = Losses { batches: Vec::new(), is_complete: true };
+    for sender in world.ghosts.senders.values() {
+        let count = sender.batches.len();
+        losses.is_complete &= count <= NEWEST_BATCHES;
+        for batch in sender.batches.range(count.saturating_sub(NEWEST_BATCHES)..count) {
+            if fate(&ledger, &batch) == Fate::Lost {
+                losses.batches.push((batch.into_owned(), false));
+            }
+        }
+    }
+    losses
+}
+
+fn notable_steps(history: &History, after: Position) -> Set<Position> {
+    use MomentKind::*;
+    let (track, now) = (history.track(), history.position());
+    let [mut elections, mut isr_changes, mut others] = [Set::new(), Set::new(), Set::new()];
+    for lane in track.lanes().values() {
+        let mut epoch = None;
+        for point in lane.leaders.iter().take_while(|point| point.position <= now) {
+            let is_election = epoch.replace(point.leader_epoch) != Some(point.leader_epoch);
+            if point.position > after {
+                if is_election { &mut elections } else { &mut isr_changes }.insert(point.position);
+            }
+        }
+    }
+    let count = track.moments_from(after + 1).len().saturating_sub(track.moments_from(now + 1).len());
+    let newest = track.moments_up_to(now).rev().take(count.saturating_sub(MOMENTS).min(MOMENTS));
+    for moment in track.moments_from(after + 1).take(count.min(MOMENTS)).chain(newest) {
+        match moment.kind {
+            ControllerActivated | MetadataTruncated | ElrChanged => elections.insert(moment.position),
+            Refused | ProduceRefused | ProposalRefused | MemberFailed | TransactionFailed => {
+                others.insert(moment.position)
+            }
+            // The answer to a request.
+            Acknowledged if moment.partition.is_none() => others.insert(moment.position),
+            _ => false,
+        };
+    }
+    let sorts = [elections, isr_changes, others];
+    sorts
+        .iter()
+        .flat_map(|all| all.iter().take(FIRST_STEPS).chain(all.iter().rev().take(NEWEST_STEPS)))
+        .copied()
+        .collect()
+}
+
+fn of_step(observed: &Observed, world: &World) -> Vec<Consequence> {
+    let step = StepReading::new(observed, world);
+    let mut all = Vec::new();
+    let mut add = |kind, partition: Option<&TopicPartition>, process, other, reason| {
+        all.push(Consequence {
+            position: observed.step.number,
+            kind,
+            partition: partition.copied(),
+            process,
+            other,
+            reason,
+        });
+    };
+    let broker = |id: &BrokerId| Some(NodeId::Broker(*id));
+    let error = |name: &str| Reason::Error(name.into());
+    for (partition, (from, to)) in &step.leaders {
+        match (from, to) {
+            _ if step.creates(*partition) => {
+                add(Kind::Created, Some(partition), to.map(NodeId::Broker), None, Reason::None)
+            }
+            (Some(from), None) => {
+                add(Kind::Leaderless, Some(partition), None, Some(*from), step.departure(*partition, *from))
+            }
+            (_, Some(leader)) if from != to => {
+                add(Kind::Elected, Some(partition), broker(leader), *from, step.election(*partition, *from));
+            }
+            _ => {}
+        }
+    }
+    for (partition, (from, to)) in step.isrs.iter().filter(|(partition, _)| !step.creates(**partition)) {
+        for id in from.iter().filter(|id| !to.contains(id)) {
+            add(Kind::LeftIsr, Some(partition), broker(id), None, step.departure(*partition, *id));
+        }
+        for id in to.iter().filter(|id| !from.contains(id)) {
+            // A follower that completes a reassignment is elected in the step in which it joins, but has caught up first.
+            let election = step.leaders.get(partition).filter(|(_, leader)| *leader == Some(*id));
+            let has_caught_up =
+                election.is_none_or(|(previous, _)| step.election(*partition, *previous) == Reason::Moved);
+            add(
+                Kind::JoinedIsr,
+                Some(partition),
+                broker(id),
+                None,
+                if has_caught_up { Reason::None } else { Reason::Available },
+            );
+        }
+    }
+    for change in &observed.changes {
+        match change {
+            Change::ElrChanged { partition, from, to } => {
+                for id in from.iter().filter(|id| !to.contains(id) && step.registered.contains(id)) {
+                    add(Kind::LeftElr, Some(partition), broker(id), None, Reason::Restarted);
+                }
+            }
+            Change::ProduceAnswered { broker, client, partition, error: code, .. } if code.is_error() => {
+                let client = Some(NodeId::Client(*client));
+                add(Kind::ProduceRefused, Some(partition), client, Some(*broker), error(code.name()));
+            }
+            Change::ProposalRefused { broker: id, partition, error: code } => {
+                add(Kind::ProposalRefused, Some(partition), broker(id), None, error(code.name()));
+            }
+            Change::ControllerActivated { controller, .. } => {
+                add(Kind::ControllerElected, None, Some(*controller), None, Reason::None);
+            }
+            Change::MetadataTruncated { node, .. } => {
+                add(Kind::MetadataTruncated, None, Some(*node), None, Reason::None)
+            }
+            Change::CommitFailed { consumer: client, exception, .. }
+            | Change::PollFailed { consumer: client, exception }
+            | Change::TxnCallEnded { producer: client, exception: Some(exception), .. } => {
+                add(Kind::CallFailed, None, Some(NodeId::Client(*client)), None, error(exception));
+            }
+            Change::Told { client, completion } => {
+                if let Some((kind, partition, name)) = failure(completion) {
+                    add(kind, partition, Some(NodeId::Client(*client)), None, error(name));
+                }
+            }
+            _ => {}
+        }
+    }
+    all
+}
+
+fn failure(completion: &Completion) -> Option<(Kind, Option<&TopicPartition>, &'static str)> {
+    Some(match completion {
+        Completion::Sent { partition, outcome: SendOutcome::Failed { error, .. }, .. } => {
+            (Kind::SendFailed, partition.as_ref(), send_error(*error))
+        }
+        Completion::Answered { answer: Answer::Response(response), .. } if response.first_error().is_error() => {
+            (Kind::RequestRefused, None, response.first_error().name())
+        }
+        Completion::ReadFailed { error, .. } => {
+            let name = match error {
+                ReadError::OffsetOutOfRange { .. } => "OffsetOutOfRangeException",
+                ReadError::LogTruncation { .. } => "LogTruncationException",
+                ReadError::Broker(code) => code.name(),
+            };
+            (Kind::CallFailed, None, name)
+        }
+        _ => return None,
+    })
+}
+
+/// A step and the world after it.
+struct StepReading<'a> {
+    observed: &'a Observed,
+    world: &'a World,
+    registered: Vec<BrokerId>,
+    /// The first new partition of each topic that got some.
+    created: Vec<TopicPartition>,
+    /// Before and after the step. It can change a partition several times, as when two sessions end at once; nobody
+    /// gets to see what lies between.
+    leaders: Map<TopicPartition, (Option<BrokerId>, Option<BrokerId>)>,
+    isrs: Map<TopicPartition, (&'a [BrokerId], &'a [BrokerId])>,
+}
+
+impl<'a> StepReading<'a> {
+    fn new(observed: &'a Observed, world: &'a World) -> Self {
+        let mut step = StepReading {
+            observed,
+            world,
+            registered: Vec::new(),
+            created: Vec::new(),
+            leaders: Map::new(),
+            isrs: Map::new(),
+        };
+        for change in &observed.changes {
+            match *change {
+                Change::LeaderChanged { partition, from, to, .. } => {
+                    step.leaders.entry(partition).or_insert_with(|| (from, to)).1 = to;
+                }
+                Change::IsrChanged { partition, ref from, ref to } => {
+                    step.isrs.entry(partition).or_insert_with(|| (from, to)).1 = to;
+                }
+                Change::BrokerRegistered { broker, .. } => step.registered.push(broker),
+                Change::TopicCreated { topic, .. } => step.created.push(TopicPartition::new(topic, 0)),
+                Change::PartitionsAdded { topic, first, .. } => step.created.push(TopicPartition::new(topic, first)),
+                _ => {}
+            }
+        }
+        step
+    }
+
+    fn creates(&self, partition: TopicPartition) -> bool {
+        self.created.iter().any(|first| first.topic == partition.topic && first.partition <= partition.partition)
+    }
+
+    fn unclean_election(&self, partition: TopicPartition) -> Option<Reason> {
+        let term = self.world.ghosts.partitions.get(&partition)?.terms.last()?;
+        match term.election {
+            _ if term.step != self.observed.step.number => None,
+            Election::Clean => None,
+            Election::LastKnownLeader => Some(Reason::LastKnownLeader),
+            Election::Unclean | Election::WithoutConsent => Some(Reason::Unclean),
+        }
+    }
+
+    fn election(&self, partition: TopicPartition, previous: Option<BrokerId>) -> Reason {
+        let stays_in_sync = |id| self.world.cluster.registration(partition).is_some_and(|it| it.isr.contains(&id));
+        self.unclean_election(partition).unwrap_or_else(|| match previous {
+            None => Reason::Available,
+            Some(previous) if stays_in_sync(previous) => Reason::Preferred,
+            Some(previous) => self.departure(partition, previous),
+        })
+    }
+
+    /// Why a broker left the ISR or lost the leadership. The controller removes a broker that is unregistered, restarted,
+    /// stopping or fenced. Any other leaves because its leader proposed it. Source: ReplicationControlManager.
+    fn departure(&self, partition: TopicPartition, broker: BrokerId) -> Reason {
+        let cluster = &self.world.cluster;
+        let known = cluster.metadata().and_then(|image| image.brokers.get(&broker));
+        let (Some(known), Some(record)) = (known, cluster.registration(partition)) else { return Reason::Unregistered };
+        let slot = |id| cluster.slot(NodeId::Broker(id));
+        let has_expired = |why: &Why| matches!(why, Why::SessionExpired { broker: expired, .. } if *expired == broker);
+        let is_stopping = slot(broker)
+            .and_then(as_broker)
+            .is_some_and(|process| process.lifecycle.state == BrokerState::PendingControlledShutdown);
+        if !record.replicas.contains(&broker) {
+            Reason::Moved
+        } else if self.registered.contains(&broker) {
+            Reason::Restarted
+        } else if self.observed.step.explained.iter().any(has_expired) {
+            Reason::SessionEnded
+        } else if known.in_controlled_shutdown || known.fenced && is_stopping {
+            Reason::ShutsDown
+        } else if record.in_lost_directory.contains(&broker) {
+            Reason::LostDirectory
+        } else if self.unclean_election(partition).is_some() {
+            Reason::Unclean
+        } else if known.fenced {
+            // A quorum commits the fencing some steps after the session has expired.
+            Reason::SessionEnded
+        } else {
+            let limit = record.leader.and_then(slot).map(|slot| slot.config.broker().replica_lag_time_max.0);
+            Reason::Lagged(limit.unwrap_or_default() * 1000)
+        }
+    }
+}

@@ -1,0 +1,59 @@
+//! What captions are about, and what acts do to whom.
+
+use view::session_view::{SessionView, mistakes};
+use view::timeline::{Caption, TimelinePart};
+
+fn timeline(cluster: &str, lines: &str) -> TimelinePart {
+    let story = format!("cluster brokers=3 {cluster}\ntopic orders\nproducer shop acks=1\nbegin\n{lines}");
+    SessionView::open(&story).unwrap().timeline(0)
+}
+
+fn caption(cluster: &str, lines: &str) -> Caption {
+    timeline(cluster, lines).captions.remove(0)
+}
+
+#[test]
+fn focus_names_signs_in_any_language() {
+    let say = "say a \"Le contrôleur choisit le courtier 2.\" \"Un autre rack, un autre epoch.\"";
+    let Caption { focus, subjects, .. } = caption("", &format!("{say}\nfocus b2 Controller orders-0 isr"));
+    assert_eq!(focus, ["b2", "orders-0"]);
+    assert_eq!(subjects.signs, ["controller", "isr"]);
+    assert!(mistakes(&format!("cluster brokers=1\n{say}\nfocus isrs"))[0].expected.contains("high-watermark, isr"));
+}
+
+#[test]
+fn a_name_of_the_story_wins_over_a_sign() {
+    let Caption { focus, subjects, .. } = caption("", "consume orders-0\nsay a \"Fetches wait.\"\nfocus consumer");
+    assert_eq!((focus, subjects.signs), (vec!["consumer".to_string()], vec!["fetches"]));
+}
+
+#[test]
+fn without_signs_the_english_words_choose() {
+    let say = "say a \"Broker 2 asks: is acks=1 safe?\" \"Its epoch is in the ISR's rack, not in __consumer_offsets.\"";
+    let subjects = caption("", say).subjects;
+    assert_eq!(subjects.signs, ["fetches", "high-watermark", "producer", "epochs", "racks"]);
+    assert_eq!(subjects.processes, ["b2", "shop"]);
+    assert_eq!(subjects.topics, ["__consumer_offsets"]);
+    assert_eq!(caption("controllers=3", say).subjects.signs, ["high-watermark", "producer", "racks"]);
+    assert_eq!(caption("", "say a \"Broker 21 is unsafe on its track.\"").subjects, Default::default());
+}
+
+#[test]
+fn an_act_has_its_command_and_processes_however_it_was_typed() {
+    let acts = timeline(
+        "controllers=3",
+        "Crash B1 active\nrun 5s\ncut b2>b3:fetch\nconfig topic orders min.insync.replicas=1\ntopic t",
+    )
+    .acts;
+    let typed =
+        Vec::from_iter(acts.iter().map(|act| (&*act.command, act.processes.join(" "), act.new_topic.as_deref())));
+    assert_eq!(
+        typed,
+        [
+            ("crash", "b1 c1".into(), None),
+            ("cut", "b2 b3".into(), None),
+            ("config topic", String::new(), None),
+            ("topic", String::new(), Some("t"))
+        ]
+    );
+}

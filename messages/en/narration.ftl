@@ -1,0 +1,244 @@
+### What is told after an act: the state of a partition, the way of a record, the list of changes, and what to try next.
+
+narration-in-partition = { $partition }: { $headline }
+narration-wait-shortened = That wait is shortened here.
+narration-process = { NODE($node) }
+narration-error = { error-explained }
+narration-error-detail = { $error }: { $detail }
+
+## Who leads
+
+narration-leaderless = Nobody leads. Nothing can be written or read.
+narration-leaderless-why = No available copy is known to have every safe record.
+narration-awaited = { COUNT($brokers) ->
+    [0] The controller waits for a copy that may lead.
+   *[other] The controller waits for broker { JOIN($brokers, separator: " or ") }.
+}
+narration-elr-crashed = { COUNT($brokers) ->
+    [1] Broker { $brokers } had them all, but crashed: it drops out of the eligible leader replicas (ELR) when it returns.
+   *[other] Brokers { AND($brokers) } had them all, but crashed: each drops out of the eligible leader replicas (ELR) when
+        it returns.
+} With none left, the last leader is elected.
+narration-dropped-from-elr = Broker { $broker } is back, but may not lead.
+narration-dropped-from-elr-why = It did not stop cleanly and may have lost records, so it has dropped out of the eligible
+    leader replicas (ELR).
+narration-crashed-leader = You crashed the leader. No new one is named yet.
+narration-crashed-several = You crashed { AND($nodes) }. No new leader is named yet.
+narration-leader-down = The leader, broker { $broker }, is down. No new one is named yet.
+narration-session-runs = The controller misses its heartbeats, and waits until its session ends.
+narration-no-controller = Only the controller can name one, and it is not running.
+narration-elected = Broker { $broker } leads now.
+narration-elected-unclean = It was not in sync: this is an unclean election, and whatever it lacks is lost.
+narration-elected-last-known = No copy was known to be complete, so the last leader was elected. Whatever it lacks is lost.
+narration-elected-preferred = It is the preferred leader, the first of the assignment.
+narration-turn-to-it = Followers, producers and consumers turn to it.
+narration-nothing-lost = It has every record that was safe, so nothing is lost. Followers and clients turn to it.
+
+## Who is in sync
+
+narration-brokers-are = { COUNT($brokers) ->
+    [1] Broker { $brokers } is
+   *[other] Brokers { AND($brokers) } are
+}
+narration-too-few = Fewer than { $needed } copies are in sync (min.insync.replicas): acks=all is refused, and the high
+    watermark stands still.
+narration-unnoticed = { narration-brokers-are } down, but still counted as in sync.
+narration-unnoticed-why = No new record becomes safe until the controller has noticed.
+narration-left-isr = { narration-brokers-are } not in sync any more.
+narration-lagged = The leader took { broker-list } out of the ISR, after { DURATION($limit) } without catching up
+    (replica.lag.time.max.ms).
+narration-writing-goes-on = The leader waits only for the copies in sync (the ISR), so writing goes on.
+narration-all-in-sync = Every copy is in sync.
+narration-any-could-lead = Any of them could lead.
+narration-joined-isr = { narration-brokers-are } in sync now.
+narration-keeps-leading = Broker { $leader } keeps leading.
+
+## A broker that was started again. $alone: no other broker ever had the end of its log.
+
+narration-back = Broker { $broker } is back.
+narration-registers = It registers with the controller, once its old session has ended.
+narration-back-with-tail = { $alone ->
+    [true] Broker { $broker } is back, with a tail that the leader never had.
+   *[false] Broker { $broker } is back, with a tail that the leader lacks.
+}
+narration-logs-part = It follows broker { $leader } now. Its first fetch shows that their logs part at offset { $offset }.
+narration-cuts-tail = { $alone ->
+    [true] Broker { $broker } cuts off what only it had.
+   *[false] Broker { $broker } cuts off what the leader lacks.
+}
+narration-leader-decides = The leader's log decides, not the longest one. Then it fetches what it lacks.
+narration-back-as-follower = Broker { $broker } is back, as a follower.
+narration-catches-up = Broker { $leader } leads. A copy counts as in sync once its fetch shows that it has caught up.
+narration-back-in-sync = Broker { $broker } is in sync again.
+narration-tail-gone = { $alone ->
+    [true] What only it had is gone for good.
+   *[false] It has cut off what the leader lacks.
+}
+
+## The user's record. It has an $offset once a leader has appended it.
+
+narration-awaited-by-acks = { $acks ->
+    [0] nobody
+    [1] the leader
+   *[all] all in sync
+}
+narration-sets-out = Your record sets out for the leader.
+narration-waits-for = { $acks ->
+    [0] With acks=0 the producer waits for nobody.
+    [1] With acks=1 the producer waits for the leader.
+   *[all] With acks=all the producer waits for every copy in sync.
+}
+narration-turned-away = A broker turned it away, so the producer looks up the leader and tries again.
+narration-leader-obstacle = { $obstacle ->
+    [cut] The producer is cut off from the leader, broker { $broker }.
+    [held] Messages between the producer and the leader, broker { $broker }, are held.
+    [paused] The leader, broker { $broker }, is paused.
+   *[slow-disk] The leader, broker { $broker }, has a slow disk.
+}
+narration-holders = { COUNT($brokers) ->
+    [1] Only broker { $brokers } has record { $offset }.
+   *[other] Brokers { AND($brokers) } have record { $offset }.
+}
+narration-waits-for-followers = With acks=all the producer waits until the followers have fetched it.
+narration-answers-at-once = With acks=1 the leader answers at once, without waiting for a copy.
+narration-at-risk = With acks={ $acks } the producer is done. If this broker crashes now, the record is lost.
+narration-done-without-copy = With acks={ $acks } the producer is done, although no follower has the record yet.
+narration-fetch-tells = A follower tells the leader that it has a record by fetching the next one.
+narration-stands-still = Too few copies are in sync: the high watermark stands still, and no consumer can read it.
+narration-counts-on = It is not safe while the leader still counts on { broker-list }.
+narration-follower-obstacle = { $obstacle ->
+    [cut] The leader waits for broker { $broker }, which is cut off from it.
+    [held] The leader waits for broker { $broker }, whose messages are held.
+    [paused] The leader waits for broker { $broker }, which is paused.
+    [slow-disk] The leader waits for broker { $broker }, whose disk is slow.
+    [held-back] The leader waits for broker { $broker }, which is held back.
+   *[late] The leader waits for broker { $broker }, which is late.
+} A follower that has not caught up for { DURATION($limit) } (replica.lag.time.max.ms) is taken out of the ISR.
+narration-not-at-leader = The leader that the controller has named does not have it.
+narration-safe = Record { $offset } is safe.
+narration-safe-why = { $everywhere ->
+    [true] Every copy in sync has it, so the high watermark has moved past it and consumers may read it.
+   *[false] The high watermark has moved past it, so consumers may read it.
+}
+narration-refused = Refused: too few copies are in sync.
+narration-refused-why = acks=all needs { $needed } (min.insync.replicas). Nothing was written; the producer keeps trying.
+narration-send-failed = Your record was refused.
+narration-gave-up = The producer has given up on your record.
+narration-gave-up-why = It got no success in time, and tells its application so.
+narration-no-leader-for-record = No leader is there to take your record.
+narration-keeps-trying = The producer keeps it, and tries again until a leader answers.
+narration-sent-once = With acks={ $acks } the producer does not send it again.
+narration-undecided = What becomes of record { $offset } is not decided yet.
+narration-undecided-why = It stays only if the next leader has it.
+narration-safe-now = Record { $offset }, which was under way, is safe now.
+narration-not-safe-yet = Record { $offset } is not safe yet.
+narration-still-has-it = The producer still has your record, and tries again.
+
+narration-outcome-waiting = { $acks ->
+    [0] acks=0: not sent yet.
+   *[other] acks={ $acks }: waiting for { narration-awaited-by-acks } …
+}
+narration-outcome-refused = acks={ $acks }: refused, tries again.
+narration-outcome-failed = acks={ $acks }: the send failed.
+narration-outcome-done = acks={ $acks }: done, waited for { narration-awaited-by-acks }.
+narration-outcome-believes = { $offset ->
+    [none] acks={ $acks }: believes your record is stored.
+   *[other] acks={ $acks }: believes record { $offset } is stored.
+}
+
+## Losses. Unless $exact, only the newest records were counted.
+
+narration-record-lost = { $offset ->
+    [none] A record is lost.
+   *[other] Record { $offset } is lost.
+}
+narration-lost-count = { $exact ->
+    [true] { $records }
+   *[false] At least { $records }
+}
+narration-records-lost = { narration-lost-count } records are lost.
+narration-only-it-had = Only broker { $broker } had it.
+narration-never-finds-out = { $acks ->
+    [0] With acks=0 the producer never finds out.
+   *[other] The producer was told success (acks={ $acks }), and never finds out.
+}
+
+## The list of changes. $node is whom it happened to, and $other the previous leader or the broker that refused.
+
+narration-partitions = { $more ->
+    [0] { AND($names) }
+   *[other] { $names } and { $more } more
+}
+narration-departure = { $why ->
+    [session-ended] the controller got no heartbeat from it for a whole session
+    [shuts-down] it was shutting down
+    [restarted] it had restarted
+    [unregistered] it was unregistered
+    [moved] a reassignment removed its replica
+    [lost-directory] its disk was lost
+    [unclean] a replica outside the ISR was elected
+   *[lagged] it had not caught up for { DURATION($limit) } (replica.lag.time.max.ms)
+}
+narration-change-lost = { $records ->
+    [1] { $offset ->
+        [none] A record for { $partition } is lost.
+       *[other] Record { $offset } of { $partition } is lost.
+    }
+   *[other] { narration-lost-count } records of { $partition } are lost, all in the same way.
+} { $cause }
+narration-change-leaderless = Broker { $other } ceased to lead { $partitions }: { narration-departure }. No other replica
+    could be elected.
+narration-change-elected = { $why ->
+    [preferred] { narration-was-elected }, as the preferred leader.
+    [available] { narration-was-elected } as soon as it was available: it is known to have every safe record.
+    [last-known-leader] { narration-was-elected }, as the last known leader: the ISR and the ELR were empty.
+    [unclean] { narration-was-elected } in an unclean election: no replica in the ISR or the ELR was available.
+   *[other] { narration-was-elected }. Broker { $other } had to give way: { narration-departure }.
+}
+narration-was-elected = { CAPITALIZE(NODE($node)) } was elected leader of { $partitions }
+narration-change-controller = { CAPITALIZE(NODE($node)) } became the active controller: a majority of the voters elected it.
+narration-change-truncated = { $why ->
+    [truncation] { CAPITALIZE(NODE($node)) } cut { OFFSETS($first, $count) } off { $partitions }, to match the leader's log.
+    [power-loss] { CAPITALIZE(NODE($node)) } lost { OFFSETS($first, $count) } of { $partitions } with its power: nothing had
+        flushed that part.
+   *[disk-loss] { CAPITALIZE(NODE($node)) } lost { OFFSETS($first, $count) } of { $partitions } with its disk.
+}
+narration-change-metadata-truncated = { CAPITALIZE(NODE($node)) } cut the end off its metadata log, to match its leader's.
+narration-change-send-failed = A send of { $node } failed with { error-explained }
+narration-change-produce-refused = Broker { $other } refused records of { $node } for { $partitions } with { error-explained }
+narration-change-request-refused = A request was refused with { error-explained }
+narration-change-call-failed = A call of { $node } failed with { $error }.
+narration-change-proposal-refused = The controller refused the ISR that { NODE($node) } proposed for { $partitions } with
+    { error-explained }
+narration-change-left-isr = { CAPITALIZE(NODE($node)) } left the ISR of { $partitions }: { narration-departure }.
+narration-change-left-elr = { CAPITALIZE(NODE($node)) } dropped out of the ELR of { $partitions }: it had not stopped cleanly.
+narration-change-joined-isr = { $why ->
+    [available] { CAPITALIZE(NODE($node)) } joined the ISR of { $partitions }, as its new leader.
+   *[other] { CAPITALIZE(NODE($node)) } joined the ISR of { $partitions }: its fetch showed that it had caught up.
+}
+narration-change-created = { $node ->
+    [none] The controller created { $partitions }, without a leader.
+   *[other] The controller created { $partitions }, led by { NODE($node) }.
+}
+narration-change-more = { $count ->
+    [1] One lesser change is not listed.
+   *[other] { $count } lesser changes are not listed.
+}
+
+## Suggestions, which follow "Try:". $name is a partition, if there are several.
+
+narration-try-send = send a record
+narration-try-crash = { $name ->
+    [none] crash the leader
+   *[other] crash the leader of { $name }
+}
+narration-try-start = start { AND($nodes) } again
+narration-try-risk = risk a record with acks=1
+narration-try-crash-now = crash the leader now
+narration-try-crash-followers = { $name ->
+    [none] crash the followers
+   *[other] crash the followers of { $name }
+}
+narration-try-send-all = send with acks=all
+narration-try-commit = commit the transaction
+narration-try-story = a story
