@@ -4,7 +4,7 @@ use std::path::Path;
 
 use clap::{CommandFactory, FromArgMatches, Parser};
 
-use crate::{bless, budget, completions, fuzz, import, lab, plan, play, why};
+use crate::{bless, budget, completions, fuzz, import, lab, narrate, plan, play, why};
 
 /// Runs stories on a model of Apache Kafka's replication.
 #[derive(Parser)]
@@ -20,6 +20,8 @@ enum Command {
     Check(play::CheckArgs),
     /// Answer the page's questions about a partition, process or group at a moment of a story
     Why(why::Args),
+    /// Print what the page would narrate after each act of a story
+    Explain(play::StoryArgs),
     /// Turn the output of Kafka's tools into a story
     Import(import::Args),
     /// Print what restarts, failures and reassignments would do to your cluster
@@ -54,6 +56,7 @@ pub fn dispatch(arguments: &[String]) -> Result<(), String> {
         Command::Run(args) => play::play(&args.story, false),
         Command::Trace(args) => play::play(&args.story, true),
         Command::Check(args) => play::check(&args.stories),
+        Command::Explain(args) => narrate::run(&args),
         Command::Why(args) => why::run(&args),
         Command::Import(args) => import::run(&args),
         Command::Plan(args) => plan::run(&args),

@@ -15,6 +15,7 @@ mod input;
 #[cfg_attr(not(feature = "lab"), path = "no_lab.rs")]
 mod lab;
 mod naming;
+mod narrate;
 mod plan;
 mod play;
 mod progress;

@@ -36,7 +36,7 @@ pub fn list() -> Outcome {
 }
 
 /// The story, or all its errors at once.
-fn parse(name: &str, text: &str) -> Result<Story, String> {
+pub fn parse(name: &str, text: &str) -> Result<Story, String> {
     Story::parse(text)
         .map_err(|_| Vec::from_iter(Story::mistakes(text).iter().map(|error| format!("{name}: {error}"))).join("\n"))
 }

@@ -188,3 +188,18 @@ fn why_names_what_it_cannot_find() {
         assert!(status == Some(1) && output.contains(hint), "{output}");
     }
 }
+
+#[test]
+fn explain_prints_what_the_manual_shows() {
+    let (status, output) = highwater(&["explain", "-"], fences(MANUAL, "highwater")[0].as_bytes());
+    let shown = fences(MANUAL, "text").into_iter().find(|text| text.contains("You crashed the leader")).unwrap();
+    assert!(status == Some(0) && output.ends_with(shown), "{output}");
+}
+
+#[test]
+fn explain_reports_a_wrong_story_and_one_without_acts() {
+    let (status, output) = highwater(&["explain", "-"], b"cluster brokers=1\nbegin\ncrash b9");
+    assert!(status == Some(1) && output.starts_with("-: line 3, column 7"), "{output}");
+    let (status, output) = highwater(&["explain", "-"], b"cluster brokers=1\nbegin\nrun 1s");
+    assert!(status == Some(0) && output.contains("no act after its begin"), "{output}");
+}

@@ -1,0 +1,57 @@
+//! `highwater explain`: what the page would narrate after each act of a story.
+
+use explain::narration::{Audience, narrate};
+use explain::{Catalog, Message};
+use replication::base::set::Set;
+use view::seen::Seen;
+use view::session_view::SessionView;
+
+use crate::input::read_story;
+use crate::play::{StoryArgs, parse};
+
+/// After one act, the moments that are looked at. Of more, evenly spaced ones are taken.
+const MOST_MOMENTS: usize = 400;
+
+pub fn run(StoryArgs { story }: &StoryArgs) -> Result<(), String> {
+    let text = read_story(story, &[])?;
+    parse(story, &text)?;
+    let mut view = SessionView::open(&text).map_err(|error| format!("{story}: {}", error.message))?;
+    let timeline = view.timeline(0);
+    if timeline.acts.is_empty() {
+        eprintln!("{story} has no act after its begin, so there is nothing to explain.");
+    }
+    let catalog = Catalog::english();
+    let say = |messages: &[Message]| Vec::from_iter(messages.iter().map(|message| catalog.format(message))).join(" ");
+    for (index, act) in timeline.acts.iter().enumerate() {
+        outln!("{}{}  {}", if index == 0 { "" } else { "\n" }, clock(act.time), act.line);
+        let last = timeline.acts.get(index + 1).map_or(timeline.end.position, |next| next.position - 1);
+        let (mut said, mut changes) = (Default::default(), Vec::new());
+        for position in positions(&view, act.position, last) {
+            let time = view.board(position, &Seen { records: 0, whole: 0, idle: false, ..Seen::default() }).time;
+            let Some(narration) = narrate(&mut view, Audience::CommandLine) else { continue };
+            let caption = (say(&narration.headline), say(&narration.text));
+            if caption != said {
+                outln!("{}    {}\n{:14}{}", clock(time), caption.0, "", caption.1);
+                said = caption;
+            }
+            changes = narration.changes;
+        }
+        for change in changes {
+            outln!("{:12}- {}", "", catalog.format(&change));
+        }
+    }
+    Ok(())
+}
+
+/// The positions from `first` to `last` at which something happens, and these two.
+fn positions(view: &SessionView, first: u64, last: u64) -> Set<u64> {
+    let moments = view.session().history().track().moments_from(first).map(|moment| moment.position);
+    let moments = Vec::from_iter(moments.take_while(|position| *position <= last));
+    let spaced = moments.iter().copied().step_by(moments.len().div_ceil(MOST_MOMENTS).max(1));
+    spaced.chain([first, last]).filter(|position| (first..=last).contains(position)).collect()
+}
+
+/// Seconds since the story's begin, ten characters wide.
+fn clock(micros: i64) -> String {
+    format!("{:4}.{:03} s", micros / 1_000_000, micros % 1_000_000 / 1000)
+}
