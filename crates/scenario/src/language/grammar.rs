@@ -19,7 +19,7 @@ use super::value::Kind;
 pub fn usage(spec: &Spec) -> String {
     let mut usage = spec.name.to_string();
     for arg in spec.words {
-        let name = arg.name.to_uppercase();
+        let name = arg.name.to_ascii_uppercase();
         let _ = match arg.need {
             Need::Must => write!(usage, " {name}"),
             Need::May => write!(usage, " [{name}]"),
@@ -75,7 +75,7 @@ fn command(out: &mut String, spec: &Spec) {
         .words
         .iter()
         .filter(|arg| !arg.help.is_empty() || matches!(arg.kind, Kind::Word(_) | Kind::Thing | Kind::Focus));
-    let words = words.map(|arg| argument(&arg.name.to_uppercase(), arg));
+    let words = words.map(|arg| argument(&arg.name.to_ascii_uppercase(), arg));
     let mut notes: String = words.chain(spec.keys.iter().map(|arg| argument(&format!("{}=", arg.name), arg))).collect();
     let _ = match spec.extra {
         Extra::Settings(lists) => {
@@ -207,8 +207,8 @@ fn bounds(out: &mut String) {
         out,
         "\n## Limits\n\n\
          A text has at most {} bytes and {} lines of {} characters. A cluster has at most {} brokers; a story at most {} topics\n\
-         of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps.\n\
-         A name has at most {} characters.\n",
+         of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps,\n\
+         including its set-up before `begin`. A name has at most {} characters.\n",
         limits::TEXT_BYTES,
         limits::LINES,
         limits::LINE_CHARACTERS,

@@ -34,7 +34,7 @@ impl Runner {
                 any |= !matches!(step.happening, Happening::Ineffective(_));
             }
             if !any {
-                return Err(StoryError::new(Code::NotPossible, at, "step", "a message is held on this connection"));
+                return Err(StoryError::new(Code::NotPossible, at, "step", "no message is held on this connection"));
             }
         }
         Ok(())

@@ -170,6 +170,11 @@ fn what_a_run_refuses_has_a_code_and_a_place() {
             "line 5, column 1: found no finding; expected findings of I-10, I-12",
         ),
         ("run 60min\nrun 1s", Code::RunTooLong, ""),
+        (
+            "step b2>b1:fetch",
+            Code::NotPossible,
+            "line 3, column 1: step is not possible here; no message is held on this connection",
+        ),
     ];
     for (lines, code, sentence) in table {
         let found = error(lines);
