@@ -14,15 +14,22 @@ const node = process.execPath;
 const quick = process.env.HIGHWATER_QUICK === '1';
 const profile = quick ? 'quick' : 'wasm';
 
-/** Derived `Clone` and `PartialEq` ask to be inlined, and would be copied into every caller. */
-const inlining = '-Cllvm-args=-inlinehint-threshold=100';
+/** Little inlining and no unrolled loops, also in the crates that are optimised for speed. */
+const codeSize = [
+  '-inlinedefault-threshold=15',
+  '-inlinehint-threshold=100',
+  '-unroll-threshold=0',
+  '-unroll-partial-threshold=0',
+].map((option) => `-Cllvm-args=${option}`);
 
 export function buildEngine() {
   startWasmBindgenBuild();
   const crates = ['-p', 'bindings', '-p', 'planner_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
-    CARGO_ENCODED_RUSTFLAGS: [...remapped(), inlining].join('\x1f'),
+    CARGO_ENCODED_RUSTFLAGS: [...remapped(), ...(quick ? ['-Cllvm-args=-inlinehint-threshold=100'] : codeSize)].join(
+      '\x1f',
+    ),
   });
   buildWasmTools();
   must(node, ['tools/finish_modules.mjs', profile]);
