@@ -15,9 +15,6 @@ import '../node20.mjs';
 // Optimise a function when it is first called. Otherwise the compiler's threads would count towards what is being measured.
 setFlagsFromString('--no-liftoff');
 
-/** Model seconds in which followers open their fetch sessions and the producer gets its metadata and id. */
-const WARM_UP = 2;
-
 /** @type {Map<string, WebAssembly.Module>} */
 const modules = new Map();
 let instances = 0;
@@ -26,7 +23,7 @@ let instances = 0;
  * A fresh instance: the memory of a used one never shrinks.
  * @param {Build} build
  */
-async function start({ folder }) {
+export async function start({ folder }) {
   const module =
     modules.get(folder) ?? new WebAssembly.Module(readFileSync(join(folder, 'dist/highwater-playground.wasm')));
   modules.set(folder, module);
@@ -42,7 +39,7 @@ async function start({ folder }) {
  * @template T
  * @param {() => T} work
  */
-function timed(work) {
+export function timed(work) {
   const before = process.cpuUsage();
   const result = work();
   const { user, system } = process.cpuUsage(before);
@@ -52,26 +49,7 @@ function timed(work) {
 /** @param {Build} build @returns {Promise<Figure[]>} */
 export async function figures(build) {
   const { engine } = await start(build);
-  return [...steps(engine), ...firstPlay(engine, build), ...(await history(build))];
-}
-
-/** @param {Engine} engine @returns {Figure[]} */
-function steps(engine) {
-  const shapes = [
-    { brokers: 3, partitions: 3, seconds: 600 },
-    { brokers: 3, partitions: 30, seconds: 300, grown: true },
-    { brokers: 3, partitions: 300, seconds: 200, grown: true, target: '≤ 2 µs' },
-    { brokers: 12, partitions: 48, seconds: 100 },
-    { brokers: 32, partitions: 1024, seconds: 30 },
-  ];
-  return shapes.map(({ brokers, partitions, seconds, ...rest }) => {
-    // Not timed: it compiles the functions that only this shape calls, which would make the set-up look longer than it is.
-    engine.steadyProduce(brokers, partitions, WARM_UP);
-    const setUp = timed(() => engine.steadyProduce(brokers, partitions, WARM_UP));
-    const whole = timed(() => engine.steadyProduce(brokers, partitions, WARM_UP + seconds));
-    const value = (1000 * (whole.ms - setUp.ms)) / (whole.result - setUp.result);
-    return { what: `step, ${brokers} brokers × ${partitions} partitions`, value, unit: 'µs', ...rest };
-  });
+  return [...firstPlay(engine, build), ...(await history(build))];
 }
 
 /** @param {Engine} engine @param {Build} build @returns {Figure[]} */

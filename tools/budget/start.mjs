@@ -1,7 +1,12 @@
 // @ts-check
-// How soon the page shows its first picture, and how soon the engine is ready, with an empty cache. Times are by the clock.
+// How soon the page shows its first picture, answers a first act and runs its engine, with an empty cache. Times are by the clock.
 
-import { engineReady, withSite } from './site.mjs';
+import { element, engineReady, withSite } from './site.mjs';
+
+/** @import { Page } from 'playwright-core' */
+/** @import { Playground, Site } from './site.mjs' */
+
+const OWN_STORY = 'cluster brokers=3\ntopic payments assignment=1,2,3\nbegin\nproduce payments a\nsettle';
 
 /** 1.6 Mbit/s with a round trip of 150 ms. */
 const slowNetwork = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 100_000, offline: false };
@@ -10,20 +15,63 @@ const slowNetwork = { latency: 150, downloadThroughput: 200_000, uploadThroughpu
 export const figures = (build) =>
   withSite(build, [], async (site) => {
     // The first visit starts the browser's processes and has the server compress the files.
-    await visit(site, false);
-    const [fast, slow] = [await visit(site, false), await visit(site, true)];
-    const story = await visit(site, true, '?story=the_life_of_a_batch');
+    await visit(site, site.address, false, loading);
+    const fast = await visit(site, site.address, false, loading);
+    const slow = await visit(site, site.address, true, loading);
+    const act = await visit(site, site.address, true, firstAct);
+    const embed = await visit(site, site.hosting(element(OWN_STORY, 'controls="minimal"')), true, firstPicture);
     return [
       { what: 'first picture', value: fast.picture, unit: 'ms', target: '≤ 350 ms' },
       { what: 'engine ready', value: fast.engine, unit: 'ms' },
       { what: 'first picture, 4× CPU, 1.6 Mbit/s', value: slow.picture, unit: 'ms', target: '≤ 1,250 ms' },
+      { what: 'first act under way, 4× CPU, 1.6 Mbit/s', value: act.act, unit: 'ms' },
+      { what: '  as a multiple of the first picture', value: act.act / act.picture, unit: '', target: '≤ 1.3' },
       { what: 'engine ready, 4× CPU, 1.6 Mbit/s', value: slow.engine, unit: 'ms' },
-      { what: '  in a story that prints the output of tools', value: story.engine, unit: 'ms' },
+      { what: 'embed with its own story: first picture, 4× CPU, 1.6 Mbit/s', value: embed, unit: 'ms' },
     ];
   });
 
-/** @param {import('./site.mjs').Site} site @param {boolean} isSlow */
-async function visit(site, isSlow, query = '') {
+/** @param {Page} tab @param {string} name */
+async function timeOfMark(tab, name) {
+  const time = await tab.waitForFunction((name) => performance.getEntriesByName(name)[0]?.startTime, name, {
+    polling: 50,
+  });
+  return Number(await time.jsonValue());
+}
+
+/** @param {Page} tab */
+const firstPicture = (tab) => timeOfMark(tab, 'picture');
+
+/** @param {Page} tab */
+const loading = async (tab) => ({ engine: await engineReady(tab), picture: await firstPicture(tab) });
+
+/** Send is pressed as soon as the first picture is painted. @param {Page} tab */
+const firstAct = async (tab) => ({ act: await timeOfMark(tab, 'act'), picture: await firstPicture(tab) });
+
+/** Runs in the page. Marks the paint of the first picture, and of the first one in which the record has been sent. */
+function markPaints(/** @type {boolean} */ sends) {
+  /** @param {() => void} then */
+  const afterPaint = (then) => requestAnimationFrame(() => setTimeout(then));
+  /** @param {Playground & { text?: string }} playground */
+  const send = (playground) => {
+    const markIfSent = () => playground.text?.includes('ord-1045') && afterPaint(() => performance.mark('act'));
+    playground.addEventListener('highwater-position', () => queueMicrotask(markIfSent));
+    /** @type {HTMLElement} */ (playground.shadowRoot.querySelector('.st-send')).click();
+  };
+  /** @param {Event} event */
+  const ready = ({ target }) =>
+    afterPaint(() => {
+      performance.mark('picture');
+      if (sends) send(/** @type {Playground} */ (target));
+    });
+  addEventListener('highwater-ready', ready, { capture: true, once: true });
+}
+
+/**
+ * @template T
+ * @param {Site} site @param {string} address @param {boolean} isSlow @param {(tab: Page) => Promise<T>} measure
+ */
+async function visit(site, address, isSlow, measure) {
   const tab = await site.newTab();
   if (isSlow) {
     const session = await tab.context().newCDPSession(tab);
@@ -31,14 +79,9 @@ async function visit(site, isSlow, query = '') {
     await session.send('Network.emulateNetworkConditions', slowNetwork);
     await session.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   }
-  await tab.addInitScript(() => {
-    const afterPaint = () => requestAnimationFrame(() => setTimeout(() => performance.mark('picture')));
-    addEventListener('highwater-ready', afterPaint, { capture: true, once: true });
-  });
-  await tab.goto(site.address + query, { waitUntil: 'commit' });
-  const engine = await engineReady(tab);
-  const painted = await tab.waitForFunction(() => performance.getEntriesByName('picture')[0]?.startTime);
-  const picture = Number(await painted.jsonValue());
+  await tab.addInitScript(markPaints, Object.is(measure, firstAct));
+  await tab.goto(address, { waitUntil: 'commit' });
+  const result = await measure(tab);
   await tab.close();
-  return { picture, engine };
+  return result;
 }
