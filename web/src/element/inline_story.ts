@@ -15,6 +15,12 @@ const LINE_TAGS = ['div', 'li', 'p', 'tr'];
 const NOT_CODE_TAGS = ['button', 'style', 'svg'];
 /** A fence that the generator passed through as text. */
 const UNCONVERTED_FENCE = /^[ \t]*(```+|~~~+) *highwater\b.*\n([\s\S]*?)^[ \t]*\1/im;
+/**
+ * Tells a story from other text in an unmarked `<pre>`. A story has a `cluster` line, with a setting or followed by a `topic`
+ * line. A word before `brokers=3` may be a misspelt `cluster`, whose author needs to see the error.
+ */
+const LOOKS_LIKE_STORY =
+  /^[ \t]*(cluster[ \t]+[\w.-]+=|[a-z]+[ \t]+brokers=\d|cluster[ \t]*(#.*)?\n(\s*#.*\n)*\s*topic \w)/im;
 
 /** The story, without its common indentation, and the node that holds it. Null if the element holds no story. */
 export function inlineStory<Node extends MarkupNode>(host: Node): { text: string; node: Node } | null {
@@ -23,8 +29,8 @@ export function inlineStory<Node extends MarkupNode>(host: Node): { text: string
   if (marked !== undefined) return firstCodeBlock([marked, ...descendants(marked)]) ?? read(marked);
   const fenced = UNCONVERTED_FENCE.exec(plainText(host))?.[2];
   if (fenced !== undefined) return { text: unindented(fenced), node: host };
-  // Beside the name of a shipped story, other code is fallback content, such as a diagram in text.
-  return attribute(host, 'story') ? null : firstCodeBlock(all);
+  // Other code is fallback content, such as a diagram in text.
+  return attribute(host, 'story') ? null : (codeBlocks(all).find(({ text }) => LOOKS_LIKE_STORY.test(text)) ?? null);
 }
 
 /** Without the blank lines around it, so that line numbers count what its author wrote. */
@@ -40,8 +46,12 @@ export function unindented(text: string): string {
 
 /** Line numbers may have a `<pre>` of their own before the code; it reads as empty. */
 function firstCodeBlock<Node extends MarkupNode>(nodes: Node[]) {
-  const blocks = nodes.filter((node) => tag(node) === 'pre').map(read);
+  const blocks = codeBlocks(nodes);
   return blocks.find(({ text }) => text !== '') ?? blocks[0] ?? null;
+}
+
+function codeBlocks<Node extends MarkupNode>(nodes: Node[]) {
+  return nodes.filter((node) => tag(node) === 'pre').map(read);
 }
 
 function read<Node extends MarkupNode>(node: Node) {

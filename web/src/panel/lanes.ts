@@ -10,6 +10,7 @@ import { type Course, placeAt, wallOf } from '../model/course';
 import type { Send } from '../model/intent';
 import { drawn, IN_SIGHT } from '../model/lanes';
 import type { Shown, State } from '../model/state';
+import { remOf } from '../render/sheet';
 import { runName } from '../text/branch';
 import { brokers, clock, duration } from '../text/quantity';
 import {
@@ -100,7 +101,7 @@ function still({ course, timeline, rows }: Shown, drawing: Drawing, send: Send):
   const row = (kind: keyof typeof heights, name: TemplateResult | string, inner: unknown, hidden = false) =>
     html`<div class="lane ${kind}" data-lane=${kind}>
       <span class="lane-name" aria-hidden=${hidden ? 'true' : nothing}>${name}</span>
-      <svg class="lane-line" height="${heights[kind] / 16}rem">${inner}</svg>
+      <svg class="lane-line" height=${remOf(heights[kind])}>${inner}</svg>
     </div>`;
   return html`<div class="lane-folds" aria-hidden="true"><svg width="100%" height="100%">${folds(course)}</svg></div>
     ${
@@ -185,9 +186,9 @@ function bandRow(
       const { kind, label, says } = said(stretch, states[i + 1]?.time ?? null);
       // A nested svg cuts off what does not fit.
       return svg`<svg class="band ${kind}" role="button" aria-label=${says} tabindex=${i === 0 ? 0 : -1}
-        x=${percent(stretch.from)} width=${percent(stretch.to - stretch.from)} y="${(heights.leader - BAND) / 2 / 16}rem" height="${BAND / 16}rem">
+        x=${percent(stretch.from)} width=${percent(stretch.to - stretch.from)} y=${remOf((heights.leader - BAND) / 2)} height=${remOf(BAND)}>
         <rect width="100%" height="100%" rx="2" />
-        <text x="0.375rem" y="${(BAND - 3.5) / 16}rem" aria-hidden="true">${label}</text>
+        <text x=${remOf(6)} y=${remOf(BAND - 3.5)} aria-hidden="true">${label}</text>
         <title>${says}</title>
       </svg>`;
     })}
@@ -199,8 +200,7 @@ function offsets({ offsets }: Lane, at: (mark: Mark) => number): SVGTemplateResu
   const low = Math.min(...all.map(({ state }) => state.highWatermark));
   const high = Math.max(...all.map(({ state }) => state.logEndOffset));
   const [top, swing] = [3, heights.offsets - 6];
-  const y = (offset: number) =>
-    `${(top + (high === low ? swing : (1 - (offset - low) / (high - low)) * swing)) / 16}rem`;
+  const y = (offset: number) => remOf(top + (high === low ? swing : (1 - (offset - low) / (high - low)) * swing));
   const line = (kind: string, of: (state: LaneOffsets) => number) =>
     all.map(({ state, from, to }, i) => {
       const here = y(of(state));
@@ -223,16 +223,16 @@ function others(count: number, { others, at }: Drawing, send: Send): TemplateRes
   };
   const first = others[0]?.row ?? 0;
   return html`<div class="other-lanes" role="group" aria-label=${lineWords.others} .style=${`--rows: ${Math.min(IN_SIGHT + 0.5, count)}`} @scroll=${scrolled}>
-    <div .style=${`height: ${(count * heights.other) / 16}rem`}>
+    <div .style=${`height: ${remOf(count * heights.other)}`}>
       ${others.map(
         ({
           partition,
           row,
           lane,
-        }) => html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${(row * heights.other) / 16}rem`}>
+        }) => html`<div class="lane other" data-lane="other" data-partition=${partition} .style=${`top: ${remOf(row * heights.other)}`}>
           <button type="button" class="lane-name" title=${partition} aria-label=${lineWords.open(partition)} tabindex=${row === first ? 0 : -1}
             @keydown=${walkOthers} @click=${() => send({ want: 'open-partition', partition })}>${partitionName(partition)}</button>
-          <svg class="lane-line" height="${heights.other / 16}rem" role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>
+          <svg class="lane-line" height=${remOf(heights.other)} role="img" aria-label=${laneSaid(partition, lane?.bands ?? [])}>
             ${lane === undefined ? '' : thin(lane, at)}
           </svg>
         </div>`,
@@ -263,9 +263,9 @@ function thin({ bands }: Lane, at: (mark: Mark) => number): SVGTemplateResult[] 
   const whole = Math.max(...bands.map(({ isr }) => isr.length));
   const top = (heights.other - THIN.leader - THIN.isr - 1) / 2;
   const bar = ({ state, from, to }: Stretch<Band>) =>
-    svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y="${top / 16}rem" height="${THIN.leader / 16}rem" />`;
+    svg`<rect class="thin ${tone(state)}" x=${percent(from)} width=${percent(to - from)} y=${remOf(top)} height=${remOf(THIN.leader)} />`;
   const under = ({ state, from, to }: Stretch<Band>) =>
-    svg`<line class="thin-isr ${state.isr.length < whole ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1="${(top + THIN.leader + 2) / 16}rem" y2="${(top + THIN.leader + 2) / 16}rem" />`;
+    svg`<line class="thin-isr ${state.isr.length < whole ? 'shrunk' : ''}" x1=${percent(from)} x2=${percent(to)} y1=${remOf(top + THIN.leader + 2)} y2=${remOf(top + THIN.leader + 2)} />`;
   return [...merged(all, sameLeader).map(bar), ...merged(all, sameIsr).map(under)];
 }
 
@@ -308,7 +308,7 @@ function axis(course: Course): SVGTemplateResult[] {
   const all = thatFit(wanted, narrow, LABEL.roomy);
   return all.map(({ at, text }) => {
     const kind = [at === 0 ? 'first' : '', narrow.some((label) => label.at === at) ? '' : 'roomy'];
-    return svg`<text class="tick ${kind.join(' ')}" x=${percent(at)} y="0.75rem">${text}</text>`;
+    return svg`<text class="tick ${kind.join(' ')}" x=${percent(at)} y=${remOf(12)}>${text}</text>`;
   });
 }
 

@@ -4,6 +4,7 @@
 import { type SVGTemplateResult, svg, type TemplateResult } from 'lit/html.js';
 import type { Mark } from '../engine/view';
 import type { Send } from '../model/intent';
+import { remOf } from '../render/sheet';
 
 export interface LineMark extends Mark {
   /** Its place as a share of the width. */
@@ -44,7 +45,7 @@ export function marks(
 
 function one({ x, sign, says }: LineMark, isFirst: boolean, height: number): SVGTemplateResult {
   // A nested svg stands at a percentage; the shape in it is in px.
-  return svg`<svg class="mark ${sign}" role="button" aria-label=${says} tabindex=${isFirst ? 0 : -1} x="${x * 100}%" y="${height / 2 / 16}rem" overflow="visible">
+  return svg`<svg class="mark ${sign}" role="button" aria-label=${says} tabindex=${isFirst ? 0 : -1} x="${x * 100}%" y=${remOf(height / 2)} overflow="visible">
     <circle class="ring" r="9" />${shape(sign)}<title>${says}</title>
   </svg>`;
 }

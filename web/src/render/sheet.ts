@@ -1,13 +1,42 @@
 // Style sheets shared by all elements of a page. They are constructed, so a strict content security policy allows them.
 
 const sheets = new Map<string, CSSStyleSheet>();
+/** What our `rem` lengths are multiplied by. The first element of the page decides. */
+let remScale: number | undefined;
 
 export function sheet(css: string): CSSStyleSheet {
   let shared = sheets.get(css);
   if (shared === undefined) {
     shared = new CSSStyleSheet();
-    shared.replaceSync(css);
+    shared.replaceSync(scaled(css));
     sheets.set(css, shared);
   }
   return shared;
+}
+
+/** A length for an attribute or an inline style, given in px at the usual text size. */
+export const remOf = (px: number): string => `${((remScale ?? 1) * px) / 16}rem`;
+
+/**
+ * Our lengths are in `rem`, so that they follow the reader's text size. Some themes enlarge the root font and set their text
+ * smaller again; Material for MkDocs has 20 px and 16 px. There a `rem` is scaled down to the text around the element, but not
+ * below the size that the reader has chosen in the browser. Call it before the first sheet is made.
+ */
+export function fitRemTo(root: ShadowRoot): void {
+  if (remScale !== undefined) return;
+  const sizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
+  const [rootSize, around] = [sizeOf(document.documentElement), sizeOf(root.host.parentElement ?? root.host)];
+  remScale = 1;
+  if (!(around < rootSize)) return;
+  const probe = root.appendChild(document.createElement('span'));
+  probe.style.font = 'medium serif';
+  remScale = Math.min(1, Math.max(around, sizeOf(probe)) / rootSize);
+  probe.remove();
+}
+
+/** In a media query a `rem` does not depend on the page, so it stays. */
+function scaled(css: string): string {
+  const scale = remScale ?? 1;
+  if (scale === 1) return css;
+  return css.replace(/@media[^{]*|(\d*\.?\d+)rem\b/g, (whole, length) => (length ? `${length * scale}rem` : whole));
 }
