@@ -27,7 +27,7 @@ export default defineConfig({
   },
   worker: { plugins: () => [noAddressInGlue()] },
   plugins: [
-    moduleWithin('engine', 'module.ts', (response) => `WebAssembly.compileStreaming(${response})`),
+    moduleWithin('engine', 'module.ts'),
     moduleWithin('planner', 'planner_module.ts'),
     noReels(),
     noAddressInGlue(),
@@ -42,14 +42,14 @@ function unpacking(gzipped) {
 }
 
 /** The module is a gzipped part of the script, unpacked when it is wanted. */
-function moduleWithin(name, loader, result = (response) => response) {
+function moduleWithin(name, loader) {
   return {
     name: `${name}-within`,
     load(id) {
       if (!id.endsWith(`/web/src/engine/${loader}`)) return undefined;
       const packed = gzip(readFileSync(`${top}web/engine/${name}_bg.wasm`), { level: 9 });
       const response = `new Response(${unpacking(packed)}, { headers: { 'content-type': 'application/wasm' } })`;
-      return `export const ${name}Module = async () => ${result(response)};`;
+      return `export const ${name}Module = async () => WebAssembly.compileStreaming(${response});`;
     },
   };
 }

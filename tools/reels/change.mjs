@@ -25,7 +25,16 @@ export class Slots {
 
 const likeness = (value) => JSON.stringify([Object.keys(value), value.kind, value.from, value.to, value.api]);
 const isObject = (value) => value !== null && typeof value === 'object' && !Array.isArray(value);
-const same = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+
+/** Deep equality of JSON values, with fields in the same order. */
+function same(a, b) {
+  if (a === b) return true;
+  if (a === null || b === null || typeof a !== 'object' || typeof b !== 'object') return false;
+  if (Array.isArray(a)) return Array.isArray(b) && a.length === b.length && a.every((item, i) => same(item, b[i]));
+  const [names, others] = [Object.keys(a), Object.keys(b)];
+  if (Array.isArray(b) || names.length !== others.length) return false;
+  return names.every((name, i) => name === others[i] && same(a[name], b[name]));
+}
 
 export function change(before, now, clock, slots) {
   if (Array.isArray(before) && Array.isArray(now)) return changeOfArray(before, now, clock, slots);
@@ -39,15 +48,17 @@ export function change(before, now, clock, slots) {
 }
 
 function changeOfArray(before, now, clock, slots) {
-  const [a, b] = [before, now].map((array) => array.map((value) => JSON.stringify(value)));
-  if (a.length === b.length && now.every((value, place) => !isObject(value) || value.key === before[place].key)) {
-    const places = now.map((_, place) => place).filter((place) => a[place] !== b[place]);
+  if (
+    before.length === now.length &&
+    now.every((value, place) => !isObject(value) || value.key === before[place].key)
+  ) {
+    const places = now.map((_, place) => place).filter((place) => !same(before[place], now[place]));
     return Object.fromEntries(places.map((place) => [place, change(before[place], now[place], clock, slots)]));
   }
   const went = [];
   let kept = 0;
-  a.forEach((value, place) => {
-    if (value === b[kept]) kept += 1;
+  before.forEach((value, place) => {
+    if (same(value, now[kept])) kept += 1;
     else went.push(place);
   });
   return [went, ...now.slice(kept).map((value) => came(value, clock, slots))];

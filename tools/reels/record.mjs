@@ -7,8 +7,9 @@ import { readFileSync } from 'node:fs';
 import { gzip } from 'pako';
 import { storyCards } from './cards.mjs';
 import { change, Slots } from './change.mjs';
-import { withText } from './sentences.mjs';
-import { ALL, wholeBoard } from './whole_board.mjs';
+
+import { narrationWithText, withText } from './sentences.mjs';
+import { wholeBoard } from './whole_board.mjs';
 
 /** µs of model time before and after whatever happens. Event pace folds only waits longer than their sum. */
 const BEFORE = 5_000;
@@ -30,6 +31,20 @@ const times = [
   'lagEnds',
 ];
 
+/** The lines that the stage's buttons make as the first act of free play. web/test/unit/first_acts.test.ts checks them. */
+const FIRST_ACTS = [
+  ...Object.entries({ all: 'producer', 1: 'producer-acks-1', 0: 'producer-acks-0' }).map(
+    ([acks, from]) => `produce orders key=ord-1045 value=OrderPlaced partition=0 acks=${acks} from=${from}`,
+  ),
+  ...[1, 2, 3].map((id) => `crash b${id}`),
+];
+/** µs after `begin` at which they are done: half a second on the screen. */
+const FIRST_ACT_AT = 50_000;
+/** Within this many µs everything that follows from one of them is over. */
+const FIRST_ACT_HORIZON = 12_000_000;
+/** µs around each of their moments that free play shows in slow motion, also beside a shortened wait. */
+const FREE_PLAY_MARGINS = { before: 100_000, after: 200_000 };
+
 /** Yields each file's name and content (gzipped JSON). */
 export function* record(engine) {
   const cards = storyCards(engine);
@@ -37,6 +52,7 @@ export function* record(engine) {
   const stories = cards.map(({ name, title, summary, group }) => ({ name, title, summary, group }));
   const freePlay = readFileSync(new URL('../../web/src/model/free_play.story', import.meta.url), 'utf8');
   yield ['free_play.reel', packed(reelOf(engine, stories[0], null, freePlay, everyPosition))];
+  yield ['free_play.acts', packed(FIRST_ACTS.map((line) => recordedAct(engine, freePlay, line)))];
   for (const [i, listing] of stories.entries()) {
     const reel = reelOf(engine, listing, stories[i + 1] ?? null);
     yield [`${listing.name}.reel`, packed(reel)];
@@ -51,50 +67,93 @@ const everyPosition = (_, { begin, end }) =>
 
 function reelOf(engine, listing, next, text = engine.storyText(listing.name), positionsOf = positions) {
   const session = engine.open(text);
-  const timeline = session.timeline(0);
-  const clock = { names: times, now: timeline.begin.time };
-  const slots = new Slots();
-  let before = { board: null, why: null, lines: null };
-  const recorded = positionsOf(session, timeline);
-  const frames = recorded.map((position, i) => {
-    const board = session.board(position, wholeBoard(timeline.partitions));
-    const why = Object.fromEntries(
-      board.partitions.map(({ name }) => [name, withText(session.answer({ kind: 'high-watermark', partition: name }))]),
-    );
-    const lines = withText(session.log(position, 1).filter(({ lastPosition }) => lastPosition === position));
-    clock.now = board.time;
-    const frame = change(before, { board, why, lines }, clock, slots);
-    before = { board, why, lines };
-    const isLast = position === timeline.end.position || recorded[i + 1] === position + 1;
-    return [position, board.time, frame, ...(isLast ? [] : [session.board(position + 1, wholeBoard([])).time])];
-  });
-  const happened = recorded.flatMap((at) => session.happened(at, ALL).filter(({ position }) => position === at));
   const reel = {
     engine: engine.engineVersion(),
     listing,
     next,
-    text: session.text(),
     kinds: engine.momentKinds(),
-    times,
-    timeline,
-    // Without columns all is told.
-    lanes: session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array()),
-    happened,
-    frames,
+    ...recording(session, positionsOf),
   };
   session.free();
   return reel;
 }
 
-function positions(session, { begin, end, moments, captions, acts }) {
+function recordedAct(engine, story, line) {
+  const session = engine.open(story);
+  const time = session.timeline(0).begin.time + FIRST_ACT_AT;
+  const at = { position: session.positionAt(time).position, time };
+  const start = { ...frameAt(session, at.position, session.timeline(0).partitions), narration: null };
+  const end = session.act(at.position, `run to ${FIRST_ACT_AT}us\n${line}`);
+  const ahead = session.fork();
+  ahead.runOn(FIRST_ACT_HORIZON);
+  const lastMoment = Math.max(end.time, ahead.timeline(0).moments.at(-3));
+  ahead.free();
+  session.runOn(lastMoment + FREE_PLAY_MARGINS.after - end.time);
+  const afterAct = (_, timeline) => positions(session, timeline, FREE_PLAY_MARGINS).filter((one) => one > at.position);
+  const reel = recording(
+    session,
+    afterAct,
+    (position) => ({ narration: narrationWithText(session.narration(position)) }),
+    start,
+  );
+  const byHand = session.byHand();
+  session.free();
+  return { line, at, end, reel: { ...reel, byHand, text: reel.text.slice(story.length) } };
+}
+
+function frameAt(session, position, partitions) {
+  const board = session.board(position, wholeBoard(partitions));
+  const why = Object.fromEntries(
+    board.partitions.map(({ name }) => [name, withText(session.answer({ kind: 'high-watermark', partition: name }))]),
+  );
+  const lines = withText(session.log(position, 1).filter(({ lastPosition }) => lastPosition === position));
+  return { board, why, lines };
+}
+
+/**
+ * `more` gives further answers for a position. The first frame is a delta against `start`, which has
+ * the same fields as a frame.
+ */
+function recording(session, positionsOf, more = () => ({}), start = { board: null, why: null, lines: null }) {
+  const timeline = session.timeline(0);
+  const clock = { names: times, now: timeline.begin.time };
+  const slots = new Slots();
+  let before = start;
+  const recorded = positionsOf(session, timeline);
+  const frames = recorded.map((position, i) => {
+    const now = { ...frameAt(session, position, timeline.partitions), ...more(position) };
+    clock.now = now.board.time;
+    const frame = change(before, now, clock, slots);
+    before = now;
+    const isLast = position === timeline.end.position || recorded[i + 1] === position + 1;
+    return [position, clock.now, frame, ...(isLast ? [] : [session.board(position + 1, wholeBoard([])).time])];
+  });
+  // Asking for one event gives all of its instant.
+  const happened = recorded.flatMap((at) => session.happened(at, 1).filter(({ position }) => position === at));
+  return {
+    text: session.text(),
+    times,
+    timeline,
+    // Without columns nothing is merged.
+    lanes: session.lanes(new Float64Array(), 1, Uint32Array.from(timeline.partitions.keys()), new Uint32Array()),
+    happened,
+    frames,
+  };
+}
+
+function positions(
+  session,
+  { begin, end, moments, captions, acts },
+  { before, after } = { before: BEFORE, after: AFTER },
+) {
   const ofMoments = moments.filter((_, i) => i % 4 === 1);
   const ofMarks = [begin, ...captions, ...acts, end].map(({ time }) => time);
   const marks = [...ofMoments, ...ofMarks].filter((time) => time >= begin.time).sort((a, b) => a - b);
   const at = (time) => Math.min(end.position, Math.max(begin.position, session.positionAt(time).position));
   const positions = new Set();
   for (const [i, mark] of marks.entries()) {
-    for (let position = at(mark - BEFORE); position <= at(mark + AFTER); position++) positions.add(position);
-    const [from, wait] = [mark + AFTER, (marks[i + 1] ?? mark) - BEFORE - mark - AFTER];
+    for (let position = at(mark - before); position <= at(mark + after); position++) positions.add(position);
+    const [from, wait] = [mark + after, (marks[i + 1] ?? mark) - before - mark - after];
     const times = Math.min(OF_A_WAIT, Math.floor(wait / APART));
     for (let time = 1; time <= times; time++) positions.add(at(from + Math.floor((wait * time) / (times + 1))));
   }

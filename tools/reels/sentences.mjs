@@ -7,6 +7,11 @@ const folder = new URL('../../messages/en/', import.meta.url);
 export const sources = readdirSync(folder).map((file) => readFileSync(new URL(file, folder), 'utf8'));
 const format = createFormatter(sources);
 
+/** A narration or a suggestion with its sentences formatted. Null stays null. */
+export function narrationWithText(value) {
+  return JSON.parse(JSON.stringify(value, (_, field) => (typeof field?.id === 'string' ? format(field) : field)));
+}
+
 /** A copy of an explanation in which the fields `message` and `title` are formatted. */
 export function withText(value) {
   return JSON.parse(

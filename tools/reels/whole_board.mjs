@@ -1,8 +1,8 @@
 // @ts-check
 // What to ask the engine for to get all of a shipped story's board.
 
-/** More records, partitions and fields than any shipped story has, and more events than one position has. */
-export const ALL = 1_000;
+/** More records, partitions and fields than any shipped story has. */
+const ALL = 1_000;
 
 /**
  * @param {readonly string[]} open The partitions whose records are wanted.

@@ -2,13 +2,14 @@
 // the rest of the page only by opening a story text.
 
 import { html, nothing, render } from 'lit/html.js';
-import { loadPlanner } from '../engine/planner';
+import { isPlannerLoaded, loadPlanner } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import { isImported } from '../model/imported';
 import type { Brought } from '../model/intent';
 import type { Store } from '../model/store';
 import { sheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
+import { partLoading } from '../text/trouble';
 import { answers } from './answers';
 import { builder } from './builder';
 import style from './cluster.css?inline';
@@ -66,6 +67,16 @@ export class ClusterRoom {
     this.#store?.send({ want: 'own-story', text, title: words.name });
   };
 
+  #working(): string {
+    if (isPlannerLoaded()) return words.working;
+    // The inquiry reports a failure.
+    loadPlanner().then(
+      () => this.#draw(),
+      () => {},
+    );
+    return partLoading('planner');
+  }
+
   #draw(): void {
     const inquiry = this.#inquiry;
     const { result, draft, isBusy, builderOpen } = inquiry.state;
@@ -76,7 +87,7 @@ export class ClusterRoom {
       html`<section class="room" aria-label=${words.name} aria-busy=${isBusy}>
           ${shown === null ? entry(inquiry, onStage) : answers(inquiry, shown, this.#toStage)}
         </section>
-        <div role="status">${isBusy ? html`<p class="working">${words.working}</p>` : nothing}</div>
+        <div role="status">${isBusy ? html`<p class="working">${this.#working()}</p>` : nothing}</div>
         <dialog aria-label=${words.edit} @close=${() => inquiry.set({ builderOpen: false, error: null })}>
           ${builderOpen && result !== null ? builder(inquiry, result) : nothing}
         </dialog>`,

@@ -12,14 +12,17 @@ import { fileText } from '../text/file_text';
 const FILE_BYTES = 4 * 1_048_576;
 /** Milliseconds after the last key until the text is checked. */
 const CHECK_DELAY = 150;
+const STORAGE_KEY = 'editor';
+
+const askBeforeLeaving = (event: Event) => event.preventDefault();
 
 export class StoryText {
   readonly #redraw: () => void;
   readonly #done: () => void;
   #store: Store | null = null;
   #text = '';
-  /** The run's text when it was last loaded into the editor. */
-  #loaded = '';
+  /** The run's text when it was last loaded into the editor; null if the text is from before a reload. */
+  #loaded: string | null = '';
   #mistakes: readonly StoryError[] = [];
   /** An error that only running the text found. */
   #runError: StoryError | null = null;
@@ -37,14 +40,19 @@ export class StoryText {
 
   /** Loads the run's text, unless the editor holds unsaved changes. */
   open(store: Store): void {
+    const stored = this.#store === null ? store.storage.read(STORAGE_KEY) : null;
     this.#store = store;
     this.#status = '';
-    if (this.#text === this.#loaded) this.#loadRunText();
+    if (typeof stored === 'string') {
+      this.#loaded = null;
+      this.#setText(stored);
+      this.#check();
+    } else if (this.#text === this.#loaded) this.#loadRunText();
   }
 
   /** Loads a text that failed, and shows its error. */
   turnTo(text: string, error: StoryError): void {
-    this.#text = text;
+    this.#setText(text);
     this.#check();
     if (this.#mistakes.length === 0) this.#runError = error;
   }
@@ -87,6 +95,14 @@ export class StoryText {
 
   // ── the text ──
 
+  /** A text that has not been run is stored for a reload. If the browser refuses that, it asks before the page is left. */
+  #setText(text: string): void {
+    this.#text = text;
+    const isSafe = this.#store?.storage.write(STORAGE_KEY, text === this.#loaded ? null : text) ?? true;
+    if (isSafe) removeEventListener('beforeunload', askBeforeLeaving);
+    else addEventListener('beforeunload', askBeforeLeaving);
+  }
+
   #numbers(errors: readonly StoryError[]): TemplateResult[] {
     const wrong = new Set(errors.map(({ line }) => line));
     const count = this.#text.split('\n').length;
@@ -109,7 +125,7 @@ export class StoryText {
   };
 
   readonly #typed = (event: Event): void => {
-    this.#text = (event.target as HTMLTextAreaElement).value;
+    this.#setText((event.target as HTMLTextAreaElement).value);
     this.#runError = null;
     this.#status = '';
     this.#propose();
@@ -145,8 +161,8 @@ export class StoryText {
   };
 
   #loadRunText(): void {
-    this.#text = this.#store?.storyText ?? '';
-    this.#loaded = this.#text;
+    this.#loaded = this.#store?.storyText ?? '';
+    this.#setText(this.#loaded);
     this.#check();
     this.#propose();
   }
@@ -265,7 +281,7 @@ export class StoryText {
     if (file.size > FILE_BYTES) this.#status = words.tooLarge(file.name, file.size, FILE_BYTES);
     else
       try {
-        this.#text = fileText(new Uint8Array(await file.arrayBuffer()));
+        this.#setText(fileText(new Uint8Array(await file.arrayBuffer())));
         this.#check();
         this.#status = this.#mistakes.length === 0 ? words.opened(file.name) : '';
       } catch {

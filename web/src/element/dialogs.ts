@@ -3,7 +3,7 @@
 import type { Brought, Intent } from '../model/intent';
 import type { Editing, State } from '../model/state';
 import type { Store } from '../model/store';
-import { partMissing } from '../text/trouble';
+import type { Part } from '../text/trouble';
 
 interface Dialog<Request> {
   open(store: Store, request: Request): void;
@@ -13,11 +13,12 @@ interface Dialog<Request> {
 }
 
 interface DialogKind<Request> {
+  part: Part;
   /** What the dialog is to show; null while it is closed. It is opened again whenever this changes. */
   request(state: State): Request | null;
   load(store: Store): Promise<Dialog<Request>>;
-  /** Withdraws the request when the script cannot be loaded. */
-  cancel: Intent;
+  /** The intent that makes this request, or with null withdraws it. */
+  intent(request: Request | null): Intent;
 }
 
 export type Dialogs = readonly Pick<LazyDialog<unknown>, 'update' | 'end'>[];
@@ -26,43 +27,53 @@ export type Dialogs = readonly Pick<LazyDialog<unknown>, 'update' | 'end'>[];
 export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link: string) => void): Dialogs {
   return [
     new LazyDialog<Editing>({
+      part: 'editor',
       request: ({ editing }) => editing,
       load: async () => new (await import('../edit/edit')).EditDialog(root),
-      cancel: { want: 'edit', editing: null },
+      intent: (editing) => ({ want: 'edit', editing }),
     }),
     new LazyDialog({
+      part: 'share',
       request: ({ sharing }) => sharing || null,
       load: async () => new (await import('../share/dialog')).ShareDialog(host, root, linkCopied),
-      cancel: { want: 'share', open: false },
+      intent: (request) => ({ want: 'share', open: request !== null }),
     }),
     new LazyDialog({
+      part: 'finder',
       // The full list of stories may arrive while the finder is open.
       request: ({ finding, stories }) => (finding ? stories : null),
       load: async () => new (await import('../lesson/story_finder')).StoryFinder(root),
-      cancel: { want: 'find-story', open: false },
+      intent: (request) => ({ want: 'find-story', open: request !== null }),
     }),
     new LazyDialog({
+      part: 'metrics',
       request: ({ metricsOpen }) => metricsOpen || null,
       load: async () => new (await import('../lesson/metric_charts')).MetricCharts(root),
-      cancel: { want: 'metrics', open: false },
+      intent: (request) => ({ want: 'metrics', open: request !== null }),
     }),
     new LazyDialog<Brought | true>({
+      part: 'cluster',
       request: ({ clusterOpen, brought }) => (clusterOpen ? (brought ?? true) : null),
       load: async () => new (await import('../cluster/room')).ClusterRoom(host, root),
-      cancel: { want: 'your-cluster', open: false },
+      intent: (request) => ({
+        want: 'your-cluster',
+        open: request !== null,
+        ...(request !== null && request !== true && { brought: request }),
+      }),
     }),
-    new LazyDialog({
+    new LazyDialog<State>({
+      part: 'console',
       // The console's prompt is no modal dialog: it follows every state.
       request: (state) => (state.console === null ? null : state),
       load: async (store) => new (await import('../terminal/terminal_view')).TerminalView(root, store),
-      cancel: { want: 'close-console' },
+      intent: (state) => (state?.console ? { want: 'console', of: state.console } : { want: 'close-console' }),
     }),
   ];
 }
 
 class LazyDialog<Request> {
   readonly #kind: DialogKind<Request>;
-  #loading: Promise<Dialog<Request>> | null = null;
+  #loading: Promise<Dialog<Request> | null> | null = null;
   #dialog: Dialog<Request> | null = null;
   #request: Request | null = null;
   #hasEnded = false;
@@ -86,13 +97,13 @@ class LazyDialog<Request> {
   }
 
   async #open(store: Store, request: Request): Promise<void> {
-    this.#loading ??= this.#kind.load(store);
-    this.#dialog = await this.#loading.catch(() => null);
+    const { part, load, intent } = this.#kind;
+    this.#loading ??= store.download(part, load(store), () => store.send(intent(request)));
+    this.#dialog = await this.#loading;
     if (this.#hasEnded) this.#dialog?.end();
     else if (this.#dialog === null) {
       this.#loading = null;
-      store.send(this.#kind.cancel);
-      store.refuseLink(partMissing);
+      store.send(intent(null));
     } else if (this.#request === request) this.#dialog.open(store, request);
   }
 }

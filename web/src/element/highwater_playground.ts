@@ -7,6 +7,9 @@ import type { Mounted } from './mounted';
 /** Attributes that the page's address can set. */
 const inAddress = ['story', 'at', 'controls', 'theme'] as const;
 
+/** After this long (ms) the element says that it is loading. */
+const SLOW_MS = 2_000;
+
 /** Server-side rendering has no `HTMLElement`, but must be able to import this script. */
 const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
@@ -27,6 +30,8 @@ export class HighwaterPlayground extends Base {
   });
   #mounted: Mounted | null = null;
   #wanted = false;
+  /** Stands below the fallback while the main script is slow or missing. */
+  #notice: HTMLElement | undefined;
   /** Method calls made before the element was mounted. */
   #early: Intent[] = [];
 
@@ -142,10 +147,31 @@ export class HighwaterPlayground extends Base {
     const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || stored.first;
     const isOwn = this.matches('[src], :has(pre, script)');
     const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };
-    const { mount } = await import('./mounted');
+    this.#notice?.remove();
+    const slow = setTimeout(() => this.#say('status', 'Loading the playground …'), SLOW_MS);
+    const main = await import('./mounted').catch(() => null);
+    clearTimeout(slow);
+    this.#notice?.remove();
     if (!this.#wanted || !this.isConnected || this.#mounted !== null) return;
-    this.#mounted = mount(this, { stored, opensFreePlay }, coming);
+    if (main === null) return this.#fail();
+    this.#mounted = main.mount(this, { stored, opensFreePlay }, coming);
     for (const intent of this.#early.splice(0)) this.#mounted.send(intent);
+  }
+
+  /** Any click on the element tries again, so the button needs no listener. */
+  #fail(): void {
+    this.#wanted = false;
+    const message = "The playground's main script could not be loaded.";
+    const button = Object.assign(document.createElement('button'), { textContent: 'Try again' });
+    this.#say('alert', `${message} `, button);
+    this.dispatchEvent(new CustomEvent('highwater-trouble', { detail: { kind: 'engine-did-not-load', message } }));
+  }
+
+  #say(role: string, ...content: (string | Node)[]): void {
+    this.#notice = document.createElement('p');
+    this.#notice.setAttribute('role', role);
+    this.#notice.append(...content);
+    this.shadowRoot?.append(this.#notice);
   }
 }
 

@@ -5,11 +5,12 @@ import type { Engine, EngineHost } from '../engine/engine';
 import { lastAct } from '../model/branch';
 import { showsPastedNames } from '../model/imported';
 import type { OpenedLink } from '../model/linked';
+import { hasWork } from '../model/saved_work';
 import { initialState, type State } from '../model/state';
 import type { Store } from '../model/store';
+import { noStorage } from '../model/tab_storage';
 import { pageAddress } from '../share/address';
 import { frameWords } from '../text/frame';
-import { partMissing, type TroubleText } from '../text/trouble';
 import { PageHistory, type Remembered } from './page_history';
 
 /** Delay (ms) before the address is updated. Some browsers allow only a hundred changes in half a minute. */
@@ -39,6 +40,7 @@ export class Linking {
   #drawn = initialState;
   /** The position of the user's last action in what was drawn. */
   #lastAct: number | undefined;
+  #engine: Engine | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** `navigated` is called when the address asks for something else. */
@@ -53,28 +55,19 @@ export class Linking {
 
   end(): void {
     this.#history.end();
-    clearTimeout(this.#timer);
+    this.#cancelWrite();
   }
 
-  /** Decodes a link and finds its story, or says what is wrong with it. */
-  async read(link: string, engine: Engine): Promise<OpenedLink | { trouble: TroubleText }> {
-    const share = await import('../share/open').catch(() => null);
-    return share === null ? { trouble: partMissing } : share.openLink(link, engine);
-  }
-
-  /** The name of the shipped story that a link refers to. Null if it has its own text, or cannot be read. */
-  async storyOf(link: string): Promise<string | null> {
-    const share = await import('../share/open').catch(() => null);
-    return (await share?.linkedStory(link))?.name ?? null;
-  }
-
-  /** Like `read`, but on the story's reel. Null if the link needs the engine. */
-  async readOnReel(link: string, reelOf: (story: string) => Promise<EngineHost | null>): Promise<OnReel | null> {
-    const share = await import('../share/open').catch(() => null);
-    const linked = await share?.linkedStory(link);
+  /** Opens a link on its story's reel. Null if the link needs the engine. */
+  async readOnReel(
+    share: typeof import('../share/open'),
+    link: string,
+    reelOf: (story: string) => Promise<EngineHost | null>,
+  ): Promise<OnReel | null> {
+    const linked = await share.linkedStory(link);
     const story = linked?.hasActs === false ? linked.name : null;
     const room = story === null ? null : await reelOf(story);
-    if (share === null || room === null) return null;
+    if (room === null) return null;
     const opened = await share.openLink(link, room.engine);
     return 'trouble' in opened || opened.head.name !== story ? null : { room, opened };
   }
@@ -86,18 +79,26 @@ export class Linking {
     this.#drawn = state;
     if (trouble !== before.trouble && trouble?.kind === 'engine-stopped') void this.#writeFault(store, trouble);
     if (!this.#host.hasAttribute('fragment') || this.isOpening || shown === null) {
-      clearTimeout(this.#timer);
+      this.#cancelWrite();
       return;
     }
-    if (beginsAnotherStory(before, state)) this.#history.pushStory(story?.name ?? null);
+    if (beginsAnotherStory(before, state)) {
+      this.#cancelWrite();
+      this.#history.pushStory(story?.name ?? null);
+    }
+    if (store.storage !== noStorage && hasWork(state)) this.#history.identify();
     if (state.clusterOpen !== before.clusterOpen) this.#history.remember({ clusterOpen: state.clusterOpen });
 
     // Free play never rests, so while playing the address follows the user's actions and what is said of them.
     const act = lastAct(shown.timeline);
     const isNews = act?.position !== this.#lastAct || shown.caption?.headline !== before.shown?.caption?.headline;
     this.#lastAct = act?.position;
-    if (playing !== null && !isNews) return;
-    clearTimeout(this.#timer);
+    // Only the engine can make a link, so an act on a reel gets its link at the takeover.
+    const isTakeover = store.engine !== this.#engine;
+    this.#engine = store.engine;
+    // While playing, a write that is due is not put off: quick actions would delay it for ever.
+    if (playing !== null && (!(isNews || isTakeover) || this.#timer !== undefined)) return;
+    this.#cancelWrite();
     // Free play that was only watched keeps the plain address, which opens it alive.
     const isOnlyWatched = story?.title === frameWords.freePlay && this.#host.link === null;
     const differsFromQuery = touched || showsPastedNames(store) || this.#history.needsLinkFor(story?.name ?? null);
@@ -110,7 +111,13 @@ export class Linking {
     if (!this.isOpening) this.#history.replaceLink(link);
   }
 
+  #cancelWrite(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
   async #write(store: Store): Promise<void> {
+    this.#timer = undefined;
     const { branch } = store.state;
     const share = await import('../share/make').catch(() => null);
     const link = await share?.makeLink(store);

@@ -1,22 +1,25 @@
 // An element that somebody looks at: its shadow root, store, stage, and the way from one to the other.
 
 import { html, render } from 'lit/html.js';
+import { inTime } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
 import type { Stored } from '../engine/stored';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/free_play';
 import type { Intent } from '../model/intent';
 import type { Wanted } from '../model/opening';
+import type { SavedWork } from '../model/saved_work';
 import type { State } from '../model/state';
 import { initialState } from '../model/state';
 import { Store } from '../model/store';
+import { noStorage, type TabStorage, tabStorage } from '../model/tab_storage';
 import { fallback } from '../panel/fallback';
 import { clickerKey } from '../panel/keys';
 import { fetchPanels, onArrival, panelsStyle } from '../panel/on_demand';
 import style from '../panel/panel.css?inline';
 import { loading, playground } from '../panel/playground';
 import { trouble } from '../panel/trouble';
-import { sheet } from '../render/sheet';
-import { partMissing, type Trouble, troubleText } from '../text/trouble';
+import { fitRemTo, sheet } from '../render/sheet';
+import { partLoading, partMissing, type Trouble, troubleText } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
 import { containKeys } from './contain_keys';
 import { type Dialogs, dialogsOf } from './dialogs';
@@ -28,6 +31,7 @@ import { listenForPastes } from './pastes';
 import { PictureHost } from './picture_host';
 import { rememberDetails, wereDetailsOpen } from './remembered';
 import { type Coming, Supply } from './supply';
+import { WorkKeeper } from './work_keeper';
 import { Written } from './written';
 
 /** What the element has already, and this script therefore does not import. */
@@ -47,6 +51,8 @@ export class Mounted {
   readonly #opensFreePlay: Handed['opensFreePlay'];
   readonly #supply: Supply;
   readonly #linking: Linking;
+  readonly #storage: TabStorage;
+  readonly #work: WorkKeeper;
   readonly #dialogs: Dialogs;
   readonly #stopFollowingTheme: () => void;
   readonly #releasePastes: () => void;
@@ -57,6 +63,7 @@ export class Mounted {
   #early: Intent[] = [];
   /** What the element was asked to show is still being computed. */
   #isReadyDue = false;
+  #wasFinding = false;
   readonly #events: ElementEvents;
   /** Counts what was loaded, so that what comes too late is let go. */
   #loads = 0;
@@ -71,6 +78,7 @@ export class Mounted {
     this.#host = host;
     const receiver = {
       engineWanted: () => void this.#bringEngine(),
+      recordedActsArrived: () => this.#store?.recordedActsAreThere(),
       storyWanted: (name: string | null) => void this.#load(name === null ? null : { name }, null),
     };
     this.#supply = new Supply(stored, receiver, coming);
@@ -78,9 +86,13 @@ export class Mounted {
     if (this.#isPage && !this.#isBare) void this.#supply.engine();
     this.#events = new ElementEvents(host);
     this.#linking = new Linking(host, () => this.#open());
+    // A page in a frame is an embed.
+    this.#storage = this.#isPage && !this.#isBare && window === window.top ? tabStorage : noStorage;
+    this.#work = new WorkKeeper(this.#storage, this.#linking, () => this.#store);
     this.#root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
     // The one that stood for all while nobody looked.
     this.#root.querySelector('slot')?.remove();
+    fitRemTo(this.#root);
     this.#root.adoptedStyleSheets = [sheet(tokens + style)];
     this.#dress();
     this.#dialogs = dialogsOf(host, this.#root, (link) => this.#linking.keep(link));
@@ -122,6 +134,7 @@ export class Mounted {
   }
 
   unmount(): void {
+    this.#work.end();
     this.#isReadyDue = false;
     this.#loads += 1;
     this.#stopListening();
@@ -144,18 +157,39 @@ export class Mounted {
     const { privateLink, clusterOpen } = this.#linking.remembered;
     const link = this.#host.link ?? privateLink ?? null;
     if (clusterOpen) this.#early.push({ want: 'your-cluster', open: true });
-    if (link === null) void this.#loadWritten();
+    const work = this.#store === null ? this.#work.find() : null;
+    if (work !== null) void this.#loadWork(work);
+    else if (link === null) void this.#loadWritten();
     else void this.#loadLink(link);
+  }
+
+  /** After a reload. The saved work is newer than the link in the address, and has the other branches too. */
+  async #loadWork(work: SavedWork): Promise<void> {
+    this.#loads += 1;
+    const load = this.#loads;
+    render(html`<slot></slot>${loading()}`, this.#root);
+    const name = work.branches.heads.find((head) => head?.name)?.name;
+    const engine = await (name ? this.#supply.engineFor({ name }) : this.#supply.engine());
+    if (load !== this.#loads) return;
+    if ('failed' in engine) return this.#refuse(engine.failed, () => this.#open());
+    this.#store = this.#makeStore(engine.room);
+    this.#store.restore(work, () => {
+      this.#work.forget();
+      queueMicrotask(() => this.#open());
+    });
+    this.#ready();
+    this.#bringRestSoon(load);
   }
 
   async #loadWritten(): Promise<void> {
     this.#loads += 1;
     const load = this.#loads;
     // The content it was given stays until there is something to show in its place.
-    if (this.#store === null) render(html`<slot></slot>`, this.#root);
+    if (this.#store === null) render(html`<slot></slot>${loading(partLoading('story'))}`, this.#root);
     const wanted = this.#opensFreePlay(this.#host) ? { text: FREE_PLAY } : await this.#written.story();
     if (load !== this.#loads) return;
-    if (wanted !== null && 'problem' in wanted) this.#fallBack({ kind: 'story-broken', message: wanted.problem });
+    if (wanted !== null && 'problem' in wanted)
+      this.#fallBack({ kind: 'story-broken', message: wanted.problem }, () => this.#open());
     else await this.#load(wanted, this.#host.getAttribute('at'));
   }
 
@@ -163,21 +197,22 @@ export class Mounted {
   async #loadLink(link: string): Promise<void> {
     this.#loads += 1;
     const load = this.#loads;
-    if (this.#store === null) {
-      render(html`<slot></slot>${loading()}`, this.#root);
-      const isShown = await this.#showLinkOnReel(link, load);
-      if (isShown || load !== this.#loads) return;
-    }
-    const name = await this.#linking.storyOf(link);
-    const engine = await (name === null ? this.#supply.engine() : this.#supply.engineFor({ name }));
+    if (this.#store === null) render(html`<slot></slot>${loading(partLoading('link'))}`, this.#root);
+    const share = await this.#linkReader();
     if (load !== this.#loads) return;
-    if ('failed' in engine) {
-      if (this.#store === null) this.#refuse(engine.failed);
-      else this.#store.refuseLink(partMissing);
-      return;
+    if (share === null) return this.#refuse(partMissing('link'), () => this.#open());
+    if (this.#store === null) {
+      const isShown = await this.#showLinkOnReel(share, link, load);
+      if (isShown || load !== this.#loads) return;
+      render(html`<slot></slot>${loading()}`, this.#root);
     }
+    const story = await share.linkedStory(link);
+    if (load === this.#loads) this.#store?.awaitEngine();
+    const engine = await (story === null ? this.#supply.engine() : this.#supply.engineFor(story));
+    if (load !== this.#loads) return;
+    if ('failed' in engine) return this.#refuse(engine.failed, () => this.#open());
     const { room } = engine;
-    const opened = await this.#linking.read(link, room.engine);
+    const opened = await share.openLink(link, room.engine);
     if (load !== this.#loads) return;
     this.#store ??= this.#makeStore(room);
     if ('trouble' in opened) this.#store.refuseLink(opened.trouble);
@@ -186,8 +221,17 @@ export class Mounted {
     this.#bringRestSoon(load);
   }
 
-  async #showLinkOnReel(link: string, load: number): Promise<boolean> {
-    const found = await this.#linking.readOnReel(link, (story) => this.#supply.reel(story));
+  /** Null if it cannot be loaded. */
+  #linkReader() {
+    const coming = import('../share/open');
+    return (
+      this.#store?.download('link', coming, () => this.#open()) ??
+      inTime('the reader of links', coming).catch(() => null)
+    );
+  }
+
+  async #showLinkOnReel(share: typeof import('../share/open'), link: string, load: number): Promise<boolean> {
+    const found = await this.#linking.readOnReel(share, link, (story) => this.#supply.reel(story));
     if (found === null || load !== this.#loads) return false;
     this.#store = this.#makeStore(found.room);
     if (!this.#store.openLinkOnReel(found.room, found.opened)) {
@@ -224,8 +268,7 @@ export class Mounted {
     const engine = await this.#supply.engineFor(wanted);
     if (load !== this.#loads) return;
     if ('room' in engine) this.#begin(engine.room, wanted, at);
-    else if (this.#store === null) this.#refuse(engine.failed);
-    else this.#store.engineIsMissing(engine.failed);
+    else this.#refuse(engine.failed, () => void this.#load(wanted, at));
   }
 
   /** To take over from the reel. Called again after a failure, it tries again. */
@@ -271,7 +314,7 @@ export class Mounted {
   }
 
   #makeStore(room: EngineHost): Store {
-    return new Store(room, (state) => this.#draw(state), this.#reducedMotion.matches);
+    return new Store(room, (state) => this.#draw(state), this.#reducedMotion.matches, this.#storage);
   }
 
   /** The style of the panels that come on demand, once they have. */
@@ -283,7 +326,7 @@ export class Mounted {
   }
 
   /** The writer's story cannot be played, and no other takes its place. */
-  #fallBack(what: Trouble): void {
+  #fallBack(what: Trouble, retry: (() => void) | null = null): void {
     if (what !== this.#store?.state.trouble) this.#events.trouble(what);
     const { title, text } = troubleText(what);
     console.warn(`${title} ${text}`, this.#host);
@@ -291,15 +334,20 @@ export class Mounted {
     this.#pictureHost = null;
     this.#store?.close();
     this.#store = null;
-    render(fallback(what), this.#root);
+    render(fallback(what, retry), this.#root);
   }
 
-  /** Nothing can be shown: what happened, and another try. */
-  #refuse(what: Trouble): void {
+  /** A download has failed: what happened, and another try. A run that is on screen stays. */
+  #refuse(what: Trouble, retry: () => void): void {
+    if (this.#store !== null) {
+      this.#linking.isOpening = false;
+      this.#store.downloadFailed(what, retry);
+      return;
+    }
     this.#events.trouble(what);
     render(
       html`<div class="main">
-        ${trouble(what, () => this.#open(), null)}
+        ${trouble(what, retry, null)}
         <slot></slot>
       </div>`,
       this.#root,
@@ -321,7 +369,6 @@ export class Mounted {
         this.#isBare,
         (intent) => {
           if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
-          if (intent.want === 'find-story' && intent.open) void this.#bringStoryList();
           this.#store?.send(intent);
         },
         canOpenInFull(this.#host) ? this.#openInFull : null,
@@ -334,6 +381,9 @@ export class Mounted {
       for (const dialog of this.#dialogs) dialog.update(state, this.#store);
     }
     this.#events.shows(state);
+    const opensFinder = state.finding && !this.#wasFinding;
+    this.#wasFinding = state.finding;
+    if (opensFinder) void this.#bringStoryList();
     if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
     this.#pictureHost ??= new PictureHost(

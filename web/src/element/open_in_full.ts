@@ -1,9 +1,13 @@
 // "Open in full": from an embed to the playground's own page, at the same moment.
 
 import { hasPageBeside } from '../engine/beside';
+import { inTime } from '../engine/download';
 import { showsPastedNames } from '../model/imported';
 import type { Store } from '../model/store';
 import { pageAddress, placeOf } from '../share/address';
+
+/** Browsers open a window or go full screen only for a few seconds after a click. */
+const POPUP_MS = 3_000;
 
 export function canOpenInFull(host: HTMLElement): boolean {
   if (host.hasAttribute('fragment')) return host.hasAttribute('controls') || window !== window.top;
@@ -30,7 +34,7 @@ async function addressOf(host: HTMLElement, store: Store): Promise<string | null
     }
     return address.href;
   }
-  const share = await import('../share/make').catch(() => null);
+  const share = await inTime('the maker of links', import('../share/make'), POPUP_MS).catch(() => null);
   const link = await share?.makeLink(store);
   return link ? address.href + link : null;
 }

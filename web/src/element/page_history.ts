@@ -9,6 +9,8 @@ export interface Remembered {
   /** The link to a run with pasted names. */
   privateLink?: string | null;
   clusterOpen?: boolean;
+  /** Ties the entry to the work in the tab's storage. A reload keeps it; a visit to the same address does not. */
+  entryId?: string | null;
 }
 
 export class PageHistory {
@@ -42,7 +44,7 @@ export class PageHistory {
     address.hash = '';
     for (const parameter of PARAMETERS) address.searchParams.delete(parameter);
     if (name !== null) address.searchParams.set('story', name);
-    this.#write('pushState', address, { privateLink: null, clusterOpen: false });
+    this.#write('pushState', address, { privateLink: null, clusterOpen: false, entryId: null });
   }
 
   replaceLink(link: string): void {
@@ -51,6 +53,11 @@ export class PageHistory {
 
   get remembered(): Remembered {
     return (this.#host.hasAttribute('fragment') && history.state) || {};
+  }
+
+  /** Gives the entry an id, unless it has one. */
+  identify(): void {
+    if (!this.remembered.entryId) this.remember({ entryId: Math.random().toString(36).slice(2) });
   }
 
   remember(change: Remembered): void {

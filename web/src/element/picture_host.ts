@@ -12,7 +12,6 @@ import { StageView } from '../render/stage/stage_view';
 import { frameOf } from '../scene/frame';
 import { boardText } from '../text/board';
 import { nodeName } from '../text/quantity';
-import { partMissing } from '../text/trouble';
 
 export class PictureHost {
   readonly #place: HTMLElement;
@@ -34,6 +33,7 @@ export class PictureHost {
       produceTo: (partition) => store.send({ want: 'produce-to', partition }),
       menu: (thing, at) => store.send(canAct() ? { want: 'menu', target: thing, at } : { want: 'select', thing }),
       see: (sight) => store.see(sight),
+      download: store.download,
     };
     onLinkDragged(
       place,
@@ -52,14 +52,7 @@ export class PictureHost {
       this.#picture = picture;
       this.#view?.destroy();
       this.#view =
-        picture === 'stage'
-          ? new StageView(
-              this.#place,
-              this.#intents,
-              (intent) => this.#store.send(intent),
-              () => this.#store.refuseLink(partMissing),
-            )
-          : null;
+        picture === 'stage' ? new StageView(this.#place, this.#intents, (intent) => this.#store.send(intent)) : null;
       if (picture === 'board') void this.#fetchBoard();
     }
     this.#view?.update(frameOf(state, state.shown, this.#canAct()));
@@ -72,11 +65,11 @@ export class PictureHost {
   }
 
   async #fetchBoard(): Promise<void> {
-    const board = await import('../render/board_view').catch(() => null);
+    const retry = () => this.#store.send({ want: 'picture', picture: 'board' });
+    const board = await this.#store.download('board', import('../render/board_view'), retry);
     if (this.#picture !== 'board' || this.#view !== null) return;
     if (board === null) {
       this.#store.send({ want: 'picture', picture: 'stage' });
-      this.#store.refuseLink(partMissing);
       return;
     }
     this.#view = new board.BoardView(this.#place, this.#intents);

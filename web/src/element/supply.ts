@@ -6,7 +6,7 @@ import { inTime } from '../engine/download';
 import type { EngineHost } from '../engine/engine';
 import { type EngineLoad, failedLoad, loadEngine } from '../engine/load';
 import { roomOf } from '../engine/recorded';
-import { readReel } from '../engine/reel';
+import { type Reel, readFirstActs, readReel } from '../engine/reel';
 import type { Stored } from '../engine/stored';
 import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
@@ -26,6 +26,8 @@ export interface Coming {
 export interface Receiver {
   /** Something waits for the engine. */
   engineWanted(): void;
+  /** The recordings of free play's first acts can be played now. */
+  recordedActsArrived(): void;
   /** Another story is chosen, and has to be downloaded. Null is the first one. */
   storyWanted(name: string | null): void;
 }
@@ -60,9 +62,18 @@ export class Supply {
     const text = await (coming ?? this.#stored.fetch(`${story}.reel`));
     if (text === null) return null;
     const reel = readReel(text);
-    if (story !== FREE_PLAY_REEL) this.#fromReels.set(story, { listing: reel.listing, text: reel.text });
+    if (story === FREE_PLAY_REEL) void this.#addFirstActs(reel);
+    else this.#fromReels.set(story, { listing: reel.listing, text: reel.text });
     if (reel.next !== null) this.#next.set(story, reel.next);
     return roomOf(reel, this.#cards, this.#receiver);
+  }
+
+  /** If they do not come, the first act waits for the engine like any other. */
+  async #addFirstActs(reel: Reel): Promise<void> {
+    const text = await this.#stored.fetch(`${FREE_PLAY_REEL}.acts`);
+    if (text === null) return;
+    reel.firstActs = readFirstActs(text, reel);
+    this.#receiver.recordedActsArrived();
   }
 
   /** The list of all shipped stories: their cards, or without those the plain list. Empty if neither can be loaded. */

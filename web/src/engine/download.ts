@@ -33,3 +33,8 @@ export async function download(address: string | URL): Promise<ReadableStream<Ui
     cancel: () => reader.cancel(),
   });
 }
+
+/** Compiles a WebAssembly module while it arrives, whatever content type the server has given it. */
+export function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
+  return WebAssembly.compileStreaming(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }));
+}

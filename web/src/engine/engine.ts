@@ -99,6 +99,8 @@ export interface Session {
   holds?(position: number): boolean;
   /** Reels only: the time (µs) of the next position, if that was not recorded. */
   lasts?(position: number): number;
+  /** Reels only: the one place at which this line can be done, if it was recorded. */
+  placeOfRecorded?(line: string): Mark | null;
   /** The time line from a position on. `joined` appends it to the earlier part. */
   timeline(from: number): TimelinePart;
   /**

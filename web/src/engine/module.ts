@@ -2,7 +2,7 @@
 // (web/one_file.config.mjs).
 
 import { beside, hasPageBeside } from './beside';
-import { download, inTime } from './download';
+import { compile, download, inTime } from './download';
 
 /**
  * The package's folder has the engine packed with xz, a quarter smaller than with a server's gzip. A bundler publishes only
@@ -23,8 +23,4 @@ async function packedModule(): Promise<WebAssembly.Module> {
   unpacker.catch(async () => (await packed).cancel()).catch(() => {});
   const [bytes, { default: xz }] = await Promise.all([packed, unpacker]);
   return compile(new xz.XzReadableStream(bytes));
-}
-
-function compile(bytes: ReadableStream<Uint8Array>): Promise<WebAssembly.Module> {
-  return WebAssembly.compileStreaming(new Response(bytes, { headers: { 'content-type': 'application/wasm' } }));
 }

@@ -10,16 +10,21 @@ import PlannerWorker from './planner_worker?worker&inline';
 export class PlannerRefusal extends Error {}
 
 let compiling: Promise<WebAssembly.Module> | undefined;
+let isLoaded = false;
+
+export const isPlannerLoaded = (): boolean => isLoaded;
 
 /** Once per page; after a failure the next call tries again. */
 export function loadPlanner(): Promise<WebAssembly.Module> {
-  compiling ??= plannerModule().then(async (response) => {
-    if (!response.ok) throw new Error(`${response.url}: HTTP ${response.status}`);
-    return WebAssembly.compile(await response.arrayBuffer());
-  });
-  compiling.catch(() => {
-    compiling = undefined;
-  });
+  compiling ??= plannerModule();
+  compiling.then(
+    () => {
+      isLoaded = true;
+    },
+    () => {
+      compiling = undefined;
+    },
+  );
   return compiling;
 }
 

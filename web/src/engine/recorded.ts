@@ -1,9 +1,9 @@
 // Implements the engine's interface over a reel. That is enough to play one story; everything else waits for the real engine
 // (`EngineHost.recorded`).
 
-import type { Engine, EngineHost, Question, Seen, Session } from './engine';
-import type { Answer, ExplainedMetric, LogLine } from './explain';
-import type { Reel, ReelFrame } from './reel';
+import type { Engine, EngineHost, PartlyOpen, Question, Seen, Session } from './engine';
+import type { Answer, ExplainedMetric, LogLine, Narration } from './explain';
+import type { RecordedAct, Reel, ReelFrame } from './reel';
 import type { Board, Happened, Lanes, Mark, StoryListing, TimelinePart } from './view';
 
 /** `stories` is the list of shipped stories, or empty until that is loaded. */
@@ -51,8 +51,10 @@ const throwNeedsEngine = (): never => {
   throw needsEngine();
 };
 
+type StartedAct = PartlyOpen & { act: RecordedAct };
+
 export class RecordedSession implements Session {
-  readonly #reel: Reel;
+  #reel: Reel;
   #frame: ReelFrame;
 
   constructor(reel: Reel) {
@@ -60,8 +62,18 @@ export class RecordedSession implements Session {
     this.#frame = reel.frames[0] as ReelFrame;
   }
 
-  timeline(): TimelinePart {
-    return this.#reel.timeline;
+  timeline(from = 0): TimelinePart {
+    const { timeline } = this.#reel;
+    if (from === 0) return timeline;
+    const later = <T extends { position: number }>(all: T[]) => all.filter(({ position }) => position >= from);
+    return {
+      ...timeline,
+      // Four numbers each, beginning with the position.
+      moments: timeline.moments.filter((_, i, all) => (all[i - (i % 4)] as number) >= from),
+      captions: later(timeline.captions),
+      acts: later(timeline.acts),
+      findings: later(timeline.findings),
+    };
   }
 
   /** Shipped stories are short, so nothing needs to be merged by column. */
@@ -120,8 +132,8 @@ export class RecordedSession implements Session {
     return null;
   }
 
-  narration(): null {
-    return null;
+  narration(position: number): Narration | null {
+    return this.#at(position)?.narration ?? null;
   }
 
   suggestion(): null {
@@ -133,7 +145,7 @@ export class RecordedSession implements Session {
   }
 
   byHand(): string {
-    return '';
+    return this.#reel.byHand ?? '';
   }
 
   configs(): never {
@@ -174,12 +186,28 @@ export class RecordedSession implements Session {
     throw needsEngine();
   }
 
-  startAct(): never {
-    throw needsEngine();
+  placeOfRecorded(line: string): Mark | null {
+    return this.#reel.firstActs?.find((act) => act.line === line)?.at ?? null;
   }
 
-  finishAct(): never {
-    throw needsEngine();
+  /** `lines` may begin with the wait that leads from the position to the act's time. */
+  startAct(position: number, lines: string): StartedAct {
+    const line = lines.split('\n').at(-1);
+    const act = this.#reel.firstActs?.find((act) => act.line === line && act.at.position === position);
+    if (act === undefined) throw needsEngine();
+    return {
+      act,
+      advance: () => true,
+      advanceUntil: () => true,
+      progress: () => 100,
+      finish: throwNeedsEngine,
+      free() {},
+    };
+  }
+
+  finishAct(_position: number, { act }: StartedAct): Mark {
+    this.#reel = act.reel();
+    return act.end;
   }
 
   undoTo(): never {

@@ -2,8 +2,8 @@
 // at build time (tools/reels/record.mjs).
 
 import { type Clock, changed, type Slots } from './change';
-import type { Answer, LogLine } from './explain';
-import type { Board, Happened, Lanes, MomentKindView, StoryListing, TimelinePart } from './view';
+import type { Answer, LogLine, Narration } from './explain';
+import type { Board, Happened, Lanes, Mark, MomentKindView, StoryListing, TimelinePart } from './view';
 
 export interface Reel {
   /** The version of the engine that recorded it. */
@@ -18,6 +18,20 @@ export interface Reel {
   lanes: Lanes;
   happened: Happened[];
   frames: ReelFrame[];
+  /** As `Session.byHand` writes it; absent without an act. */
+  byHand?: string;
+  /** Free play only, once their file has arrived. */
+  firstActs?: RecordedAct[];
+}
+
+/** What follows when a line is the user's first act. */
+export interface RecordedAct {
+  line: string;
+  /** Where the line is done, and where it ends. */
+  at: Mark;
+  end: Mark;
+  /** The story's reel as it would be with this act. */
+  reel(): Reel;
 }
 
 /** One recorded position. Most idle positions are left out. */
@@ -31,6 +45,8 @@ export interface ReelFrame {
   readonly why: Record<string, Answer>;
   /** The log lines that end at this position. Like `why`, they hold text instead of messages. */
   readonly lines: LogLine[];
+  /** Only after a recorded act; as text too. */
+  readonly narration?: Narration | null | undefined;
 }
 
 interface WrittenReel extends Omit<Reel, 'frames'> {
@@ -39,11 +55,41 @@ interface WrittenReel extends Omit<Reel, 'frames'> {
 }
 
 export function readReel(text: string): Reel {
-  const { times, frames, ...reel } = JSON.parse(text) as WrittenReel;
-  const decoded: Pick<ReelFrame, 'board' | 'why' | 'lines'>[] = [];
+  return decodeReel(JSON.parse(text));
+}
+
+/** The file has only what differs from the story's reel: no frames before the act. */
+export function readFirstActs(text: string, story: Reel): RecordedAct[] {
+  const acts = JSON.parse(text) as (Omit<RecordedAct, 'reel'> & { reel: WrittenReel })[];
+  return acts.map(({ reel, ...act }) => ({
+    ...act,
+    reel() {
+      const isBefore = ({ position }: { position: number }) => position <= act.at.position;
+      const before = story.frames.filter(isBefore);
+      const after = decodeReel(reel, before.at(-1));
+      return {
+        ...story,
+        ...after,
+        firstActs: [],
+        text: story.text + after.text,
+        happened: [...story.happened.filter(isBefore), ...after.happened],
+        frames: [...before, ...after.frames],
+      };
+    },
+  }));
+}
+
+/** The first frame is a delta against `start`. */
+function decodeReel({ times, frames, ...reel }: WrittenReel, start?: ReelFrame): Reel {
+  const decoded: Pick<ReelFrame, 'board' | 'why' | 'lines' | 'narration'>[] = [];
   const clock: Clock = { names: times, now: 0 };
   const slots: Slots = [];
-  let shown: unknown = { board: null, why: null, lines: null };
+  let shown: unknown = {
+    board: start?.board ?? null,
+    why: start?.why ?? null,
+    lines: start?.lines ?? null,
+    narration: null,
+  };
   // Each frame is a delta against the one before. Decode lazily: the first picture needs only the first.
   const decode = (nth: number) => {
     for (const [, time, change] of frames.slice(decoded.length, nth + 1)) {
@@ -67,6 +113,9 @@ export function readReel(text: string): Reel {
       },
       get why() {
         return decode(nth).why;
+      },
+      get narration() {
+        return decode(nth).narration;
       },
     })),
   };

@@ -8,11 +8,13 @@ import type { Arrival, Branches } from './branches';
 import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
 import type { Draft } from './intent';
+import { listsOf } from './opening';
 import { pictureOf } from './picture';
 import type { Playing } from './playing';
 import type { Presenter } from './presenter';
 import type { PlayedAct, Run, Written } from './run';
-import { preparing, type Slices } from './slices';
+import type { SavedBranch, SavedWork } from './saved_work';
+import { type Opened, preparing, type Slices } from './slices';
 import type { Shown, StoryHead } from './state';
 import { openedViews } from './state';
 import { atOnce, holding, type Work } from './work';
@@ -37,16 +39,34 @@ export class Acting {
 
   /** One record, with the form's key, value and acks. */
   sendRecord(name: string): void {
+    const single = this.#singleRecordTo(name);
+    if (single !== null) this.produce(single);
+  }
+
+  /** The line that `sendRecord` would run. */
+  lineToSend(name: string): string | null {
+    const single = this.#singleRecordTo(name);
+    return single && this.#produceLine({ ...this.#presenter.state.draft, ...single });
+  }
+
+  #singleRecordTo(name: string): Partial<Draft> | null {
     const found = this.#presenter.state.shown?.board.partitions.find((partition) => partition.name === name);
-    if (found !== undefined)
-      this.produce({ topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' });
+    return found ? { topic: found.topic, partition: found.partition, count: '', rate: '', headers: '' } : null;
+  }
+
+  #produceLine(draft: Draft): string | null {
+    const { shown } = this.#presenter.state;
+    return shown === null || draft.topic === ''
+      ? null
+      : produceLine({ ...draft, from: sender(shown.board, draft.acks) });
   }
 
   produce(instead: Partial<Draft> = {}): void {
-    const { shown, draft: entered } = this.#presenter.state;
+    const { draft: entered } = this.#presenter.state;
     const draft = { ...entered, ...instead };
-    if (shown === null || draft.topic === '') return;
-    const error = this.act(produceLine({ ...draft, from: sender(shown.board, draft.acks) }));
+    const line = this.#produceLine(draft);
+    if (line === null) return;
+    const error = this.act(line);
     if (error !== null) {
       this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
       this.#presenter.ask();
@@ -176,6 +196,22 @@ export class Acting {
       },
       at === 'here' ? this.#presenter.state.shown?.time : 0,
     );
+  }
+
+  /** Shows what was saved before a reload. `done` hears whether the engine could play it. */
+  restore({ branches, view }: SavedWork, done: (isRestored: boolean) => void): void {
+    const { text, byHand, at } = branches.all.find(({ id }) => id === branches.current) as SavedBranch;
+    const { room } = this.#presenter;
+    const show = (opened: Opened) => {
+      if ('error' in opened) return done(false);
+      opened.run.reach(at.position);
+      if (opened.run.timeline.end.position < at.position) return done(false);
+      const arrival = this.#branches.restore(branches, opened.run);
+      this.#presenter.set({ ...listsOf(room.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
+      this.#arrive(arrival);
+      done(true);
+    };
+    this.#slices.open(room, [branches.texts[text] ?? '', byHand], show, at.time);
   }
 
   #arrive(arrival: Arrival | null): void {

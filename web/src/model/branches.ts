@@ -6,7 +6,8 @@ import type { EngineHost } from '../engine/engine';
 import type { ActMark, Mark } from '../engine/view';
 import { actsAfter, type Branch, isSameStory, isWorthKeeping, lastAct, type Parting } from './branch';
 import type { Presenter } from './presenter';
-import type { Run } from './run';
+import { Run } from './run';
+import type { SavedBranches } from './saved_work';
 import type { State, StoryHead } from './state';
 
 /** How many runs, besides the one on screen, stay in the engine's memory. */
@@ -177,6 +178,43 @@ export class Branches {
     this.#presenter.set(this.listed());
   }
 
+  /** Null while no run is on screen. */
+  saved(): SavedBranches | null {
+    if (this.#current === null) return null;
+    this.#savePlace();
+    const heads = [...new Set(this.#all.map(({ story }) => story))];
+    const texts = [...new Set(this.#all.map(({ run }) => run.story))];
+    return {
+      // The head of a shipped story is its whole card, with a picture.
+      heads: heads.map((head) => head && { name: head.name, title: head.title, summary: head.summary }),
+      texts,
+      all: this.#all.map(({ run, story, ...rest }) => ({
+        ...rest,
+        ...run.saved(),
+        head: heads.indexOf(story),
+        text: texts.indexOf(run.story),
+      })),
+      current: this.#current.id,
+      undone: this.#undone,
+    };
+  }
+
+  /** Replaces all branches. `shown` is the current one, computed; the others sleep until they are visited. */
+  restore({ heads, texts, all, current, undone }: SavedBranches, shown: Run): Arrival {
+    this.free();
+    this.#listen();
+    const { engine } = this.#presenter.room;
+    this.#all = all.map(({ head, text, byHand, played, ...rest }) => ({
+      ...rest,
+      story: heads[head] ?? null,
+      run: rest.id === current ? shown : Run.asleep(engine, texts[text] ?? '', { byHand, played }),
+    }));
+    this.#count = Math.max(...all.map(({ id }) => id));
+    this.#undone = undone;
+    const here = this.#all.find(({ id }) => id === current) as Kept;
+    return this.#arrive(here, here.at);
+  }
+
   /** The engine panicked and lost all sessions. The store rebuilds the one on screen. */
   #lost(): void {
     for (const one of this.#all) if (one !== this.#current) one.run.lost();
@@ -204,13 +242,17 @@ export class Branches {
     return { branches, branch: here?.id ?? null, compared: compared?.id ?? null, undone };
   }
 
-  #add(run: Run, story: StoryHead | null, parted: Parting | null): Kept {
+  #listen(): void {
     const { room } = this.#presenter;
     if (!this.#listening.has(room))
       this.#listening.set(
         room,
         room.onRestart(() => this.#lost()),
       );
+  }
+
+  #add(run: Run, story: StoryHead | null, parted: Parting | null): Kept {
+    this.#listen();
     this.#count += 1;
     const acts = actsAfter(run.timeline, parted?.position);
     const at = run.timeline.begin;

@@ -1,7 +1,8 @@
 // The switch from reel to engine. A shipped story plays from its reel at once. Intents that need more are queued until the
-// engine has loaded and taken over at the current position.
+// engine has loaded and taken over at the current position. Free play's likeliest first acts are recorded too.
 
 import type { EngineHost } from '../engine/engine';
+import type { Mark } from '../engine/view';
 import type { Trouble } from '../text/trouble';
 import type { Intent } from './intent';
 import { listsOf } from './opening';
@@ -33,6 +34,8 @@ const ON_REEL: ReadonlySet<Intent['want']> = new Set([
 /** The reel has only part of what these show. */
 const BETTER_WITH_ENGINE: ReadonlySet<Intent['want']> = new Set(['select', 'ask', 'pace', 'idle-messages']);
 
+const isAct = ({ want }: Intent) => want === 'act' || want === 'send-record' || want === 'produce';
+
 export class Handover {
   readonly #presenter: Presenter;
   #waiting: Intent[] = [];
@@ -43,17 +46,30 @@ export class Handover {
     this.#presenter = presenter;
   }
 
+  /** Where the reel has a recording of this act. An act must not overtake one that waits. */
+  placeOfRecorded(line: string): Mark | null {
+    return this.#waiting.some(isAct) ? null : (this.#presenter.run?.placeOfRecorded(line) ?? null);
+  }
+
+  /** The acts that wait, in a form that can be sent again. */
+  get waitingActs(): Intent[] {
+    return this.#waiting.filter((intent) => isAct(intent) || intent.want === 'draft');
+  }
+
   /** Queues an intent that needs the engine, and returns whether it did. */
   keeps(intent: Intent): boolean {
     const { recorded } = this.#presenter.room;
     if (recorded === undefined) return false;
     if (intent.want === 'way-on') {
-      this.#presenter.set({ trouble: null });
+      this.#presenter.set({ trouble: null, waiting: true });
       recorded.engineWanted();
       return true;
     }
+    // Closing the message of a failed download gives up what waited for it.
+    if (intent.want === 'dismiss' && !this.#presenter.state.waiting) this.takeQueue();
+    if (intent.want === 'draft' && this.#waiting.some(isAct)) this.#waiting.push(intent);
     if (intent.want === 'story') {
-      this.#presenter.set({ waiting: true });
+      this.#presenter.set({ waiting: true, loading: 'story' });
       recorded.storyWanted(intent.listing.name);
       return true;
     }
@@ -66,9 +82,18 @@ export class Handover {
   }
 
   wait(intent: Intent): void {
+    // The form may change while its record waits. Later changes are queued too, so each record is sent as it was meant.
+    if (isAct(intent) && !this.#waiting.some(isAct))
+      this.#waiting.push({ want: 'draft', change: this.#presenter.state.draft });
     this.#waiting.push(intent);
-    this.#presenter.set({ waiting: true });
+    this.#presenter.set({ waiting: true, actsWaiting: this.#waiting.filter(isAct).length });
     this.#presenter.room.recorded?.engineWanted();
+  }
+
+  /** Empties the queue, and returns what was in it. */
+  takeQueue(): readonly Intent[] {
+    this.#presenter.set({ waiting: false, actsWaiting: 0 });
+    return this.#waiting.splice(0);
   }
 
   /** The engine has loaded. It becomes `due` when playback pauses or an intent needs it. */
@@ -78,9 +103,11 @@ export class Handover {
   }
 
   get due(): EngineHost | null {
-    const { playing, shown, selected } = this.#presenter.state;
+    const { playing, shown, selected, waiting } = this.#presenter.state;
     // Free play never stands still, and only the engine can inspect a selection.
-    return playing === null || selected !== null || shown?.live || this.#waiting.length > 0 ? this.#next : null;
+    return playing === null || selected !== null || shown?.live || waiting || this.#waiting.length > 0
+      ? this.#next
+      : null;
   }
 
   /** Moves the run to the engine, at the same position. Returns the queued intents. */
@@ -93,25 +120,23 @@ export class Handover {
       run.moveTo(room.engine);
       presenter.replan();
     }
-    const waited = this.#waiting;
-    this.#waiting = [];
-    presenter.set({ waiting: false, ...listsOf(room.engine) });
+    const waited = this.takeQueue();
+    presenter.set(listsOf(room.engine));
+    if (presenter.state.trouble?.kind === 'engine-did-not-load') presenter.set({ trouble: null });
     presenter.refresh();
     return waited;
   }
 
   /** Drops the queue, because another story was opened. */
   forget(): void {
-    this.#waiting = [];
     this.#next = null;
-    this.#presenter.set({ waiting: false });
+    this.takeQueue();
   }
 
-  /** The engine failed to load. Reports that if an intent was waiting; the reel plays on. */
+  /** The engine failed to load. Reports that if the user waits or has acted. The reel plays on, and the queue is kept. */
   refuse(trouble: Trouble): void {
-    if (this.#presenter.state.waiting) this.#presenter.set({ trouble });
-    this.#waiting = [];
-    this.#presenter.set({ waiting: false });
+    const { state, run } = this.#presenter;
+    if (state.waiting || (run?.acts.length ?? 0) > 0) this.#presenter.set({ trouble, waiting: false });
   }
 
   #isOnReel(intent: Intent): boolean {

@@ -46,7 +46,7 @@ export class Opening {
     const text = wanted !== null && 'text' in wanted ? wanted.text : null;
     const name = wanted !== null && 'name' in wanted ? wanted.name : null;
     if (text === null && library?.lacks(name)) {
-      this.#presenter.set({ waiting: true });
+      this.#presenter.set({ waiting: true, loading: 'story' });
       library.storyWanted(name);
       return;
     }
@@ -98,7 +98,9 @@ export class Opening {
     this.#presenter.replan();
     const { run } = this.#presenter;
     if (run === null) return;
-    this.#stand((at === null ? null : this.#markOf(at, run.timeline)) ?? firstPlace(run), at);
+    const asked = at === null ? null : this.#markOf(at, run.timeline);
+    this.#presenter.set({ openedAtSetUp: asked === null && head.name === null && run.story !== FREE_PLAY });
+    this.#stand(asked ?? firstPlace(run), at);
     this.prefill();
   }
 

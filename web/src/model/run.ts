@@ -66,6 +66,8 @@ export class Run {
   #awake: Session | null;
   /** How far it had been played when it went to sleep. */
   #played = 0;
+  /** What `byHand` gave when it went to sleep. Null if it was lost instead. */
+  #byHandAsleep: string | null = null;
   /** A clone that is played on in search of a moment. It becomes the run if one is found. */
   #ahead: { session: Session; played: PlayedOn } | null = null;
   #timeline: Timeline | null = null;
@@ -80,11 +82,26 @@ export class Run {
   #tried: Tried | null = null;
   readonly lookAheadFor = LOOK_AHEAD;
 
-  constructor(engine: Engine, story: string, byHand = '', session = engine.open(story, byHand)) {
+  constructor(engine: Engine, story: string, byHand = '', session: Session | null = engine.open(story, byHand)) {
     this.#engine = engine;
     this.story = story;
     this.#byHand = byHand;
     this.#awake = session;
+  }
+
+  /** A run that is computed only when it is needed, from what `saved` gave. */
+  static asleep(engine: Engine, story: string, { byHand, played }: ReturnType<Run['saved']>): Run {
+    const run = new Run(engine, story, byHand, null);
+    run.#played = played;
+    run.#byHandAsleep = byHand;
+    return run;
+  }
+
+  /** What it takes, beside the story, to make this run again. A sleeping run sleeps on. */
+  saved(): { byHand: string; played: number } {
+    if (this.#awake === null && this.#byHandAsleep !== null)
+      return { byHand: this.#byHandAsleep, played: this.#played };
+    return { byHand: this.byHand(), played: this.timeline.end.position };
   }
 
   /** An independent copy of the run. */
@@ -135,6 +152,11 @@ export class Run {
   /** Whether the position can be shown: a reel does not have every one. */
   holds(position: number): boolean {
     return this.#session.holds?.(position) ?? true;
+  }
+
+  /** Where the reel has a recording of this act, if it has one. */
+  placeOfRecorded(line: string): Mark | null {
+    return this.#session.placeOfRecorded?.(line) ?? null;
   }
 
   /** Clamps a time to the span that a position covers. On a reel the next position may be missing. */
@@ -217,7 +239,9 @@ export class Run {
     return { scheduled: this.#session.scheduled(), next: this.#session.nextTimer(time) };
   }
 
-  digest(): string {
+  digest(position: number): string {
+    // Planning moves the session, so seek back even if the board is cached.
+    this.#session.board(position, nothingSeen);
     return this.#session.digest();
   }
 
@@ -396,6 +420,7 @@ export class Run {
   /** From a reel to the engine. */
   moveTo(engine: Engine): void {
     this.#engine = engine;
+    this.#played = this.timeline.end.position;
     this.rebuild();
   }
 
@@ -407,6 +432,7 @@ export class Run {
 
   /** Forgets the session without freeing it, as after a panic. */
   lost(): void {
+    if (this.#awake !== null) this.#byHandAsleep = null;
     this.#ahead = null;
     this.#awake = null;
     this.#changedFrom(0);
@@ -416,9 +442,11 @@ export class Run {
   /** Frees the session. It is replayed when next needed. */
   sleep(): void {
     if (this.#awake === null) return;
-    this.#played = this.timeline.end.position;
+    const { byHand, played } = this.saved();
     this.free();
     this.lost();
+    this.#played = played;
+    this.#byHandAsleep = byHand;
   }
 
   get #session(): Session {

@@ -23,7 +23,7 @@ import type {
   StoryError,
   StoryListing,
 } from '../engine/view';
-import type { Trouble } from '../text/trouble';
+import type { Part, Trouble } from '../text/trouble';
 import type { Stopped } from './beyond';
 import type { Branch } from './branch';
 import type { OpenConsole } from './console';
@@ -119,6 +119,8 @@ export interface State {
   /** Playing has stopped at the end of the run, because nothing happens for a while. */
   stopped: Stopped | null;
   touched: boolean;
+  /** A story of somebody's own was opened where its set-up ends. */
+  openedAtSetUp: boolean;
   /** The story on screen was opened by a link. */
   fromLink: boolean;
   selected: Thing | null;
@@ -170,6 +172,10 @@ export interface State {
   reducedMotion: boolean;
   /** Something that was asked for waits for the engine. */
   waiting: boolean;
+  /** How many of the user's acts are among that. */
+  actsWaiting: number;
+  /** A part of the page that the user waits for. */
+  loading: Part | null;
   /** Percent computed of a long run that is being opened. */
   opening: number | null;
   /** For the live region: changes on step, pause and stop only. */
@@ -190,6 +196,7 @@ export const initialState: State = {
   passing: null,
   stopped: null,
   touched: false,
+  openedAtSetUp: false,
   fromLink: false,
   selected: null,
   also: [],
@@ -223,6 +230,8 @@ export const initialState: State = {
   diskLayer: false,
   reducedMotion: false,
   waiting: false,
+  actsWaiting: 0,
+  loading: null,
   opening: null,
   spoken: '',
 };

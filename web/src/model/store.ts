@@ -3,10 +3,11 @@
 
 import type { Engine, EngineHost, Seen } from '../engine/engine';
 import type { Suggestion } from '../engine/explain';
-import type { StoryError } from '../engine/view';
+import type { Mark, StoryError } from '../engine/view';
 import type { Trouble, TroubleText } from '../text/trouble';
 import { Acting } from './acting';
 import { Branches } from './branches';
+import { type Download, Downloads } from './downloads';
 import { FREE_PLAY } from './free_play';
 import { Handover } from './handover';
 import type { Intent } from './intent';
@@ -17,11 +18,17 @@ import { Opening, type Wanted } from './opening';
 import { Playing } from './playing';
 import { Presenter } from './presenter';
 import type { Run, Tried, Written } from './run';
+import { hasWork, type SavedWork } from './saved_work';
 import { Slices } from './slices';
 import type { State, StoryHead } from './state';
+import { noStorage, type TabStorage } from './tab_storage';
 import { sameThing } from './thing';
 
 export class Store {
+  /** For what has to outlive a reload. */
+  readonly storage: TabStorage;
+  readonly download: Download;
+  readonly #downloads: Downloads;
   readonly #presenter: Presenter;
   readonly #playing: Playing;
   readonly #branches: Branches;
@@ -34,8 +41,11 @@ export class Store {
   #stopListening: () => void;
   #tried: Tried | null = null;
 
-  constructor(room: EngineHost, show: (state: State) => void, reducedMotion = false) {
+  constructor(room: EngineHost, show: (state: State) => void, reducedMotion = false, storage = noStorage) {
+    this.storage = storage;
     this.#presenter = new Presenter(room, show, reducedMotion);
+    this.#downloads = new Downloads(this.#presenter);
+    this.download = this.#downloads.download;
     this.#handover = new Handover(this.#presenter);
     this.#playing = new Playing(
       this.#presenter,
@@ -61,8 +71,7 @@ export class Store {
   }
 
   get digest(): string | null {
-    if (this.#presenter.room.recorded !== undefined) return null;
-    return this.#guarded(() => this.#presenter.run?.digest() ?? null) ?? null;
+    return this.read((run, { shown }) => shown && run.digest(shown.position));
   }
 
   get storyText(): string | null {
@@ -113,7 +122,38 @@ export class Store {
   }
 
   refuseLink(words: TroubleText): void {
+    if (this.state.actsWaiting === 0) this.#presenter.set({ waiting: false });
     this.#guarded(() => this.#links.refuse(words));
+  }
+
+  /** Says that the user waits, unless the engine runs already. */
+  awaitEngine(): void {
+    if (this.#presenter.room.recorded !== undefined) this.#presenter.set({ waiting: true });
+  }
+
+  /** What was asked for could not be downloaded. The run on screen stays. */
+  downloadFailed(trouble: Trouble, retry: () => void): void {
+    this.#presenter.set({ waiting: false, loading: null });
+    this.#downloads.fail(trouble, retry);
+  }
+
+  /** Null if nothing would be lost by a reload. */
+  savedWork(): SavedWork | null {
+    const branches = hasWork(this.state) ? this.#guarded(() => this.#branches.saved()) : null;
+    if (!branches) return null;
+    const { selected, openPartition, pace, idleMessages, diskLayer, draft } = this.state;
+    const view = { selected, openPartition, pace, idleMessages, diskLayer, draft };
+    return { format: 1, branches, view, waiting: this.#handover.waitingActs };
+  }
+
+  /** Needs the engine. `failed` is called if that cannot play the work any more. */
+  restore(work: SavedWork, failed: () => void): void {
+    this.#guarded(() =>
+      this.#acting.restore(work, (isRestored) => {
+        if (!isRestored) return failed();
+        for (const intent of work.waiting) this.#handle(intent);
+      }),
+    );
   }
 
   /** The call during which the engine panicked. */
@@ -152,7 +192,10 @@ export class Store {
   }
 
   send(intent: Intent): void {
-    if (intent.want === 'way-on' && this.#links.asks) this.#guarded(() => this.#links.playAnyway());
+    if (intent.want === 'way-on' && this.#downloads.retry()) return;
+    const recorded = this.#placeOfRecorded(intent);
+    if (recorded !== null) this.#guarded(() => this.#actOnReel(intent, recorded));
+    else if (intent.want === 'way-on' && this.#links.asks) this.#guarded(() => this.#links.playAnyway());
     else if (this.#handover.keeps(intent)) this.#takeOver();
     else this.#guarded(() => this.#handle(intent));
   }
@@ -167,6 +210,14 @@ export class Store {
     this.#takeOver();
   }
 
+  /** The recordings of first acts have loaded. One of them may be what waits. */
+  recordedActsAreThere(): void {
+    if (this.state.actsWaiting === 0 || !this.state.waiting) return;
+    this.#guarded(() => {
+      for (const intent of this.#handover.takeQueue()) this.send(intent);
+    });
+  }
+
   /** The engine could not be loaded; the reel goes on. */
   engineIsMissing(trouble: Trouble): void {
     this.#handover.refuse(trouble);
@@ -178,6 +229,7 @@ export class Store {
   }
 
   close(): void {
+    this.#downloads.close();
     this.#slices.stop();
     this.#stopListening();
     this.#playing.end();
@@ -385,10 +437,10 @@ export class Store {
 
   #follow({ action }: Suggestion): void {
     if (action.kind === 'stories') this.send({ want: 'find-story', open: true });
-    else if (action.kind === 'line') this.#menus.act(action.line);
+    else if (action.kind === 'line') this.send({ want: 'act', line: action.line });
     else {
-      this.#presenter.set({ draft: { ...this.state.draft, acks: action.acks } });
-      this.#acting.sendRecord(action.partition);
+      this.send({ want: 'draft', change: { acks: action.acks } });
+      this.send({ want: 'send-record', partition: action.partition });
     }
   }
 
@@ -405,6 +457,25 @@ export class Store {
     }
     const following = this.#presenter.storyAfter();
     if (following !== undefined) this.send({ want: 'story', listing: following });
+  }
+
+  #placeOfRecorded(intent: Intent): Mark | null {
+    if (this.#presenter.room.recorded === undefined) return null;
+    if (intent.want === 'act') return this.#handover.placeOfRecorded(intent.line);
+    const line = intent.want === 'send-record' ? this.#acting.lineToSend(intent.partition) : null;
+    return line === null ? null : this.#handover.placeOfRecorded(line);
+  }
+
+  /** The act is done where it was recorded, so that the engine later computes the very run that the user has seen. */
+  #actOnReel(intent: Intent, place: Mark): void {
+    // The reel may have been waiting at its end, from which the act leads away.
+    const waiting = this.#handover.takeQueue().filter(({ want }) => want !== 'play-on');
+    this.#playing.go(place);
+    // The idle seconds that were watched beyond this place are no branch.
+    this.#presenter.seen = place.position;
+    this.#handle(intent);
+    for (const other of waiting) this.send(other);
+    this.#presenter.room.recorded?.engineWanted();
   }
 
   #enter(room: EngineHost): void {

@@ -1,8 +1,9 @@
-// Loads the panels that the first picture does not need: when one is first drawn, or when the page is idle. Until then they
-// render as nothing.
+// Loads the panels that the first picture does not need: when one is first drawn, or when the page is idle. Until then a
+// notice stands in for each one that is needed.
 
 import { html, nothing } from 'lit/html.js';
-import { panelMissing } from '../text/trouble';
+import { inTime } from '../engine/download';
+import { panelMissing, partLoading } from '../text/trouble';
 
 type Loaded = typeof import('./panels');
 type Panels = Omit<Loaded, 'style'>;
@@ -22,7 +23,7 @@ function drawAgain(): void {
 
 /** Never rejects. */
 export function fetchPanels(): Promise<void> {
-  coming ??= import('./panels').then(
+  coming ??= inTime('the panels', import('./panels')).then(
     (loaded) => {
       panels = loaded;
       drawAgain();
@@ -56,6 +57,6 @@ export function onDemand<Name extends keyof Panels>(name: Name) {
     if (panels !== null) return (panels[name] as (...args: unknown[]) => unknown)(...args);
     if (!isNeeded) return nothing;
     void fetchPanels();
-    return isMissing ? html`<p class="loading" role="status">${panelMissing}</p>` : nothing;
+    return html`<p class="loading for-panel" role="status">${isMissing ? panelMissing : partLoading('panel')}</p>`;
   };
 }

@@ -9,6 +9,7 @@ import { pictureOf } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page, storyTitle } from '../text/page';
+import { partLoading } from '../text/trouble';
 import { caption } from './caption';
 import { header } from './header';
 import { icon } from './icon';
@@ -37,7 +38,7 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
   const { shown } = state;
   return html`<section class="playground ${bare ? 'bare' : ''}" aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => anywhereKey(event, state, send)}>
       ${bare ? nothing : header(state, send)}
-      <div class="cluster-room" ?hidden=${bare || !state.clusterOpen || state.waiting || state.opening !== null}></div>
+      <div class="cluster-room" ?hidden=${bare || !state.clusterOpen || state.waiting || state.loading === 'cluster' || state.opening !== null}></div>
       <div class="main">
         ${
           state.trouble === null
@@ -49,7 +50,7 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
                 state.trouble.kind === 'engine-stopped' ? state.faultLink : null,
               )
         }
-        ${state.waiting ? loading() : nothing}
+        ${state.loading !== null ? loading(partLoading(state.loading)) : state.waiting ? loading(page.loading(state.actsWaiting)) : nothing}
         ${state.editing === null ? progress(state.opening, send) : nothing}
         ${shown === null || shown.board.rulesOff.length === 0 ? nothing : notKafkaNote(shown.board.rulesOff, bare, send)}
         ${shown === null ? nothing : caption(state, send)}
@@ -68,9 +69,9 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
     ${help(state.helpOpen, state.helpOpen, send)}`;
 }
 
-/** Something waits for the engine. */
-export function loading(): TemplateResult {
-  return html`<p class="loading" role="status">${page.loading}</p>`;
+/** Says what the user waits for. */
+export function loading(words = page.loading()): TemplateResult {
+  return html`<p class="loading" role="status">${words}</p>`;
 }
 
 /** The side panels: stacked where there is room, otherwise behind tabs. */

@@ -163,9 +163,13 @@ export class BoardView {
   #fetchOverview(): void {
     if (this.#fetching) return;
     this.#fetching = true;
-    void import('./overview_view').then(({ OverviewView }) => {
-      if (!this.#root.isConnected) return;
-      const overview = new OverviewView(this.#stops, () => this.#sightChanged());
+    const retry = () => {
+      this.#fetching = false;
+      this.#fetchOverview();
+    };
+    void this.#intents.download('overview', import('./overview_view'), retry).then((loaded) => {
+      if (loaded === null || !this.#root.isConnected) return;
+      const overview = new loaded.OverviewView(this.#stops, () => this.#sightChanged());
       adopt(this.#root, overview.css);
       this.#processes.element.after(overview.element);
       this.#overview = overview;

@@ -2,6 +2,7 @@
 
 import type { Seen } from '../engine/engine';
 import type { Board } from '../engine/view';
+import type { Download } from '../model/downloads';
 import type { Thing } from '../model/thing';
 import type { Frame } from '../scene/frame';
 import { adopt } from './nodes';
@@ -12,6 +13,8 @@ import { Tip, tipCss } from './tip';
 import { Walk } from './walk';
 
 export interface PictureIntents {
+  /** For the scripts that only some pictures need. */
+  download: Download;
   /** With `add`, extends the selection. */
   select(thing: Thing, add: boolean): void;
   /** Opens a partition's row where only one can be open; null closes it. */

@@ -50,7 +50,7 @@ export interface Frame {
 export function frameOf(state: State, shown: Shown, canAct = true): Frame {
   const { selected, also, openPartition, reducedMotion, idleMessages, diskLayer, playing, pace } = state;
   return {
-    board: shown.board,
+    board: state.openedAtSetUp && !state.touched ? withoutSetUpTraffic(shown.board) : shown.board,
     time: shown.time,
     focus: shown.focus,
     selected,
@@ -72,6 +72,21 @@ export function frameOf(state: State, shown: Shown, canAct = true): Frame {
     glides: playing !== null && !reducedMotion,
     rushes: state.passing?.fold != null,
   };
+}
+
+const calmBoards = new WeakMap<Board, Board>();
+
+/**
+ * Where a set-up ends, its last handshakes and empty fetches are still under way. The picture on which an embed waits leaves
+ * them out, as they are not what the story is about. They appear once the reader moves.
+ */
+function withoutSetUpTraffic(board: Board): Board {
+  const calm = calmBoards.get(board) ?? {
+    ...board,
+    messages: board.messages.filter(({ parts }) => parts.some(({ records }) => records > 0)),
+  };
+  calmBoards.set(board, calm);
+  return calm;
 }
 
 /** Everything else that a picture shows follows from these. */

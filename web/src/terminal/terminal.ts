@@ -16,6 +16,7 @@ import type {
 import { waitBeforeAct } from '../model/acting';
 import { lastAct } from '../model/branch';
 import type { Store } from '../model/store';
+import { storedLines } from '../model/tab_storage';
 import { terminalWords as words } from '../text/terminal';
 
 const MAX_ENTRIES = 200;
@@ -35,7 +36,7 @@ export interface Entry {
 type Request = (shell: Shell, place: ShellPlace) => ConsoleReply;
 
 export class Terminal {
-  readonly history: string[] = [];
+  readonly history: string[];
   entries: Entry[] = [];
   editor: ConsoleEditor | null = null;
   readonly #store: Store;
@@ -49,6 +50,7 @@ export class Terminal {
 
   constructor(store: Store) {
     this.#store = store;
+    this.history = storedLines(store.storage, 'console');
   }
 
   /** The clients that run at the moment shown, with their output by then. */
@@ -194,6 +196,7 @@ export class Terminal {
     if (kind === 'history') entry.output.push({ kind: 'output', text: this.history.join('\n') });
     if (kind !== 'input' && kind !== 'job-end' && this.history.at(-1) !== command) {
       this.history.push(command);
+      this.#store.storage.write('console', this.history.slice(-500));
     }
     return entry;
   }

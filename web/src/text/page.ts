@@ -5,7 +5,8 @@ export const page = {
   playground: (story: string) => `Highwater: ${story}`,
 
   whatItIs: 'A simulated Apache Kafka cluster: play it, step back, produce records of your own, ask why.',
-  loading: 'Loading the engine …',
+  loading: (acts = 0) =>
+    `Loading the engine …${acts === 0 ? '' : acts === 1 ? ' Your action waits for it.' : ` ${acts} actions wait for it.`}`,
   opening: 'Computing the run …',
   stopOpening: 'Stop',
   story: 'Story',

@@ -20,12 +20,36 @@ export interface TroubleText {
   calm?: boolean;
 }
 
-/** A lazily loaded part failed to load. */
-export const partMissing: TroubleText = {
-  title: 'A part of this page could not be loaded.',
-  text: 'Nothing that was done is lost. The connection may be back by now: the same again is worth a try.',
-  way: 'first-story',
-};
+/** The parts of the page that are downloaded when they are needed. */
+const partNames = {
+  story: 'the story',
+  link: 'the reader of links',
+  editor: 'the editor',
+  share: 'the dialog for sharing',
+  finder: 'the story finder',
+  metrics: 'the charts of metrics',
+  cluster: 'Your cluster',
+  planner: 'the planner',
+  console: 'the console',
+  board: 'the board',
+  overview: 'the overview of partitions',
+  extension: 'the picture of controllers, groups and transactions',
+  panel: 'this panel',
+} as const;
+
+export type Part = keyof typeof partNames;
+
+export const partLoading = (part: Part): string => `Loading ${partNames[part]} …`;
+
+/** Its kind is `link`, by which the element's event has always reported it. */
+export const partMissing = (part: Part): Trouble => ({
+  kind: 'link',
+  words: {
+    title: 'A part of this page could not be loaded.',
+    text: `Missing: ${partNames[part]}. Nothing that was done is lost, and the connection may be back by now.`,
+    way: 'try-again',
+  },
+});
 
 /** Shown in place of a panel that failed to load. */
 export const panelMissing =

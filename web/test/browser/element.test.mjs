@@ -358,7 +358,7 @@ for (const [what, files] of [
     await page.unroute(files);
     await page.getByRole('button', { name: 'Try again' }).click();
     await engineThere(page);
-    assert.equal(await of(page, 'position'), place);
+    assert.match(await of(page, 'text'), /key=ord-1045/);
     assert.equal(await page.getByRole('alert').count(), 0);
     await page.close();
   });

@@ -65,6 +65,35 @@ test('code beside the name of a story, or after the element, is not taken for a 
   assert.match(first, /topic orders\.placed/);
 });
 
+test('an unmarked <pre> that is no story is the fallback of the first story', async (context) => {
+  const page = await blankPage(context);
+  const diagrams = ['producer --> broker 1 --> broker 2', 'cluster\n  broker 1\n  broker 2', 'cluster of three'];
+  const texts = await outcomes(page, diagrams.map((diagram) => element(`<pre>${diagram}</pre>`)).join(''));
+  for (const text of texts) assert.match(text, /topic orders\.placed/);
+});
+
+test('an enlarged root font, as in Material for MkDocs, does not enlarge the element', async (context) => {
+  const sizes = [];
+  for (const style of ['', 'html { font-size: 125% } body { font-size: 0.8rem }']) {
+    const page = await blankPage(context);
+    await page.addStyleTag({ content: `${style} highwater-playground { width: 688px }` });
+    await outcomes(page, element('', 'story="acks_0_1_and_all_wait_for_different_things"'));
+    const boxes = ['highwater-playground', '#headline', '.time-bar'].map((part) => page.locator(part).boundingBox());
+    sizes.push((await Promise.all(boxes)).map((box) => [box?.width, box?.height].map(Number).map(Math.round)));
+  }
+  assert.deepEqual(sizes[1], sizes[0]);
+});
+
+test('the first picture of a story of its own has no message of the set-up in it', async (context) => {
+  const page = await blankPage(context);
+  const text = 'cluster brokers=3\ntopic t assignment=1,2,3\nproducer till\nbegin\nproduce t a from=till\nsettle';
+  await outcomes(page, element(`<pre>${text}</pre>`));
+  const messages = page.locator('.st-motion .st-mover');
+  assert.equal(await messages.count(), 0);
+  await page.evaluate("document.querySelector('highwater-playground').step()");
+  await messages.first().waitFor({ state: 'attached' });
+});
+
 test('a story that cannot be played leaves the fallback, and a story file can take its place', async (context) => {
   const page = await blankPage(context);
   for (const [attributes, code, error] of [
@@ -89,7 +118,7 @@ test('on a published site the error is folded away', async (context) => {
   const page = await blankPage(context);
   // The same server under a name that is not one of a preview.
   await page.goto(page.url().replace('127.0.0.1', 'published.localhost'));
-  await outcomes(page, element('<pre>clustre</pre>'));
+  await outcomes(page, element('<pre class="language-highwater">clustre</pre>'));
   await page.getByText('This example cannot be played').waitFor();
   assert.deepEqual([await page.locator('pre').isVisible(), await page.getByRole('alert').isVisible()], [true, false]);
 });

@@ -30,7 +30,7 @@ beforeAll(async () => {
 it('there is a reel for every story, and the first of them is what an element shows by itself', async () => {
   const stories = engine.stories();
   expect([...files.keys()].sort()).toEqual(
-    ['all.stories', 'free_play.reel', ...stories.map(({ name }) => `${name}.reel`)].sort(),
+    ['all.stories', 'free_play.acts', 'free_play.reel', ...stories.map(({ name }) => `${name}.reel`)].sort(),
   );
   const cards: StoryCard[] = JSON.parse(await unpacked('all.stories'));
   const summaries = (all: StoryListing[]) => all.map(({ name, summary }) => [name, summary]).sort();

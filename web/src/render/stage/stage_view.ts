@@ -43,7 +43,6 @@ export class StageView {
   readonly #input: Input;
   readonly #intents: PictureIntents;
   readonly #send: Send;
-  readonly #missing: () => void;
   // Drawing may change the stage's height, which an observer must not do in its own callback.
   readonly #resized = new ResizeObserver(() => requestAnimationFrame(() => this.#resize()));
   #room: Room | null = null;
@@ -53,9 +52,7 @@ export class StageView {
   #records = 1;
   #extended: Staging | null = null;
 
-  /** `missing` is called if a script cannot be fetched. */
-  constructor(host: HTMLElement, intents: PictureIntents, send: Send, missing: () => void) {
-    this.#missing = missing;
+  constructor(host: HTMLElement, intents: PictureIntents, send: Send) {
     this.#intents = intents;
     this.#send = send;
     host.append(this.#root);
@@ -93,9 +90,8 @@ export class StageView {
   }
 
   async #extend(): Promise<void> {
-    const loaded = await import('./extended/staging').catch(() => null);
-    if (this.#frame === null || !this.#root.isConnected) return;
-    if (loaded === null) return this.#missing();
+    const loaded = await this.#intents.download('extension', import('./extended/staging'), () => void this.#extend());
+    if (loaded === null || this.#frame === null || !this.#root.isConnected) return;
     adopt(this.#root, loaded.style);
     this.#extended = loaded.staging;
     this.#scene = null;

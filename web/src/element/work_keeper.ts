@@ -1,0 +1,51 @@
+// Saves the user's work when the page is hidden or left, and finds it again after a reload.
+
+import { isSavedWork, type SavedWork } from '../model/saved_work';
+import type { Store } from '../model/store';
+import type { TabStorage } from '../model/tab_storage';
+import type { Linking } from './linking';
+
+const KEY = 'work';
+
+export class WorkKeeper {
+  readonly #storage: TabStorage;
+  readonly #linking: Linking;
+  readonly #store: () => Store | null;
+  readonly #listening = new AbortController();
+
+  constructor(storage: TabStorage, linking: Linking, store: () => Store | null) {
+    this.#storage = storage;
+    this.#linking = linking;
+    this.#store = store;
+    const { signal } = this.#listening;
+    addEventListener('pagehide', this.#save, { signal });
+    // Phones discard a hidden page without another event.
+    document.addEventListener('visibilitychange', () => document.hidden && this.#save(), { signal });
+  }
+
+  /** The work that belongs to this entry of the browser's history. */
+  find(): SavedWork | null {
+    const { entryId } = this.#linking.remembered;
+    if (!entryId) return null;
+    const saved = this.#storage.read(KEY) as { entryId?: unknown; work?: unknown } | null;
+    return saved?.entryId === entryId && isSavedWork(saved.work) ? saved.work : null;
+  }
+
+  forget(): void {
+    this.#storage.write(KEY, null);
+  }
+
+  end(): void {
+    this.#save();
+    this.#listening.abort();
+  }
+
+  readonly #save = (): void => {
+    const store = this.#store();
+    const { entryId } = this.#linking.remembered;
+    // Work that has not been restored yet stays as it is.
+    if (!entryId || store === null || store.state.shown === null || this.#linking.isOpening) return;
+    const work = store.savedWork();
+    this.#storage.write(KEY, work && { entryId, work });
+  };
+}

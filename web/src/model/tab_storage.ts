@@ -1,0 +1,41 @@
+// What outlives a reload: JSON values in the storage of the browser's tab. Only the playground's own page has one.
+
+export interface TabStorage {
+  /** Null if there is no such value. The caller checks its shape. */
+  read(key: string): unknown;
+  /** Null removes the value. False if the browser refuses. */
+  write(key: string, value: unknown): boolean;
+}
+
+/** An embed stores nothing. */
+export const noStorage: TabStorage = { read: () => null, write: () => true };
+
+/** Several copies of the playground may be served from one origin. */
+const nameOf = (key: string) => `highwater ${location.pathname.replace(/index\.html$/, '')} ${key}`;
+
+export const tabStorage: TabStorage = {
+  read(key) {
+    try {
+      return JSON.parse(sessionStorage.getItem(nameOf(key)) ?? 'null');
+    } catch {
+      return null;
+    }
+  },
+  write(key, value) {
+    try {
+      // An old value must not stand in for one that does not fit.
+      sessionStorage.removeItem(nameOf(key));
+      if (value !== null) sessionStorage.setItem(nameOf(key), JSON.stringify(value));
+      return true;
+    } catch {
+      // Storage is forbidden or full.
+      return value === null;
+    }
+  },
+};
+
+/** A stored list of texts, such as the console's history. */
+export function storedLines(storage: TabStorage, key: string): string[] {
+  const lines = storage.read(key);
+  return Array.isArray(lines) ? lines.filter((line) => typeof line === 'string') : [];
+}

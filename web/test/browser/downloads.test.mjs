@@ -1,0 +1,260 @@
+// @ts-check
+// Each file of dist in turn first hangs and then fails, during a run with acts in it. The page keeps answering, says what it waits
+// for, keeps the run, and goes on after "Try again".
+//
+// An undisturbed tour finds out which step downloads which file, so a new file is covered as soon as some step needs it.
+
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { after, test } from 'node:test';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { broker, control, desktop, editor, menu, openTool } from './controls.mjs';
+import { of, openEmbed, openPage, openSite, shown } from './site.mjs';
+
+/** @import { Locator, Page, Route } from 'playwright-core' */
+/**
+ * @typedef {object} Step
+ * @property {(page: Page) => Promise<unknown>} start
+ * @property {(page: Page) => Promise<unknown>} isDone
+ * @property {(page: Page) => Promise<unknown>} [retry] Where there is no button "Try again". The panels try again by themselves.
+ * @property {boolean} [leavesRun] It opens another run.
+ */
+
+const site = await openSite();
+after(() => site.close());
+
+const STORY = 'replication_factor_one';
+const ACTS = /key=ord-1045.*crash b3/s;
+
+/** @param {(page: Page) => Locator} locate @returns {Step['isDone']} */
+const sees = (locate) => (page) => locate(page).first().isVisible();
+/** @param {RegExp} words @returns {Step['isDone']} */
+const runHas = (words) => async (page) => words.test((await of(page, 'text')) ?? '');
+/** @param {string} name @param {(page: Page) => Locator} result @returns {Step} */
+const tool = (name, result) => ({ start: (page) => openTool(page, name), isDone: sees(result) });
+/** @param {string} text @param {string} drawn @returns {Step} */
+const ownStory = (text, drawn) => ({
+  async start(page) {
+    if (await control(page, 'Stage').isVisible()) await control(page, 'Stage').click();
+    await openTool(page, 'Story text');
+    await editor(page).fill(text);
+    await control(page, 'Run it').click();
+  },
+  isDone: sees((page) => page.locator(drawn)),
+  leavesRun: true,
+});
+
+/** @type {Step[]} */
+const acting = [
+  { start: (page) => page.goto(site.address, { waitUntil: 'commit' }), isDone: sees((page) => broker(page, 1)) },
+  { start: (page) => control(page, 'Send a record').click(), isDone: runHas(/key=ord-1045/) },
+  { start: (page) => page.locator('[data-broker="3"] [data-verb="crash"]').click(), isDone: runHas(ACTS) },
+];
+
+/** What the first picture and the first acts need. */
+const FOR_ACTING = /playground\.js|mounted|engine|wasm|xz|catalog|free_play/;
+/** These use the files that the page downloads by itself once the engine runs. @type {Step[]} */
+const afterPrefetch = [
+  { start: (page) => broker(page, 1).click(), isDone: sees(menu) },
+  {
+    start: (page) => control(page, 'Share').click(),
+    isDone: sees((page) => page.getByRole('dialog', { name: /Share/ })),
+  },
+  { start: (page) => control(page, 'Stories').click(), isDone: sees((page) => page.locator(`[data-story=${STORY}]`)) },
+];
+
+/** @type {Step[]} */
+const onDemand = [
+  ...afterPrefetch,
+  tool('Story text', editor),
+  tool('Console', (page) => page.getByLabel('Kafka command')),
+  tool('Metrics', (page) => page.getByRole('dialog', { name: /Metrics/i })),
+  { start: (page) => control(page, 'Board').click(), isDone: sees((page) => page.locator('.hw-board')) },
+  {
+    async start(page) {
+      await control(page, 'Your cluster').click();
+      // The example is pressed whenever the page gets that far.
+      control(page, 'Try an example')
+        .click()
+        .catch(() => {});
+    },
+    isDone: sees((page) => page.getByText(/partitions lack a copy/)),
+    retry: (page) => control(page, 'Try an example').click(),
+  },
+  {
+    start: (page) =>
+      page.locator('highwater-playground').evaluate((one, name) => one.setAttribute('link', name), '#v1.x'),
+    isDone: sees((page) => page.getByText(/link is damaged/)),
+  },
+  ownStory('cluster brokers=3\ntopic many partitions=60', '.hw-overview'),
+  ownStory('cluster brokers=1 controllers=3', '.st-quorum b'),
+];
+
+/** @param {string} url */
+const fileOf = (url) => new URL(url).pathname.replace(new URL(site.address).pathname, '');
+/** @param {Page} page */
+const loadingNotice = (page) => page.getByText(/^\s*Loading /).filter({ visible: true });
+/** @param {Page} page */
+const failureNotice = (page) => page.getByText(/could not be loaded|did not work/).filter({ visible: true });
+
+/** Polls until one of the conditions holds, and gives its index. @param {(() => Promise<unknown>)[]} conditions */
+async function firstOf(...conditions) {
+  for (
+    const deadline = Date.now() + Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
+    Date.now() < deadline;
+    await sleep(50)
+  ) {
+    for (const [index, holds] of conditions.entries()) if (await holds().catch(() => false)) return index;
+  }
+  throw new Error(`none of these came true: ${conditions.join(', ')}`);
+}
+
+/** @param {Page} page @param {Step} step */
+async function take(page, step) {
+  await step.start(page);
+  await firstOf(() => step.isDone(page));
+  await close(page);
+}
+
+/** The step that first downloads each file; null for the files that the page fetches by itself. */
+async function tour() {
+  /** @type {Map<string, Step | null>} */
+  const stepOf = new Map();
+  const { page } = await openPage(site, desktop);
+  /** @type {Step | null} */
+  let current = null;
+  page.on('request', (request) => {
+    const file = fileOf(request.url());
+    if (!stepOf.has(file)) stepOf.set(file, current);
+  });
+  for (const step of acting) await take(page, step);
+  // The link's writer and the stories' texts come last.
+  await firstOf(async () => page.url().includes('#v') && stepOf.has('highwater-playground.story_texts.js'));
+  for (current of onDemand) await take(page, current);
+  await page.close();
+  return stepOf;
+}
+
+/** @param {Page} page */
+async function close(page) {
+  if (await page.locator('dialog[open]').count()) await page.keyboard.press('Escape');
+  if (await page.locator('.cluster-room').isVisible()) await control(page, 'Free play').click();
+}
+
+/**
+ * Lets files hang on this page, then fail, and later arrive.
+ * @param {Page} page @param {string[]} files
+ */
+async function obstruct(page, files) {
+  const server = { state: 'hangs', held: /** @type {Route[]} */ ([]) };
+  await page.route(
+    (url) => files.includes(fileOf(url.href)),
+    (route) => {
+      if (server.state === 'hangs') server.held.push(route);
+      else void (server.state === 'fails' ? route.fulfill({ status: 503 }) : route.continue());
+    },
+  );
+  return server;
+}
+
+/** @param {Page} page @param {Awaited<ReturnType<typeof obstruct>>} server @param {Step[]} steps */
+async function goThrough(page, server, steps) {
+  const fail = async () => {
+    // This returns only if the page's timers run while the file hangs.
+    await page.evaluate(() => new Promise((resolve) => setTimeout(resolve)));
+    server.state = 'fails';
+    for (const route of server.held) await route.fulfill({ status: 503 });
+  };
+  const isHanging = () => server.state === 'hangs' && server.held.length > 0;
+  const saysItWaits = async () => isHanging() && loadingNotice(page).first().isVisible();
+  const saysItFailed = async () => server.state === 'fails' && failureNotice(page).first().isVisible();
+
+  for (const step of steps) {
+    const isDone = () => step.isDone(page);
+    await step.start(page);
+    if ((await firstOf(isDone, saysItWaits, saysItFailed)) === 1) await fail();
+    if ((await firstOf(isDone, saysItFailed)) === 1) {
+      if (!acting.includes(step) && !step.leavesRun) assert.match(await of(page, 'text'), ACTS);
+      server.state = 'answers';
+      const again = control(page, 'Try again');
+      await ((await again.isVisible()) ? again.click() : step.retry?.(page));
+      await firstOf(isDone);
+      assert.equal(await failureNotice(page).count(), 0);
+    }
+    await close(page);
+  }
+  await firstOf(async () => server.held.length > 0);
+  // The page has done without the file.
+  if (isHanging()) await fail();
+  if (!steps.some(({ leavesRun }) => leavesRun)) assert.match(await of(page, 'text'), ACTS);
+}
+
+/** @param {(page: Page) => Promise<void>} work */
+async function withoutUncaughtErrors(work) {
+  const { page } = await openPage(site, desktop);
+  /** @type {string[]} */
+  const errors = [];
+  page.on('pageerror', (error) => errors.push(String(error)));
+  await work(page).finally(() => page.close());
+  assert.deepEqual(errors, []);
+}
+
+const stepOf = await tour();
+const [packed, plain] = ['highwater-playground.wasm.xz', 'highwater-playground.wasm'];
+/** Other pages and their files. All stories' reels are loaded alike, so one test below stands for them. */
+const notOfThePage = /\.html$|^gallery\.|^stories$|^stories\/(?!free_play).*\.reel$/;
+const files = readdirSync('dist', { recursive: true })
+  .map((name) => String(name).replaceAll('\\', '/'))
+  .filter((file) => !notOfThePage.test(file));
+
+test('the tour downloads every file, except the plain module', () => {
+  assert.deepEqual(
+    files.filter((file) => !stepOf.has(file)),
+    [plain],
+  );
+});
+
+for (const file of files.filter((file) => file === plain || stepOf.get(file) === null)) {
+  test(`${file} hangs, then fails`, () =>
+    withoutUncaughtErrors(async (page) => {
+      // The plain module is asked for only when the packed one has failed.
+      const server = await obstruct(page, file === plain ? [packed, plain] : [file]);
+      await goThrough(page, server, FOR_ACTING.test(file) ? acting : [...acting, ...afterPrefetch]);
+    }));
+}
+
+// A page load is dear. Files of different steps can take their turns on one page, because each is first needed by its step.
+const filesOfSteps = onDemand.map((step) => ({ step, own: files.filter((file) => stepOf.get(file) === step) }));
+for (let round = 0; filesOfSteps.some(({ own }) => own.length > round); round++) {
+  const turns = filesOfSteps.flatMap(({ step, own }) => own.slice(round, round + 1).map((file) => ({ step, file })));
+  test(`files that come on demand, round ${round + 1}`, (context) =>
+    withoutUncaughtErrors(async (page) => {
+      for (const step of acting) await take(page, step);
+      for (const { step, file } of turns) {
+        await context.test(`${file} hangs, then fails`, async () =>
+          goThrough(page, await obstruct(page, [file]), [step]),
+        );
+      }
+    }));
+}
+
+test("an embed's reel hangs, then fails: the engine plays the story", async () => {
+  const { page } = await openEmbed(site, '', desktop);
+  const held = new Promise((resolve) => page.route(`**/${STORY}.reel`, resolve));
+  await page.evaluate(`document.body.innerHTML = '<highwater-playground story="${STORY}" controls="minimal">'`);
+  await page.getByText('Loading the story').waitFor();
+  await (await held).fulfill({ status: 503 });
+  await shown(page);
+  assert.match(await of(page, 'text'), /topic notes/);
+  await page.close();
+});
+
+test('a story file that fails can be tried again', async () => {
+  const { page } = await openEmbed(site, '', desktop);
+  await page.route('**/own.story', (route) => route.fulfill({ body: 'cluster brokers=1' }));
+  await page.route('**/own.story', (route) => route.fulfill({ status: 503 }), { times: 1 });
+  await page.evaluate(`document.body.innerHTML = '<highwater-playground src="own.story">'`);
+  await control(page, 'Try again').click();
+  await shown(page);
+  await page.close();
+});

@@ -1,0 +1,50 @@
+// A download is given up when it stalls, and only then.
+
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { download, STALL_MS } from '../../src/engine/download';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => {
+  vi.useRealTimers();
+  vi.unstubAllGlobals();
+});
+
+/** A server that sends one byte after each of these pauses. Returns the signals of its requests. */
+function serve(pauses: number[]): AbortSignal[] {
+  const signals: AbortSignal[] = [];
+  vi.stubGlobal('fetch', async (_: string, { signal }: { signal: AbortSignal }) => {
+    signals.push(signal);
+    const pull = async (stream: ReadableStreamDefaultController) => {
+      const pause = pauses.shift();
+      if (pause === undefined) return stream.close();
+      await new Promise((resolve) => setTimeout(resolve, pause));
+      stream.enqueue(Uint8Array.of(120));
+    };
+    return new Response(new ReadableStream({ pull }));
+  });
+  return signals;
+}
+
+async function outcome(): Promise<string> {
+  const text = download('/module')
+    .then((body) => new Response(body).text())
+    .catch(String);
+  await vi.advanceTimersByTimeAsync(10 * STALL_MS);
+  return text;
+}
+
+test('a slow file may take longer than the limit while bytes keep arriving', async () => {
+  serve([STALL_MS - 1, STALL_MS - 1, STALL_MS - 1]);
+  expect(await outcome()).toBe('xxx');
+});
+
+test('a file that stalls halfway fails, and its request is ended', async () => {
+  const signals = serve([1, 2 * STALL_MS]);
+  expect(await outcome()).toBe('Error: no answer for /module in 20 s');
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
+});
+
+test('a server that never answers fails', async () => {
+  vi.stubGlobal('fetch', () => new Promise(() => {}));
+  expect(await outcome()).toBe('Error: no answer for /module in 20 s');
+});

@@ -1,0 +1,146 @@
+// The first act of free play starts from a recording. The engine then goes on with exactly the run that it computes alone.
+
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import type { Engine, EngineHost } from '../../src/engine/engine';
+import { roomOf } from '../../src/engine/recorded';
+import { readFirstActs, readReel } from '../../src/engine/reel';
+import type { Mark } from '../../src/engine/view';
+import { FREE_PLAY } from '../../src/model/free_play';
+import type { Intent } from '../../src/model/intent';
+import type { Shown } from '../../src/model/state';
+import { Store } from '../../src/model/store';
+import { loadMessages } from '../../src/text/messages';
+// @ts-expect-error: a script without types.
+import { engineAndReels } from '../fixtures/engine_and_reels.mjs';
+
+let host: EngineHost;
+let [reelText, actsText] = ['', ''];
+let frames: ((now: number) => void)[] = [];
+let now = 0;
+
+beforeAll(async () => {
+  const { engine, files }: { engine: Engine; files: Map<string, Uint8Array<ArrayBuffer>> } = await engineAndReels();
+  const unpacked = (file: string) =>
+    new Response(new Blob([files.get(file) ?? '']).stream().pipeThrough(new DecompressionStream('gzip'))).text();
+  host = { engine, restart() {}, onRestart: () => () => {}, isDead: () => false };
+  [reelText, actsText] = await Promise.all([unpacked('free_play.reel'), unpacked('free_play.acts')]);
+  await loadMessages();
+});
+
+beforeEach(() => {
+  frames = [];
+  vi.stubGlobal('requestAnimationFrame', (work: (now: number) => void) => frames.push(work));
+  vi.stubGlobal('cancelAnimationFrame', () => {});
+});
+afterEach(() => vi.unstubAllGlobals());
+
+function playFor(ms: number): void {
+  for (const end = now + ms; now < end; ) {
+    now += 100;
+    for (const work of frames.splice(0)) work(now);
+  }
+}
+
+function freePlayOnReel() {
+  const reel = readReel(reelText);
+  const store = new Store(roomOf(reel, [], { engineWanted() {}, storyWanted() {} }), () => {});
+  store.open({ text: FREE_PLAY });
+  const actsArrive = () => {
+    reel.firstActs = readFirstActs(actsText, reel);
+    store.recordedActsAreThere();
+  };
+  return { store, actsArrive };
+}
+
+const shownOf = (store: Store) => store.state.shown as Shown;
+const placeOf = (store: Store): Mark => ({ position: shownOf(store).position, time: shownOf(store).time });
+const actsOf = (store: Store) => shownOf(store).timeline.acts.filter(({ byHand }) => byHand);
+const send: Intent = { want: 'send-record', partition: 'orders-0' };
+const sendWith = (acks: '0' | '1' | 'all'): Intent[] => [{ want: 'draft', change: { acks } }, send];
+const crash = (id: number): Intent[] => [{ want: 'act', line: `crash b${id}` }];
+
+test.each([
+  ['Send with acks=all', sendWith('all')],
+  ['Send with acks=1', sendWith('1')],
+  ['Send with acks=0', sendWith('0')],
+  ['Crash of broker 1', crash(1)],
+  ['Crash of broker 2', crash(2)],
+  ['Crash of broker 3', crash(3)],
+])('%s starts at once, and the engine takes over with the same picture and digest', (_, intents) => {
+  for (const [msBeforeAct, msAfterAct] of [
+    [0, 0],
+    [2_000, 2_500],
+    [20_000, 6_000],
+  ] as const) {
+    const { store, actsArrive } = freePlayOnReel();
+    actsArrive();
+    playFor(msBeforeAct);
+    for (const intent of intents) store.send(intent);
+    expect(store.state).toMatchObject({ waiting: false, playing: 'forwards', branches: [{}] });
+    expect(actsOf(store)).toHaveLength(1);
+    const { time } = placeOf(store);
+    expect(time - shownOf(store).timeline.begin.time).toBe(50_000);
+    playFor(msAfterAct);
+
+    const onReel = shownOf(store);
+    store.engineIsThere(host);
+    const { board, caption, happened } = shownOf(store);
+    expect(placeOf(store)).toEqual({ position: onReel.position, time: onReel.time });
+    expect([board, caption, happened]).toEqual([onReel.board, onReel.caption, onReel.happened]);
+    // Twice, because free play pauses when there is a record to lose.
+    for (let i = 0; i < 2; i++) {
+      store.send({ want: 'play', direction: 'forwards' });
+      playFor(15_000);
+    }
+    store.send({ want: 'pause' });
+    expect(shownOf(store).time).toBeGreaterThan(onReel.time + 1_000_000);
+
+    const alone = new Store(host, () => {});
+    alone.open({ text: FREE_PLAY });
+    alone.send({ want: 'at', at: '50ms' });
+    for (const intent of intents) alone.send(intent);
+    alone.send({ want: 'go-ahead', time: shownOf(store).time });
+    alone.send({ want: 'go', ...placeOf(store) });
+    expect(store.digest).toMatch(/^[0-9a-f]{16}$/);
+    expect(store.digest).toBe(alone.digest);
+    for (const one of [store, alone]) one.close();
+  }
+});
+
+test('an act that comes before the recordings starts when they arrive', () => {
+  const { store, actsArrive } = freePlayOnReel();
+  store.send(send);
+  expect([store.state.actsWaiting, actsOf(store)]).toEqual([1, []]);
+  actsArrive();
+  expect([store.state.waiting, actsOf(store).length]).toEqual([false, 1]);
+});
+
+test('later acts wait, also through a failed download, and each record keeps its acks', () => {
+  const { store, actsArrive } = freePlayOnReel();
+  actsArrive();
+  for (const intent of [...sendWith('all'), ...sendWith('1'), ...sendWith('0'), ...crash(2)]) store.send(intent);
+  expect(store.state).toMatchObject({ waiting: true, actsWaiting: 3 });
+  store.engineIsMissing({ kind: 'engine-did-not-load', detail: 'status 503' });
+  expect(store.state).toMatchObject({ waiting: false, trouble: { kind: 'engine-did-not-load' } });
+  store.send({ want: 'way-on' });
+  store.engineIsThere(host);
+  expect(actsOf(store).map(({ line }) => line.match(/ord-\d+|acks=\w+|crash b2/g)?.join(' '))).toEqual([
+    'ord-1045 acks=all',
+    'ord-1046 acks=1',
+    'ord-1047 acks=0',
+    'crash b2',
+  ]);
+});
+
+test('a recording that ends before the engine is there waits for it, and then plays on', () => {
+  const { store, actsArrive } = freePlayOnReel();
+  actsArrive();
+  store.send({ want: 'act', line: 'crash b1' });
+  playFor(60_000);
+  const { time, board } = shownOf(store);
+  expect(store.state.waiting).toBe(true);
+  expect(board.partitions[0]?.replicas.find(({ named }) => named)?.broker).toBe(2);
+  store.engineIsThere(host);
+  playFor(2_000);
+  expect(shownOf(store).time).toBeGreaterThan(time);
+});
