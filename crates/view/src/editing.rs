@@ -8,7 +8,7 @@ use crate::story::StoryError;
 
 #[derive(Serialize, Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Completion {
+pub struct StoryCompletion {
     /// The name of the command on the caret's line.
     pub command: Option<&'static str>,
     /// The text before the caret that a proposal replaces.
@@ -17,9 +17,9 @@ pub struct Completion {
 }
 
 /// `text` is a story up to the caret.
-pub fn complete(text: &str) -> Completion {
+pub fn complete(text: &str) -> StoryCompletion {
     let found = scenario::editing::complete::complete(text);
-    Completion { command: found.command.map(|spec| spec.name), typed: found.typed, proposals: found.proposals }
+    StoryCompletion { command: found.command.map(|spec| spec.name), typed: found.typed, proposals: found.proposals }
 }
 
 /// The story with another number of controllers; `combined` runs them in the brokers' processes.

@@ -114,7 +114,7 @@ fn declarations() -> String {
         ClientMark,
         Caption,
         crate::subjects::Subjects,
-        crate::editing::Completion,
+        crate::editing::StoryCompletion,
         ActMark,
         CommandListing,
         MenuListing,

@@ -3,7 +3,7 @@
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Completion, StoryError } from '../engine/view';
+import type { StoryCompletion, StoryError } from '../engine/view';
 import type { Store } from '../model/store';
 import { storyWords as words } from '../text/edit';
 import { fileText } from '../text/file_text';
@@ -27,7 +27,7 @@ export class StoryText {
   /** An error that only running the text found. */
   #runError: StoryError | null = null;
   #status = '';
-  #help: Completion = { command: null, typed: '', proposals: [] };
+  #help: StoryCompletion = { command: null, typed: '', proposals: [] };
   #area: HTMLTextAreaElement | null = null;
   #checkTimer: ReturnType<typeof setTimeout> | undefined;
   #isDraggedOver = false;

@@ -15,7 +15,6 @@ import type { Shell } from './shell';
 import type {
   Board,
   CommandListing,
-  Completion,
   ConfigListing,
   ConfigView,
   EventRule,
@@ -28,6 +27,7 @@ import type {
   Printed,
   RuleListing,
   Scheduled,
+  StoryCompletion,
   StoryError,
   StoryListing,
   TimelinePart,
@@ -57,7 +57,7 @@ export interface Engine {
   hasPastedNames(text: string): boolean;
   withReplacedNames(text: string, byHand: string): [text: string, byHand: string];
   /** Completions at the end of a story that is cut off at the caret. */
-  complete(text: string): Completion;
+  complete(text: string): StoryCompletion;
   storySummary(text: string): string;
   /** Kafka's safety rules that a run may switch off. */
   rules(): RuleListing[];

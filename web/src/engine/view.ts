@@ -966,7 +966,7 @@ processes: Array<string>,
  */
 topics: Array<string>, };
 
-export type Completion = { 
+export type StoryCompletion = { 
 /**
  * The name of the command on the caret's line.
  */
