@@ -118,7 +118,7 @@ fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
 pub fn compare(files: &[String]) -> Outcome<()> {
     let mut failures = Vec::new();
     let progress = progress::bar(files.len() as u64, "recordings");
-    for file in progress.wrap_iter(files.iter()) {
+    for file in files {
         let path = match PathBuf::from(file) {
             path if path.is_file() => path,
             _ => PathBuf::from(RECORDINGS).join(format!("{file}.jsonl")),
@@ -134,6 +134,7 @@ pub fn compare(files: &[String]) -> Outcome<()> {
         if let Err(error) = report(&recording, &comparison) {
             failures.push(error.0);
         }
+        progress.inc(1);
     }
     match failures.is_empty() {
         true => Ok(()),
