@@ -223,11 +223,19 @@ export class Presenter {
     return !byHand && this.storyAfter() !== undefined ? 'story' : 'play-on';
   }
 
+  /** Most steps add no event. The lines are then kept, so that they are neither formatted nor drawn again. */
+  #log(run: Run, position: number): Shown['log'] {
+    const { shown } = this.state;
+    const lastEvent = run.happened(position, 1).at(-1)?.position;
+    const isSame = shown?.timeline === run.timeline && shown.log.at(-1)?.lastPosition === lastEvent;
+    return isSame ? shown.log : run.log(position, LOG_LINES);
+  }
+
   /** Answers the user's question, or else the first about the selection, or else why the high watermark is where it is. */
   #side(run: Run, board: Board, focus: readonly string[]): Side {
     const { selected, asked, openPartition, sideOpen } = this.state;
     if (!sideOpen) return { log: [], question: null, answer: null, inspected: null, metrics: [] };
-    const log = run.log(board.position, LOG_LINES);
+    const log = this.#log(run, board.position);
     const inspected = selected === null ? null : run.inspect(board.position, this.sight, selected);
     const open = partitionInView(board, selected, openPartition, focus);
     let question = asked ?? inspected?.questions[0]?.question ?? null;

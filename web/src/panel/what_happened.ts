@@ -16,9 +16,10 @@ import { withTerms } from './terms';
 export function whatHappened({ shown, selected, openPartition }: State, off: string, send: Send): TemplateResult {
   if (shown === null) return html``;
   const inView = partitionInView(shown.board, selected, openPartition, shown.focus)?.name ?? '';
+  const isAtEvent = shown.log.at(-1)?.lastPosition === shown.position;
   return html`<section class="happened ${off}" part="what-happened" aria-labelledby="happened-title">
     <h3 id="happened-title">${page.whatHappened}</h3>
-    <div class="log">${guard([shown.log, inView], () => lines(shown, inView, send))}</div>
+    <div class="log">${guard([shown.log, isAtEvent, inView], () => lines(shown, inView, send))}</div>
   </section>`;
 }
 
