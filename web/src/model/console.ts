@@ -49,7 +49,7 @@ export const closedBefore: OpenConsole = { tool: 'describe', topic: null, client
 /** Tools that there is anything for: clients to look at, a plan to verify. */
 export function toolsOf(board: Board, acts: readonly ActMark[]): readonly Tool[] {
   const there: Partial<Record<Tool, boolean>> = {
-    'reassign verify': planOf(acts) !== '',
+    'reassign verify': hasReassigned(acts),
     'groups describe': board.groups !== undefined,
     'kafka-transactions list': board.producers.some(({ transaction }) => transaction),
     'describe-quorum': board.quorum !== undefined,
@@ -82,7 +82,7 @@ export function printingLine(
     case 'describe-quorum':
       return words(tool, option);
     case 'reassign verify':
-      return planOf(acts) === '' ? null : words(tool, planOf(acts));
+      return hasReassigned(acts) ? tool : null;
     case 'reassign generate': {
       const topics = topic === null ? [...new Set(board.partitions.map(({ topic }) => topic))] : [topic];
       const brokers = board.brokers.map(({ id }) => id).join(',');
@@ -98,15 +98,7 @@ export function printingLine(
   }
 }
 
-/** Where partitions were to go by the acts so far, the last word on each: `orders-0=4,2,3 orders-1=2,3`. */
-function planOf(acts: readonly ActMark[]): string {
-  const plan = new Map<string, string>();
-  for (const { line } of acts) {
-    const [, one, replicas] = /^reassign (\S+) .*?replicas=(\S+)/.exec(line) ?? [];
-    if (one !== undefined && replicas !== undefined) plan.set(one, replicas);
-    if (!line.startsWith('reassign plan ')) continue;
-    for (const [, partition, replicas] of line.matchAll(/(\S+-\d+)=([\d,]+)/g))
-      if (partition !== undefined && replicas !== undefined) plan.set(partition, replicas);
-  }
-  return [...plan].map(([partition, replicas]) => `${partition}=${replicas}`).join(' ');
+/** Whether there is a plan to verify. The engine collects it from the acts so far. */
+function hasReassigned(acts: readonly ActMark[]): boolean {
+  return acts.some(({ command }) => command === 'reassign' || command === 'reassign plan');
 }
