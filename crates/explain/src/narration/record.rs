@@ -164,9 +164,13 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
     let had_it =
         ledger.holders(batch).map(|(broker, ..)| broker).chain(ledger.removals(batch).into_iter().map(|it| it.broker));
     let had_it: Vec<BrokerId> = had_it.collect();
+    // A replica that a reassignment has deleted leaves no trace of what it had.
+    let record = batch.partition.and_then(|id| ledger.registration(id));
+    let is_sole =
+        |broker| record.is_some_and(|it| it.replicas.contains(&broker)) && had_it.iter().all(|it| *it == broker);
     let text = match lost.cause {
         Cause::TopicDeleted => return None,
-        Cause::NotCopied { appended_by, .. } if had_it.iter().all(|broker| *broker == appended_by) => {
+        Cause::NotCopied { appended_by, .. } if is_sole(appended_by) => {
             message!("narration-only-it-had", broker = appended_by.0)
         }
         cause => crate::loss::cause(&read_ledger::cause(cause)),
@@ -204,6 +208,10 @@ pub fn caption(situation: &Situation<'_>, is_at_risk: bool) -> Option<Caption> {
         return None;
     }
     let partition = record.partition.as_ref().and_then(|name| situation.partition(name));
+    if record.partition.is_some() && partition.is_none() {
+        // Its topic has been deleted.
+        return None;
+    }
     let mut caption = of_fate(situation, record, partition, is_at_risk);
     if let Some(partition) = partition {
         let is_elected = !situation.since(Kind::Elected, partition).is_empty();

@@ -192,8 +192,11 @@ impl Oracle {
         after: &Cluster,
     ) {
         let was_eligible = |broker| old.isr.contains(&broker) || old.elr.contains(&broker);
+        // A follower that completes a reassignment joins the ISR and replaces the removed leader in one step.
         let is_unclean = new.leader != old.leader
-            && new.leader.is_some_and(|leader| !was_eligible(leader) && !old.adding_replicas.contains(&leader));
+            && new
+                .leader
+                .is_some_and(|leader| !was_eligible(leader) && old.leader.is_none_or(|it| new.replicas.contains(&it)));
         let epoch = |cluster: &Cluster, broker| Some(cluster.metadata()?.brokers.get(&broker)?.broker_epoch);
         let has_restarted = |broker| epoch(after, broker).is_some() && epoch(before, broker) != epoch(after, broker);
         let departure = |oracle: &Oracle, broker: BrokerId| {

@@ -175,7 +175,7 @@ fn lost(view: &SessionView) -> BTreeSet<(String, u32)> {
 /// Follows a suggestion as the page would, and looks for what its words promise.
 fn works(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool {
     let before = view.board(position, &Seen::default());
-    let (counts, words_id) = (view.ledger(0).counts, short_id(&suggestion.words));
+    let (lost_before, words_id) = (lost(&view), short_id(&suggestion.words));
     let line = match &suggestion.action {
         Action::Stories => return true,
         Action::Line { line } => line.clone(),
@@ -200,7 +200,7 @@ fn works(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool 
     let saw =
         |kind| history.track().moments_from(position + 1).any(|it| it.kind == kind && it.partition.is_none_or(is_own));
     match words_id {
-        "try-crash-now" => view.ledger(0).counts.lost > counts.lost,
+        "try-crash-now" => !lost(&view).is_subset(&lost_before),
         "try-crash" => saw(MomentKind::LeaderChanged),
         "try-crash-followers" => saw(MomentKind::IsrChanged),
         "try-send" => saw(MomentKind::HighWatermarkMoved),
