@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { version } from '../../package.json';
 import { check } from './check';
 import { copy } from './copy';
+import { PLAN_HELP, plan } from './plan';
 
 const HELP = `Usage:
   highwater-playground check [--update] PATTERN...
@@ -12,11 +13,16 @@ const HELP = `Usage:
       --update writes the recorded output of .story files, and of stories in pages that have a line ---.
   highwater-playground copy FOLDER
       Copies the files that a site serves into FOLDER, such as static/highwater.
+${PLAN_HELP}
 
-Exit status: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
+Exit status of check and copy: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
 
 async function main(): Promise<number> {
+  const words = process.argv.slice(2);
+  const asksForHelp = words.includes('--help') || words.includes('-h');
+  if (words[0] === 'plan' && !asksForHelp) return plan(words.slice(1));
   const { values, positionals } = parseArgs({
+    args: asksForHelp && words[0] === 'plan' ? ['--help'] : words,
     allowPositionals: true,
     options: {
       update: { type: 'boolean', short: 'u', default: false },
@@ -33,7 +39,10 @@ async function main(): Promise<number> {
     console.log(
       `Copied the playground to ${first}. Load highwater-playground.js from there with <script type="module">.`,
     );
-  } else throw new Error(`Expected "check PATTERN..." or "copy FOLDER", found "${positionals.join(' ')}".\n\n${HELP}`);
+  } else
+    throw new Error(
+      `Expected "check PATTERN...", "copy FOLDER" or "plan FILE...", found "${positionals.join(' ')}".\n\n${HELP}`,
+    );
   return 0;
 }
 

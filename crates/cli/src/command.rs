@@ -1,6 +1,7 @@
 //! The list of commands, and the parsing of the command line. Each command's module declares its own arguments.
 
 use std::path::Path;
+use std::process::ExitCode;
 
 use clap::{CommandFactory, FromArgMatches, Parser};
 
@@ -41,17 +42,21 @@ enum Command {
 }
 
 /// Runs the command that `arguments` names. The first argument is the program.
-pub fn dispatch(arguments: &[String]) -> Result<(), String> {
+pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
     let command = match parse(arguments) {
         Ok(command) => command,
+        Err(error) if error.use_stderr() && plan::is_question(arguments) => {
+            eprint!("{error}");
+            return Ok(ExitCode::from(planner::report::UNUSABLE_INPUT));
+        }
         // Not `error.exit()`: usage errors exit with 1 like all others, where clap would use 2.
         Err(error) if error.use_stderr() => return Err(error.to_string().trim_end().into()),
         Err(help_or_version) => {
             out!("{help_or_version}");
-            return Ok(());
+            return Ok(ExitCode::SUCCESS);
         }
     };
-    match command {
+    let result = match command {
         Command::List => play::list(),
         Command::Run(args) => play::play(&args.story, false),
         Command::Trace(args) => play::play(&args.story, true),
@@ -59,14 +64,15 @@ pub fn dispatch(arguments: &[String]) -> Result<(), String> {
         Command::Explain(args) => narrate::run(&args),
         Command::Why(args) => why::run(&args),
         Command::Import(args) => import::run(&args),
-        Command::Plan(args) => plan::run(&args),
+        Command::Plan(args) => return Ok(plan::run(args)),
         Command::Fuzz(args) => fuzz::run(&args),
         Command::Lab(args) => lab::run(&args),
         Command::Digests => play::digests(),
         Command::Budget => budget::run(),
         Command::Bless => bless::bless(),
         Command::Completions(args) => completions::run(&args, Command::command()),
-    }
+    };
+    result.map(|()| ExitCode::SUCCESS)
 }
 
 fn parse(arguments: &[String]) -> Result<Command, clap::Error> {

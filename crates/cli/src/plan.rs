@@ -1,22 +1,96 @@
 //! `highwater plan`: what restarts, failures and reassignments would do to a pasted cluster.
 
-use planner::Planner;
+use std::process::ExitCode;
+
+use planner::report::Request;
 
 use crate::input::read_paste;
 
+const EXIT_STATUS: &str = "\
+Without a question, all answers are printed. With one, the exit status is 0 for yes or harmless, 1 for no or harmful,
+3 for unknown, and 2 for unusable input. TARGET is a broker's id, a rack's name, or rack:NAME.";
+
 #[derive(clap::Args)]
+#[command(after_help = EXIT_STATUS)]
 pub struct Args {
     /// Output of kafka-topics --describe, settings or log lines; without a file, standard input is read
     #[arg(value_name = "FILE", value_hint = clap::ValueHint::FilePath)]
     files: Vec<String>,
+    /// Leave out topics that match; * stands for any characters
+    #[arg(long, value_name = "PATTERN")]
+    ignore_topic: Vec<String>,
+    /// Print JSON, with all lists and commands in full
+    #[arg(long)]
+    json: bool,
+    /// Print long lists and commands in full
+    #[arg(long)]
+    full: bool,
+    /// Does everything work?
+    #[arg(long, help_heading = "Questions")]
+    health: bool,
+    /// May I restart this broker or rack now?
+    #[arg(long, value_name = "TARGET", help_heading = "Questions")]
+    restart: Vec<String>,
+    /// What if it crashes?
+    #[arg(long, value_name = "TARGET", help_heading = "Questions")]
+    crash: Vec<String>,
+    /// What if it is gone for good?
+    #[arg(long, value_name = "TARGET", help_heading = "Questions")]
+    gone: Vec<String>,
+    /// Will the reassignment finish?
+    #[arg(long, help_heading = "Questions")]
+    reassignment: bool,
+    /// Can I restart all brokers in turn?
+    #[arg(long, help_heading = "Questions")]
+    rolling_restart: bool,
+    /// Are there weak spots?
+    #[arg(long, help_heading = "Questions")]
+    weak_spots: bool,
+    /// How many controllers can fail?
+    #[arg(long, help_heading = "Questions")]
+    controllers: bool,
+    /// Why does this group's lag not fall?
+    #[arg(long, value_name = "GROUP", help_heading = "Questions")]
+    lag: Vec<String>,
 }
 
-pub fn run(args: &Args) -> Result<(), String> {
-    let planner = Planner::new(&read_paste(&args.files)?, &Default::default())?;
-    outln!("Your cluster: {}.", planner.layout().summary());
-    planner.layout().notes.iter().for_each(|note| outln!("  {note}"));
-    for question in planner.questions() {
-        out!("\n{}", planner.answer(&question)?);
-    }
-    Ok(())
+/// Whether a command line that could not be parsed may have been a question, whose failure must not read as "no".
+pub fn is_question(arguments: &[String]) -> bool {
+    arguments.get(1).is_some_and(|command| command == "plan") && arguments.iter().any(|word| word.starts_with("--"))
+}
+
+pub fn run(args: Args) -> ExitCode {
+    let Args {
+        files,
+        ignore_topic,
+        json,
+        full,
+        health,
+        restart,
+        crash,
+        gone,
+        reassignment,
+        rolling_restart,
+        weak_spots,
+        controllers,
+        lag,
+    } = args;
+    let request = Request {
+        health,
+        weak_spots,
+        rolling_restart,
+        reassignment,
+        controllers,
+        restart,
+        crash,
+        gone,
+        lag,
+        ignore_topic,
+        json,
+        full,
+    };
+    let report = request.run(read_paste(&files).as_deref().map_err(String::as_str));
+    eprint!("{}", report.stderr);
+    out!("{}", report.stdout);
+    ExitCode::from(report.status)
 }

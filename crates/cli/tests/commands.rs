@@ -120,6 +120,26 @@ fn pasted_forms_are_imported_and_planned_from_files_and_in_utf_16() {
 }
 
 #[test]
+fn a_question_is_answered_in_the_exit_status() {
+    let row = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3";
+    let with = |setting: &str| format!("{row}\n{setting}");
+    for (options, input, status) in [
+        ("--restart 1", with("min.insync.replicas=2"), 0),
+        ("--crash 1 --json", with("min.insync.replicas=3"), 1),
+        ("--gone 1", with(""), 3),
+        ("--restart 9", with(""), 2),
+        ("--restart", String::new(), 2),
+        ("--helth", String::new(), 2),
+        ("missing.txt --health", String::new(), 2),
+        ("missing.txt", String::new(), 1),
+    ] {
+        let words = Vec::from_iter(["plan"].into_iter().chain(options.split(' ')));
+        let (found, output) = highwater(&words, input.as_bytes());
+        assert_eq!(found, Some(status), "{options}: {output}");
+    }
+}
+
+#[test]
 fn the_commands_on_the_other_pages_of_the_manual_run() {
     let program = format!("'{}' ", env!("CARGO_BIN_EXE_highwater"));
     // A folder of its own, emptied first: a command must not pass on a file that another test or an earlier run has saved.

@@ -19,6 +19,8 @@ pub struct Choices {
     pub added_brokers: Vec<i32>,
     pub added_topics: Vec<NewTopic>,
     pub removed_topics: Vec<String>,
+    /// Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
+    pub ignored_topics: Vec<String>,
     pub controllers: Option<Controllers>,
 }
 

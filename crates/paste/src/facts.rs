@@ -16,8 +16,17 @@ pub struct Facts {
     /// The text lists all live brokers, so any other broker is down.
     pub lists_live_brokers: bool,
     pub topics: BTreeMap<String, TopicFacts>,
-    /// Broker settings and cluster-wide defaults.
+    pub listing: Listing,
+    /// Broker settings and cluster-wide defaults. Of each, the value from the source with the highest precedence.
     pub settings: Settings,
+    /// Where the settings come from.
+    pub sources: BTreeMap<String, Source>,
+    /// Every default of `min.insync.replicas` in the text. Brokers may disagree.
+    pub default_min_isr: BTreeMap<Source, BTreeSet<usize>>,
+    /// `acks` and `enable.idempotence`.
+    pub producer: Settings,
+    pub version: Version,
+    pub uses_zookeeper: bool,
     /// Every status of the metadata quorum, in the order of the text.
     pub quorums: Vec<Quorum>,
     pub groups: BTreeMap<String, Group>,
@@ -29,6 +38,42 @@ pub struct Facts {
     pub bootstrap_server: Option<String>,
     /// Lines that were not understood, by line number.
     pub unread: BTreeMap<usize, String>,
+    /// How many of those look like the row of a partition.
+    pub unreadable_rows: usize,
+}
+
+/// What the pasted commands asked for.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct Listing {
+    pub has_all_topics: bool,
+    pub has_named_topics: bool,
+    /// A command had a filter such as `--under-replicated-partitions`.
+    pub is_filtered: bool,
+    /// The text is a story, which defines its whole cluster.
+    pub is_story: bool,
+    /// The story says that it has only a part of a larger cluster.
+    pub is_excerpt: bool,
+}
+
+/// The first words of the comment by which a story says so.
+pub const EXCERPT: &str = "This is an excerpt";
+
+/// Where a broker's setting comes from, by rising precedence. Source: DynamicBrokerConfig.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Source {
+    Static,
+    DynamicDefault,
+    /// A dynamic setting of one broker, or the value in effect there.
+    Broker,
+}
+
+/// Since 3.7, a `min.insync.replicas` above the number of replicas counts as that number. Before, it refused acks=all.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Version {
+    #[default]
+    Unknown,
+    Before3_7,
+    Since3_7,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
@@ -40,6 +85,7 @@ pub enum Form {
     Quorum,
     Log,
     LogDirs,
+    Metrics,
     ConsumerGroups,
     HangingTransactions,
 }
@@ -56,6 +102,10 @@ pub struct TopicFacts {
     pub partition_count: Option<usize>,
     pub replication_factor: Option<usize>,
     pub settings: Settings,
+    /// A header of kafka-topics listed its settings.
+    pub has_configs_column: bool,
+    /// From `--under-min-isr-partitions`. Zero if unknown.
+    pub min_isr_at_least: usize,
     pub marked_for_deletion: bool,
     /// Some partition is listed more than once, in different states.
     pub repeated: bool,
@@ -74,6 +124,14 @@ pub struct Row {
     pub isr: Option<Vec<i32>>,
     /// From a refusal that gives the size of the ISR without its members.
     pub isr_size: Option<usize>,
+    /// From a metric that counts the replicas.
+    pub replica_count: Option<usize>,
+    /// Replicas whose broker is down or whose log directory has failed.
+    pub offline: Option<Vec<i32>>,
+    /// Confluent's observers, which stay outside the ISR by design.
+    pub observers: Option<Vec<i32>>,
+    /// `--verify` said that its reassignment is in progress.
+    pub is_moving: bool,
     pub elr: Option<Vec<i32>>,
     pub last_known_elr: Option<Vec<i32>>,
     pub adding: Option<Vec<i32>>,
@@ -97,6 +155,25 @@ pub struct Quorum {
     /// Voters that have stopped fetching.
     pub silent: Vec<i32>,
     pub observers: Option<Vec<i32>>,
+    /// From `--replication`, which shows each voter, so `silent` is complete.
+    pub lists_fetches: bool,
+    /// From `--status`: MaxFollowerLag and MaxFollowerLagTimeMs.
+    pub max_lag: Option<i64>,
+    pub max_lag_ms: Option<i64>,
+}
+
+/// `controller.quorum.fetch.timeout.ms`. A voter that runs fetches several times within it. Source: QuorumConfig.
+pub(crate) const FETCH_TIMEOUT_MS: i64 = 2_000;
+/// An idle metadata log grows by two records a second, so a voter that lacks this many has missed ten fetch time-outs.
+pub(crate) const SILENT_LAG: i64 = 40;
+
+impl Quorum {
+    /// Whether `--status` shows that some voter does not fetch. The time is -1 if that voter has never caught up with
+    /// this leader. Source: MetadataQuorumCommand.handleDescribeStatus.
+    pub(crate) fn has_lagging_voter(&self) -> Option<bool> {
+        let lag = self.max_lag?;
+        Some(lag > 0 && self.max_lag_ms.map_or(lag >= SILENT_LAG, |ms| !(0..=FETCH_TIMEOUT_MS).contains(&ms)))
+    }
 }
 
 impl Facts {
@@ -108,10 +185,28 @@ impl Facts {
         self.topics.entry(name.into()).or_default()
     }
 
+    pub(crate) fn set_default(&mut self, source: Source, name: String, value: String) {
+        if let (MIN_ISR, Ok(min_isr @ 1..)) = (name.as_str(), value.parse::<u16>()) {
+            self.default_min_isr.entry(source).or_default().insert(min_isr.into());
+        }
+        if self.sources.get(&name).is_none_or(|known| *known <= source) {
+            self.sources.insert(name.clone(), source);
+            self.settings.insert(name, value);
+        }
+    }
+
+    /// The text has a wording that Kafka dropped while it still needed ZooKeeper.
+    pub(crate) fn note_old_wording(&mut self) {
+        (self.version, self.uses_zookeeper) = (Version::Before3_7, true);
+    }
+
     /// Merges a row into what is known of the partition. A listing wins over a log line, otherwise the later row wins.
     pub(crate) fn add_row(&mut self, topic: &str, partition: i32, new: Row) {
         let topic = self.topic(topic);
-        let old = topic.rows.remove(&partition).unwrap_or_default();
+        let Some(old) = topic.rows.remove(&partition) else {
+            let mentioned = distinct(new.mentioned);
+            return drop(topic.rows.insert(partition, Row { mentioned, ..new }));
+        };
         topic.repeated |= old.listed && new.listed && (old.leader != new.leader || old.isr != new.isr);
         let (wins, mut yields) = if old.listed && !new.listed { (old, new) } else { (new, old) };
         if wins.listed && yields.listed {
@@ -125,6 +220,10 @@ impl Facts {
             replicas: wins.replicas.or(yields.replicas),
             isr: wins.isr.or(yields.isr),
             isr_size: wins.isr_size.or(yields.isr_size),
+            replica_count: wins.replica_count.or(yields.replica_count),
+            offline: wins.offline.or(yields.offline.filter(|_| !wins.listed)),
+            observers: wins.observers.or(yields.observers),
+            is_moving: wins.is_moving || yields.is_moving,
             elr: wins.elr.or(yields.elr),
             last_known_elr: wins.last_known_elr.or(yields.last_known_elr),
             adding: wins.adding.or(yields.adding),
@@ -142,6 +241,11 @@ impl Facts {
 
 /// The ids in their order, each once.
 pub(crate) fn distinct(ids: impl IntoIterator<Item = i32>) -> Vec<i32> {
-    let mut seen = BTreeSet::new();
-    ids.into_iter().filter(|id| seen.insert(*id)).collect()
+    let mut ids = Vec::from_iter(ids);
+    // Nearly every list is short and has no repeats, and then a set is not worth building.
+    if ids.len() > 16 || (1..ids.len()).any(|at| ids[..at].contains(&ids[at])) {
+        let mut seen = BTreeSet::new();
+        ids.retain(|id| seen.insert(*id));
+    }
+    ids
 }

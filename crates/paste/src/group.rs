@@ -11,6 +11,8 @@ pub struct Group {
     /// The tool said that it has no active members.
     pub is_empty: bool,
     pub partitions: BTreeMap<PartitionName, Progress>,
+    /// Members that have no partition.
+    pub idle_members: BTreeSet<String>,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -53,9 +55,9 @@ impl Owner {
 }
 
 impl Group {
-    /// Those that own a partition.
     pub fn members(&self) -> BTreeSet<&str> {
-        self.partitions.values().filter_map(|progress| progress.owner.member()).collect()
+        let owners = self.partitions.values().filter_map(|progress| progress.owner.member());
+        owners.chain(self.idle_members.iter().map(String::as_str)).collect()
     }
 
     /// A negative lag counts as none.

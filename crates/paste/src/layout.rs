@@ -1,10 +1,11 @@
 //! A complete cluster, and the notes that say which parts of it were read and which were guessed.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::RangeInclusive;
 
 use serde::Serialize;
 
-use crate::facts::{Quorum, Settings};
+use crate::facts::{Quorum, Settings, Version};
 use crate::group::{Group, PartitionName};
 use crate::words::count;
 
@@ -19,10 +20,18 @@ pub struct Layout {
     pub elr_enabled: bool,
     /// Some topic has no `min.insync.replicas` in the text.
     pub min_isr_unknown: bool,
-    /// The ISRs come from the text, or the cluster was built by hand.
-    pub has_isr: bool,
-    /// Guesses that would make answers too kind if they were wrong. Each continues "This assumes that".
-    pub caveats: BTreeSet<&'static str>,
+    pub scope: Scope,
+    pub gaps: BTreeSet<Gap>,
+    pub open: OpenQuestions,
+    pub ignored_topics: Vec<String>,
+    /// Some reassignment is running, perhaps of an ignored topic.
+    pub has_running_moves: bool,
+    pub version: Version,
+    pub uses_zookeeper: bool,
+    /// `acks` and `enable.idempotence`.
+    pub producer: Settings,
+    /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
+    pub refused: BTreeSet<String>,
     /// The replication throttle in bytes per second.
     pub throttle: Option<i64>,
     pub quorum: Quorum,
@@ -34,20 +43,68 @@ pub struct Layout {
     pub notes: Vec<Note>,
 }
 
+/// What a verdict covers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Scope {
+    #[default]
+    AllTopics,
+    /// Nothing says that topics are missing, except that `__consumer_offsets` is.
+    WithoutInternalTopics,
+    SomeTopics,
+    /// Some topic has rows without a header, so it may have more.
+    SomePartitions,
+}
+
+/// A part of the cluster that exists but that the text does not show. Any of these rules out a "Yes".
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub enum Gap {
+    UnreadableRows,
+    /// A header counts more partitions than there are rows.
+    MissingRows,
+    /// The command had a filter.
+    Filtered,
+    /// The partitions are an example, made from settings or headers.
+    MadeUpTopics,
+    /// A row lacks its leader or its replicas, or contradicts itself.
+    PartialRows,
+    /// There are more voters than the model runs.
+    ExtraControllers,
+}
+
+/// The brokers and controllers whose state is a guess.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct OpenQuestions {
+    /// Each may be down or running.
+    pub brokers: Vec<i32>,
+    /// Only a reassignment plan names these, so they may not exist.
+    pub planned_brokers: Vec<i32>,
+    /// These are taken as running, but may be down.
+    pub voters: Vec<i32>,
+    /// At least one of `voters` is down.
+    pub has_dead_voter: bool,
+}
+
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct Broker {
     pub id: i32,
     pub rack: Option<String>,
     pub down: bool,
     /// The text does not tell whether it is down or only late.
     pub guessed: bool,
+    /// It stands for a broker that must exist, but whose id is not in the text.
+    pub made_up: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Topic {
     pub name: String,
+    /// The lowest of `possible_min_isr`.
     pub min_isr: usize,
+    pub possible_min_isr: RangeInclusive<usize>,
+    /// An example: the text has none of its rows.
+    pub made_up: bool,
     pub marked_for_deletion: bool,
     pub settings: Settings,
     /// By ascending number. Partitions that the text leaves out are absent.
@@ -65,6 +122,12 @@ pub struct Partition {
     pub last_known_elr: Vec<i32>,
     pub adding: Vec<i32>,
     pub removing: Vec<i32>,
+    /// Confluent's observers outside the ISR.
+    pub observers: Vec<i32>,
+    /// Replicas on a failed log directory of a broker that runs.
+    pub offline: Vec<i32>,
+    /// The text has no ISR, so `isr` is a guess.
+    pub isr_unknown: bool,
     /// Where a pasted plan puts it.
     pub target: Option<Vec<i32>>,
     /// The text has only the plan, so `replicas` is a copy of `target`.
@@ -123,7 +186,15 @@ impl Layout {
     }
 
     pub fn has_topic(&self, name: &str) -> bool {
-        self.topics.iter().any(|topic| topic.name == name)
+        self.topics.binary_search_by(|topic| topic.name.as_str().cmp(name)).is_ok()
+    }
+
+    pub fn partition_count(&self) -> usize {
+        self.topics.iter().map(|topic| topic.partitions.len()).sum()
+    }
+
+    pub fn broker(&self, id: i32) -> Option<&Broker> {
+        self.brokers.binary_search_by_key(&id, |broker| broker.id).ok().map(|at| &self.brokers[at])
     }
 
     /// Brokers and controllers share one range of ids, so a voter with a broker's id is that broker.
@@ -138,7 +209,7 @@ impl Layout {
     /// "3 brokers, 1 topic, 6 partitions".
     pub fn summary(&self) -> String {
         let always =
-            [(self.brokers.len(), "broker"), (self.topics.len(), "topic"), (self.partitions().count(), "partition")];
+            [(self.brokers.len(), "broker"), (self.topics.len(), "topic"), (self.partition_count(), "partition")];
         let if_any = [(self.quorum.voters.len(), "controller"), (self.groups.len(), "group")];
         let counts = always.into_iter().chain(if_any.into_iter().filter(|(n, _)| *n > 0));
         Vec::from_iter(counts.map(|(n, noun)| count(n, noun))).join(", ")

@@ -1,9 +1,9 @@
-//! How much a paste may hold. A story takes a cluster of the same size.
+//! How much a paste may hold. A story holds less, so the story of a larger cluster is an excerpt.
 
-pub const TEXT_BYTES: usize = 16 * 1024 * 1024;
-pub const BROKERS: usize = 64;
+pub const TEXT_BYTES: usize = 64 * 1024 * 1024;
+pub const BROKERS: usize = 256;
 pub const VOTERS: usize = 5;
-pub const TOPICS: usize = 300;
-pub const PARTITIONS: usize = 2_000;
+pub const TOPICS: usize = 20_000;
+pub const PARTITIONS: usize = 200_000;
 /// Source: Topic.MAX_NAME_LENGTH.
 pub const NAME_CHARACTERS: usize = 249;

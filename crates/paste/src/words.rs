@@ -13,12 +13,13 @@ pub fn count(n: impl Display, noun: &str) -> String {
 
 /// "a", "a and b", "a, b, c and 7 more".
 pub fn list(items: impl IntoIterator<Item = impl Display>) -> String {
-    let items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    let mut rest = items.into_iter();
+    let items: Vec<String> = rest.by_ref().take(5).map(|item| item.to_string()).collect();
     match &items[..] {
         [] => "none".into(),
         [only] => only.clone(),
         [first @ .., last] if first.len() < 4 => format!("{} and {last}", first.join(", ")),
-        _ => format!("{} and {} more", items[..3].join(", "), items.len() - 3),
+        _ => format!("{} and {} more", items[..3].join(", "), items.len() - 3 + rest.count()),
     }
 }
 

@@ -4,6 +4,13 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+use crate::advice::Action;
+
+/// The short form of an answer names this many partitions of a finding.
+const NAMED_PARTITIONS: usize = 8;
+/// The short form leaves out longer commands.
+const COMMAND_BYTES: usize = 1_000;
+
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 #[serde(tag = "kind", rename_all = "kebab-case")]
@@ -47,19 +54,37 @@ pub enum Tone {
     Bad,
 }
 
+/// The verdict for a program.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum Outcome {
+    /// Yes, or harmless, under every plausible reading of the paste.
+    Ok,
+    /// No, or harmful, under every plausible reading.
+    Harmful,
+    #[default]
+    Unknown,
+}
+
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct Answer {
     pub question: String,
     /// A few words, such as "Not yet."
     pub verdict: String,
+    pub outcome: Outcome,
     pub tone: Tone,
     pub reason: String,
     /// The gravest first.
     pub findings: Vec<Finding>,
     /// What to do, in order.
     pub steps: Vec<Step>,
-    /// Story lines that play the answer after the cluster's own. Empty if there is nothing to play.
+    /// The story of the cluster up to `begin`. Of a large cluster, an excerpt with the partitions of the findings.
+    #[serde(skip)]
+    pub setup: String,
+    /// Story lines that play the answer after `setup`. Empty if there is nothing to play.
+    #[serde(skip)]
     pub play: String,
 }
 
@@ -78,6 +103,19 @@ pub struct Step {
     pub text: String,
     /// For a POSIX shell with Kafka's tools on its path.
     pub command: Option<String>,
+    /// The partitions that can lose acknowledged records by this step.
+    pub loses: Vec<String>,
+    /// The partitions that stop taking writes by this step.
+    pub interrupts: Vec<String>,
+    /// What was executed on a clone. `None` if the step asks for a fact, or is about a consumer group.
+    #[serde(skip)]
+    pub action: Option<Action>,
+}
+
+impl Step {
+    pub(crate) fn lookup(text: impl Into<String>, command: impl Into<Option<String>>) -> Step {
+        Step { text: text.into(), command: command.into(), loses: Vec::new(), interrupts: Vec::new(), action: None }
+    }
 }
 
 impl Answer {
@@ -85,8 +123,19 @@ impl Answer {
         Answer { question: question.into(), ..Answer::default() }
     }
 
+    /// Only a good tone makes the outcome `Ok`.
     pub(crate) fn conclude(&mut self, tone: Tone, verdict: impl Into<String>, reason: impl Into<String>) {
         (self.tone, self.verdict, self.reason) = (tone, verdict.into(), reason.into());
+        self.outcome = if tone == Tone::Good { Outcome::Ok } else { Outcome::Harmful };
+    }
+
+    pub(crate) fn conclude_unknown(&mut self, reason: impl Into<String>) {
+        self.conclude(Tone::Warning, "Unknown.", reason);
+        self.outcome = Outcome::Unknown;
+    }
+
+    pub(crate) fn add_sentence(&mut self, sentence: impl AsRef<str>) {
+        self.reason.extend([" ", sentence.as_ref()]);
     }
 
     /// Adds partitions to the finding with this label. A finding without partitions is left out.
@@ -100,8 +149,8 @@ impl Answer {
         }
     }
 
-    pub(crate) fn step(&mut self, text: impl Into<String>, command: impl Into<Option<String>>) {
-        self.steps.push(Step { text: text.into(), command: command.into() });
+    pub(crate) fn lookup(&mut self, text: impl Into<String>, command: impl Into<Option<String>>) {
+        self.steps.push(Step::lookup(text, command));
     }
 }
 
@@ -114,17 +163,24 @@ impl fmt::Display for Target {
     }
 }
 
+/// The short form. The alternate form, `{:#}`, has all lists and commands in full.
 impl fmt::Display for Answer {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let is_full = f.alternate();
         writeln!(f, "{} {}\n  {}", self.question, self.verdict, self.reason)?;
-        for finding in &self.findings {
-            writeln!(f, "  - {} ({}): {}", finding.label, finding.partitions.len(), finding.partitions.join(", "))?;
-        }
         for (number, step) in (1..).zip(&self.steps) {
             writeln!(f, "  {number}. {}", step.text)?;
-            for line in step.command.iter().flat_map(|command| command.lines()) {
-                writeln!(f, "       {line}")?;
+            match step.command.as_deref().unwrap_or_default() {
+                long if long.len() > COMMAND_BYTES && !is_full => {
+                    writeln!(f, "       # This command has {} characters; --full prints it.", long.len())?
+                }
+                command => command.lines().try_for_each(|line| writeln!(f, "       {line}"))?,
             }
+        }
+        for Finding { label, partitions, .. } in &self.findings {
+            let named = if is_full { partitions.len() } else { partitions.len().min(NAMED_PARTITIONS) };
+            let rest = if named < partitions.len() { ", …" } else { "" };
+            writeln!(f, "  - {label} ({}): {}{rest}", partitions.len(), partitions[..named].join(", "))?;
         }
         Ok(())
     }

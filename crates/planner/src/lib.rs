@@ -1,36 +1,50 @@
 //! Answers an operator's questions about a pasted cluster by trying things on copies of it in the engine.
 //!
-//! The command line and the page both use [`Planner`], sentences included. It runs a bare cluster, without history, story
-//! language or views, which keeps the answers fast and its WebAssembly module small.
+//! `model` runs the cluster, once for each plausible reading of the paste. `answers` drafts an answer on one reading, with
+//! `advice` that it has executed, and `verdict` combines the drafts. The command line ([`report`]) and the page
+//! ([`overview`], [`view`]) both use [`Planner`], sentences included.
 
+pub mod advice;
 pub mod answer;
 mod answers;
-mod commands;
+mod model;
 pub mod overview;
-mod setup;
+pub mod report;
+mod settings;
 mod story;
-mod trial;
 #[cfg(test)]
 mod typescript;
+mod verdict;
+pub mod view;
+
+use std::cell::OnceCell;
+use std::rc::Rc;
 
 use paste::choices::Choices;
 use paste::group::Group;
-use paste::layout::Layout;
+use paste::layout::{Layout, Partition, Topic};
 
-use answer::{Answer, Fault, Question, Target};
-use trial::Trial;
+use answer::{Fault, Question, Target};
+use model::cluster::{Cluster, Placement};
+use model::reading::Reading;
+use model::sample::Samples;
 
 #[derive(Debug)]
 pub struct Planner {
     layout: Layout,
-    /// The cluster in the pasted state. Questions are tried on clones of it.
-    present: Trial,
+    /// For each partition, the position of its topic in the layout and its own within the topic.
+    positions: Vec<(u32, u32)>,
+    /// The cluster in the pasted state, for each reading. The most likely one comes first.
+    readings: Vec<(Reading, Cluster)>,
+    /// The cluster with a quorum among its brokers, if the text names no controllers. See `verdict`.
+    combined: OnceCell<Result<Cluster, String>>,
 }
 
 /// The story of a pasted text, with what was read and guessed as comments.
 pub fn import(text: &str) -> Result<String, String> {
     let layout = read(text, &Choices::default())?;
-    Ok(story::setup(&layout, &layout.notes) + &story::reassignments(&layout))
+    let excerpt = story::Excerpt::of(&layout, &[], &[]);
+    Ok(excerpt.setup() + &excerpt.pasted_plan())
 }
 
 fn read(text: &str, choices: &Choices) -> Result<Layout, String> {
@@ -39,14 +53,24 @@ fn read(text: &str, choices: &Choices) -> Result<Layout, String> {
         let found = "No broker or partition was found in this text.".to_string();
         return Err(layout.notes.iter().fold(found, |text, note| format!("{text}\n{note}")));
     }
-    setup::keep_modelled_settings(&mut layout);
+    settings::keep_modelled_settings(&mut layout);
     Ok(layout)
 }
 
 impl Planner {
     pub fn new(text: &str, choices: &Choices) -> Result<Planner, String> {
         let layout = read(text, choices)?;
-        Ok(Planner { present: setup::restore(&layout)?, layout })
+        let samples = Rc::new(Samples::new(settings::process_configs(&layout)));
+        let placement = Rc::new(Placement::of(&layout));
+        let mut readings = Vec::new();
+        for reading in Reading::all(&layout) {
+            let cluster = Cluster::restore(&layout, &reading, samples.clone(), placement.clone())?;
+            readings.push((reading, cluster));
+        }
+        let topics = (0..).zip(&layout.topics);
+        let positions =
+            topics.flat_map(|(at, topic)| (0..topic.partitions.len() as u32).map(move |n| (at, n))).collect();
+        Ok(Planner { layout, positions, readings, combined: OnceCell::new() })
     }
 
     pub fn layout(&self) -> &Layout {
@@ -59,9 +83,9 @@ impl Planner {
         questions.extend(self.has_reassignment().then_some(Question::Reassignment));
         questions.extend(self.groups_by_lag().into_iter().map(|(name, _)| Question::Lag { group: name.clone() }));
         questions.extend(self.layout.quorum.leader.map(|_| Question::Controllers));
-        let brokers = self.layout.brokers.iter().map(|broker| Target::Broker(broker.id));
+        let brokers = self.layout.brokers.iter().filter(|of| !of.made_up).map(|broker| Target::Broker(broker.id));
         for target in brokers.chain(self.racks().into_iter().map(Target::Rack)) {
-            let is_down = self.members(&target).iter().all(|id| !self.present.runs(*id));
+            let is_down = self.is_down(&target);
             let faults = [Fault::Stop, Fault::Crash, Fault::Gone].into_iter();
             let faults = faults.filter(|fault| !is_down || *fault != Fault::Crash);
             questions.extend(faults.map(|fault| Question::WhatIf { target: target.clone(), fault }));
@@ -70,17 +94,41 @@ impl Planner {
         questions
     }
 
-    /// Fails if a trial does not come to rest, which extreme settings can cause.
-    pub fn answer(&self, question: &Question) -> Result<Answer, String> {
-        match question {
-            Question::Health => self.health(),
-            Question::WeakSpots => Ok(self.weak_spots()),
-            Question::WhatIf { target, fault } => self.what_if(target, *fault),
-            Question::RollingRestart => self.rolling_restart(),
-            Question::Reassignment => self.reassignment(),
-            Question::Controllers => self.controllers(),
-            Question::Lag { group } => self.lag(group),
-        }
+    fn likely(&self) -> &Cluster {
+        &self.readings[0].1
+    }
+
+    fn topic_of(&self, partition: usize) -> &Topic {
+        &self.layout.topics[self.positions[partition].0 as usize]
+    }
+
+    /// The partition as the paste has it.
+    fn pasted(&self, partition: usize) -> &Partition {
+        &self.topic_of(partition).partitions[self.positions[partition].1 as usize]
+    }
+
+    fn index_of(&self, topic: &str, number: i32) -> Option<usize> {
+        let at = self.layout.topics.binary_search_by(|of| of.name.as_str().cmp(topic)).ok()?;
+        let n = self.layout.topics[at].partitions.binary_search_by_key(&number, |of| of.number).ok()?;
+        self.positions.binary_search(&(at as u32, n as u32)).ok()
+    }
+
+    fn index_named(&self, name: &str) -> Option<usize> {
+        let (topic, number) = name.rsplit_once('-')?;
+        self.index_of(topic, number.parse().ok()?)
+    }
+
+    fn name(&self, partition: usize) -> String {
+        format!("{}-{}", self.topic_of(partition).name, self.pasted(partition).number)
+    }
+
+    fn names(&self, partitions: &[usize]) -> Vec<String> {
+        partitions.iter().map(|index| self.name(*index)).collect()
+    }
+
+    /// "a-0, a-1, a-2 and 7 more".
+    fn list(&self, partitions: &[usize]) -> String {
+        paste::words::list(partitions.iter().map(|index| std::fmt::from_fn(|f| f.write_str(&self.name(*index)))))
     }
 
     fn groups_by_lag(&self) -> Vec<(&String, &Group)> {
@@ -97,7 +145,7 @@ impl Planner {
     }
 
     fn rack_of(&self, id: i32) -> Option<&str> {
-        self.layout.brokers.iter().find(|broker| broker.id == id)?.rack.as_deref()
+        self.layout.broker(id)?.rack.as_deref()
     }
 
     fn members(&self, target: &Target) -> Vec<i32> {
@@ -107,5 +155,9 @@ impl Planner {
             Target::Rack(rack) => self.rack_of(*id) == Some(rack),
         })
         .collect()
+    }
+
+    fn is_down(&self, target: &Target) -> bool {
+        self.members(target).iter().all(|id| self.layout.broker(*id).is_some_and(|broker| broker.down))
     }
 }

@@ -1,15 +1,12 @@
-//! The cluster as the page draws it.
-
-use std::collections::BTreeMap;
+//! What the page shows of a cluster whatever the question.
 
 use paste::group::{Group, Progress};
-use paste::layout::{Broker, Note, NoteKind};
-use paste::words::commas;
+use paste::layout::{Broker, Note, Scope, Topic};
 use serde::Serialize;
 
-use crate::answer::Tone;
-pub use crate::trial::PartitionState;
-use crate::{Planner, story};
+use crate::Planner;
+use crate::advice::Lagging;
+use crate::answer::{Question, Tone};
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -19,24 +16,22 @@ pub struct Overview {
     pub notes: Vec<Note>,
     pub brokers: Vec<BrokerRow>,
     pub racks: Vec<String>,
-    pub partitions: Vec<Column>,
-    /// By topic.
-    pub min_isr: BTreeMap<String, usize>,
+    pub topics: Vec<TopicRow>,
+    pub partition_count: usize,
     pub min_isr_unknown: bool,
     pub has_reassignment: bool,
     pub controllers: Vec<ControllerRow>,
     /// The one with the largest lag first.
     pub groups: Vec<GroupTable>,
-    /// The story up to `begin`.
-    pub story: String,
+    pub suggested: Question,
 }
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct ControllerRow {
     pub id: i32,
-    pub active: bool,
-    pub down: bool,
+    #[cfg_attr(test, ts(type = "'active' | 'standby' | 'down' | 'unknown'"))]
+    pub state: &'static str,
 }
 
 #[derive(Debug, Serialize)]
@@ -67,87 +62,74 @@ fn group_table((name, group): (&String, &Group)) -> GroupTable {
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
 pub struct BrokerRow {
     pub broker: Broker,
     /// What a restart would do, in a few words.
     pub verdict: String,
     pub tone: Tone,
+    /// It runs, and some replica has not caught up.
+    pub is_late: bool,
 }
 
 #[derive(Debug, Serialize)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Column {
+#[serde(rename_all = "camelCase")]
+pub struct TopicRow {
     pub name: String,
-    pub topic: String,
-    pub number: i32,
-    /// As kafka-topics prints the partition.
-    pub description: String,
-    /// By broker.
-    pub roles: BTreeMap<i32, Role>,
-}
-
-#[derive(Debug, Serialize)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-#[serde(rename_all = "lowercase")]
-pub enum Role {
-    Leader,
-    Copy,
-    Late,
-    /// A reassignment adds it, and it has not caught up.
-    New,
-    Down,
+    pub partitions: usize,
+    pub copies: usize,
+    pub min_isr: usize,
 }
 
 impl Planner {
-    pub fn partitions(&self) -> Vec<PartitionState> {
-        self.present.states()
-    }
-
-    fn column(&self, state: &PartitionState) -> Column {
-        let role = |id: &i32| match state.isr.contains(id) {
-            _ if !self.present.runs(*id) => Role::Down,
-            true if state.leader == Some(*id) => Role::Leader,
-            true => Role::Copy,
-            false if state.adding.contains(id) => Role::New,
-            false => Role::Late,
-        };
-        let leader = state.leader.map_or("none".into(), |id| id.to_string());
-        let [replicas, isr, elr] = [&state.replicas, &state.isr, &state.elr].map(commas);
-        Column {
-            name: state.name(),
-            topic: state.topic.clone(),
-            number: state.number,
-            description: format!("Leader: {leader} Replicas: {replicas} Isr: {isr} Elr: {elr}"),
-            roles: state.replicas.iter().map(|id| (*id, role(id))).collect(),
-        }
-    }
-
     pub fn overview(&self) -> Result<Overview, String> {
-        let layout = &self.layout;
-        let row = |broker: &Broker| {
+        let (layout, cluster) = (&self.layout, self.likely());
+        let lagging = Lagging::of(cluster, &cluster.select(&|state| !state.is_healthy()));
+        let late = lagging.retain(|id, index| cluster.runs(id) && !cluster.is_offline(id, index));
+        let broker_row = |broker: &Broker| {
             let (tone, verdict) = self.restart_label(broker)?;
-            Ok(BrokerRow { broker: broker.clone(), verdict, tone })
+            Ok(BrokerRow { broker: broker.clone(), verdict, tone, is_late: late.0.contains_key(&broker.id) })
         };
-        // This story may end up in a link. Lines that were not understood could be anything, passwords included.
-        let shareable = layout.notes.partition_point(|note| note.kind < NoteKind::NotUnderstood);
-        let (active, down) = (self.present.0.cluster.working_controller(), self.voters_down(&self.present));
-        let controller = |id: &i32| ControllerRow {
+        let controller_row = |id: &i32| ControllerRow {
             id: *id,
-            active: active.is_some_and(|active| active.0 == *id),
-            down: down.contains(id),
+            state: match () {
+                () if layout.open.voters.contains(id) => "unknown",
+                () if !cluster.runs(*id) => "down",
+                () if cluster.active_controller() == Some(*id) => "active",
+                () => "standby",
+            },
+        };
+        let topic_row = |topic: &Topic| TopicRow {
+            name: topic.name.clone(),
+            partitions: topic.partitions.len(),
+            copies: topic.partitions[0].replicas.len(),
+            min_isr: topic.min_isr,
         };
         Ok(Overview {
-            controllers: layout.quorum.voters.iter().map(controller).collect(),
+            controllers: layout.quorum.voters.iter().map(controller_row).collect(),
             groups: self.groups_by_lag().into_iter().map(group_table).collect(),
             summary: layout.summary(),
             notes: layout.notes.clone(),
-            brokers: layout.brokers.iter().map(row).collect::<Result<_, String>>()?,
+            brokers: layout.brokers.iter().map(broker_row).collect::<Result<_, String>>()?,
             racks: self.racks(),
-            partitions: self.partitions().iter().map(|state| self.column(state)).collect(),
-            min_isr: layout.topics.iter().map(|topic| (topic.name.clone(), topic.min_isr)).collect(),
+            topics: layout.topics.iter().map(topic_row).collect(),
+            partition_count: layout.partition_count(),
             min_isr_unknown: layout.min_isr_unknown,
             has_reassignment: self.has_reassignment(),
-            story: story::setup(layout, &layout.notes[..shareable]),
+            suggested: self.suggested_question(),
         })
+    }
+
+    /// What somebody who pastes this text most likely wants to know.
+    fn suggested_question(&self) -> Question {
+        let layout = &self.layout;
+        let has_whole_cluster = layout.scope == Scope::AllTopics && layout.gaps.is_empty();
+        match self.groups_by_lag().first() {
+            Some((name, _)) if !has_whole_cluster => Question::Lag { group: name.to_string() },
+            _ if layout.topics.is_empty() && !layout.quorum.voters.is_empty() => Question::Controllers,
+            _ if self.has_reassignment() => Question::Reassignment,
+            _ => Question::Health,
+        }
     }
 }

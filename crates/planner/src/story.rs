@@ -1,37 +1,225 @@
-//! Writes a layout, and what is tried on it, in the story language.
+//! Writes a layout, and what is tried on it, in the story language. A story holds less than a paste, so that of a large
+//! cluster is an excerpt.
 
-use paste::facts::{Quorum, Settings};
-use paste::layout::{Layout, Note, Partition};
-use paste::words::commas;
+use std::collections::{BTreeMap, BTreeSet};
+
+use paste::facts::{EXCERPT, Quorum, Settings};
+use paste::layout::{Broker, Layout, NoteKind, Partition, Topic};
+use paste::words::{commas, count};
+use scenario::language::limits;
+
+use crate::advice::Action;
+use crate::model::sample::Ending;
 
 /// Keeps a line below the story's limit, whatever the names and ids.
 const MOVES_PER_LINE: usize = 8;
 
 /// Long enough for a pasted session time-out.
-pub(crate) const SETTLE: &str = "settle max=10min\n";
+const SETTLE: &str = "settle max=10min\n";
 
-/// The story up to and including `begin`.
-pub(crate) fn setup(layout: &Layout, notes: &[Note]) -> String {
-    let mut lines = vec![format!("# Your cluster: {}.", layout.summary()), "#".into()];
-    lines.extend(notes.iter().map(|note| format!("# {note}")));
-    let mut cluster = format!("\ncluster ids={}", commas(layout.brokers.iter().map(|broker| broker.id)));
-    if layout.brokers.iter().any(|broker| broker.rack.is_some()) {
-        let racks = layout.brokers.iter().map(|broker| broker.rack.as_deref().unwrap_or_default());
-        cluster += &format!(" racks={}", commas(racks));
+/// A part of what the stage plays for an answer.
+#[derive(Clone)]
+pub(crate) enum Scene {
+    Question,
+    /// The place of the caption with the verdict, which is known only when all readings have been tried.
+    Verdict,
+    /// A finished caption.
+    Say(String),
+    /// The caption after a broker was stopped, with its text.
+    Stopped(i32, String),
+    End(Ending, Vec<i32>),
+    Start(Vec<i32>),
+    CrashActiveController,
+    PastedPlan,
+    Do(Action),
+    /// Lines about a consumer group, and the partitions that they need.
+    Group(Vec<usize>, String),
+}
+
+impl Scene {
+    pub fn say(id: impl AsRef<str>, headline: &str, text: &str) -> Scene {
+        Scene::Say(caption(id.as_ref(), headline, text))
     }
-    lines.push(cluster + &quorum(layout) + &settings(&layout.settings));
-    for topic in &layout.topics {
-        lines.push(format!("given topic {}{}", topic.name, settings(&topic.settings)));
-        lines.extend(topic.partitions.iter().map(|partition| given(&topic.name, partition)));
+
+    pub fn partitions(&self) -> &[usize] {
+        if let Scene::Group(partitions, _) = self { partitions } else { &[] }
     }
-    lines.push(format!("restore{}", optional("down", &layout.down())));
-    let restored = lines.len();
-    for (name, partition) in layout.partitions() {
-        lines.extend(partition.caught_up.iter().map(|broker| format!("release-replica b{broker} {name}")));
+}
+
+pub(crate) fn caption(id: &str, headline: &str, text: &str) -> String {
+    format!("say {id} \"{headline}\" \"{text}\"\n")
+}
+
+/// The part of a layout that goes into a story: all of it, if that fits.
+pub(crate) struct Excerpt<'a> {
+    layout: &'a Layout,
+    /// By index.
+    partitions: BTreeMap<usize, (&'a Topic, &'a Partition)>,
+    brokers: BTreeSet<i32>,
+}
+
+impl<'a> Excerpt<'a> {
+    /// As many as the stage shows without effort.
+    pub const PARTITIONS: usize = 100;
+
+    /// Takes the affected partitions first, then those that lack a copy, then any.
+    pub fn of(layout: &'a Layout, affected: &[usize], brokers: &[i32]) -> Excerpt<'a> {
+        let all =
+            Vec::from_iter(layout.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |of| (topic, of))));
+        let ids = layout.brokers.iter().map(|broker| broker.id);
+        let most_brokers = limits::BROKERS as usize;
+        let fits = all.len() <= limits::PARTITIONS_TOGETHER as usize && layout.topics.len() <= limits::TOPICS;
+        if fits && layout.brokers.len() <= most_brokers {
+            return Excerpt { layout, partitions: all.into_iter().enumerate().collect(), brokers: ids.collect() };
+        }
+        let voters = ids.clone().filter(|id| layout.quorum.voters.contains(id));
+        let first = brokers.iter().copied().take(most_brokers / 2).chain(voters).chain(ids.take(1));
+        let mut excerpt = Excerpt { layout, partitions: BTreeMap::new(), brokers: first.collect() };
+        let is_notable =
+            |of: &Partition| of.isr.len() < of.replicas.len() || of.leader.is_none() || of.target.is_some();
+        let notable = (0..all.len()).filter(|index| is_notable(all[*index].1));
+        for index in affected.iter().copied().chain(notable).chain(0..all.len()) {
+            let (_, partition) = all[index];
+            let needed = partition.replicas.iter().chain(partition.target.iter().flatten()).copied();
+            if excerpt.brokers.len() + needed.clone().filter(|id| !excerpt.brokers.contains(id)).count() <= most_brokers
+            {
+                excerpt.brokers.extend(needed);
+                excerpt.partitions.insert(index, all[index]);
+            }
+            if excerpt.partitions.len() == Excerpt::PARTITIONS {
+                break;
+            }
+        }
+        excerpt
     }
-    lines.extend(layout.quorum.silent.iter().map(|id| format!("crash c{id}")));
-    lines.extend((lines.len() > restored).then(|| "settle".into()));
-    lines.join("\n") + "\nbegin\n"
+
+    /// A sentence, unless the story has the whole cluster.
+    fn notice(&self) -> Option<String> {
+        let (partitions, brokers) = (self.partitions.len(), self.brokers.len());
+        let is_whole = partitions == self.layout.partition_count() && brokers == self.layout.brokers.len();
+        let (partitions, brokers) = (count(partitions, "partition"), count(brokers, "broker"));
+        (!is_whole).then(|| format!("{EXCERPT} of your cluster: {partitions} on {brokers}, the affected ones first."))
+    }
+
+    fn named(&self) -> impl Iterator<Item = (String, &Partition)> {
+        self.partitions.values().map(|(topic, partition)| (format!("{}-{}", topic.name, partition.number), *partition))
+    }
+
+    fn name(&self, index: &usize) -> Option<String> {
+        self.partitions.get(index).map(|(topic, partition)| format!("{}-{}", topic.name, partition.number))
+    }
+
+    /// The story up to and including `begin`.
+    pub fn setup(&self) -> String {
+        let layout = self.layout;
+        let mut lines = vec![format!("# Your cluster: {}.", layout.summary())];
+        lines.extend(self.notice().map(|notice| format!("# {notice}")));
+        lines.push("#".into());
+        // A story may end up in a link, and what was not understood could be anything: a host name, or a password.
+        let (shared, private) =
+            layout.notes.split_at(layout.notes.partition_point(|of| of.kind < NoteKind::NotUnderstood));
+        lines.extend(shared.iter().map(|note| format!("# {note}")));
+        lines.extend(private.first().map(|_| "# Not understood: some lines, which highwater plan lists.".into()));
+        let brokers: Vec<&Broker> = layout.brokers.iter().filter(|broker| self.brokers.contains(&broker.id)).collect();
+        let mut cluster = format!("\ncluster ids={}", commas(&self.brokers));
+        if brokers.iter().any(|broker| broker.rack.is_some()) {
+            cluster += &format!(" racks={}", commas(brokers.iter().map(|of| of.rack.as_deref().unwrap_or_default())));
+        }
+        lines.push(cluster + &quorum(layout) + &settings(&layout.settings));
+        let mut last_topic = "";
+        for (topic, partition) in self.partitions.values() {
+            if std::mem::replace(&mut last_topic, &topic.name) != topic.name {
+                lines.push(format!("given topic {}{}", topic.name, settings(&topic.settings)));
+            }
+            lines.push(given(&topic.name, partition));
+        }
+        let down = Vec::from_iter(brokers.iter().filter(|broker| broker.down).map(|broker| broker.id));
+        lines.push(format!("restore{}", optional("down", &down)));
+        let restored = lines.len();
+        for (name, partition) in self.named() {
+            lines.extend(partition.caught_up.iter().map(|broker| format!("release-replica b{broker} {name}")));
+        }
+        lines.extend(layout.quorum.silent.iter().map(|id| format!("crash c{id}")));
+        lines.extend((lines.len() > restored).then(|| "settle".into()));
+        lines.join("\n") + "\nbegin\n"
+    }
+
+    pub fn pasted_plan(&self) -> String {
+        reassign(
+            self.named().filter_map(|(name, of)| Some(format!("{name}={}", commas(of.target.as_ref()?)))).collect(),
+        )
+    }
+
+    pub fn play(&self, scenes: &[Scene], question: &str) -> String {
+        let opening = self.notice().unwrap_or("This is your cluster as it is now.".into());
+        let lines = |scene: &Scene| match scene {
+            Scene::Question => caption("question", question, &opening),
+            Scene::Verdict => String::new(),
+            Scene::Say(lines) => lines.clone(),
+            Scene::Stopped(id, _) if !self.brokers.contains(id) => String::new(),
+            Scene::Stopped(id, text) => caption(&format!("stopped-{id}"), &format!("Broker {id} is stopped."), text),
+            Scene::End(Ending::Shutdown, ids) => self.on_nodes("stop", ids),
+            Scene::End(Ending::Kill, ids) => self.on_nodes("crash", ids),
+            Scene::End(Ending::PowerLoss, ids) => self.on_nodes("power-loss", ids),
+            Scene::End(Ending::DiskLoss, ids) => self.on_nodes("lose-disk", ids),
+            Scene::Start(ids) => self.on_nodes("start", ids),
+            Scene::CrashActiveController => format!("crash active\n{SETTLE}"),
+            Scene::PastedPlan => self.pasted_plan(),
+            Scene::Do(action) => self.action(action),
+            Scene::Group(_, lines) => lines.clone(),
+        };
+        let notice = self.notice().filter(|_| !matches!(scenes.first(), Some(Scene::Question)));
+        let notice = notice.map(|notice| caption("excerpt", "The stage shows a part of your cluster.", &notice));
+        notice.filter(|_| !scenes.is_empty()).into_iter().chain(scenes.iter().map(lines)).collect()
+    }
+
+    /// A command on those of the nodes that are in the story, and the wait for what follows from it.
+    fn on_nodes(&self, command: &str, ids: &[i32]) -> String {
+        let name = |id: &i32| match self.layout.broker(*id) {
+            Some(_) => self.brokers.contains(id).then(|| format!(" b{id}")),
+            None => Some(format!(" c{id}")),
+        };
+        let nodes = String::from_iter(ids.iter().filter_map(name));
+        if nodes.is_empty() { nodes } else { format!("{command}{nodes}\n{SETTLE}") }
+    }
+
+    fn action(&self, action: &Action) -> String {
+        let each = |command: &str, partitions: &[usize]| {
+            let lines = partitions.iter().filter_map(|index| Some(format!("{command} {}\n", self.name(index)?)));
+            let lines = String::from_iter(lines);
+            if lines.is_empty() { lines } else { lines + SETTLE }
+        };
+        match action {
+            Action::Start(id) | Action::Replace(id) => self.on_nodes("start", &[*id]),
+            Action::Stop(ids) => self.on_nodes("stop", ids),
+            // In a story, only replicas that are late in the paste are held back.
+            Action::AwaitIsr { broker, partitions } => {
+                let runs = self.layout.broker(*broker).is_some_and(|broker| !broker.down);
+                let is_late =
+                    |index: &usize| self.partitions.get(index).is_some_and(|(_, of)| !of.isr.contains(broker));
+                let late = Vec::from_iter(partitions.iter().copied().filter(|index| runs && is_late(index)));
+                each(&format!("release-replica b{broker}"), &late)
+            }
+            Action::ElectUnclean(partitions) => each("elect unclean", partitions),
+            Action::ElectPreferred(_) => format!("elect preferred\n{SETTLE}"),
+            Action::Reassign { moves, .. } => {
+                let fitting = moves.iter().filter(|of| of.target.iter().all(|id| self.brokers.contains(id)));
+                reassign(
+                    fitting
+                        .filter_map(|of| Some(format!("{}={}", self.name(&of.partition)?, commas(&of.target))))
+                        .collect(),
+                )
+            }
+            // The other actions change nothing that the stage shows, or are in no answer that is played.
+            _ => String::new(),
+        }
+    }
+}
+
+fn reassign(moves: Vec<String>) -> String {
+    let lines =
+        String::from_iter(moves.chunks(MOVES_PER_LINE).map(|moves| format!("reassign plan {}\n", moves.join(" "))));
+    if lines.is_empty() { lines } else { lines + "settle\n" }
 }
 
 fn quorum(layout: &Layout) -> String {
@@ -54,24 +242,4 @@ fn optional(key: &str, ids: &[i32]) -> String {
 
 fn settings(settings: &Settings) -> String {
     settings.iter().map(|(name, value)| format!(" {name}={value}")).collect()
-}
-
-/// The lines that carry out the pasted plan.
-pub(crate) fn reassignments(layout: &Layout) -> String {
-    let moves = layout.partitions().filter_map(|(name, p)| Some(format!("{name}={}", commas(p.target.as_ref()?))));
-    let lines: String = Vec::from_iter(moves)
-        .chunks(MOVES_PER_LINE)
-        .map(|moves| format!("reassign plan {}\n", moves.join(" ")))
-        .collect();
-    if lines.is_empty() { lines } else { lines + "settle\n" }
-}
-
-/// A command on several brokers, and the wait for what follows from it.
-pub(crate) fn on_brokers(command: &str, ids: &[i32]) -> String {
-    let brokers: String = ids.iter().map(|id| format!(" b{id}")).collect();
-    format!("{command}{brokers}\n{SETTLE}")
-}
-
-pub(crate) fn caption(id: &str, headline: &str, text: &str) -> String {
-    format!("say {id} \"{headline}\" \"{text}\"\n")
 }

@@ -4,8 +4,10 @@ use paste::choices::{CaughtUp, Choices, Controllers, NewTopic};
 use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
-use crate::answer::{Answer, Fault, Finding, Question, Step, Target, Tone};
-use crate::overview::{BrokerRow, Column, ControllerRow, GroupTable, LagRow, Overview, Role};
+use crate::answer::{Answer, Fault, Finding, Outcome, Question, Step, Target, Tone};
+use crate::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
+use crate::report::Request;
+use crate::view::{AnswerView, Column, Columns, Role};
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/plan.ts");
 
@@ -24,15 +26,20 @@ fn the_typescript_types_are_those_of_the_planner() {
         NoteKind::decl,
         BrokerRow::decl,
         Broker::decl,
+        TopicRow::decl,
+        AnswerView::decl,
+        Columns::decl,
         Column::decl,
         Role::decl,
         Question::decl,
         Target::decl,
         Fault::decl,
         Answer::decl,
+        Outcome::decl,
         Tone::decl,
         Finding::decl,
         Step::decl,
+        Request::decl,
     ];
     let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();
     let expected =

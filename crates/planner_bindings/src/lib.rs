@@ -1,12 +1,20 @@
-//! The planner as a WebAssembly module of its own, which the page loads when somebody opens *Your cluster*.
+//! The planner as a WebAssembly module of its own. The page loads it when somebody opens *Your cluster*, and the npm package
+//! for its `plan` command.
 //!
 //! Values cross as JSON text: the reader has a JSON parser anyway, and the module runs in a worker.
 
+use planner::answer::{Answer, Question};
+use planner::report::Request;
+use planner::view::AnswerView;
 use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 #[derive(Debug)]
-pub struct Planner(planner::Planner);
+pub struct Planner {
+    planner: planner::Planner,
+    /// The page asks for the columns of one answer many times, as somebody types a filter.
+    last: Option<(Question, Answer)>,
+}
 
 #[wasm_bindgen]
 impl Planner {
@@ -14,18 +22,41 @@ impl Planner {
     #[wasm_bindgen(constructor)]
     pub fn new(text: &str, choices: &str) -> Result<Planner, String> {
         console_error_panic_hook::set_once();
-        planner::Planner::new(text, &serde_json::from_str(choices).map_err(message)?).map(Planner)
+        let planner = planner::Planner::new(text, &serde_json::from_str(choices).map_err(message)?)?;
+        Ok(Planner { planner, last: None })
     }
 
     pub fn overview(&self) -> Result<String, String> {
-        serde_json::to_string(&self.0.overview()?).map_err(message)
+        serde_json::to_string(&self.planner.overview()?).map_err(message)
     }
 
-    /// A pair: the answer, and the same as the text that `highwater plan` prints.
-    pub fn answer(&self, question: &str) -> Result<String, String> {
-        let answer = self.0.answer(&serde_json::from_str(question).map_err(message)?)?;
-        serde_json::to_string(&(&answer, answer.to_string())).map_err(message)
+    pub fn answer(&mut self, question: &str) -> Result<String, String> {
+        serde_json::to_string(&AnswerView::of(self.ask(question)?.1)).map_err(message)
     }
+
+    pub fn columns(&mut self, question: &str, filter: &str, limit: usize) -> Result<String, String> {
+        let (planner, answer) = self.ask(question)?;
+        serde_json::to_string(&planner.columns(answer, filter, limit)).map_err(message)
+    }
+}
+
+impl Planner {
+    fn ask(&mut self, question: &str) -> Result<(&planner::Planner, &Answer), String> {
+        let question: Question = serde_json::from_str(question).map_err(message)?;
+        let answer = match self.last.take() {
+            Some((last, answer)) if last == question => answer,
+            _ => self.planner.answer(&question)?,
+        };
+        Ok((&self.planner, &self.last.insert((question, answer)).1))
+    }
+}
+
+/// The `plan` command. If the input could not be read, `text` says why.
+#[wasm_bindgen]
+pub fn plan(request: &str, text: &str, is_readable: bool) -> Result<String, String> {
+    console_error_panic_hook::set_once();
+    let request: Request = serde_json::from_str(request).map_err(message)?;
+    serde_json::to_string(&request.run(if is_readable { Ok(text) } else { Err(text) })).map_err(message)
 }
 
 fn message(error: serde_json::Error) -> String {

@@ -1,4 +1,4 @@
-// A cluster that was read: the answer as the headline, the questions, the grid, and the details beside it.
+// A cluster that was read: the answer as the headline, the questions, what to do, and the grid.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Fault, Question } from '../engine/plan';
@@ -12,7 +12,7 @@ import { lagTable } from './lag';
 type ToStage = (story: string, share: boolean) => void;
 
 export function answers(inquiry: Inquiry, result: Result, toStage: ToStage): TemplateResult {
-  const { answer, overview } = result;
+  const { answer, setup, play } = result;
   const { error, builderOpen } = inquiry.state;
   return html`<div class="headline">
       <div aria-live="polite">
@@ -20,18 +20,22 @@ export function answers(inquiry: Inquiry, result: Result, toStage: ToStage): Tem
         <p class="reason">${answer.reason}</p>
       </div>
       <div class="ways">
-      ${button(answer.play === '' ? words.openOnStage : words.play, () => toStage(overview.story + answer.play, false), { look: 'primary' })}
+      ${button(play === '' ? words.openOnStage : words.play, () => toStage(setup + play, false), { look: 'primary' })}
       ${faults(inquiry, result)}
       </div>
     </div>
     ${errorNote(builderOpen ? null : error)}
     <div class="row questions" role="group" aria-label=${words.questions}>${questions(inquiry, result)}</div>
     ${source(inquiry, result, toStage)}
-    <div class="body">${result.question.kind === 'lag' ? lagTable(inquiry, result, result.question.group) : grid(inquiry, result)} ${details(inquiry, result)}</div>`;
+    <div class="body">${details(inquiry, result)} ${result.question.kind === 'lag' ? lagTable(inquiry, result, result.question.group) : grid(inquiry, result)}</div>`;
 }
 
 /** What the answers rest on, and the ways to change it. */
-function source(inquiry: Inquiry, { overview, input, answer, question }: Result, toStage: ToStage): TemplateResult {
+function source(
+  inquiry: Inquiry,
+  { overview, input, setup, play, question }: Result,
+  toStage: ToStage,
+): TemplateResult {
   const { past, hasReplaced } = inquiry.state;
   const link = (text: string, press: () => void) => button(text, press, { look: 'link' });
   const minIsr = (value: number) =>
@@ -41,10 +45,10 @@ function source(inquiry: Inquiry, { overview, input, answer, question }: Result,
     });
   return html`<div class="row source">
       <p class="quiet"><strong>${overview.summary}.</strong> ${words.staysHere}</p>
-      ${link(words.changePaste, () => inquiry.set({ draft: input.text, error: null }))}
+      ${link(words.changePaste, () => inquiry.editPaste())}
       ${link(words.edit, () => inquiry.set({ builderOpen: true }))}
-      ${answer.play === '' ? nothing : link(words.openOnStage, () => toStage(overview.story, false))}
-      ${link(words.share, () => toStage(overview.story, true))}
+      ${play === '' ? nothing : link(words.openOnStage, () => toStage(setup, false))}
+      ${link(words.share, () => toStage(setup, true))}
       ${past.length === 0 ? nothing : link(words.undo, () => inquiry.undo())}
     </div>
     <div class="row notices">

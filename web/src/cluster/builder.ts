@@ -11,6 +11,8 @@ import type { Inquiry, Result } from './inquiry';
 const words = clusterWords.builder;
 /** Kafka's ids and counts are 32-bit integers. */
 const LARGEST = 2 ** 31 - 1;
+/** More rows of fields would stall the page. */
+const PASTED_TOPICS = 300;
 
 export function builder(inquiry: Inquiry, result: Result): TemplateResult {
   const { overview, input } = result;
@@ -18,8 +20,10 @@ export function builder(inquiry: Inquiry, result: Result): TemplateResult {
   // Added ones keep their rows while they are renamed.
   const place = ({ id }: Broker) => addedBrokers.indexOf(id);
   const brokers = overview.brokers.map(({ broker }) => broker).sort((a, b) => place(a) - place(b));
-  const pasted = Object.keys(overview.minIsr).filter((name) => !addedTopics.some((topic) => topic.name === name));
-  const topics = [...pasted, ...addedTopics.map(({ name }) => name)];
+  const pasted = overview.topics
+    .map(({ name }) => name)
+    .filter((name) => !addedTopics.some((topic) => topic.name === name));
+  const topics = [...pasted.slice(0, PASTED_TOPICS), ...addedTopics.map(({ name }) => name)];
   const heads = (...titles: string[]) =>
     html`<tr>${titles.map((title) => html`<th scope="col">${title}</th>`)}<td></td></tr>`;
   // Rows are made anew after a refusal, which puts the last accepted values back into their fields.
@@ -34,6 +38,7 @@ export function builder(inquiry: Inquiry, result: Result): TemplateResult {
       <section>
         <h3>${words.topics}</h3>
         <table>${heads(words.name, words.partitions, words.copies, words.minIsr)} ${repeat(topics, key, (name) => topicRow(inquiry, result, name))}</table>
+        ${pasted.length > PASTED_TOPICS ? html`<p class="quiet">${words.moreTopics(pasted.length - PASTED_TOPICS)}</p>` : nothing}
         ${button(words.addTopic, () => inquiry.choose((choices) => withTopic(choices, overview)))}
       </section>
     </div>
@@ -59,7 +64,7 @@ function withBroker({ addedBrokers }: Choices, { brokers }: Overview): Partial<C
 }
 
 function withTopic({ addedTopics, topicMinIsr }: Choices, overview: Overview): Partial<Choices> {
-  const taken = new Set([...Object.keys(overview.minIsr), ...addedTopics.map(({ name }) => name)]);
+  const taken = new Set([...overview.topics, ...addedTopics].map(({ name }) => name));
   let number = taken.size + 1;
   while (taken.has(`topic${number}`)) number += 1;
   const name = `topic${number}`;
@@ -95,8 +100,7 @@ function brokerRow(inquiry: Inquiry, { input, overview }: Result, { id, rack }: 
 function topicRow(inquiry: Inquiry, { input, overview }: Result, name: string): TemplateResult {
   const row = input.choices.addedTopics.findIndex((topic) => topic.name === name);
   const added = input.choices.addedTopics[row];
-  const columns = overview.partitions.filter(({ topic }) => topic === name);
-  const minIsr = overview.minIsr[name] ?? 1;
+  const { partitions = 0, copies = 0, minIsr = 1 } = overview.topics.find((topic) => topic.name === name) ?? {};
   const change = (to: Partial<NewTopic>) =>
     inquiry.choose(({ addedTopics, topicMinIsr }) => ({
       addedTopics: addedTopics.map((topic, n) => (n === row ? { ...topic, ...to } : topic)),
@@ -117,7 +121,7 @@ function topicRow(inquiry: Inquiry, { input, overview }: Result, name: string): 
         numberField(words.of(words.partitions, name), added.partitions, (partitions) => change({ partitions })),
         numberField(words.of(words.copies, name), added.copies, (copies) => change({ copies })),
       ]
-    : [name, columns.length, Object.keys(columns[0]?.roles ?? {}).length];
+    : [name, partitions, copies];
   return html`<tr>
     ${cells.map((cell) => html`<td>${cell}</td>`)}
     <td>${numberField(words.of(words.minIsr, name), minIsr, setMinIsr)}</td>

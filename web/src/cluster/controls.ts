@@ -20,6 +20,9 @@ export function errorNote(error: string | null): TemplateResult | typeof nothing
   return error === null ? nothing : html`<p class="error" role="alert">${error}</p>`;
 }
 
+/** Of a longer command only the start is shown. All of it is copied. */
+const SHOWN_CHARACTERS = 4_000;
+
 /** Where the page may not write to the clipboard, the command is selected instead. */
 export function command(text: string): unknown {
   const copy = async ({ currentTarget }: Event) => {
@@ -28,12 +31,15 @@ export function command(text: string): unknown {
       await navigator.clipboard.writeText(text);
       pressed.textContent = words.copied;
     } catch {
-      getSelection()?.selectAllChildren(pressed.previousElementSibling as Element);
+      const code = pressed.previousElementSibling as Element;
+      code.textContent = text;
+      getSelection()?.selectAllChildren(code);
       pressed.textContent = words.selected;
     }
   };
+  const shown = text.length > SHOWN_CHARACTERS ? `${text.slice(0, SHOWN_CHARACTERS)} …` : text;
   return keyed(
     text,
-    html`<div class="command"><code tabindex="0">${text}</code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`,
+    html`<div class="command"><code tabindex="0" .textContent=${shown}></code><button type="button" class="link" .textContent=${words.copy} @click=${copy}></button></div>`,
   );
 }

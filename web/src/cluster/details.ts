@@ -1,4 +1,4 @@
-// Beside the grid: what was read and guessed, the partitions that an answer is about, and the steps with their commands.
+// Before the grid: the steps with their commands, the partitions that an answer is about, and what was read and guessed.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -10,19 +10,26 @@ import type { Inquiry, Result } from './inquiry';
 
 /** Partitions of a finding that are named before the rest is folded. */
 const NAMED = 6;
+/** Partitions that are named when it is unfolded. The saved text has all. */
+const UNFOLDED = 200;
 
-export function details(inquiry: Inquiry, { overview, answer, answerText }: Result): TemplateResult {
+export function details(inquiry: Inquiry, { overview, answer, text }: Result): TemplateResult {
+  const harmful = answer.findings.filter(({ tone }) => tone !== 'good');
+  const harmless = answer.findings.filter(({ tone }) => tone === 'good');
   return html`<div class="details">
-    ${notes(inquiry, overview.notes)}
-    <dl class="findings">${answer.findings.map(finding)}</dl>
     <div class="row steps-title">
-      <h3>${answer.steps.length === 0 ? answer.verdict : words.whatToDo}</h3>
-      ${button(words.save, () => download(words.fileName, answerText, 'text/plain'), { look: 'link' })}
+      <h3>${answer.steps.length > 0 ? words.whatToDo : answer.outcome === 'ok' ? words.nothingToDo : words.noSteps}</h3>
+      ${button(words.save, () => download(words.fileName, text, 'text/plain'), { look: 'link' })}
     </div>
     <ol class="steps">
-      ${answer.steps.map((step) => html`<li>${step.text} ${step.command === null ? nothing : command(step.command)}</li>`)}
+      ${answer.steps.map((step) => html`<li class=${step.loses.length > 0 ? 'loses' : nothing}>${step.text} ${step.command === null ? nothing : command(step.command)}</li>`)}
     </ol>
+    ${findings(harmful)} ${notes(inquiry, overview.notes)} ${findings(harmless)}
   </div>`;
+}
+
+function findings(all: Finding[]): TemplateResult | typeof nothing {
+  return all.length === 0 ? nothing : html`<dl class="findings">${all.map(finding)}</dl>`;
 }
 
 function notes(inquiry: Inquiry, all: Note[]): TemplateResult {
@@ -41,10 +48,11 @@ function notes(inquiry: Inquiry, all: Note[]): TemplateResult {
 }
 
 function finding({ label, tone, partitions }: Finding): TemplateResult {
-  const rest = partitions.slice(NAMED);
+  const rest = partitions.slice(NAMED, UNFOLDED);
+  const cut = partitions.length > UNFOLDED ? ` ${words.restInText}` : '';
   return html`<dt class=${tone === 'good' ? nothing : tone}>${label}</dt>
     <dd>
       ${partitions.slice(0, NAMED).join(', ')}
-      ${rest.length === 0 ? nothing : html`<details><summary>${words.more(rest.length)}</summary>${rest.join(', ')}</details>`}
+      ${rest.length === 0 ? nothing : html`<details><summary>${words.more(partitions.length - NAMED)}</summary>${rest.join(', ')}${cut}</details>`}
     </dd>`;
 }

@@ -6,20 +6,20 @@ import { clusterWords as words } from '../text/cluster';
 import { button } from './controls';
 import { COLUMNS, type Inquiry, type Result } from './inquiry';
 
-/** Up to this many partitions keep their order: they fit a laptop's screen. */
+/** Up to this many partitions need no search field. */
 const FEW = 10;
 /** Beyond this many brokers, each gets one line. */
 const TALL_ROWS = 6;
 
-interface Marked extends Column {
+interface Marked extends Omit<Column, 'finding'> {
   /** The gravest finding about the partition. */
   finding: Finding | undefined;
 }
 
 export function grid(inquiry: Inquiry, result: Result): TemplateResult {
-  const { brokers, partitions, controllers } = result.overview;
-  const matching = ordered(result, inquiry.state.filter);
-  const columns = matching.slice(0, inquiry.state.columns);
+  const { brokers, partitionCount, controllers } = result.overview;
+  const { shown, matching } = result.columns;
+  const columns = shown.map((column) => ({ ...column, finding: result.answer.findings[column.finding ?? -1] }));
   const hasLate = columns.some(({ roles }) => Object.values(roles).some(isBehind));
   const hint = hasLate ? html`<p class="quiet">${words.lateHint}</p>` : nothing;
   return html`<div class="replicas">
@@ -33,43 +33,30 @@ export function grid(inquiry: Inquiry, result: Result): TemplateResult {
         <tbody>${brokers.map((row) => brokerRow(inquiry, result, row, columns))}</tbody>
       </table>
     </div>
-    ${partitions.length > FEW ? finder(inquiry, columns.length, matching.length) : hint}
+    ${partitionCount > FEW ? finder(inquiry, columns.length, matching) : hint}
   </div>`;
 }
 
-function controller({ id, active, down }: ControllerRow): TemplateResult {
-  const state = down ? 'down' : active ? 'active' : 'standby';
-  return html`<span data-state=${state}><strong class="id ${down ? 'off' : ''}">${id}</strong> ${words.controllerStates[state]}</span>`;
-}
-
-function ordered({ overview, answer }: Result, filter: string): Marked[] {
-  const { findings } = answer;
-  const ranks = new Map(
-    findings.flatMap(({ partitions }, rank) => partitions.map((name) => [name, rank] as const)).reverse(),
-  );
-  const rank = ({ name, roles }: Column) =>
-    ranks.get(name) ?? findings.length + (Object.values(roles).some(isBehind) ? 0 : 1);
-  const all = overview.partitions.map((column) => ({ ...column, finding: findings[rank(column)] }));
-  if (all.length <= FEW) return all;
-  const wanted = filter.trim().toLowerCase();
-  return all.filter(({ name }) => name.toLowerCase().includes(wanted)).sort((a, b) => rank(a) - rank(b));
+function controller({ id, state }: ControllerRow): TemplateResult {
+  const look = { down: 'off', unknown: 'unsure', active: '', standby: '' }[state];
+  return html`<span data-state=${state}><strong class="id ${look}">${id}</strong> ${words.controllerStates[state]}</span>`;
 }
 
 function finder(inquiry: Inquiry, shown: number, all: number): TemplateResult {
   return html`<p class="row quiet">
     <input type="search" aria-label=${words.filter} placeholder=${words.filter} .value=${inquiry.state.filter}
-      @input=${({ target }: Event) => inquiry.set({ filter: (target as HTMLInputElement).value })} />
+      @input=${({ target }: Event) => inquiry.showColumns({ filter: (target as HTMLInputElement).value })} />
     ${words.shown(shown, all)}
-    ${shown < all ? button(words.showMore, () => inquiry.set({ columns: shown + COLUMNS }), { look: 'link' }) : nothing}
+    ${shown < all ? button(words.showMore, () => inquiry.showColumns({ columns: shown + COLUMNS }), { look: 'link' }) : nothing}
   </p>`;
 }
 
 /** One head over each run of columns of the same topic. */
-function topicHeads(columns: Column[]): TemplateResult[] {
+function topicHeads(columns: Marked[]): TemplateResult[] {
   const starts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
   return starts.map(
     ({ topic, at }, n) =>
-      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span><bdi dir="ltr">${topic}</bdi></span></th>`,
+      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span .style=${`--characters:${topic.length}`}>${topic}</span></th>`,
   );
 }
 
@@ -86,8 +73,8 @@ function isBehind(role: Role | undefined): boolean {
 
 function brokerRow(
   inquiry: Inquiry,
-  { question, overview }: Result,
-  { broker, verdict, tone }: BrokerRow,
+  { question }: Result,
+  { broker, verdict, tone, isLate }: BrokerRow,
   columns: Marked[],
 ): TemplateResult {
   const { id, rack, down, guessed } = broker;
@@ -97,7 +84,7 @@ function brokerRow(
   const catchUp = (partition: string | null) =>
     inquiry.choose(({ caughtUp }) => ({ caughtUp: [...caughtUp, { broker: id, partition }] }));
   const correctGuess = () => inquiry.choose((choices) => ({ down: { ...choices.down, [id]: !down } }));
-  const replica = ({ name, roles }: Column) => {
+  const replica = ({ name, roles }: Marked) => {
     const role = roles[id];
     if (role === undefined) return nothing;
     if (!isBehind(role)) return html`<span class="replica ${role}">${role}</span>`;
@@ -109,8 +96,8 @@ function brokerRow(
       <div>
         <strong class="id ${down ? 'off' : ''}">${id}</strong> <span class="quiet">${rack === null ? nothing : words.rack(rack)}</span>
         <p class=${tone}>${verdict}</p>
-        ${guessed ? link(down ? words.onlyLate : words.isDown, correctGuess) : nothing}
-        ${overview.partitions.some(({ roles }) => isBehind(roles[id])) ? link(words.caughtUp, () => catchUp(null)) : nothing}
+        ${guessed && !broker.madeUp ? link(down ? words.onlyLate : words.isDown, correctGuess) : nothing}
+        ${isLate ? link(words.caughtUp, () => catchUp(null)) : nothing}
       </div>
       ${button(words.whatIf, () => inquiry.ask({ kind: 'what-if', target: id, fault: 'stop' }), { label: words.ofBroker(words.whatIf, id) })}
     </div></th>

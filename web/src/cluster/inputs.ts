@@ -4,6 +4,8 @@ import type { Choices } from '../engine/plan';
 import type { PlannerInput } from '../engine/planner_service';
 
 const KEY = 'highwater.cluster';
+/** Browsers store about five million characters for an origin. */
+const STORED_CHARACTERS = 5_000_000;
 
 export const noChoices: Choices = {
   down: {},
@@ -14,6 +16,7 @@ export const noChoices: Choices = {
   addedBrokers: [],
   addedTopics: [],
   removedTopics: [],
+  ignoredTopics: [],
   controllers: null,
 };
 
@@ -50,7 +53,7 @@ Topic: payments  PartitionCount: 3  ReplicationFactor: 2  Configs: min.insync.re
 export function save(input: PlannerInput): void {
   try {
     sessionStorage.removeItem(KEY);
-    sessionStorage.setItem(KEY, JSON.stringify(input));
+    if (input.text.length < STORED_CHARACTERS) sessionStorage.setItem(KEY, JSON.stringify(input));
   } catch {
     // Storage is forbidden or full. The cluster then lasts until a reload.
   }

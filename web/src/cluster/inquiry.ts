@@ -1,6 +1,6 @@
 // The state of Your cluster, and all that changes it. What is shown is replaced only once the planner has accepted a change.
 
-import type { Answer, Choices, Overview, Question } from '../engine/plan';
+import type { AnswerView, Choices, Columns, Overview, Question } from '../engine/plan';
 import { PlannerClient, PlannerRefusal } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
 import { isImported } from '../model/imported';
@@ -9,22 +9,25 @@ import { fileText } from '../text/file_text';
 import { noChoices } from './inputs';
 
 /** Twice the planner's limit, for files in UTF-16. */
-const MAX_MEBIBYTES = 32;
+const MAX_MEBIBYTES = 128;
+/** A text area with more than this stalls the page. */
+const EDITABLE_CHARACTERS = 300_000;
 /** The grid shows this many partitions at first, and this many more on request. */
 export const COLUMNS = 40;
 
-export interface Result {
+export interface Result extends AnswerView {
   input: PlannerInput;
   overview: Overview;
   question: Question;
-  answer: Answer;
-  answerText: string;
+  columns: Columns;
 }
 
 export interface InquiryState {
   result: Result | null;
   /** The text in the paste field; null while the answers are shown. */
   draft: string | null;
+  /** The paste is too long for the field, so the field holds only what is to be added. */
+  isAdding: boolean;
   /** Earlier inputs, for Undo. */
   past: readonly PlannerInput[];
   /** A paste has just taken the place of another cluster. */
@@ -43,6 +46,7 @@ export class Inquiry {
   state: InquiryState = {
     result: null,
     draft: '',
+    isAdding: false,
     past: [],
     hasReplaced: false,
     isBusy: false,
@@ -59,6 +63,7 @@ export class Inquiry {
   /** The input that the planner works on. Quick changes build on it, so that none is lost. */
   #pending: PlannerInput | null = null;
   #runs = 0;
+  #isLoadingColumns = false;
 
   /** `play` opens a story on the stage. */
   constructor(changed: () => void, play: (story: string) => void) {
@@ -87,9 +92,16 @@ export class Inquiry {
     }
   }
 
+  editPaste(): void {
+    const text = this.state.result?.input.text ?? '';
+    const isAdding = text.length > EDITABLE_CHARACTERS;
+    this.set({ draft: isAdding ? '' : text, isAdding, error: null });
+  }
+
   /** Reads the paste field. Choices are kept if the text was only added to. */
-  readDraft(text: string): void {
+  readDraft(draft: string): void {
     const input = this.state.result?.input;
+    const text = this.state.isAdding ? `${input?.text}\n${draft}` : draft;
     const isExtended = input !== undefined && input.text !== '' && text.includes(input.text.trim());
     this.open({ text, choices: isExtended ? input.choices : noChoices });
   }
@@ -101,7 +113,25 @@ export class Inquiry {
 
   open(input: PlannerInput, then: Partial<InquiryState> = {}): void {
     // If the text is refused, it is there to be corrected.
-    void this.#run(input, null, { notesOpen: true, filter: '', ...then }, { draft: input.text });
+    const isEditable = input.text.length <= EDITABLE_CHARACTERS;
+    const refused = isEditable ? { draft: input.text, isAdding: false } : {};
+    void this.#run(input, null, { notesOpen: true, filter: '', ...then }, refused);
+  }
+
+  /** Changes which partitions the grid shows. While one change is under way, only the latest of the next ones follows. */
+  async showColumns(change: Partial<Pick<InquiryState, 'filter' | 'columns'>>): Promise<void> {
+    this.set(change);
+    const { result, filter, columns: limit, isBusy } = this.state;
+    if (result === null || isBusy || this.#isLoadingColumns) return;
+    this.#isLoadingColumns = true;
+    try {
+      const columns = await this.#planner.columns(result.input, result.question, filter, limit);
+      this.#isLoadingColumns = false;
+      if (this.state.result === result) this.set({ result: { ...result, columns } });
+      if (this.state.filter !== filter || this.state.columns !== limit) await this.showColumns({});
+    } catch (error) {
+      this.#fail(error);
+    }
   }
 
   ask(question: Question): void {
@@ -135,22 +165,29 @@ export class Inquiry {
     const run = ++this.#runs;
     const { result: before, past } = this.state;
     this.#pending = input;
+    this.#isLoadingColumns = false;
     this.set({ isBusy: true, error: null });
     try {
       const overview = before?.input === input ? before.overview : await this.#planner.overview(input);
       const question = applicable(wanted, overview);
-      const [answer, answerText] = await this.#planner.answer(input, question);
+      if (run !== this.#runs) return;
+      const view = await this.#planner.answer(input, question);
+      if (run !== this.#runs) return;
+      const filter = then.filter ?? this.state.filter;
+      const columns = await this.#planner.columns(input, question, filter, COLUMNS);
       if (run !== this.#runs) return;
       this.#pending = null;
       this.set({
-        result: { input, overview, question, answer, answerText },
+        result: { input, overview, question, columns, ...view },
         past: before === null || before.input === input ? past : [...past, before.input],
         draft: null,
+        isAdding: false,
         hasReplaced: false,
         isBusy: false,
         columns: COLUMNS,
         ...then,
       });
+      if (this.state.filter !== filter) await this.showColumns({});
     } catch (error) {
       if (run === this.#runs) this.#fail(error, otherwise);
     }
@@ -158,6 +195,7 @@ export class Inquiry {
 
   #fail(error: unknown, change: Partial<InquiryState> = {}): void {
     this.#pending = null;
+    this.#isLoadingColumns = false;
     this.set({ ...change, isBusy: false });
     this.refuse(error instanceof PlannerRefusal ? error.message : words.failed(String(error)));
   }
@@ -172,18 +210,11 @@ async function textOf(files: readonly Blob[]): Promise<string> {
 
 /** The question if the cluster has what it is about, otherwise the one that the paste suggests. */
 function applicable(question: Question | null, overview: Overview): Question {
-  const { brokers, groups, controllers } = overview;
-  const suggested = suggestedBy(overview);
+  const { brokers, groups, controllers, suggested } = overview;
   if (question === null) return suggested;
   if (question.kind === 'reassignment') return overview.hasReassignment ? question : suggested;
   if (question.kind === 'controllers') return controllers.length > 0 ? question : suggested;
   if (question.kind === 'lag') return groups.some(({ name }) => name === question.group) ? question : suggested;
   if (question.kind !== 'what-if') return question;
   return brokers.some(({ broker }) => [broker.id, broker.rack].includes(question.target)) ? question : suggested;
-}
-
-function suggestedBy({ hasReassignment, groups, controllers, partitions }: Overview): Question {
-  if (groups[0] !== undefined) return { kind: 'lag', group: groups[0].name };
-  if (controllers.length > 0 && partitions.length === 0) return { kind: 'controllers' };
-  return { kind: hasReassignment ? 'reassignment' : 'health' };
 }

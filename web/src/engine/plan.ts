@@ -12,7 +12,11 @@ minIsr: number | null, topicMinIsr: { [key in string]: number },
 /**
  * An empty name removes the rack.
  */
-racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Array<NewTopic>, removedTopics: Array<string>, controllers: Controllers | null, };
+racks: { [key in number]: string }, addedBrokers: Array<number>, addedTopics: Array<NewTopic>, removedTopics: Array<string>, 
+/**
+ * Patterns in which `*` stands for any characters. Matching topics are left out of the answers.
+ */
+ignoredTopics: Array<string>, controllers: Controllers | null, };
 
 export type CaughtUp = { broker: number, 
 /**
@@ -28,21 +32,13 @@ export type Controllers = { count: number,
  */
 combined: boolean, };
 
-export type Overview = { summary: string, notes: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, partitions: Array<Column>, 
-/**
- * By topic.
- */
-minIsr: { [key in string]: number }, minIsrUnknown: boolean, hasReassignment: boolean, controllers: Array<ControllerRow>, 
+export type Overview = { summary: string, notes: Array<Note>, brokers: Array<BrokerRow>, racks: Array<string>, topics: Array<TopicRow>, partitionCount: number, minIsrUnknown: boolean, hasReassignment: boolean, controllers: Array<ControllerRow>, 
 /**
  * The one with the largest lag first.
  */
-groups: Array<GroupTable>, 
-/**
- * The story up to `begin`.
- */
-story: string, };
+groups: Array<GroupTable>, suggested: Question, };
 
-export type ControllerRow = { id: number, active: boolean, down: boolean, };
+export type ControllerRow = { id: number, state: 'active' | 'standby' | 'down' | 'unknown', };
 
 export type GroupTable = { name: string, rows: Array<LagRow>, };
 
@@ -56,13 +52,39 @@ export type BrokerRow = { broker: Broker,
 /**
  * What a restart would do, in a few words.
  */
-verdict: string, tone: Tone, };
+verdict: string, tone: Tone, 
+/**
+ * It runs, and some replica has not caught up.
+ */
+isLate: boolean, };
 
 export type Broker = { id: number, rack: string | null, down: boolean, 
 /**
  * The text does not tell whether it is down or only late.
  */
-guessed: boolean, };
+guessed: boolean, 
+/**
+ * It stands for a broker that must exist, but whose id is not in the text.
+ */
+madeUp: boolean, };
+
+export type TopicRow = { name: string, partitions: number, copies: number, minIsr: number, };
+
+export type AnswerView = { answer: Answer, 
+/**
+ * The answer in full, as plain text.
+ */
+text: string, 
+/**
+ * The story up to `begin`, and the lines that play the answer.
+ */
+setup: string, play: string, };
+
+export type Columns = { shown: Array<Column>, 
+/**
+ * How many partitions pass the filter.
+ */
+matching: number, };
 
 export type Column = { name: string, topic: string, number: number, 
 /**
@@ -72,9 +94,13 @@ description: string,
 /**
  * By broker.
  */
-roles: { [key in number]: Role }, };
+roles: { [key in number]: Role }, 
+/**
+ * The position of the gravest finding about it.
+ */
+finding: number | null, };
 
-export type Role = "leader" | "copy" | "late" | "new" | "down";
+export type Role = "leader" | "copy" | "late" | "new" | "down" | "offline" | "observer";
 
 export type Question = { "kind": "health" } | { "kind": "weak-spots" } | { "kind": "what-if", target: Target, fault: Fault, } | { "kind": "rolling-restart" } | { "kind": "reassignment" } | { "kind": "controllers" } | { "kind": "lag", group: string, };
 
@@ -86,7 +112,7 @@ export type Answer = { question: string,
 /**
  * A few words, such as "Not yet."
  */
-verdict: string, tone: Tone, reason: string, 
+verdict: string, outcome: Outcome, tone: Tone, reason: string, 
 /**
  * The gravest first.
  */
@@ -94,11 +120,9 @@ findings: Array<Finding>,
 /**
  * What to do, in order.
  */
-steps: Array<Step>, 
-/**
- * Story lines that play the answer after the cluster's own. Empty if there is nothing to play.
- */
-play: string, };
+steps: Array<Step>, };
+
+export type Outcome = "ok" | "harmful" | "unknown";
 
 export type Tone = "good" | "warning" | "bad";
 
@@ -108,4 +132,18 @@ export type Step = { text: string,
 /**
  * For a POSIX shell with Kafka's tools on its path.
  */
-command: string | null, };
+command: string | null, 
+/**
+ * The partitions that can lose acknowledged records by this step.
+ */
+loses: Array<string>, 
+/**
+ * The partitions that stop taking writes by this step.
+ */
+interrupts: Array<string>, };
+
+export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-restart": boolean, reassignment: boolean, controllers: boolean, 
+/**
+ * A broker's id, a rack's name, or `rack:` and a name.
+ */
+restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, json: boolean, full: boolean, };

@@ -1,9 +1,9 @@
 // The planner as the page calls it. The worker's script is inlined and started from a blob, because a browser starts no
 // worker from another origin, and the one-file build has no second file.
 
-import type { Answer, Overview, Question } from './plan';
+import type { AnswerView, Columns, Overview, Question } from './plan';
 import { plannerModule } from './planner_module';
-import { type PlannerInput, type PlannerReply, type PlannerRequest, serve } from './planner_service';
+import { type PlannerCall, type PlannerInput, type PlannerReply, type PlannerRequest, serve } from './planner_service';
 import PlannerWorker from './planner_worker?worker&inline';
 
 /** The planner does not take the input. The message says why. */
@@ -28,29 +28,36 @@ export function loadPlanner(): Promise<WebAssembly.Module> {
   return compiling;
 }
 
-/** One call at a time: a new call stops the one before, whose promise then never settles. */
+/** Calls about the same input wait their turn. One about another input stops them, and their promises never settle. */
 export class PlannerClient {
   #worker: Worker | null = null;
-  #isBusy = false;
+  /** The input that the worker has. */
+  #sent: PlannerInput | null = null;
+  #waiting: { resolve: (reply: PlannerReply) => void; reject: (error: unknown) => void }[] = [];
   #workersFail = false;
 
   overview(input: PlannerInput): Promise<Overview> {
-    return this.#call(input, null);
+    return this.#call(input, { want: 'overview' });
   }
 
-  /** The answer, and the same as plain text. */
-  answer(input: PlannerInput, question: Question): Promise<[Answer, string]> {
-    return this.#call(input, question);
+  answer(input: PlannerInput, question: Question): Promise<AnswerView> {
+    return this.#call(input, { want: 'answer', question });
+  }
+
+  /** The partitions to show beside an answer. */
+  columns(input: PlannerInput, question: Question, filter: string, limit: number): Promise<Columns> {
+    return this.#call(input, { want: 'columns', question, filter, limit });
   }
 
   stop(): void {
     this.#worker?.terminate();
     this.#worker = null;
-    this.#isBusy = false;
+    this.#sent = null;
+    this.#waiting = [];
   }
 
-  async #call<Result>({ text, choices }: PlannerInput, question: Question | null): Promise<Result> {
-    const request = { module: await loadPlanner(), text, choices, question };
+  async #call<Result>(input: PlannerInput, call: PlannerCall): Promise<Result> {
+    const request = { module: await loadPlanner(), input, call };
     const reply = await this.#inWorker(request).catch(() => {
       // The host page's content security policy may forbid workers.
       this.#workersFail = true;
@@ -58,22 +65,23 @@ export class PlannerClient {
     });
     if ('json' in reply) return JSON.parse(reply.json);
     if ('refused' in reply) throw new PlannerRefusal(reply.refused);
+    for (const { resolve } of this.#waiting) resolve(reply);
     this.stop();
     throw new Error(reply.failed);
   }
 
   #inWorker(request: PlannerRequest): Promise<PlannerReply> {
-    if (this.#isBusy) this.stop();
+    if (this.#waiting.length > 0 && request.input !== this.#sent) this.stop();
     return new Promise((resolve, reject) => {
       if (this.#workersFail) throw new Error('no worker');
       this.#worker ??= new PlannerWorker();
-      this.#worker.onerror = reject;
-      this.#worker.onmessage = ({ data }: MessageEvent<PlannerReply>) => {
-        this.#isBusy = false;
-        resolve(data);
+      this.#worker.onerror = (error) => {
+        for (const call of this.#waiting.splice(0)) call.reject(error);
       };
-      this.#isBusy = true;
-      this.#worker.postMessage(request);
+      this.#worker.onmessage = ({ data }: MessageEvent<PlannerReply>) => this.#waiting.shift()?.resolve(data);
+      this.#waiting.push({ resolve, reject });
+      this.#worker.postMessage(request.input === this.#sent ? { ...request, input: null } : request);
+      this.#sent = request.input;
     });
   }
 }

@@ -8,31 +8,46 @@ export interface PlannerInput {
   choices: Choices;
 }
 
-export interface PlannerRequest extends PlannerInput {
+export type PlannerCall =
+  | { want: 'overview' }
+  | { want: 'answer'; question: Question }
+  | { want: 'columns'; question: Question; filter: string; limit: number };
+
+export interface PlannerRequest {
   module: WebAssembly.Module;
-  /** Null asks for the overview. */
-  question: Question | null;
+  /** Null means the same as in the request before: a paste can have many megabytes. */
+  input: PlannerInput | null;
+  call: PlannerCall;
 }
 
 /** `refused` is a message for the user; `failed` is a fault of ours. */
 export type PlannerReply = { json: string } | { refused: string } | { failed: string };
 
-/** Restoring a cluster costs more than most answers, so the last one is kept. */
-let last: { text: string; choices: string; planner: Planner } | null = null;
+/** Reading a paste costs more than most answers, so the last one is kept. */
+let last: { input: PlannerInput; planner: Planner | null } | null = null;
+let started: Promise<unknown> | undefined;
 
-export async function serve({ module, text, choices: chosen, question }: PlannerRequest): Promise<PlannerReply> {
+export async function serve({ module, input, call }: PlannerRequest): Promise<PlannerReply> {
   try {
-    await init({ module_or_path: module });
-    const choices = JSON.stringify(chosen);
-    if (last?.text !== text || last.choices !== choices) {
-      const planner = new Planner(text, choices);
-      last?.planner.free();
-      last = { text, choices, planner };
+    started ??= init({ module_or_path: module });
+    await started;
+    if (input !== null && input !== last?.input) {
+      last?.planner?.free();
+      last = { input, planner: null };
     }
-    return { json: question === null ? last.planner.overview() : last.planner.answer(JSON.stringify(question)) };
+    if (last === null) throw new Error('the planner has no input');
+    last.planner ??= new Planner(last.input.text, JSON.stringify(last.input.choices));
+    return { json: answer(last.planner, call) };
   } catch (error) {
     if (typeof error === 'string') return { refused: error };
     last = null;
+    started = undefined;
     return { failed: String(error) };
   }
+}
+
+function answer(planner: Planner, call: PlannerCall): string {
+  if (call.want === 'overview') return planner.overview();
+  const question = JSON.stringify(call.question);
+  return call.want === 'answer' ? planner.answer(question) : planner.columns(question, call.filter, call.limit);
 }

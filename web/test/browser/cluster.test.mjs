@@ -54,12 +54,12 @@ test('operators get their answers from a paste and at most two clicks', async (t
   /** @type {[question: string, pasted: string, clicks: string[], answer: string][]} */
   const questions = [
     ['may I restart this broker?', cluster, [whatIf(4)], 'May I restart broker 4 now? Yes.'],
-    ['who leads then?', cluster, [whatIf(4)], 'Led by broker 3 instead'],
+    ['does a leader change?', cluster, [whatIf(4)], '1 partition would be led by another broker'],
     [
       'why does the operator not roll my broker?',
       form('17-strimzi-roller.txt'),
       [whatIf(1)],
-      'because broker 7 is down',
+      'because broker 7 seems to be down',
     ],
     ['may I once the follower has caught up?', cluster, [whatIf(2), 'Mark caught up (broker 3)'], 'broker 2 now? Yes.'],
     ['what if a rack fails?', cluster, ['Rack west fails'], 'billing-0 would refuse new records'],
@@ -80,7 +80,8 @@ test('operators get their answers from a paste and at most two clicks', async (t
     ['in which order do I restart?', cluster, ['Plan all restarts'], 'Restart 3, 4, 1, 2, one at a time'],
     ['will this move end?', moving, [], 'waits because broker 3 has not caught up'],
     ['are my settings safe?', form('23-server-properties.txt'), ['Weak spots'], 'every restart stops acks=all'],
-    ['how long until it is in sync?', form('18-shrink-log-line.txt'), [whatIf(0)], 'It lacks 1 record'],
+    ['how long until it is in sync?', form('18-shrink-log-line.txt'), [], 'Broker 1 lacks 1 record'],
+    ['may I, if the paste lacks a setting?', filtered, [whatIf(1)], 'broker 1 now? Unknown.'],
     ['and with my min ISR?', filtered, ['min.insync.replicas=2', whatIf(1)], 'broker 1 now? Not yet.'],
     ['and if it is late, not down?', filtered, ['Mark as late (broker 3)'], 'broker 3 has not caught up'],
   ];
@@ -186,23 +187,32 @@ test('pasted names reach a link only after the page has asked', () =>
     assert.doesNotMatch(story, /billing|\beast|west/);
   }));
 
-test('500 partitions are answered in a worker, accessibly and within a phone’s width', () =>
+test('5,000 partitions are answered in a worker, accessibly and within a phone’s width', () =>
   withPage(site, { ...laptop, viewport: { width: 390, height: 844 } }, async (/** @type {Page} */ page) => {
-    const rows = Array.from({ length: 500 }, (_, n) => {
+    const rows = Array.from({ length: 5000 }, (_, n) => {
       const ids = [n % 12, (n + 1) % 12, (n + 2 + (n % 7)) % 12];
-      return `Topic: t Partition: ${n} Leader: ${ids[0]} Replicas: ${ids} Isr: ${n === 499 ? ids[0] : ids}`;
+      return `\tTopic: t    Partition: ${n}    Leader: ${ids[0]} Replicas: ${ids} Isr: ${n === 499 ? ids[0] : ids}`;
     });
     await paste(page, `min.insync.replicas=2\n${rows.join('\n')}`);
     assert.equal(page.workers().length, 1);
     await inSight(page.getByText('No: 1 partition refuses writes.'));
     assert.match((await page.locator('.grid .number').first().textContent()) ?? '', /^499/);
     assert.ok(await page.locator('.room').evaluate((room) => room.scrollWidth <= room.clientWidth));
-    await page.getByLabel('Find a topic').fill('t-499');
+    await inSight(page.getByRole('heading', { name: 'What to do' }));
+    await page.getByLabel('Find a topic').pressSequentially('t-499');
+    await page.getByText('11 of 11 partitions').waitFor();
     await page.evaluate(axe.source);
     assert.deepEqual(
       await page.evaluate('axe.run().then(({ violations }) => violations.map(({ id, nodes }) => id + nodes[0].html))'),
       [],
     );
+    await button(page, 'Change the paste').click();
+    await page.getByLabel('too long to edit here').fill('Configs for topic t are min.insync.replicas=1');
+    await button(page, 'Read it').click();
+    await page.getByText('Not quite: 1 partition lacks a copy.').waitFor();
+    await button(page, 'Open on the stage').click();
+    await page.waitForFunction(() => history.state?.privateLink);
+    assert.match(await of(page, 'text'), /This is an excerpt.*given partition t-499 /s);
   }));
 
 test('the planner is fetched on demand, and answers where workers are forbidden', async () => {
@@ -212,7 +222,7 @@ test('the planner is fetched on demand, and answers where workers are forbidden'
   assert.doesNotMatch(asked.join(), /planner/);
   await button(page, 'Your cluster').click();
   await button(page, 'Try an example').click();
-  await page.getByText('Yes, but 2 partitions lack a copy.').waitFor();
+  await page.getByText('Not quite: 2 partitions lack a copy.').waitFor();
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
   await page.close();
 });

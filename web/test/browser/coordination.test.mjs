@@ -144,7 +144,7 @@ test('a pasted group is told why its lag stays, and that plays on the stage', ()
 
 test('a pasted quorum opens with its controllers', () =>
   visit('', async (page) => {
-    await bring(page, 'LeaderId: 102\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3]');
+    await bring(page, 'LeaderId: 102\nMaxFollowerLag: 0\nCurrentVoters: [101,102,103]\nCurrentObservers: [1,2,3]');
     await page.getByRole('heading', { name: /controllers can fail\? 1 at a time/ }).waitFor();
     await control(page, 'Open on the stage').click();
     await page.locator('[data-controller="c102"][data-active]').waitFor();

@@ -140,6 +140,29 @@ test('copy brings every file of the built page, and overwrites no other site', (
   assert.deepEqual(readdirSync(join(cwd, 'a/b'), all).sort(), [...readdirSync('dist', all), 'LICENSE'].sort());
 });
 
+test('plan answers one question, and its exit status is the verdict', () => {
+  const row = 'Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3\r\n';
+  const cwd = folderWith({
+    'topics.txt': row,
+    'two.txt': 'min.insync.replicas=2',
+    'three.txt': 'min.insync.replicas=3',
+  });
+  const ask = (/** @type {string} */ words) => command(cwd, 'plan', ...words.split(' '));
+  assert.match(ask('topics.txt two.txt --restart 1').stdout, /^May I restart broker 1 now\? Yes/);
+  assert.equal(JSON.parse(ask('topics.txt three.txt --crash 1 --json').stdout).answers[0].outcome, 'harmful');
+  const statuses = {
+    'topics.txt two.txt --health': 0,
+    'topics.txt three.txt --restart 1': 1,
+    'topics.txt --gone 1': 3,
+    'topics.txt two.txt --restart 1 --ignore-topic t*': 3,
+    'missing.txt --health': 2,
+    'topics.txt --helth': 2,
+    'topics.txt': 0,
+    'missing.txt': 1,
+  };
+  for (const [words, status] of Object.entries(statuses)) assert.equal(ask(words).status, status, words);
+});
+
 test('the examples of the README run', () => {
   const blocks = fromMarkdown(readme).children.filter((node) => node.type === 'code');
   /** @param {string} language */

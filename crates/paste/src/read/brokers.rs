@@ -1,7 +1,7 @@
 //! Lines about brokers and controllers: who is alive, in which rack, and who votes.
 
 use super::{Reader, values};
-use crate::facts::{Form, Quorum};
+use crate::facts::{Form, Quorum, Version};
 
 impl Reader {
     /// Every `host:9092 (id: 1 rack: a isFenced: false)` in the line. Source: Node.toString.
@@ -22,6 +22,10 @@ impl Reader {
             if is_down || is_listing {
                 broker.alive = Some(!is_down);
             }
+            // kafka-broker-api-versions has such a line for every live broker. Source: BrokerApiVersionsCommand.
+            if !is_down && text[at..].contains(") -> ") {
+                self.live_broker(id);
+            }
             found = true;
         }
         found
@@ -38,6 +42,26 @@ impl Reader {
         true
     }
 
+    /// `kafka-features describe`. Source: FeatureCommand.handleDescribe.
+    pub(super) fn feature_line(&mut self, text: &str) -> bool {
+        let Some(feature) = text.strip_prefix("Feature:").and_then(values::name) else { return false };
+        let level = text.split_once("FinalizedVersionLevel:").and_then(|(_, level)| values::name(level));
+        match (feature, level) {
+            ("eligible.leader.replicas.version", Some(level)) => {
+                self.facts.settings.insert(feature.into(), level.into());
+            }
+            // Brokers can be newer than their metadata version, so a low one proves nothing.
+            ("metadata.version", Some(level)) => {
+                let mut numbers = level.split('.').map(values::number::<u32>);
+                if (numbers.next().flatten(), numbers.next().flatten()) >= (Some(3), Some(7)) {
+                    self.facts.version = Version::Since3_7;
+                }
+            }
+            _ => {}
+        }
+        true
+    }
+
     /// One of a complete list of live brokers.
     pub(super) fn live_broker(&mut self, id: i32) {
         self.facts.forms.insert(Form::Brokers);
@@ -49,9 +73,12 @@ impl Reader {
     pub(super) fn quorum_line(&mut self, text: &str) -> bool {
         let Some((key, value)) = text.split_once(':') else { return false };
         let quorums = &mut self.facts.quorums;
+        let signed = || value.split_whitespace().next()?.parse().ok();
         match key.trim() {
             "LeaderEpoch" => quorums.last_mut().into_iter().for_each(|quorum| quorum.epoch = values::number(value)),
-            "ClusterId" | "HighWatermark" | "MaxFollowerLag" | "MaxFollowerLagTimeMs" => {}
+            "MaxFollowerLag" => quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag = signed()),
+            "MaxFollowerLagTimeMs" => quorums.last_mut().into_iter().for_each(|quorum| quorum.max_lag_ms = signed()),
+            "ClusterId" | "HighWatermark" => {}
             "LeaderId" => quorums.push(Quorum { leader: values::number(value), ..Quorum::default() }),
             key @ ("CurrentVoters" | "CurrentObservers") => {
                 // Since 3.9 the members are objects.

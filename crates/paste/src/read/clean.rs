@@ -52,6 +52,10 @@ pub(super) fn lines(text: &str) -> Vec<Line> {
 }
 
 fn plain(pasted: &str) -> String {
+    let is_ordinary = |byte| matches!(byte, b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b' ' | b'\t' | b':' | b',' | b'.' | b'-' | b'_' | b'=');
+    if pasted.bytes().all(is_ordinary) {
+        return pasted.into();
+    }
     if pasted.trim().strip_prefix("```").is_some_and(|language| language.chars().all(char::is_alphanumeric)) {
         return String::new();
     }

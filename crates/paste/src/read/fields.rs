@@ -21,7 +21,9 @@ pub(super) enum Key {
     Adding,
     Removing,
     Offline,
+    Observers,
     LiveObservers,
+    MinIsr,
     /// Only ends the value before it.
     Ignored,
 }
@@ -53,17 +55,20 @@ const SPELLINGS: &[(&str, Key)] = &[
     ("out of sync replicas", Key::Ignored),
     ("in sync replicas", Key::Isr),
     ("eligible leader replicas", Key::Elr),
+    ("all replicas", Key::Replicas),
     ("replicas", Key::Replicas),
     ("replica nodes", Key::Replicas),
     ("replica set", Key::Replicas),
-    ("min isr", Key::Ignored),
+    ("min isr", Key::MinIsr),
+    ("out of sync", Key::Ignored),
+    ("in sync", Key::Isr),
     ("isr", Key::Isr),
     ("isrs", Key::Isr),
     ("isr nodes", Key::Isr),
     ("last known elr", Key::LastKnownElr),
     ("elr", Key::Elr),
     ("live observers", Key::LiveObservers),
-    ("observers", Key::Ignored),
+    ("observers", Key::Observers),
     ("topic id", Key::Ignored),
     ("leader epoch", Key::Ignored),
     ("authorized operations", Key::Ignored),
@@ -77,11 +82,13 @@ pub(super) struct Field<'a> {
 }
 
 pub(super) fn fields(text: &str) -> Vec<Field<'_>> {
-    let may_be_glued = text.contains("opic:");
+    let may_be_glued = text.starts_with("Topic:") || text.contains("opic:");
     let mut keys: Vec<(Key, usize, usize)> = Vec::new();
-    for (sign, _) in text.match_indices([':', '=']) {
+    for (sign, _) in text.bytes().enumerate().filter(|(_, byte)| matches!(byte, b':' | b'=')) {
         let before = text[..sign].trim_end().trim_end_matches(['"', '\'']).as_bytes();
-        let found = SPELLINGS.iter().find_map(|(spelling, key)| {
+        let last = before.last().map(u8::to_ascii_lowercase);
+        let mut candidates = SPELLINGS.iter().filter(|(spelling, _)| spelling.as_bytes().last() == last.as_ref());
+        let found = candidates.find_map(|(spelling, key)| {
             let start = start_of(spelling, before)?;
             let begins_word = start == 0 || !super::values::is_name_character(before[start - 1] as char);
             (begins_word || may_be_glued && before[start].is_ascii_uppercase()).then_some((*key, start, sign + 1))

@@ -5,7 +5,7 @@
 //!
 //! Source: ConsumerGroupCommand.printOffsets, shouldPrintMemberState, printStates; TransactionsCommand.
 
-use super::{Line, UNNAMED_TOPIC, is_name_character};
+use super::{DESCRIBE_START, Line, UNNAMED_TOPIC, is_name_character};
 use crate::facts::{Facts, Form};
 use crate::group::{Group, Offsets, Owner, PartitionName, Progress};
 
@@ -74,8 +74,9 @@ fn column(title: &str) -> Option<Column> {
 
 struct Table {
     columns: Vec<Column>,
-    /// Commas separate cells, as in Kafka 0.9 and in CSV. Otherwise they group digits.
-    has_commas: bool,
+    /// The signs between the titles, besides blanks: commas in Kafka 0.9 and in CSV, bars in Markdown. Any other sign is
+    /// part of a cell, since a group's name may contain it.
+    separators: Vec<char>,
 }
 
 struct Row {
@@ -90,7 +91,8 @@ struct Row {
 impl Table {
     fn titled(text: &str) -> Option<Table> {
         let text = text.to_lowercase().replace('_', "-").replace("log end", "log-end").replace(" offset", "-offset");
-        let mut table = Table { columns: Vec::new(), has_commas: text.contains(',') };
+        let mut table = Table { columns: Vec::new(), separators: vec![',', ';', '|', '"'] };
+        table.separators.retain(|sign| text.contains(*sign));
         table.columns = table.cells(&text).into_iter().map(column).collect::<Option<_>>()?;
         let kinds = [Column::Committed, Column::Member, Column::State, Column::TransactionStart];
         (table.columns.len() > 2 && kinds.into_iter().any(|kind| table.has(kind))).then_some(table)
@@ -101,7 +103,7 @@ impl Table {
     }
 
     fn cells<'a>(&self, text: &'a str) -> Vec<&'a str> {
-        let separates = |c| matches!(c, ' ' | '\t' | '|' | '"' | ';') || c == ',' && self.has_commas;
+        let separates = |c| matches!(c, ' ' | '\t') || self.separators.contains(&c);
         text.split(separates).filter(|cell| !cell.is_empty()).collect()
     }
 
@@ -193,6 +195,10 @@ impl GroupReader<'_> {
     /// How many lines it has understood.
     fn read(&mut self, lines: &[Line]) -> Option<usize> {
         let text = lines[0].text.as_str();
+        if text.starts_with(DESCRIBE_START) {
+            self.table = None;
+            return None;
+        }
         if text.contains("roup") && self.notice(text) || text.starts_with("Note: This will") {
             return Some(1);
         }
@@ -241,7 +247,12 @@ impl GroupReader<'_> {
         let Row { group, partition, mut progress, .. } = row;
         let name = group.unwrap_or_else(|| self.named.clone());
         let group = self.group(&name);
-        let Some(partition) = partition else { return Some(taken) };
+        let member = progress.owner.member();
+        let Some(partition) = partition else {
+            group.idle_members.extend(member.map(String::from));
+            return Some(taken);
+        };
+        group.idle_members.remove(member.unwrap_or_default());
         if let Some(before) = group.partitions.get(&partition) {
             progress.earlier = before.earlier.or(Some(before.now));
             // The notice belonged to the earlier output.

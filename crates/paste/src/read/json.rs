@@ -9,6 +9,9 @@ use crate::words::commas;
 
 /// Removes the documents about partitions from the lines, and returns them with their line numbers.
 pub(super) fn extract(lines: &mut [Line]) -> Vec<(usize, Value)> {
+    if !lines.iter().any(|line| line.text.contains('{')) {
+        return Vec::new();
+    }
     // Without line breaks, so that a document that was wrapped inside a string is whole again. Single quotes are Python's.
     let mut text = String::new();
     let mut starts = Vec::new();

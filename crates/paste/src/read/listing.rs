@@ -4,21 +4,44 @@
 
 use std::borrow::Cow;
 
-use super::fields::{Key, fields};
-use super::{Reader, UNNAMED_TOPIC, settings, values};
-use crate::facts::{Form, Row};
+use super::fields::{Field, Key, fields};
+use super::{DESCRIBE_START, Filter, Reader, UNNAMED_TOPIC, settings, values};
+use crate::facts::{Form, MIN_ISR, Row, Version};
 
 impl Reader {
+    /// A header or row exactly as kafka-topics prints it. Nearly all lines of a large paste are, so they skip the other readers.
+    pub(super) fn describe_line(&mut self, text: &str) -> bool {
+        if !text.starts_with(DESCRIBE_START) || text.as_bytes().contains(&b'(') {
+            return false;
+        }
+        let fields = fields(text);
+        if !fields.iter().any(|field| matches!(field.key, Key::Partition | Key::PartitionCount)) {
+            return false;
+        }
+        self.end_resource();
+        self.table = None;
+        self.listed_fields(text, &fields)
+    }
+
     pub(super) fn listing_line(&mut self, text: &str) -> bool {
+        self.facts.uses_zookeeper |= text.contains("/brokers/topics/");
         let text = with_colons(text);
-        let fields = fields(&text);
+        self.listed_fields(&text, &fields(&text))
+    }
+
+    fn listed_fields(&mut self, text: &str, fields: &[Field<'_>]) -> bool {
         let has_partitions = fields.iter().any(|field| field.key == Key::PartitionCount);
+        // Old versions of kafka-topics print a header without blanks after the colons.
+        let is_glued = |key| text.split_once(key).is_some_and(|(_, rest)| rest.starts_with(char::is_numeric));
+        if has_partitions && is_glued("PartitionCount:") && is_glued("ReplicationFactor:") {
+            self.facts.note_old_wording();
+        }
         // One key inside a sentence is prose, as in "the leader: 1 of them".
-        if matches!(&fields[..], [only] if text[..only.start].contains(char::is_alphabetic)) {
+        if matches!(fields, [only] if text[..only.start].contains(char::is_alphabetic)) {
             return false;
         }
         let mut understood = false;
-        for field in &fields {
+        for field in fields {
             let names_topic = field.key == Key::Name && (has_partitions || fields.len() == 1);
             // In Strimzi's KafkaTopic, `replicas: 3` stands alone and is a count.
             let counts_copies = field.key == Key::Replicas
@@ -59,10 +82,16 @@ impl Reader {
             Key::PartitionCount | Key::ReplicationFactor | Key::Configs | Key::MarkedForDeletion => {
                 self.header_field(key, value)
             }
-            Key::Offline | Key::LiveObservers => {
+            Key::LiveObservers => {
                 for id in values::ids(value).unwrap_or_default() {
-                    self.facts.broker(id).alive = Some(key == Key::LiveObservers);
+                    self.facts.broker(id).alive = Some(true);
                 }
+                true
+            }
+            Key::MinIsr => {
+                let Some(min_isr) = values::number::<u16>(value) else { return false };
+                let topic = self.facts.topic(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC));
+                topic.settings.insert(MIN_ISR.into(), min_isr.to_string());
                 true
             }
             _ => {
@@ -87,6 +116,9 @@ impl Reader {
             Key::MarkedForDeletion => topic.marked_for_deletion = value.starts_with("true"),
             _ => topic.settings.extend(settings::pairs(value)),
         }
+        topic.has_configs_column |= key == Key::Configs;
+        // A filter prints no headers, so this is another output.
+        self.filter = None;
         self.facts.forms.insert(Form::Partitions);
         true
     }
@@ -99,13 +131,36 @@ impl Reader {
             (Some(partition), true) => {
                 self.facts.forms.insert(Form::Partitions);
                 let listed = row.leader.is_some() && row.replicas.is_some();
+                self.apply_filter(&row);
+                // The tool prints N/A for brokers that are too old to report an ELR.
+                if row.elr.is_some() && self.facts.version == Version::Unknown {
+                    self.facts.version = Version::Since3_7;
+                }
                 self.facts.add_row(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC), partition, Row { listed, ..row });
             }
             (Some(number), false) => {
-                self.not_understood(row.line, &format!("partition {number} without a leader, replicas or an ISR"));
+                self.not_understood(
+                    row.line,
+                    &format!("partition {number} without a leader, replicas or an ISR"),
+                    true,
+                );
             }
-            (None, true) => self.not_understood(row.line, "a leader, replicas or an ISR without a partition number"),
+            (None, true) => self.not_understood(
+                row.line,
+                "a leader, replicas or an ISR without a partition number",
+                !self.facts.listing.is_story,
+            ),
             (None, false) => {}
+        }
+    }
+
+    /// Source: TopicCommand.PartitionDescription.isAtMinIsrPartitions, isUnderMinIsr.
+    fn apply_filter(&mut self, row: &Row) {
+        let (Some(filter), Some(Some(_)), Some(isr)) = (self.filter, row.leader, &row.isr) else { return };
+        let topic = self.facts.topic(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC));
+        match filter {
+            Filter::AtMinIsr => drop(topic.settings.entry(MIN_ISR.into()).or_insert(isr.len().to_string())),
+            Filter::UnderMinIsr => topic.min_isr_at_least = topic.min_isr_at_least.max(isr.len() + 1),
         }
     }
 }
@@ -117,6 +172,8 @@ impl Row {
             Key::Isr => Some(&mut self.isr),
             Key::Elr => Some(&mut self.elr),
             Key::LastKnownElr => Some(&mut self.last_known_elr),
+            Key::Offline => Some(&mut self.offline),
+            Key::Observers => Some(&mut self.observers),
             Key::Adding => Some(&mut self.adding),
             Key::Removing => Some(&mut self.removing),
             _ => None,

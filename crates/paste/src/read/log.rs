@@ -28,12 +28,50 @@ impl Reader {
     pub(super) fn log_line(&mut self, text: &str) -> bool {
         let is_stack_frame = text.starts_with("at ") && text.ends_with(')');
         let understood = !text.contains("opic:")
-            && (self.partition_sentence(text).or_else(|| self.fencing(text)).or_else(|| self.producer_refused(text)))
-                .is_some();
+            && [
+                Self::controller_map,
+                Self::move_status,
+                Self::partition_sentence,
+                Self::fencing,
+                Self::producer_refused,
+            ]
+            .iter()
+            .any(|read| read(self, text).is_some());
         if understood {
+            if ["Number of insync replicas", "LeaderAndIsrInfo", "] -> (Leader:"].iter().any(|old| text.contains(old)) {
+                self.facts.note_old_wording();
+            }
             self.facts.forms.insert(Form::Log);
         }
         understood || is_stack_frame
+    }
+
+    /// `[orders,0] -> (Leader:2,ISR:2,3,…)`, any number of times, from a controller that uses ZooKeeper.
+    fn controller_map(&mut self, text: &str) -> Option<()> {
+        if !text.contains("-> (Leader:") {
+            return None;
+        }
+        self.end_row();
+        let mut read = None;
+        for entry in regex!(r"\[?([\w.-]+)[-,](\d+)\]? -> \((Leader:[^()]*)\)").captures_iter(text) {
+            let mut row = Row { line: self.line, ..Row::default() };
+            for field in fields(&entry[3]) {
+                row.set(field.key, field.value);
+            }
+            self.facts.add_row(&entry[1], entry[2].parse().ok()?, row);
+            read = Some(());
+        }
+        read
+    }
+
+    /// `--verify`. Source: ReassignPartitionsCommand.partitionReassignmentStatesToString.
+    fn move_status(&mut self, text: &str) -> Option<()> {
+        let (topic, partition) = text.strip_prefix("Reassignment of ").and_then(subject)?;
+        if text.contains("in progress") {
+            self.end_row();
+            self.facts.add_row(topic, partition, Row { line: self.line, is_moving: true, ..Row::default() });
+        }
+        Some(())
     }
 
     fn partition_sentence(&mut self, text: &str) -> Option<()> {
@@ -44,6 +82,11 @@ impl Reader {
         }
         let (topic, partition) = subject(text)?;
         let mut row = Row::default();
+        // Strimzi counts the members as `|ISR|=1`.
+        if let Some((_, size)) = text.split_once("|ISR|=") {
+            row.isr_size = values::number(size);
+            row.mentioned.extend(capture(regex!(r"broker (\d+) has a replica"), text).and_then(values::number::<i32>));
+        }
         for field in fields(text) {
             row.set(field.key, field.value);
         }

@@ -20,18 +20,23 @@ mod group;
 mod json;
 mod listing;
 mod log;
+mod metrics;
+mod resource;
 mod settings;
 mod story;
 mod table;
 mod unwrap;
 mod values;
 
-use crate::facts::{Facts, Row};
+use crate::facts::{EXCERPT, Facts, Row};
 use crate::limits;
 pub use values::is_name_character;
 
 /// The name of a topic whose rows come without one.
 pub(crate) const UNNAMED_TOPIC: &str = "unnamed";
+
+/// How the lines of kafka-topics --describe begin.
+const DESCRIBE_START: &str = "Topic: ";
 
 struct Line {
     /// In the pasted text, from 1.
@@ -52,17 +57,29 @@ struct Reader {
     row: Row,
     partition: Option<i32>,
     table: Option<table::Table>,
+    /// The filter of the command whose output is being read.
+    filter: Option<Filter>,
+    resource: Option<resource::Resource>,
     scope: settings::Scope,
+    /// The settings of this scope are printed with `sensitive=`, so one without it belongs to another text.
+    scope_has_details: bool,
     properties: settings::BrokerFile,
     /// The next JSON document is the current assignment, not a plan.
     current_assignment_follows: bool,
+}
+
+/// The filters of kafka-topics that tell something about `min.insync.replicas`.
+#[derive(Clone, Copy)]
+enum Filter {
+    AtMinIsr,
+    UnderMinIsr,
 }
 
 /// Fails only if the text is too long.
 pub fn read(text: &str) -> Result<Facts, String> {
     if text.len() > limits::TEXT_BYTES {
         let most = limits::TEXT_BYTES >> 20;
-        return Err(format!("The text is longer than {most} MiB. Paste the part that describes your topics."));
+        return Err(format!("The text is longer than {most} MiB, which is the most that Highwater reads."));
     }
     let mut lines = clean::lines(text);
     let mut documents = json::extract(&mut lines).into_iter().peekable();
@@ -71,7 +88,9 @@ pub fn read(text: &str) -> Result<Facts, String> {
     for line in unwrap::join(lines) {
         reader.line = line.number;
         if !reader.read_line(&line) {
-            reader.not_understood(line.number, &line.text);
+            // A story's own commands name leaders and replicas too.
+            let is_story_line = reader.facts.listing.is_story && !line.text.contains(':');
+            reader.not_understood(line.number, &line.text, looks_like_row(&line.text) && !is_story_line);
         }
         while let Some((_, document)) = documents.next_if(|(number, _)| *number <= line.number) {
             reader.json(&document);
@@ -79,6 +98,7 @@ pub fn read(text: &str) -> Result<Facts, String> {
     }
     documents.for_each(|(_, document)| reader.json(&document));
     reader.end_row();
+    reader.end_resource();
     reader.end_broker_file();
     Ok(reader.facts)
 }
@@ -87,12 +107,21 @@ impl Reader {
     /// Whether the line was understood, or has nothing to understand.
     fn read_line(&mut self, line: &Line) -> bool {
         let text = line.text.as_str();
-        if !text.contains(char::is_alphanumeric) {
+        if self.describe_line(text) {
             return true;
         }
+        if !text.contains(char::is_alphanumeric) {
+            if text == "---" {
+                self.end_resource();
+            }
+            return true;
+        }
+        self.facts.listing.is_excerpt |= text.starts_with(EXCERPT);
         let names_brokers = self.java_nodes(text);
         let is_command = self.command_line(text);
-        (!line.commented && self.story_line(text))
+        (!line.commented && (self.story_line(text) || self.resource_line(text)))
+            || self.metric_line(text)
+            || self.feature_line(text)
             || self.table_line(text)
             || self.quorum_line(text)
             || self.heading(text)
@@ -101,11 +130,12 @@ impl Reader {
             || self.listing_line(text)
             || is_command
             || line.commented
-            || self.settings_line(text)
             || names_brokers
+            || self.settings_line(text)
     }
 
-    fn not_understood(&mut self, line: usize, text: &str) {
+    fn not_understood(&mut self, line: usize, text: &str, is_row: bool) {
+        self.facts.unreadable_rows += usize::from(is_row);
         let mut excerpt: String = text.chars().take(120).map(|c| if c == '\t' { ' ' } else { c }).collect();
         if excerpt.len() < text.len() {
             excerpt.push('…');
@@ -119,13 +149,37 @@ impl Reader {
             return false;
         }
         self.end_row();
-        self.scope = settings::Scope::Cluster;
-        if let Some(found) = regex!(r#"(?:--bootstrap-server| -b)[ =]+["']?([\w.-]+:\d+)"#).captures(text) {
+        self.scope = settings::Scope::default();
+        if let Some(found) =
+            regex!(r#"(?:--bootstrap-server| -b)[ =]+["']?([\w.-]+:\d+(?:,[\w.-]+:\d+)*)"#).captures(text)
+        {
             self.facts.bootstrap_server = Some(found[1].into());
         }
         let topic = regex!(r"(?:--topic| -t|topic describe|describe topic|get partitions)[ =]+(\w[\w.-]*)");
         self.topic = topic.captures(text).map(|found| found[1].into());
+        self.listing_options(text);
         true
+    }
+
+    /// Which partitions a command lists. Source: TopicCommand.DescribeOptions.
+    fn listing_options(&mut self, command: &str) {
+        let has = |words: &[&str]| words.iter().any(|word| command.contains(word));
+        let filters =
+            [("--at-min-isr-partitions", Filter::AtMinIsr), ("--under-min-isr-partitions", Filter::UnderMinIsr)];
+        self.filter = filters.into_iter().find(|(option, _)| has(&[option])).map(|(_, filter)| filter);
+        if has(&["--zookeeper"]) {
+            self.facts.note_old_wording();
+        }
+        let listing = &mut self.facts.listing;
+        if self.filter.is_some() || has(&["--under-replicated-partitions", "--unavailable-partitions"]) {
+            listing.is_filtered = true;
+        } else if has(&["kafka-topics"]) && has(&["--describe"]) || has(&["cat "]) && has(&[" -L"]) {
+            let is_partial = has(&["--topic", " -t ", "--exclude-internal", "|"]);
+            listing.has_named_topics |= is_partial;
+            listing.has_all_topics |= !is_partial;
+        } else if has(&["topic describe", "describe topic"]) {
+            listing.has_named_topics = true;
+        }
     }
 
     /// Lines that say what the next lines are about.
@@ -134,7 +188,8 @@ impl Reader {
             self.current_assignment_follows = true;
             return true;
         }
-        const WITHOUT_FACTS: [&str; 7] = [
+        const WITHOUT_FACTS: [&str; 8] = [
+            "Status of partition reassignment",
             "Proposed partition reassignment",
             "Current partition reassignments",
             "Save this to use as",
@@ -145,6 +200,13 @@ impl Reader {
         ];
         WITHOUT_FACTS.iter().any(|start| text.starts_with(start))
     }
+}
+
+/// Whether a line that was not understood may have described a partition.
+fn looks_like_row(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    let keys = ["partition", "leader", "replicas", "isr"].into_iter().filter(|key| text.contains(key));
+    keys.count() >= 2 && text.contains(|c: char| c.is_ascii_digit()) && !log::is_entry(&text.to_ascii_uppercase())
 }
 
 fn is_command(text: &str) -> bool {

@@ -1,14 +1,18 @@
 //! Settings: server.properties, kafka-configs output, the environment of a container, YAML, a broker's start-up log.
 
 use super::{Reader, values};
-use crate::facts::{Form, Quorum};
+use crate::facts::{Form, Quorum, Source};
 
 /// Whose settings are being listed.
-#[derive(Default)]
 pub(super) enum Scope {
-    #[default]
-    Cluster,
+    Brokers(Source),
     Topic(String),
+}
+
+impl Default for Scope {
+    fn default() -> Scope {
+        Scope::Brokers(Source::Static)
+    }
 }
 
 /// What one server.properties says about its own process. Several files may follow each other.
@@ -22,18 +26,43 @@ pub(super) struct BrokerFile {
 impl Reader {
     pub(super) fn settings_line(&mut self, text: &str) -> bool {
         // kafka-configs repeats overridden values after `sensitive=`, as synonyms.
-        let text = text.split(" sensitive=").next().unwrap_or(text);
+        let (text, details) = text.split_once(" sensitive=").unwrap_or((text, ""));
+        // The `config` of a topic's resource that was pasted without its `kind`.
+        if let ("config:", Some(topic)) = (text, &self.topic) {
+            (self.scope, self.scope_has_details) = (Scope::Topic(topic.clone()), false);
+            return true;
+        }
         let heading = text
             .contains("onfigs for ")
             .then(|| regex!(r"onfigs for (topic|broker)s?[ :]'?([\w.-]+)'?.*? are:?(.*)").captures(text));
         let settings = if let Some(heading) = heading.flatten() {
-            self.scope = if &heading[1] == "topic" { Scope::Topic(heading[2].into()) } else { Scope::Cluster };
-            if let ("broker", Some(id)) = (&heading[1], values::number(&heading[2])) {
-                self.end_broker_file();
-                self.properties.id = Some(id);
-            }
+            self.scope_has_details = false;
+            self.scope = match (&heading[1], values::number(&heading[2])) {
+                ("topic", _) => Scope::Topic(heading[2].into()),
+                (_, None) => Scope::Brokers(Source::DynamicDefault),
+                (_, id) => {
+                    self.end_broker_file();
+                    self.properties.id = id;
+                    Scope::Brokers(Source::Broker)
+                }
+            };
             pairs(&heading[3])
         } else if let Some((name, value)) = setting(text) {
+            if self.scope_has_details && details.is_empty() {
+                self.scope = Scope::default();
+            }
+            self.scope_has_details = !details.is_empty();
+            // The first synonym is the one in effect. It tells the source where grep has removed the heading.
+            if let Scope::Brokers(source) = &mut self.scope {
+                if details.contains("{DYNAMIC_BROKER_CONFIG") {
+                    *source = Source::Broker;
+                } else if details.contains("{DYNAMIC_DEFAULT_BROKER_CONFIG") {
+                    *source = Source::DynamicDefault.max(*source);
+                } else if details.contains("{DYNAMIC_TOPIC_CONFIG") {
+                    let Some(topic) = self.topic.clone().filter(|_| self.facts.topics.len() <= 1) else { return false };
+                    self.scope = Scope::Topic(topic);
+                }
+            }
             match pairs(text) {
                 several if several.len() > 1 => several,
                 _ => vec![(name, value)],
@@ -58,11 +87,18 @@ impl Reader {
         if begins_another_file {
             self.end_broker_file();
         }
+        self.facts.uses_zookeeper |= name == "zookeeper.connect" && value != "null";
         match (name.as_str(), &self.scope) {
             (_, _) if value == "null" => {}
+            (acks, _) if is_acks(acks) => drop(self.facts.producer.insert("acks".into(), value)),
+            (idempotence, _) if idempotence.ends_with("enable.idempotence") => {
+                self.facts.producer.insert("enable.idempotence".into(), value);
+            }
             ("broker.id" | "node.id", _) => {
                 self.properties.id = id.or(self.properties.id);
-                self.scope = Scope::Cluster;
+                if !self.scope_has_details {
+                    self.scope = Scope::default();
+                }
             }
             ("broker.rack", _) => self.properties.rack = Some(value),
             ("process.roles", _) => self.properties.roles = Some(value),
@@ -73,7 +109,7 @@ impl Reader {
                 }
             }
             (_, Scope::Topic(topic)) => drop(self.facts.topic(topic).settings.insert(name, value)),
-            (_, Scope::Cluster) => drop(self.facts.settings.insert(name, value)),
+            (_, Scope::Brokers(source)) => self.facts.set_default(*source, name, value),
         }
     }
 
@@ -86,14 +122,20 @@ impl Reader {
     }
 }
 
+/// A producer's `acks` as the Java client, Spring, Connect and librdkafka name it.
+fn is_acks(name: &str) -> bool {
+    matches!(name, "acks" | "request.required.acks") || name.contains("producer.") && name.ends_with(".acks")
+}
+
 /// `a.b=1`, `a.b: "1"`, `a.b 1` or `- KAFKA_CFG_A_B=1`.
-fn setting(text: &str) -> Option<(String, String)> {
+pub(super) fn setting(text: &str) -> Option<(String, String)> {
     let text = ["- ", "-e ", "export "].iter().find_map(|sign| text.strip_prefix(sign)).unwrap_or(text);
     let (written, rest) = text.split_at(text.find(['=', ':', ' ', '\t'])?);
     let written = written.trim_matches(['"', '\'']);
     let name = match written.strip_prefix("KAFKA_CFG_").or(written.strip_prefix("KAFKA_")) {
         Some(variable) => variable.replace('_', "."),
-        None if is_setting_name(written) && !written.ends_with("Exception") || written == "listeners" => written.into(),
+        None if is_setting_name(written) && !written.ends_with("Exception") => written.into(),
+        None if matches!(written, "listeners" | "acks") => written.into(),
         None => return None,
     };
     let value = match rest.trim_start().strip_prefix(['=', ':']) {

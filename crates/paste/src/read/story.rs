@@ -1,21 +1,25 @@
 //! The lines that an import wrote, so that a saved or shared cluster can be asked about again.
 
 use super::{Reader, settings, values};
-use crate::facts::{Quorum, Row};
+use crate::facts::{Quorum, Row, Source};
 
 impl Reader {
     pub(super) fn story_line(&mut self, text: &str) -> bool {
         let value = |key: &str| text.split(' ').find_map(|word| word.strip_prefix(key)).unwrap_or_default();
         let ids = |key: &str| values::ids(value(key)).unwrap_or_default();
         if text.starts_with("cluster ids=") {
+            self.facts.listing.is_story = true;
             let mut racks = value("racks=").split(',');
             for id in ids("ids=") {
                 self.live_broker(id);
                 self.facts.broker(id).rack = racks.next().filter(|rack| !rack.is_empty()).map(String::from);
             }
-            self.facts.settings.extend(settings::pairs(text).into_iter().filter(|(name, _)| name != "process.roles"));
+            for (name, value) in settings::pairs(text).into_iter().filter(|(name, _)| name != "process.roles") {
+                self.facts.set_default(Source::Static, name, value);
+            }
             let [leader, epoch] = ["active=", "quorum-epoch="].map(|key| values::number(value(key)));
-            self.facts.quorums.push(Quorum { voters: ids("controller-ids="), leader, epoch, ..Quorum::default() });
+            let voters = ids("controller-ids=");
+            self.facts.quorums.push(Quorum { voters, leader, epoch, lists_fetches: true, ..Quorum::default() });
         } else if let Some((id, quorum)) = text.strip_prefix("crash c").zip(self.facts.quorums.last_mut()) {
             quorum.silent.extend(values::number::<i32>(id));
         } else if let Some(name) = text.strip_prefix("given topic ").and_then(values::name) {

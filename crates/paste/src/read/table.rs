@@ -1,14 +1,16 @@
 //! Tables with a row of titles, separated by bars or blanks: rpk, kafkactl, kaf, topicctl, Confluent's CLI, Markdown,
 //! `kafka-cluster list-endpoints` and `kafka-metadata-quorum describe --replication`.
 
-use super::Reader;
 use super::fields::{Key, key_named};
-use crate::facts::{Form, Quorum};
+use super::{Reader, values};
+use crate::facts::{FETCH_TIMEOUT_MS, Form, Quorum, SILENT_LAG};
 
 pub(super) struct Table {
     form: Form,
     /// In lower case.
     titles: Vec<String>,
+    /// The LastFetchTimestamp of the quorum's leader, which is its present time. Its row comes first.
+    leader_time: Option<i64>,
 }
 
 impl Reader {
@@ -17,21 +19,33 @@ impl Reader {
             self.end_row();
             self.facts.forms.insert(table.form);
             if table.form == Form::Quorum {
-                self.facts.quorums.push(Quorum { observers: Some(Vec::new()), ..Quorum::default() });
+                self.facts.quorums.push(Quorum {
+                    observers: Some(Vec::new()),
+                    lists_fetches: true,
+                    ..Quorum::default()
+                });
             }
             self.table = Some(table);
             return true;
         }
-        let Some(table) = self.table.take() else { return false };
-        let is_row = !text.contains(": ") && self.table_row(&table, &cells(text)).is_some();
+        let Some(mut table) = self.table.take() else { return false };
+        let cells = cells(text, table.titles.len());
+        let is_row = !text.contains(": ") && self.table_row(&mut table, &cells).is_some();
+        // Cruise Control puts lines such as "Under Replicated Partitions:" between the rows.
+        let is_section = table.form == Form::Partitions && text.ends_with("Partitions:");
+        // A row that does not fit the titles is reported. Reading it anyway would put its cells into the wrong columns.
+        let is_misfit = !is_row && table.form == Form::Partitions && is_mostly_numbers(&cells);
+        if is_misfit {
+            self.not_understood(self.line, text, true);
+        }
         // Titles may take a second line.
-        if is_row || text.contains('|') {
+        if is_row || is_section || is_misfit || text.contains('|') {
             self.table = Some(table);
         }
-        is_row
+        is_row || is_section || is_misfit
     }
 
-    fn table_row(&mut self, table: &Table, cells: &[&str]) -> Option<()> {
+    fn table_row(&mut self, table: &mut Table, cells: &[&str]) -> Option<()> {
         let cell = |titles: &[&str]| cells.get(table.column(titles)?).copied();
         let id: i32 = cell(ID_TITLES)?.trim_end_matches('*').parse().ok().filter(|id| *id >= 0)?;
         match table.form {
@@ -48,20 +62,31 @@ impl Reader {
                     "Observer" => quorum.observers.get_or_insert_default().push(id),
                     status => {
                         quorum.voters.push(id);
-                        let lag = cell(&["lag"]).and_then(|lag| lag.parse::<i64>().ok());
-                        quorum
-                            .silent
-                            .extend((lag >= Some(SILENT_LAG) || cell(&["logendoffset"]) == Some("-1")).then_some(id));
-                        quorum.leader = quorum.leader.or((status == "Leader").then_some(id));
+                        let number = |title| cell(&[title]).and_then(values::number::<i64>);
+                        let (lag, never_fetched) = (number("lag"), cell(&["logendoffset"]) == Some("-1"));
+                        let is_age = cells.iter().any(|cell| cell.ends_with("ago"));
+                        let time = number("lastfetchtimestamp").map(|time| if is_age { -time } else { time });
+                        if status == "Leader" {
+                            (quorum.leader, table.leader_time) = (quorum.leader.or(Some(id)), time);
+                        }
+                        let is_silent = match table.leader_time.zip(time) {
+                            Some((now, fetched)) => now.saturating_sub(fetched) > FETCH_TIMEOUT_MS,
+                            None => lag >= Some(SILENT_LAG),
+                        };
+                        quorum.silent.extend((is_silent || never_fetched).then_some(id));
                     }
                 }
             }
             Form::Partitions => {
+                // An empty list in the last column leaves no cell.
+                let may_end_empty = table.titles.last().and_then(|title| key_named(title)).is_some();
+                if cells.len() + usize::from(may_end_empty) < table.titles.len() {
+                    return None;
+                }
                 if let Some(topic) = cell(&["topic", "topic name", "name"]).filter(|topic| !topic.is_empty()) {
                     self.field(Key::Topic, topic);
                 }
                 self.field(Key::Partition, &id.to_string());
-                // An empty ISR in the last column leaves no cell.
                 for (title, value) in table.titles.iter().zip(cells.iter().chain([&""])) {
                     if let Some(key) = key_named(title).filter(|key| !matches!(key, Key::Topic | Key::Partition)) {
                         self.field(key, value);
@@ -79,8 +104,10 @@ impl Reader {
     }
 }
 
-/// An idle metadata log grows by two records a second, so a voter that lacks this many has missed ten fetch time-outs.
-const SILENT_LAG: i64 = 40;
+fn is_mostly_numbers(cells: &[&str]) -> bool {
+    let numeric = cells.iter().filter(|cell| cell.contains(char::is_numeric) && !cell.contains(char::is_alphabetic));
+    cells.len() > 2 && numeric.count() * 2 >= cells.len() && !cells.iter().any(|cell| cell.contains(':'))
+}
 
 const ID_TITLES: &[&str] = &["partition", "partition id", "id", "nodeid", "node-id", "broker", "broker id"];
 
@@ -93,7 +120,8 @@ impl Table {
         let text = ["high watermark", "in sync replicas", "in-sync replicas"]
             .iter()
             .fold(text, |text, title| text.replace(title, &title.replace(' ', "-")));
-        let table = Table { form: Form::Partitions, titles: cells(&text).into_iter().map(String::from).collect() };
+        let titles = cells(&text, 0).into_iter().map(String::from).collect();
+        let table = Table { form: Form::Partitions, titles, leader_time: None };
         table.column(ID_TITLES)?;
         let forms: [(&[&str], Form); 4] = [
             // `group` has taken the tables that it understands. The HOST of any other must not make it a list of brokers.
@@ -114,12 +142,17 @@ impl Table {
 }
 
 /// Without bars or tabs, blanks separate cells, except inside brackets and after a comma.
-fn cells(text: &str) -> Vec<&str> {
+fn cells(text: &str, columns: usize) -> Vec<&str> {
     if text.contains('|') {
         return text.trim_matches('|').split('|').map(str::trim).collect();
     }
     if text.contains('\t') {
-        return text.split('\t').map(str::trim).filter(|cell| !cell.is_empty()).collect();
+        // Two tabs in a row are an empty cell if the columns need one, and otherwise only align the text.
+        let mut cells = Vec::from_iter(text.split('\t').map(str::trim));
+        if cells.len() > columns {
+            cells.retain(|cell| !cell.is_empty());
+        }
+        return cells;
     }
     let (mut in_brackets, mut previous) = (false, ' ');
     let separates = |c: char| {

@@ -1,7 +1,7 @@
 //! Joins lines that a terminal or a mail program broke, at a blank or in the middle of a word.
 
 use super::fields::{Key, fields};
-use super::{Line, is_command, log, values};
+use super::{DESCRIBE_START, Line, is_command, log, values};
 
 /// Terminals are wider than this, even after a prefix is removed, so a shorter command or log line ended by itself.
 const NARROWEST_TERMINAL: usize = 48;
@@ -27,7 +27,10 @@ pub(super) fn join(lines: Vec<Line>) -> Vec<Line> {
 
 /// What to put between two lines if the second continues the first, whose last piece was `width` long.
 fn glue(before: &str, width: usize, next: &str) -> Option<&'static str> {
-    if next.contains("opic:") || log::is_entry(next) && !next.starts_with("Exception:") {
+    if next.starts_with(DESCRIBE_START)
+        || next.contains("opic:")
+        || log::is_entry(next) && !next.starts_with("Exception:")
+    {
         return None;
     }
     let tail = &before[before.ceil_char_boundary(before.len().saturating_sub(TAIL_BYTES))..];
@@ -51,11 +54,17 @@ fn glue(before: &str, width: usize, next: &str) -> Option<&'static str> {
     let logger = tail.strip_suffix(')').and_then(|rest| rest.rsplit('(').next());
     let is_complete =
         tail.ends_with("restarted.") || logger.is_some_and(|name| name.contains('.') && !name.contains(' '));
-    (is_wide && !is_complete && log::is_entry(tail) && log::may_continue(next)).then_some(if tail.ends_with(").") {
-        " "
-    } else {
-        ""
-    })
+    let continues = is_wide && !is_complete && log::is_entry(tail) && log::may_continue(next);
+    continues.then(|| if tail.ends_with(").") || ends_partition_name(tail, next) { " " } else { "" })
+}
+
+/// The first line ends with a name such as `orders-0`, and the second does not begin with the rest of a longer one.
+fn ends_partition_name(before: &str, next: &str) -> bool {
+    let last_word = before.rsplit(' ').next().unwrap_or_default();
+    before.ends_with(char::is_numeric)
+        && values::partition_name(last_word).is_some()
+        && next.starts_with(char::is_alphabetic)
+        && values::partition_name(next).is_none()
 }
 
 fn glue_in_describe(before: &str, next: &str) -> Option<&'static str> {

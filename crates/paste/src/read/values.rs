@@ -41,6 +41,9 @@ fn after_change(text: &str) -> &str {
 
 /// `Some(None)` for "no leader".
 pub(super) fn leader(text: &str) -> Option<Option<i32>> {
+    if let Ok(id @ 0..) = text.parse() {
+        return Some(Some(id));
+    }
     let word = name(after_change(text)).unwrap_or_default().to_ascii_lowercase();
     if matches!(word.as_str(), "none" | "null" | "nil" | "-1" | "-") || text.contains("(id: -1") {
         return Some(None);
@@ -50,6 +53,10 @@ pub(super) fn leader(text: &str) -> Option<Option<i32>> {
 
 /// `1,2`, `[1 2]`, `{1, 2}`, `Set(1, 2)` or Java's nodes. `None` for `N/A` and anything else that is not a list.
 pub(super) fn ids(text: &str) -> Option<Vec<i32>> {
+    if text.bytes().all(|byte| byte.is_ascii_digit() || byte == b',') && !text.starts_with(',') {
+        let ids: Option<Vec<i32>> = text.split(',').take_while(|id| !id.is_empty()).map(|id| id.parse().ok()).collect();
+        return ids.map(distinct);
+    }
     if text.contains("(id:") {
         return Some(distinct(text.split("(id:").skip(1).filter_map(number)));
     }

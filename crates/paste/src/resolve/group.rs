@@ -8,18 +8,24 @@ use crate::layout::NoteKind::Read;
 use crate::limits;
 use crate::words::count;
 
-/// Leaves room for the topics that a person adds, and for `__consumer_offsets`.
-const MOST_MADE_UP: usize = limits::TOPICS / 2;
+/// Partitions. Few enough for the stage, with room for the topics that a person adds.
+const MOST_MADE_UP: usize = 150;
 
 impl Resolver<'_> {
     pub(super) fn describe_groups(&mut self) {
         for (name, group) in self.facts.groups.iter().take(QUOTED_LINES) {
             let (partitions, members) = (count(group.partitions.len(), "partition"), group.members().len());
             let owners = if members == 0 { String::new() } else { format!(", read by {}", count(members, "member")) };
+            let idle = match group.idle_members.len() {
+                0 => String::new(),
+                idle => format!(" ({idle} without a partition)"),
+            };
             let is_repeated = group.partitions.values().any(|progress| progress.earlier.is_some());
             let order = if is_repeated { " Of its outputs, the last is taken as the newest." } else { "" };
-            self.layout
-                .note(Read, format!("Group {name:.249}: {partitions}{owners}, total lag {}.{order}", group.lag()));
+            self.layout.note(
+                Read,
+                format!("Group {name:.249}: {partitions}{owners}{idle}, total lag {}.{order}", group.lag()),
+            );
         }
     }
 

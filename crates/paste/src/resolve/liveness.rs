@@ -1,37 +1,97 @@
 //! Which brokers are down. Few texts say so, but leaders and ISRs give most of it away.
 
+use std::collections::BTreeMap;
+
 use super::Resolver;
 use crate::layout::Broker;
 use crate::layout::NoteKind::{self, Conflict, Guessed, Read};
 use crate::read::is_name_character;
 
 /// What the partitions show about one broker.
-#[derive(Default)]
+#[derive(Clone, Copy, Default)]
 struct Evidence {
+    has_replica: bool,
     leads: bool,
     /// It is in the ISR of a partition that has a leader.
     in_sync: bool,
     /// A partition has no leader although this broker could be elected.
     not_elected: bool,
+    /// The same, and the ISR has several members. Brokers that fail one by one leave only the last in it.
+    none_elected: bool,
     out_of_sync: bool,
     /// It is outside an ISR for a reason that needs no failure: it is being added, or its leader logged its lag.
     copying: bool,
+    /// A row lists its offline replicas, and this broker's is among them.
+    offline: bool,
+    /// A row lists its offline replicas, and this broker's is not among them.
+    online: bool,
     /// A plan moves a replica to it.
     planned: bool,
 }
 
 impl Resolver<'_> {
     pub(super) fn decide_liveness(&mut self) {
+        let evidence = self.evidence();
         for id in self.ids.clone() {
-            let (down, reason) = self.is_down(id);
+            let seen = evidence.get(&id).copied().unwrap_or_default();
+            let (down, reason) = self.is_down(id, seen);
             let chosen = self.choices.down.get(&id).copied();
-            if let (Some((kind, text)), None) = (reason, chosen) {
-                self.remark(kind, format!("broker {id}"), text);
-            }
             let guessed = matches!(reason, Some((Guessed | Conflict, _)));
+            let made_up = self.stand_ins.contains(&id);
+            let is_voter = self.layout.quorum.voters.contains(&id);
+            let is_reported = self.reported_alive(id).is_some() || self.choices.added_brokers.contains(&id);
+            let is_known = is_reported || seen.in_sync || seen.not_elected || seen.online || seen.offline;
+            let is_observer = self.layout.quorum.observers.iter().flatten().any(|observer| *observer == id);
+            if chosen.is_none() && !made_up {
+                reason.into_iter().for_each(|(kind, text)| self.remark(kind, format!("broker {id}"), text));
+                let is_named = seen.has_replica || is_voter || is_observer || self.facts.brokers.contains_key(&id);
+                if seen.planned && !is_named && !self.choices.added_brokers.contains(&id) {
+                    self.layout.open.planned_brokers.push(id);
+                } else if guessed || !(is_known || is_observer || is_voter && !seen.has_replica) {
+                    self.layout.open.brokers.push(id);
+                }
+            }
+            if chosen.is_some() || is_known || guessed {
+                self.known_brokers.insert(id);
+            }
             let rack = self.rack(id);
-            self.layout.brokers.push(Broker { id, rack, down: chosen.unwrap_or(down), guessed });
+            self.layout.brokers.push(Broker { id, rack, down: chosen.unwrap_or(down), guessed, made_up });
         }
+        self.apply_liveness();
+    }
+
+    /// What rows mean once it is known which brokers are down.
+    fn apply_liveness(&mut self) {
+        let down = self.layout.down();
+        let mut remarks = Vec::new();
+        for topic in &mut self.layout.topics {
+            for partition in &mut topic.partitions {
+                let mut remark =
+                    |kind, text| remarks.push((kind, format!("{}-{}", topic.name, partition.number), text));
+                let has_leader = partition.leader.is_some();
+                partition.offline.retain(|id| !(down.contains(id) || has_leader && partition.isr.contains(id)));
+                if !partition.offline.is_empty() {
+                    remark(Read, "a copy is offline although its broker runs, so a log directory has failed.");
+                }
+                // KRaft removes a broker that registers again from the ISR, so that only the last to return could lead.
+                // The text means that any of them can, which is what the ELR expresses.
+                if !has_leader && partition.isr.len() > 1 && partition.isr.iter().all(|id| down.contains(id)) {
+                    partition.elr.append(&mut partition.isr);
+                    remark(Read, "any member of the ISR may lead again. The model keeps them as the ELR.");
+                }
+                // Old versions of kafka-topics do not print which replicas are being added and removed.
+                let is_moving = self.facts.topics[&topic.name].rows[&partition.number].is_moving;
+                if is_moving && partition.adding.is_empty() && partition.removing.is_empty() {
+                    let is_kept = |id: &i32| partition.target.as_ref().is_none_or(|target| target.contains(id));
+                    let (kept, removing): (Vec<i32>, _) = partition.replicas.iter().partition(|id| is_kept(id));
+                    partition.removing = removing;
+                    partition.adding = kept.into_iter().filter(|id| !partition.isr.contains(id)).collect();
+                    remark(Guessed, "being reassigned. The replicas outside the ISR are taken as the new ones.");
+                }
+                self.layout.has_running_moves |= !partition.adding.is_empty() || !partition.removing.is_empty();
+            }
+        }
+        remarks.into_iter().for_each(|(kind, name, text)| self.remark(kind, name, text));
     }
 
     fn rack(&mut self, id: i32) -> Option<String> {
@@ -47,16 +107,26 @@ impl Resolver<'_> {
         (!name.is_empty()).then_some(name)
     }
 
-    fn is_down(&self, id: i32) -> (bool, Option<(NoteKind, &'static str)>) {
-        let seen = self.evidence(id);
+    /// What a list of brokers, a log line or the quorum says.
+    fn reported_alive(&self, id: i32) -> Option<bool> {
+        let quorum = &self.layout.quorum;
         let is_ours = self.choices.added_brokers.contains(&id) || self.stand_ins.contains(&id);
-        let unlisted =
-            (self.facts.lists_live_brokers && !is_ours || self.layout.quorum.silent.contains(&id)).then_some(false);
-        let (down, kind, text) = match self.facts.brokers.get(&id).and_then(|broker| broker.alive).or(unlisted) {
+        let all_are_known = quorum.lists_fetches || quorum.has_lagging_voter() == Some(false);
+        let fetches = (all_are_known && quorum.voters.contains(&id)).then(|| !quorum.silent.contains(&id));
+        let unlisted = (self.facts.lists_live_brokers && !is_ours).then_some(false);
+        self.facts.brokers.get(&id).and_then(|broker| broker.alive).or(unlisted).or(fetches)
+    }
+
+    fn is_down(&self, id: i32, seen: Evidence) -> (bool, Option<(NoteKind, &'static str)>) {
+        let by_rows = (seen.online || seen.offline).then_some(seen.online || seen.in_sync);
+        let (down, kind, text) = match self.reported_alive(id).or(by_rows) {
             Some(false) if seen.in_sync => {
                 (false, Conflict, "reported as down, but in sync somewhere. Taken as running.")
             }
             Some(false) => (true, Read, "down."),
+            Some(true) if self.layout.quorum.silent.contains(&id) => {
+                (false, Conflict, "listed as running, but it does not fetch as a voter. It may just have failed.")
+            }
             Some(true) if seen.out_of_sync => (false, Read, "running, but not in sync everywhere."),
             Some(true) => return (false, None),
             None if seen.not_elected && seen.leads => {
@@ -66,6 +136,11 @@ impl Resolver<'_> {
                 (false, Conflict, "in sync for one partition, but not elected for another. It may just have failed.")
             }
             None if seen.in_sync => return (false, None),
+            None if seen.none_elected => (
+                true,
+                Guessed,
+                "in an ISR of several that has no leader. Taken as down, but the controller may be stuck.",
+            ),
             None if seen.not_elected => (true, Read, "down, or a partition without a leader would have elected it."),
             None if seen.copying => (false, Guessed, "in no ISR, but seen copying. Taken as running and late."),
             None if seen.out_of_sync => (true, Guessed, "missing from every ISR. Taken as down, but may only be late."),
@@ -75,19 +150,34 @@ impl Resolver<'_> {
         (down, Some((kind, text)))
     }
 
-    fn evidence(&self, id: i32) -> Evidence {
-        let mut seen = Evidence::default();
-        for topic in self.layout.topics.iter().filter(|topic| !topic.marked_for_deletion) {
+    fn evidence(&self) -> BTreeMap<i32, Evidence> {
+        let mut evidence: BTreeMap<i32, Evidence> = BTreeMap::new();
+        for topic in &self.layout.topics {
+            let rows = &self.facts.topics[&topic.name].rows;
             for partition in &topic.partitions {
-                let in_isr = partition.isr.contains(&id);
-                seen.leads |= partition.leader == Some(id);
-                seen.in_sync |= in_isr && partition.leader.is_some() && !partition.only_planned;
-                seen.not_elected |= partition.leader.is_none() && (in_isr || partition.elr.contains(&id));
-                seen.out_of_sync |= !in_isr && partition.replicas.contains(&id);
-                seen.copying |= partition.adding.contains(&id) || partition.backlog.contains_key(&id);
-                seen.planned |= !partition.only_planned && partition.target.iter().flatten().any(|to| *to == id);
+                let row = &rows[&partition.number];
+                for id in &partition.replicas {
+                    let seen = evidence.entry(*id).or_default();
+                    seen.has_replica = true;
+                    if topic.marked_for_deletion {
+                        continue;
+                    }
+                    let (in_isr, has_leader) = (partition.isr.contains(id), partition.leader.is_some());
+                    let is_offline = partition.offline.contains(id);
+                    seen.leads |= partition.leader == Some(*id);
+                    seen.in_sync |= in_isr && has_leader && row.isr.is_some() || row.leader == Some(Some(*id));
+                    seen.not_elected |= !has_leader && (in_isr || partition.elr.contains(id));
+                    seen.none_elected |= !has_leader && in_isr && partition.isr.len() > 1;
+                    seen.out_of_sync |= !in_isr && !partition.observers.contains(id);
+                    seen.copying |= partition.adding.contains(id) || partition.backlog.contains_key(id);
+                    seen.offline |= is_offline;
+                    seen.online |= row.offline.is_some() && !is_offline;
+                }
+                for id in partition.target.iter().flatten().filter(|_| !partition.only_planned) {
+                    evidence.entry(*id).or_default().planned = true;
+                }
             }
         }
-        seen
+        evidence
     }
 }

@@ -2,16 +2,18 @@
 
 mod group;
 mod liveness;
+mod min_isr;
 mod partition;
 mod placement;
 mod quorum;
+mod scope;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::choices::{Choices, NewTopic};
-use crate::facts::{Facts, Form, MIN_ISR, Settings, TopicFacts};
+use crate::facts::{Facts, Form, MIN_ISR, Settings, TopicFacts, Version};
 use crate::layout::NoteKind::{self, Assumed, Conflict, Guessed, Missing, NotUnderstood, Read};
-use crate::layout::{Layout, Partition, Topic};
+use crate::layout::{Gap, Layout, Partition, Topic};
 use crate::limits;
 use crate::read::{UNNAMED_TOPIC, is_name_character};
 use crate::words::{self, agree, count, list};
@@ -19,15 +21,15 @@ use crate::words::{self, agree, count, list};
 /// Lines that are quoted as not understood. The rest are counted.
 const QUOTED_LINES: usize = 20;
 
-const UNLISTED: &str = "partitions missing from the text are healthy";
-const IN_SYNC: &str = "copies are in sync where the text shows no ISR";
-
 struct Resolver<'a> {
     facts: &'a Facts,
     choices: &'a Choices,
     layout: Layout,
     /// The ids of all brokers.
     ids: BTreeSet<i32>,
+    /// Brokers about whose state the text or a choice says something.
+    known_brokers: BTreeSet<i32>,
+    topic_names: BTreeSet<String>,
     /// Brokers that must exist although the text does not name them.
     stand_ins: Vec<i32>,
     /// Notes that may apply to many topics or partitions, with the names of those.
@@ -36,12 +38,10 @@ struct Resolver<'a> {
 
 /// Fails if the cluster is beyond the limits or a choice is impossible. A text without facts gives a layout without brokers.
 pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
-    let quorum = facts.quorums.iter().rfind(|quorum| !quorum.voters.is_empty()).cloned().unwrap_or_default();
     let mut settings = facts.settings.clone();
     // These only shape the example topic.
     settings.retain(|name, _| name != "default.replication.factor" && name != "num.partitions");
     let rates = ["leader", "follower"].map(|side| settings.remove(&format!("{side}.replication.throttled.rate")));
-    let mut rows = facts.topics.values().flat_map(|topic| topic.rows.values());
     let layout = Layout {
         settings,
         throttle: rates
@@ -50,22 +50,35 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
             .filter_map(|rate| rate.parse().ok())
             .filter(|rate| (1..i64::MAX).contains(rate))
             .min(),
-        has_isr: facts.forms.is_empty() || rows.any(|row| row.isr.is_some()),
+        version: facts.version,
+        uses_zookeeper: facts.uses_zookeeper,
+        producer: facts.producer.clone(),
+        refused: facts.refused.clone(),
         bootstrap_server: facts.bootstrap_server.clone(),
-        quorum,
+        quorum: quorum::latest(facts),
         groups: facts.groups.clone(),
         hanging: facts.hanging.clone(),
         ..Layout::default()
     };
-    let mut resolver =
-        Resolver { facts, choices, layout, ids: BTreeSet::new(), stand_ins: Vec::new(), remarks: BTreeMap::new() };
+    let mut resolver = Resolver {
+        facts,
+        choices,
+        layout,
+        ids: BTreeSet::new(),
+        known_brokers: BTreeSet::new(),
+        topic_names: BTreeSet::new(),
+        stand_ins: Vec::new(),
+        remarks: BTreeMap::new(),
+    };
     resolver.collect_brokers();
     resolver.describe_forms();
     resolver.describe_groups();
     resolver.topics_and_brokers()?;
     resolver.decide_elr();
     resolver.decide_quorum();
+    resolver.decide_scope();
     resolver.size_internal_topics();
+    resolver.drop_ignored_topics();
     Ok(resolver.finish())
 }
 
@@ -73,7 +86,7 @@ fn within(found: usize, most: usize, noun: &str) -> Result<(), String> {
     if found <= most {
         return Ok(());
     }
-    Err(format!("This cluster has {found} {noun}; Highwater takes at most {most}. Describe fewer topics with --topic."))
+    Err(format!("This cluster has {found} {noun}; Highwater takes at most {most}."))
 }
 
 fn positive(settings: &Settings, name: &str) -> Option<usize> {
@@ -81,8 +94,8 @@ fn positive(settings: &Settings, name: &str) -> Option<usize> {
 }
 
 impl Resolver<'_> {
-    fn remark(&mut self, kind: NoteKind, subject: impl Into<String>, text: &'static str) {
-        self.remarks.entry((kind, text)).or_default().push(subject.into());
+    fn remark(&mut self, kind: NoteKind, subject: impl std::fmt::Display, text: &'static str) {
+        self.remarks.entry((kind, text)).or_default().push(subject.to_string());
     }
 
     fn collect_brokers(&mut self) {
@@ -137,7 +150,7 @@ impl Resolver<'_> {
         }
         self.decide_liveness();
         for topic in placed {
-            let partitions = placement::place(topic, &self.layout.brokers, self.layout.partitions().count())?;
+            let partitions = placement::place(topic, &self.layout.brokers, self.layout.partition_count())?;
             self.add_topic(&topic.name, partitions)?;
         }
         self.layout.topics.sort_by(|a, b| a.name.cmp(&b.name));
@@ -150,7 +163,8 @@ impl Resolver<'_> {
         let default_copies = positive(&facts.settings, "default.replication.factor");
         let bare: Vec<_> = facts.topics.iter().filter(|(_, topic)| topic.rows.is_empty()).collect();
         if bare.len() < facts.topics.len() {
-            for (name, _) in bare {
+            for (name, topic) in bare.into_iter().filter(|(name, _)| !self.choices.removed_topics.contains(name)) {
+                self.layout.gaps.extend(topic.has_configs_column.then_some(Gap::MissingRows));
                 self.remark(Missing, name, "no partition rows, so left out.");
             }
             return Vec::new();
@@ -172,7 +186,7 @@ impl Resolver<'_> {
         examples.retain(|topic| !self.choices.removed_topics.contains(&topic.name));
         for NewTopic { name, partitions, copies } in &examples {
             let subject = format!("{name} ({}, {})", count(partitions, "partition"), count(copies, "copy"));
-            self.layout.caveats.insert(IN_SYNC);
+            self.layout.gaps.insert(Gap::MadeUpTopics);
             self.remark(Guessed, subject, "made up, with all copies in sync, because the text lists no replicas.");
         }
         examples
@@ -185,37 +199,20 @@ impl Resolver<'_> {
                 "\"{name:.60}\" is not a topic name; expected 1 to {most} letters, digits, dots, dashes and underscores."
             ));
         }
-        if self.layout.topics.iter().any(|topic| topic.name == name) {
+        if !self.topic_names.insert(name.into()) {
             return Err(format!("There is a topic named {name} already."));
         }
         let settings = self.facts.topics.get(name).map(|topic| topic.settings.clone()).unwrap_or_default();
-        let own = self.choices.topic_min_isr.get(name).copied().or(positive(&settings, MIN_ISR));
-        let default = positive(&self.facts.settings, MIN_ISR);
-        self.layout.min_isr_unknown |= own.or(default).is_none();
-        let min_isr = own.or(self.choices.min_isr).or(default).unwrap_or_else(|| {
-            // An ELR only has members while the ISR is below the minimum.
-            let below = partitions.iter().filter(|partition| !partition.elr.is_empty());
-            let least = below.map(|partition| partition.isr.len() + 1).max().unwrap_or(1);
-            self.layout.caveats.extend((least == 1).then_some("min.insync.replicas is 1"));
-            match least {
-                1 => self.remark(
-                    Missing,
-                    name,
-                    "no min.insync.replicas. Kafka's default of 1 is used; yours may be higher.",
-                ),
-                _ => self.remark(
-                    Guessed,
-                    name,
-                    "no min.insync.replicas. The lowest value that explains the ELR is used.",
-                ),
-            }
-            least
-        });
+        let possible_min_isr = self.min_isr(name, &partitions);
+        let is_added = self.choices.added_topics.iter().any(|added| added.name == name);
+        let made_up = !is_added && self.facts.topics.get(name).is_none_or(|topic| topic.rows.is_empty());
         let marked_for_deletion = self.facts.topics.get(name).is_some_and(|topic| topic.marked_for_deletion);
         self.layout.topics.push(Topic {
             name: name.into(),
             marked_for_deletion,
-            min_isr: min_isr.max(1),
+            min_isr: *possible_min_isr.start(),
+            possible_min_isr,
+            made_up,
             settings,
             partitions,
         });
@@ -230,12 +227,12 @@ impl Resolver<'_> {
             }
             Some(all) if all > partitions.len() => {
                 let subject = format!("{} of {all} rows of {name}", all - partitions.len());
-                self.layout.caveats.insert(UNLISTED);
+                self.layout.gaps.insert(Gap::MissingRows);
                 self.remark(Missing, subject, "not in the text, and left out of the answers.");
             }
             Some(_) => {}
+            None if self.facts.listing.is_story => {}
             None => {
-                self.layout.caveats.insert(UNLISTED);
                 self.remark(Missing, name, "no partition count, so there may be more partitions than these.");
             }
         }
@@ -258,8 +255,9 @@ impl Resolver<'_> {
     fn decide_elr(&mut self) {
         let rows = || self.facts.topics.values().flat_map(|topic| topic.rows.values());
         let has_members = rows().any(|row| row.elr.iter().chain(&row.last_known_elr).any(|ids| !ids.is_empty()));
-        let keeps_last = self.layout.partitions().any(|(_, p)| p.leader.is_none() && !p.isr.is_empty());
-        let has_empty_isr = self.layout.partitions().any(|(_, p)| p.isr.is_empty());
+        let partitions = || self.layout.topics.iter().flat_map(|topic| &topic.partitions);
+        let keeps_last = partitions().any(|p| p.leader.is_none() && !p.isr.is_empty());
+        let has_empty_isr = partitions().any(|p| p.isr.is_empty());
         let is_printed = rows().any(|row| row.elr.is_some());
         let stated = self.layout.settings.remove("eligible.leader.replicas.version").map(|level| level != "0");
         let is_new = rows().next().is_none();
@@ -282,27 +280,35 @@ impl Resolver<'_> {
             Form::Quorum => "the status of the controller quorum",
             Form::Log => "log lines",
             Form::LogDirs => "log sizes",
+            Form::Metrics => "kafka_exporter metrics",
             Form::ConsumerGroups => "kafka-consumer-groups output",
             Form::HangingTransactions => "hanging transactions",
         });
         if !self.facts.forms.is_empty() {
             self.layout.note(Read, format!("The text has {}.", list(forms)));
         }
+        let min_isr = &self.facts.default_min_isr;
+        if min_isr.values().zip(min_isr.values().skip(1)).any(|(lower, higher)| lower != higher) {
+            self.layout.note(Conflict, "A dynamic min.insync.replicas differs from another. As in Kafka, the broker's own wins over the cluster's default, and that over server.properties.");
+        }
+        if self.facts.version == Version::Before3_7 {
+            self.layout.note(Read, "The wording is that of a Kafka before 3.7.");
+        }
         for name in &self.facts.refused {
             self.remark(Read, name, "refused a producer, so its ISR was below min.insync.replicas at that time.");
         }
         for quorum in self.facts.quorums.iter().filter(|quorum| !quorum.voters.is_empty()).take(QUOTED_LINES) {
+            let is_used = (quorum.leader, &quorum.voters) == (self.layout.quorum.leader, &self.layout.quorum.voters);
             let leader = quorum.leader.map(|id| format!(", led by {id}")).unwrap_or_default();
             let brokers = match quorum.observers.as_deref() {
-                Some([]) if *quorum == self.layout.quorum && !self.ids.contains(&quorum.voters[0]) => String::new(),
+                Some([]) if is_used && !self.ids.contains(&quorum.voters[0]) => String::new(),
                 Some([]) => {
                     " No observers, so these are the brokers too: a broker that stops takes a vote with it.".into()
                 }
                 Some(ids) => format!(" Observed by {}.", words::brokers(ids)),
                 None => String::new(),
             };
-            let used =
-                if *quorum == self.layout.quorum { "" } else { " A later status in the text replaces this one." };
+            let used = if is_used { "" } else { " A later status in the text replaces this one." };
             self.layout.note(Read, format!("Controllers {}{leader}.{brokers}{used}", words::commas(&quorum.voters)));
         }
     }

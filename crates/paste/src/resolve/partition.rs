@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::Resolver;
 use crate::facts::{Row, distinct};
 use crate::layout::NoteKind::{Conflict, Guessed, Missing, Read};
-use crate::layout::{Backlog, Partition};
+use crate::layout::{Backlog, Gap, Partition};
 use crate::limits;
 use crate::words::list;
 
@@ -14,27 +14,37 @@ impl Row {
     pub(super) fn holders(&self) -> Vec<i32> {
         let assigned = self.replicas.as_ref().unwrap_or(&self.mentioned);
         let lists = [&self.isr, &self.elr, &self.last_known_elr, &self.adding, &self.removing];
-        distinct(assigned.iter().chain(lists.into_iter().flatten().flatten()).copied().chain(self.leader.flatten()))
+        let others = lists.into_iter().flatten().flatten().copied().chain(self.leader.flatten());
+        // Searching a list of more replicas than there can be brokers would take long, and `distinct` removes repeats anyway.
+        let is_new = |id: &i32| assigned.len() > limits::BROKERS || !assigned.contains(id);
+        distinct(assigned.iter().copied().chain(others.filter(is_new)))
     }
 }
 
 impl Resolver<'_> {
     pub(super) fn partition(&mut self, topic: &str, number: i32, row: &Row, min_isr: usize) -> Option<Partition> {
-        let name = format!("{topic}-{number}");
-        let place = format!("{name} (line {})", row.line);
+        // Most rows need no remark, so these are written only on demand.
+        let name = std::fmt::from_fn(|f| write!(f, "{topic}-{number}"));
+        let place = std::fmt::from_fn(|f| write!(f, "{name} (line {})", row.line));
         if u16::try_from(number).is_err() {
+            self.layout.gaps.insert(Gap::UnreadableRows);
             self.remark(Missing, &place, "the partition number is above 65535, so left out.");
             return None;
         }
         let target = row.target.clone().filter(|target| !target.is_empty());
         let mut replicas = row.holders();
         let only_planned = replicas.is_empty() && target.is_some();
+        let leads_outside_isr = row.leader.flatten().zip(row.isr.as_ref()).is_some_and(|(id, isr)| !isr.contains(&id));
+        if !row.listed || leads_outside_isr || row.replicas.as_ref() != Some(&replicas) {
+            self.layout.gaps.insert(Gap::PartialRows);
+        }
         if only_planned {
             replicas = target.clone()?;
             self.remark(Missing, &name, "only in the plan, so shown where the plan ends. Add kafka-topics --describe.");
         } else if row.replicas.is_none() {
             // A broker refuses writes only if the partition has as many replicas as it asks for.
-            for n in 0..min_isr.min(limits::BROKERS).saturating_sub(replicas.len()) {
+            let copies = row.replica_count.unwrap_or(min_isr.max(row.isr_size.unwrap_or(0)));
+            for n in 0..copies.min(limits::BROKERS).saturating_sub(replicas.len()) {
                 replicas.push(self.stand_in(n));
             }
             self.remark(Missing, &name, "no list of replicas, so there may be more copies than shown.");
@@ -42,17 +52,17 @@ impl Resolver<'_> {
             self.remark(Conflict, &place, "names a broker that is not among the replicas. It is added to them.");
         }
         if replicas.is_empty() {
+            self.layout.gaps.insert(Gap::UnreadableRows);
             self.remark(Missing, &place, "no replicas, so left out.");
             return None;
         }
         let given = |ids: &Option<Vec<i32>>| ids.clone().unwrap_or_default();
-        let adding = given(&row.adding);
+        let (adding, mut observers) = (given(&row.adding), given(&row.observers));
         let mut isr = row.isr.clone().unwrap_or_else(|| {
-            self.layout.caveats.insert(super::IN_SYNC);
             if !only_planned {
                 self.remark(Guessed, &name, "no ISR in the text. Replicas count as in sync unless it says otherwise.");
             }
-            let settled = replicas.iter().copied().filter(|id| !adding.contains(id));
+            let settled = replicas.iter().copied().filter(|id| !adding.contains(id) && !observers.contains(id));
             settled.take(row.isr_size.unwrap_or(usize::MAX)).collect()
         });
         let leader = row.leader.unwrap_or_else(|| {
@@ -83,10 +93,21 @@ impl Resolver<'_> {
                 _ => self.remark(Guessed, &name, "no replica is known to be complete. The first one is taken to be."),
             }
         }
-        let said = self.choices.caught_up.iter().filter(|said| said.partition.as_ref().is_none_or(|of| *of == name));
+        let said = self
+            .choices
+            .caught_up
+            .iter()
+            .filter(|said| said.partition.as_ref().is_none_or(|of| *of == name.to_string()));
         let caught_up = distinct(said.map(|said| said.broker).filter(|id| replicas.contains(id) && !isr.contains(id)));
+        observers.retain(|id| replicas.contains(id) && !isr.contains(id));
+        if !observers.is_empty() {
+            self.remark(Read, &name, "with observers, which stay outside the ISR by design.");
+        }
         Some(Partition {
             number,
+            observers,
+            offline: given(&row.offline),
+            isr_unknown: row.isr.is_none() && row.isr_size.is_none(),
             backlog: leader.map(|leader| backlog(row, leader, &replicas)).unwrap_or_default(),
             last_known_elr,
             removing: given(&row.removing),

@@ -2,31 +2,38 @@
 
 use super::Resolver;
 use crate::choices::Controllers;
-use crate::facts::Quorum;
-use crate::layout::NoteKind::{Assumed, Guessed};
+use crate::facts::{Facts, Quorum};
+use crate::layout::Gap;
+use crate::layout::NoteKind::{Assumed, Guessed, Missing};
 use crate::limits;
 use crate::words::list;
 
 /// Made-up controllers get ids from here on that no broker has.
 const FIRST_ID: i32 = 101;
 
+/// The last status in the text. `--status` has the epoch and `--replication` the fetches, and a text may have both.
+pub(super) fn latest(facts: &Facts) -> Quorum {
+    let mut quorum = facts.quorums.iter().rfind(|quorum| !quorum.voters.is_empty()).cloned().unwrap_or_default();
+    for other in facts.quorums.iter().rev().take(2).filter(|other| other.leader == quorum.leader) {
+        if other.lists_fetches && !quorum.lists_fetches {
+            (quorum.silent, quorum.lists_fetches) = (other.silent.clone(), true);
+        }
+        quorum.epoch = quorum.epoch.or(other.epoch);
+    }
+    quorum
+}
+
 impl Resolver<'_> {
     /// Afterwards a quorum with voters has a leader among them, and `silent` has only voters that are no brokers.
     pub(super) fn decide_quorum(&mut self) {
         let down = self.layout.down();
         let mut quorum = std::mem::take(&mut self.layout.quorum);
-        // `--status` has the epoch and `--replication` the lags, and a text may have both.
-        for other in self.facts.quorums.iter().rev().take(2).filter(|other| other.leader == quorum.leader) {
-            if quorum.epoch.is_some() && other.epoch.is_none() {
-                quorum.silent.clone_from(&other.silent);
-            }
-            quorum.epoch = quorum.epoch.or(other.epoch);
-        }
         quorum.epoch = quorum.epoch.filter(|epoch| (1..=1_000_000).contains(epoch));
         if let Some(Controllers { count, combined }) = self.choices.controllers {
             let brokers = self.ids.iter().copied().filter(|_| combined);
             let ids = brokers.chain((FIRST_ID..).filter(|id| !self.ids.contains(id)));
-            quorum = Quorum { voters: ids.take(count.min(limits::VOTERS)).collect(), ..Quorum::default() };
+            let voters = ids.take(count.min(limits::VOTERS)).collect();
+            quorum = Quorum { voters, lists_fetches: true, ..Quorum::default() };
         }
         quorum.voters.sort_unstable();
         quorum.voters.dedup();
@@ -35,7 +42,7 @@ impl Resolver<'_> {
             quorum.voters.sort_by_key(|id| (!down.contains(id) && !quorum.silent.contains(id), !self.ids.contains(id)));
             let dropped = list(quorum.voters.split_off(limits::VOTERS));
             quorum.voters.sort_unstable();
-            self.layout.caveats.insert("the controllers that were left out keep running");
+            self.layout.gaps.insert(Gap::ExtraControllers);
             self.layout
                 .note(Assumed, format!("The model has at most {} controllers. Left out: {dropped}.", limits::VOTERS));
         }
@@ -43,8 +50,29 @@ impl Resolver<'_> {
         for id in &quorum.silent {
             self.remark(Guessed, format!("controller {id}"), "does not fetch from the active one. Taken as down.");
         }
+        self.find_doubtful_voters(&quorum, &down);
         let rank = |id: &i32| (down.contains(id) || quorum.silent.contains(id), quorum.leader != Some(*id));
         quorum.leader = quorum.voters.iter().copied().min_by_key(rank);
         self.layout.quorum = quorum;
+    }
+
+    /// Only `--replication` shows each voter. `--status` shows whether some voter is behind, but not which.
+    fn find_doubtful_voters(&mut self, quorum: &Quorum, down: &[i32]) {
+        let has_lagging_voter = quorum.has_lagging_voter();
+        if quorum.lists_fetches || has_lagging_voter == Some(false) {
+            return;
+        }
+        let followers = quorum.voters.iter().copied().filter(|id| quorum.leader != Some(*id) && !down.contains(id));
+        let (known, unknown): (Vec<i32>, Vec<i32>) = followers.partition(|id| self.known_brokers.contains(id));
+        let is_unexplained = has_lagging_voter.is_some() && !quorum.voters.iter().any(|id| down.contains(id));
+        // A broker that has only just failed is still in its ISRs.
+        let voters = if is_unexplained && unknown.is_empty() { known } else { unknown };
+        let text = match is_unexplained {
+            true => "one of these does not fetch from the active one. The status does not say which.",
+            false => "the text does not say whether it runs.",
+        };
+        voters.iter().for_each(|id| self.remark(Missing, format!("controller {id}"), text));
+        self.layout.open.has_dead_voter = is_unexplained && !voters.is_empty();
+        self.layout.open.voters = voters;
     }
 }

@@ -23,9 +23,13 @@ fn the_limits_are_taken_and_one_more_is_refused() {
         let row = |n| format!("Topic: {:x>name$} Partition: {} Replicas: {}\n", n % topics, n / topics, n % brokers);
         resolve(&read(&String::from_iter((0..partitions).map(row))).unwrap(), &Choices::default())
     };
-    assert_eq!(sized(2_000, 300, 64, 249).unwrap().summary(), "64 brokers, 300 topics, 2000 partitions");
-    assert!(sized(2_001, 1, 1, 1).unwrap_err().contains("at most 2000"));
-    assert!(sized(301, 301, 1, 1).unwrap_err().contains("at most 300"));
-    assert!(sized(65, 1, 65, 1).unwrap_err().contains("at most 64"));
+    assert_eq!(sized(20_000, 20_000, 256, 5).unwrap().summary(), "256 brokers, 20000 topics, 20000 partitions");
+    assert!(sized(1, 1, 1, 249).is_ok());
+    assert!(sized(20_001, 20_001, 1, 1).unwrap_err().contains("at most 20000"));
+    assert!(sized(257, 1, 257, 1).unwrap_err().contains("at most 256"));
+    let added = NewTopic { name: "t".into(), partitions: 200_001, copies: 1 };
+    let too_many = resolve(&read("").unwrap(), &Choices { added_topics: vec![added], ..Choices::default() });
+    assert!(too_many.unwrap_err().contains("at most 200000"));
+    assert!(read(&" ".repeat((64 << 20) + 1)).unwrap_err().contains("64 MiB"));
     assert!(sized(1, 1, 1, 250).unwrap_err().contains("1 to 249"));
 }

@@ -1,143 +1,153 @@
 //! What is wrong now, and what brings it back.
 
+use paste::facts::Version;
 use paste::words::{agree, count, list};
 
-use super::healing::Healing;
-use super::names;
+use super::controllers::WITHOUT_MAJORITY;
+use crate::Planner;
+use crate::advice::{Lagging, Plan};
 use crate::answer::{Answer, Tone};
-use crate::trial::{PartitionState, Trial};
-use crate::{Planner, story};
+use crate::model::cluster::Cluster;
+use crate::model::sample::State;
+use crate::story::Scene;
+use crate::verdict::Draft;
 
 impl Planner {
-    pub(crate) fn health(&self) -> Result<Answer, String> {
-        let states = self.lasting(&self.present);
-        let those = |test: fn(&PartitionState) -> bool| names(states.iter().filter(|state| test(state)));
-        let offline = those(|state| state.leader.is_none());
-        let refusing = those(|state| state.refuses);
-        // As for kafka-topics, a replica that is being added does not count.
-        let short = those(|state| state.is_writable() && state.out_of_sync().any(|id| !state.adding.contains(&id)));
-        let displaced = those(|state| {
-            state.isr.contains(&state.replicas[0]) && state.leader.is_some_and(|id| id != state.replicas[0])
-        });
-        let healing = Healing::of(&self.present, &states);
-
+    pub(crate) fn health(&self, cluster: &Cluster) -> Draft<'_> {
         let mut answer = Answer::to("Does everything work?");
         let problems = [
-            (Tone::Bad, offline, "No leader", ["is offline", "are offline"], "can be neither written nor read"),
             (
                 Tone::Bad,
-                refusing,
+                self.lasting(cluster, &|state| state.leader.is_none()),
+                "No leader",
+                ["is offline", "are offline"],
+                "can be neither written nor read",
+            ),
+            (
+                Tone::Bad,
+                self.lasting(cluster, &|state| state.refuses),
                 "Refuse acks=all",
                 ["refuses writes", "refuse writes"],
                 "cannot be written with acks=all (NOT_ENOUGH_REPLICAS)",
             ),
             (
                 Tone::Warning,
-                short,
+                self.lasting(cluster, &|state| state.is_writable() && state.is_under_replicated()),
                 "Under-replicated",
                 ["lacks a copy", "lack a copy"],
                 "can be written and read, with fewer copies in sync than planned",
             ),
         ];
-        if let Some((tone, partitions, _, [one, many], meaning)) = problems.iter().find(|problem| !problem.1.is_empty())
-        {
-            let opening = if *tone == Tone::Bad { "No:" } else { "Yes, but" };
-            let verdict =
-                format!("{opening} {} {}.", count(partitions.len(), "partition"), agree(partitions.len(), one, many));
-            // Where a running member of the ISR was not elected, the other replicas are not the cause.
-            let is_explained =
-                |state: &&PartitionState| state.leader.is_some() || !state.isr.iter().any(|id| self.present.runs(*id));
-            let concerned = states.iter().filter(|state| partitions.contains(&state.name())).filter(is_explained);
-            let cause = match Healing::of(&self.present, concerned) {
-                none if none.0.is_empty() => {
-                    "an in-sync replica was not elected, so its broker may just have failed".into()
-                }
-                healing => healing.cause(&self.present),
-            };
-            answer.conclude(*tone, verdict, format!("{} {meaning}: {cause}.", list(partitions)));
-        } else if !self.layout.has_isr {
-            answer.conclude(
-                Tone::Warning,
-                "The text does not say.",
-                "It shows no ISR, so every copy is taken to be in sync.",
-            );
-        } else {
-            answer.conclude(Tone::Good, "Yes.", "Every partition shown has a leader, and none is under-replicated.");
+        match problems.iter().find(|problem| !problem.1.is_empty()) {
+            Some((tone, partitions, _, [one, many], meaning)) => {
+                let opening = if *tone == Tone::Bad { "No" } else { "Not quite" };
+                let (counted, verb) = (count(partitions.len(), "partition"), agree(partitions.len(), one, many));
+                let reason = format!("{} {meaning}: {}.", self.list(partitions), self.cause(cluster, partitions));
+                answer.conclude(*tone, format!("{opening}: {counted} {verb}."), reason);
+                self.add_other_explanations(&mut answer, cluster, partitions);
+            }
+            None => answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated."),
         }
-        let voters_down = self.voters_down(&self.present);
-        if !self.present.has_majority() {
-            answer.conclude(Tone::Bad, "No: the controllers have no majority.", super::controllers::WITHOUT_MAJORITY);
+        self.judge_min_isr_above_copies(&mut answer, cluster);
+        let voters_down = cluster.voters_down();
+        if !cluster.has_controller() {
+            answer.conclude(Tone::Bad, "No: the controllers have no majority.", WITHOUT_MAJORITY);
         } else if answer.tone == Tone::Good && !voters_down.is_empty() {
-            let reason = format!("{} Controllers that are down: {}.", answer.reason, list(voters_down));
-            answer.conclude(Tone::Warning, "Yes, but the quorum lacks a voter.", reason);
+            let reason = format!("Controllers that are down: {}.", list(voters_down));
+            answer.conclude(Tone::Warning, "Not quite: the quorum lacks a voter.", reason);
         }
+        let mut unhealthy = Vec::new();
         for (tone, partitions, label, ..) in problems {
-            answer.find(tone, label, partitions);
+            answer.find(tone, label, self.names(&partitions));
+            unhealthy.extend(partitions);
         }
+        unhealthy.sort_unstable();
+        let displaced = self.lasting(cluster, &State::is_displaced);
+        answer.find(Tone::Good, "Not led by the preferred replica", self.names(&displaced));
 
-        self.add_healing_steps(&mut answer, &self.present, &healing);
-        if !healing.0.is_empty() {
-            answer.play = story::caption("now", &answer.verdict, &answer.reason)
-                + &healing.story_lines(&self.present)
-                + &story::caption("healed", "Every broker runs.", "All replicas that have a leader have caught up.");
+        let plan = Plan::new(&self.layout, cluster).then(|plan| {
+            plan.recover(&unhealthy)?;
+            plan.elect_preferred_leaders()
+        });
+        let is_repaired = |plan: &Plan<'_>| unhealthy.iter().all(|of| plan.cluster().partition(*of).state.is_healthy());
+        let plan = plan.ok().filter(is_repaired);
+        let mut scenes = Vec::new();
+        if let Some(plan) = plan.as_ref().filter(|_| !unhealthy.is_empty()) {
+            scenes.push(Scene::Verdict);
+            scenes.extend(plan.steps().iter().map(|step| Scene::Do(step.action.clone())));
+            scenes.push(Scene::say(
+                "healed",
+                "The steps are done.",
+                "Every partition has a leader and all its copies.",
+            ));
         }
-        self.add_unclean_elections(&mut answer, &states, &healing)?;
-        if !displaced.is_empty() {
-            self.add_preferred_election(&mut answer);
-        }
-        answer.find(Tone::Good, "Not led by the preferred replica", displaced);
-        if answer.steps.is_empty() {
-            answer.step("This prints the present state of all topics.", self.tool("topics", "--describe"));
-        }
-        Ok(answer)
+        Draft { scenes, ..Draft::with_plan(answer, plan) }
     }
 
-    /// The partitions of all topics that are not being deleted.
-    fn lasting(&self, trial: &Trial) -> Vec<PartitionState> {
-        let mut states = trial.states();
-        states.retain(|state| !self.layout.topic(&state.topic).marked_for_deletion);
-        states
+    /// Leaves out the topics that are being deleted.
+    fn lasting(&self, cluster: &Cluster, test: &dyn Fn(&State) -> bool) -> Vec<usize> {
+        let mut partitions = cluster.select(test);
+        partitions.retain(|index| !self.topic_of(*index).marked_for_deletion);
+        partitions
     }
 
-    fn add_unclean_elections(
-        &self,
-        answer: &mut Answer,
-        states: &[PartitionState],
-        healing: &Healing,
-    ) -> Result<(), String> {
-        if states.iter().all(|state| state.leader.is_some()) {
-            return Ok(());
-        }
-        let healed = self.lasting(&self.present.healed(&healing.brokers())?);
-        let stuck: Vec<_> = healed.iter().filter(|state| state.leader.is_none()).collect();
-        if !stuck.is_empty() {
-            let text = format!(
-                "Even with all brokers running, no leader is elected for {}. Forcing one may lose acknowledged records.",
-                list(names(stuck.clone()))
-            );
-            answer.step(text, self.elect_unclean(&stuck));
-        }
-        let returning = states.iter().zip(&healed).filter(|(now, then)| now.leader.is_none() && then.leader.is_some());
-        self.add_last_resort(answer, &self.present, returning.map(|(now, _)| now));
-        Ok(())
-    }
-
-    /// For those of the leaderless partitions that have a replica on a running broker.
-    pub(super) fn add_last_resort<'a>(
-        &self,
-        answer: &mut Answer,
-        trial: &Trial,
-        leaderless: impl Iterator<Item = &'a PartitionState>,
-    ) {
-        let electable: Vec<_> = leaderless.filter(|state| state.replicas.iter().any(|id| trial.runs(*id))).collect();
-        if !electable.is_empty() {
-            let text = "Only if no in-sync replica can return: elect one that is behind. The acknowledged records that it lacks are lost.";
-            answer.step(text, self.elect_unclean(&electable));
+    fn cause(&self, cluster: &Cluster, partitions: &[usize]) -> String {
+        // Where a running member of the ISR was not elected, the other replicas are not the cause.
+        let is_overdue = |state: &State| state.leader.is_none() && state.isr.iter().any(|slot| state.runs(*slot));
+        let mut explained = partitions.to_vec();
+        explained.retain(|index| !is_overdue(&cluster.partition(*index).state));
+        match Lagging::of(cluster, &explained) {
+            none if none.0.is_empty() && explained.is_empty() => {
+                "an in-sync replica was not elected, so its broker may just have failed".into()
+            }
+            none if none.0.is_empty() => "a replica that is being removed is out of sync".into(),
+            lagging => lagging.cause(cluster, &self.layout),
         }
     }
 
-    pub(super) fn add_preferred_election(&self, answer: &mut Answer) {
-        let command = self.tool("leader-election", "--election-type preferred --all-topic-partitions");
-        answer.step("Move leadership back to the preferred replicas.", command);
+    fn add_other_explanations(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {
+        let (pasted, state) = (self.pasted(partitions[0]), cluster.partition(partitions[0]).state);
+        let is_made_up = |id: &i32| self.layout.broker(*id).is_some_and(|broker| broker.made_up);
+        if state.refuses && pasted.replicas.iter().any(is_made_up) && self.layout.version != Version::Since3_7 {
+            answer.add_sentence("Or, before Kafka 3.7, the topic has fewer copies than its min.insync.replicas.");
+        }
+        if state.leader.is_none() {
+            if pasted.elr.len() > 1 && pasted.elr.iter().all(|id| self.layout.open.brokers.contains(id)) {
+                answer.add_sentence("Or the controller is stuck: brokers that fail in turn leave only one in the ISR.");
+            }
+            answer.add_sentence("If a broker cannot return, ask what happens if it is gone for good.");
+        }
+    }
+
+    /// The engine follows Kafka 4.3, which caps the setting at the number of replicas (Partition.effectiveMinIsr). Before
+    /// 3.7, such a partition refused every acks=all write.
+    fn judge_min_isr_above_copies(&self, answer: &mut Answer, cluster: &Cluster) {
+        let mut above = self.lasting(cluster, &|state| state.settings.min_isr > state.replicas.len());
+        above.retain(|index| self.topic_of(*index).min_isr > self.pasted(*index).replicas.len());
+        if above.is_empty() || self.layout.version == Version::Since3_7 {
+            return;
+        }
+        let was_refused = above.iter().any(|index| self.layout.refused.contains(&self.name(*index)));
+        let reason = format!(
+            "min.insync.replicas is above the number of copies of {}. Before Kafka 3.7 that refuses every acks=all write",
+            self.list(&above)
+        );
+        if self.layout.version == Version::Before3_7 || was_refused {
+            let evidence = if was_refused { "a producer was refused" } else { "the text is from such a version" };
+            let reason = format!("{reason}, and {evidence}. Add copies, or lower the setting.");
+            let verb = agree(above.len(), "refuses", "refuse");
+            match answer.tone {
+                Tone::Bad => answer.add_sentence(reason),
+                _ => answer.conclude(
+                    Tone::Bad,
+                    format!("No: {} {verb} writes.", count(above.len(), "partition")),
+                    reason,
+                ),
+            }
+            answer.find(Tone::Bad, "min.insync.replicas above the copies", self.names(&above));
+        } else if answer.tone == Tone::Good {
+            answer.conclude_unknown(format!("{reason}, and the text does not show the version."));
+            answer.lookup("Add the output of this command to the paste.", self.tool("features", "describe"));
+        }
     }
 }

@@ -1,34 +1,44 @@
-//! One file for each kind of question. `impact` compares two trials, and `healing` says what to wait for.
+//! One file for each kind of question. Each drafts its answer for one reading of the paste.
 
 mod controllers;
-mod healing;
+mod failure;
+mod harm;
 mod health;
-mod impact;
 mod lag;
 mod reassignment;
+mod restart;
 mod rolling_restart;
 mod weak_spots;
-mod what_if;
 
 use crate::Planner;
-use crate::trial::PartitionState;
-
-fn names<'a>(states: impl IntoIterator<Item = &'a PartitionState>) -> Vec<String> {
-    states.into_iter().map(PartitionState::name).collect()
-}
+use crate::answer::{Answer, Fault, Target, Tone};
+use crate::model::cluster::Cluster;
+use crate::model::sample::Ending;
+use crate::story::Scene;
+use crate::verdict::Draft;
 
 impl Planner {
-    /// Fills a list of replicas up to `copies` with running brokers, from racks that it lacks first. `turn` spreads the
-    /// choices of successive partitions. `None` if there are too few brokers.
-    fn filled_up(&self, mut replicas: Vec<i32>, copies: usize, avoided: &[i32], turn: usize) -> Option<Vec<i32>> {
-        while replicas.len() < copies {
-            let running = self.layout.brokers.iter().filter(|broker| !broker.down).map(|broker| broker.id);
-            let mut free: Vec<_> = running.filter(|id| !replicas.contains(id) && !avoided.contains(id)).collect();
-            let in_same_rack = |id: &i32| replicas.iter().filter(|r| self.rack_of(**r) == self.rack_of(*id)).count();
-            let fewest = free.iter().map(in_same_rack).min()?;
-            free.retain(|id| in_same_rack(id) == fewest);
-            replicas.push(free[turn % free.len()]);
-        }
-        Some(replicas)
+    pub(crate) fn what_if(&self, cluster: &Cluster, target: &Target, fault: Fault) -> Result<Draft<'_>, String> {
+        let members = self.members(target);
+        let running = Vec::from_iter(members.iter().copied().filter(|id| cluster.runs(*id)));
+        let (mut draft, scene) = match fault {
+            Fault::Gone => (self.gone(cluster, &members)?, Scene::End(Ending::DiskLoss, members)),
+            Fault::Crash if running.is_empty() && !self.is_down(target) => {
+                let mut answer = Answer::default();
+                answer.conclude(Tone::Good, "It is down already.", "Nothing would change.");
+                (Draft::new(answer), Scene::End(Ending::PowerLoss, running))
+            }
+            _ if running.is_empty() => (self.start(cluster, &members), Scene::Start(members)),
+            Fault::Stop => (self.restart(cluster, &running)?, Scene::End(Ending::Shutdown, running)),
+            Fault::Crash => (self.crash(cluster, target, &running)?, Scene::End(Ending::PowerLoss, running)),
+        };
+        draft.answer.question = match fault {
+            Fault::Gone => format!("What if {target} is gone for good?"),
+            _ if self.is_down(target) => format!("What if I start {target}?"),
+            Fault::Stop => format!("May I restart {target} now?"),
+            Fault::Crash => format!("What if {target} crashes?"),
+        };
+        draft.scenes = vec![Scene::Question, scene, Scene::Verdict];
+        Ok(draft)
     }
 }

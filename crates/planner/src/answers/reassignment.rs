@@ -1,13 +1,14 @@
-//! Whether the running and the planned reassignments finish, what they wait for, and what cancelling leaves.
+//! Whether the running and the planned reassignments finish, what they wait for, and what they leave.
 
 use paste::layout::Partition;
-use paste::words::{self, commas, list};
+use paste::words::{self, agree, commas, list};
 
-use super::healing::Healing;
-use super::names;
+use crate::Planner;
+use crate::advice::{Action, Lagging, Move, Plan, copy_to_new_replicas};
 use crate::answer::{Answer, Tone};
-use crate::trial::{PartitionState, Trial};
-use crate::{Planner, story};
+use crate::model::cluster::Cluster;
+use crate::story::Scene;
+use crate::verdict::Draft;
 
 /// Where the plan, or else the running reassignment, puts a partition.
 fn target(partition: &Partition) -> Option<Vec<i32>> {
@@ -18,129 +19,151 @@ fn target(partition: &Partition) -> Option<Vec<i32>> {
 
 impl Planner {
     pub(crate) fn has_reassignment(&self) -> bool {
-        self.layout.partitions().any(|(_, partition)| target(partition).is_some())
+        self.layout.topics.iter().flat_map(|topic| &topic.partitions).any(|partition| target(partition).is_some())
     }
 
-    pub(crate) fn reassignment(&self) -> Result<Answer, String> {
+    pub(crate) fn reassignment(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::to("Will the reassignment finish?");
-        let states = self.present.states();
-        let both = || states.iter().zip(self.layout.partitions().map(|(_, partition)| partition));
-        let moves: Vec<_> = both().filter_map(|(state, partition)| Some((state, target(partition)?))).collect();
-        let planned: Vec<_> =
-            both().map(|(state, p)| (state, p.target.as_deref())).filter(|(_, to)| to.is_some()).collect();
-        let unknown = names(both().filter(|(_, partition)| partition.only_planned).map(|(state, _)| state));
+        let all = 0..self.positions.len();
+        let moves = Vec::from_iter(
+            all.filter_map(|partition| Some(Move { partition, target: target(self.pasted(partition))? })),
+        );
+        if moves.is_empty() {
+            return Err("The text has no reassignment. Add a plan, or kafka-reassign-partitions --list.".into());
+        }
+        let unknown = Vec::from_iter(moves.iter().map(|of| of.partition).filter(|of| self.pasted(*of).only_planned));
+        if !unknown.is_empty() {
+            answer.conclude_unknown(format!(
+                "The text has the plan for {}, but not the present replicas.",
+                self.list(&unknown)
+            ));
+            return Ok(Draft::new(answer));
+        }
+        let mut new = moves.clone();
+        new.retain(|of| cluster.partition(of.partition).target() != of.target);
+        if let Some(id) = Move::brokers(&new).into_iter().find(|id| cluster.status(*id).is_none()) {
+            answer.conclude(Tone::Bad, "No.", format!("The tool refuses the plan: Unknown broker id {id}."));
+            return Ok(Draft::new(answer));
+        }
 
-        let started = self.present.reassigned(&planned)?;
-        let mut waiting = started.states();
-        waiting.retain(PartitionState::is_moving);
-        let (healing, stuck) = self.awaited(&started, &waiting)?;
-        if !stuck.is_empty() {
+        let mut plan = Plan::new(&self.layout, cluster);
+        // The tool needs a controller, and refuses a plan that names a broker that is down.
+        let mut causes = Lagging::default();
+        for of in &new {
+            for id in of.target.iter().filter(|id| !cluster.runs(**id)) {
+                causes.0.entry(*id).or_default().push(of.partition);
+            }
+        }
+        if !cluster.has_controller() {
+            causes = causes.with_voters(cluster);
+        }
+        let is_refused = !causes.0.is_empty();
+        let mut started = None;
+        let finished = (|| {
+            plan.start(&causes.nodes())?;
+            if !new.is_empty() {
+                plan.begin_moves(new)?;
+            }
+            started = Some(plan.clone());
+            self.finish_moves(&mut plan, &moves, &mut causes)
+        })();
+
+        let mut waiting = Vec::from_iter(causes.0.values().flatten().copied());
+        waiting.sort_unstable();
+        waiting.dedup();
+        let down = Vec::from_iter(causes.nodes().into_iter().filter(|id| !cluster.runs(*id)));
+        if let Err(refusal) = &finished {
+            let refusal = refusal.lines().next().unwrap_or_default();
             answer.conclude(
                 Tone::Bad,
                 "No.",
-                format!("Even with all brokers running and caught up, the move of {} does not end.", list(&stuck)),
+                format!("It fails even with all brokers running and caught up. {refusal}"),
             );
-        } else if !waiting.is_empty() {
-            let all_run = healing.brokers().iter().all(|id| started.runs(*id));
-            let verdict = if all_run { "Only when copying catches up." } else { "Not while a broker is down." };
-            let reason = format!("The move of {} waits because {}.", list(names(&waiting)), healing.cause(&started));
-            answer.conclude(if all_run { Tone::Warning } else { Tone::Bad }, verdict, reason);
-        } else if !unknown.is_empty() {
-            let reason = format!("The text has the plan for {}, but not the present replicas.", list(&unknown));
-            answer.conclude(Tone::Warning, "Unknown.", reason);
-            answer.step("Add the output of this command to the paste.", self.tool("topics", "--describe"));
-        } else {
+        } else if causes.0.is_empty() {
             answer.conclude(Tone::Good, "Yes.", "Every new replica has a running broker and a leader to copy from.");
+        } else {
+            let subject = if waiting.is_empty() { "It".into() } else { format!("The move of {}", self.list(&waiting)) };
+            let reason = format!("{subject} waits because {}.", causes.cause(cluster, &self.layout));
+            match down.len() {
+                0 => answer.conclude(Tone::Warning, "Only when copying catches up.", reason),
+                n => answer.conclude(
+                    Tone::Bad,
+                    format!("Not while {} {} down.", words::brokers(&down), agree(n, "is", "are")),
+                    reason,
+                ),
+            }
+            if is_refused {
+                answer.add_sentence("Until then the tool refuses the plan.");
+            }
         }
-        let unfinished = [names(&waiting), unknown].concat();
-        answer.find(Tone::Bad, "Never finishes", stuck);
-        for (id, partitions) in &healing.0 {
-            answer.find(Tone::Warning, &format!("Waiting for broker {id}"), partitions.clone());
+        for (id, partitions) in &causes.0 {
+            answer.find(Tone::Warning, &format!("Waiting for broker {id}"), self.names(partitions));
         }
+        if finished.is_err() {
+            return Ok(Draft::new(answer));
+        }
+        let moved = Vec::from_iter(moves.iter().map(|of| of.partition));
+        self.warn_of_new_weak_spots(&mut answer, cluster, plan.cluster(), &moved);
         answer.find(
             Tone::Good,
             "Finishes",
-            moves.iter().map(|(state, _)| state.name()).filter(|name| !unfinished.contains(name)),
+            moved.iter().filter(|of| waiting.binary_search(of).is_err()).map(|of| self.name(*of)),
         );
-
-        self.add_healing_steps(&mut answer, &started, &healing);
-        if planned.iter().any(|(state, _)| !state.is_moving()) {
-            self.add_execution(&mut answer, &moves, states.iter().any(PartitionState::is_moving));
+        if let Some(started) = started {
+            self.add_cancellation(&mut answer, started, &moves);
         }
-        let text = "Follow its progress. Copying never ends if a throttle is below the rate at which producers write; \
-                    --verify removes the throttle once all is done.";
-        answer.step(text, self.reassign(&moves, "verify"));
-        let text = format!("Or cancel it.{}", self.after_cancel(&started, &waiting)?);
-        answer.step(text, self.reassign(&moves, "cancel"));
-
-        answer.play = story::caption("question", &answer.question, "This is your cluster as it is now.")
-            + &story::reassignments(&self.layout)
-            + &story::caption("answer", &answer.verdict, &answer.reason);
-        if !healing.0.is_empty() {
-            let back = format!("Running and fetching: {}.", words::brokers(&healing.brokers()));
-            answer.play += &healing.story_lines(&started);
-            answer.play += &story::caption("healed", &back, "A move ends when its new replicas are in the ISR.");
+        let mut scenes = vec![Scene::Question, Scene::PastedPlan, Scene::Verdict];
+        if !causes.0.is_empty() {
+            let healing = plan.steps().iter().filter(|step| !matches!(step.action, Action::Reassign { .. }));
+            scenes.extend(healing.map(|step| Scene::Do(step.action.clone())));
+            scenes.push(Scene::say(
+                "healed",
+                "The steps are done.",
+                "A move ends when its new replicas are in the ISR.",
+            ));
         }
-        Ok(answer)
+        Ok(Draft { answer, plan: Some(plan), scenes })
     }
 
-    /// The brokers that these moves wait for, and the moves that do not end even with them.
-    fn awaited(&self, started: &Trial, waiting: &[PartitionState]) -> Result<(Healing, Vec<String>), String> {
-        let left_with = |brokers: &[i32]| -> Result<Vec<String>, String> {
-            Ok(names(started.healed(brokers)?.states().iter().filter(|state| state.is_moving())))
-        };
-        let mut healing = Healing::of(started, waiting);
-        let stuck = left_with(&healing.brokers())?;
-        // A broker is needed for the moves that do not end when only the others heal.
-        for id in healing.brokers() {
-            let Some(mut partitions) = healing.0.remove(&id) else { continue };
-            let left = left_with(&healing.brokers())?;
-            partitions.retain(|name| left.contains(name) && !stuck.contains(name));
-            if !partitions.is_empty() {
-                healing.0.insert(id, partitions);
+    /// Heals what the moves wait for, and no more, and adds that to `causes`: first the replicas that are being added, and
+    /// then, for moves that still do not end, those that stay.
+    fn finish_moves(&self, plan: &mut Plan<'_>, moves: &[Move], causes: &mut Lagging) -> Result<(), String> {
+        for only_added in [true, false] {
+            // A replica that the pasted plan adds has no reason to be late.
+            let mut copied = plan.cluster().clone();
+            for of in moves {
+                copy_to_new_replicas(&mut copied, of.partition, &self.pasted(of.partition).replicas)?;
             }
+            let waiting = moves.iter().map(|of| of.partition).filter(|of| copied.partition(*of).state.is_moving());
+            let waiting = Vec::from_iter(waiting);
+            let lagging = Lagging::of(&copied, &waiting).retain(|id, index| {
+                let partition = copied.partition(index);
+                let is_needed = partition.leader().is_none() || partition.has(&partition.state.adding, id);
+                self.pasted(index).replicas.contains(&id) && (is_needed || !only_added)
+            });
+            plan.heal(&lagging)?;
+            lagging.0.into_iter().for_each(|(id, partitions)| causes.0.entry(id).or_default().extend(partitions));
         }
-        Ok((healing, stuck))
+        for partitions in causes.0.values_mut() {
+            partitions.sort_unstable();
+            partitions.dedup();
+        }
+        plan.await_moves(moves.to_vec())
     }
 
-    fn add_execution(&self, answer: &mut Answer, moves: &[(&PartitionState, Vec<i32>)], is_additional: bool) {
-        let mut text = "Start the reassignment.".to_string();
-        // Source: ReassignPartitionsCommand.verifyBrokerIds.
-        let mut down = self.layout.down();
-        down.retain(|id| moves.iter().any(|(_, target)| target.contains(id)));
-        if !down.is_empty() {
-            text += &format!(" The tool refuses a plan that names a broker that is down: {}.", list(down));
+    /// The alternative to waiting, for the moves that Kafka lets go back without harm.
+    fn add_cancellation(&self, answer: &mut Answer, mut started: Plan<'_>, moves: &[Move]) {
+        let mut running = moves.to_vec();
+        running.retain(|of| started.cluster().partition(of.partition).state.is_moving());
+        if running.is_empty() || !started.run(Action::CancelMoves(running.clone())).is_ok_and(|of| of.is_harmless()) {
+            return;
         }
-        answer.step(text, self.reassign(moves, if is_additional { "execute --additional" } else { "execute" }));
-        let mut copying = Healing::default();
-        for (state, target) in moves {
-            for id in target.iter().filter(|id| !state.replicas.contains(id)) {
-                copying.0.entry(*id).or_default().insert(state.name());
-            }
-        }
-        let estimate = |(id, partitions)| {
-            Some(format!("Broker {id} copies {}.{}", list(&partitions), self.estimate(id, &partitions)?))
+        let mut step = self.step(&started.steps()[started.steps().len() - 1]);
+        let place = |of: &Move| {
+            format!("{} on {}", self.name(of.partition), commas(started.cluster().partition(of.partition).replicas()))
         };
-        match copying.0.into_iter().map(estimate).collect::<Option<Vec<_>>>() {
-            Some(estimates) => estimates.into_iter().for_each(|text| answer.step(text, None)),
-            None => self.add_unknown_duration(answer),
-        }
-    }
-
-    /// Sentences with a leading blank.
-    fn after_cancel(&self, started: &Trial, waiting: &[PartitionState]) -> Result<String, String> {
-        let cancelled = started.reassigned(&Vec::from_iter(waiting.iter().map(|state| (state, None))))?.states();
-        let waiting = names(waiting);
-        let concerned = cancelled.iter().filter(|state| waiting.contains(&state.name()));
-        let (refused, reverted): (Vec<_>, Vec<_>) = concerned.partition(|state| state.is_moving());
-        let mut text = String::new();
-        if !reverted.is_empty() {
-            let places = reverted.iter().map(|state| format!("{} on {}", state.name(), commas(&state.replicas)));
-            text += &format!(" That leaves {}.", list(places));
-        }
-        if !refused.is_empty() {
-            text += &format!(" Kafka refuses that for {}: no original replica is in sync.", list(names(refused)));
-        }
-        Ok(text + " Moves that have finished are not undone.")
+        step.text +=
+            &format!(" That leaves {}. Moves that have finished are not undone.", list(running.iter().map(place)));
+        answer.steps.push(step);
     }
 }

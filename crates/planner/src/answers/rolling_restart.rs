@@ -1,73 +1,75 @@
-//! An order in which to restart all running brokers. Each step is tried on the result of the steps before it.
+//! An order in which to restart all running brokers. Each step is executed on the result of the steps before it.
 
-use paste::words::{self, count};
-use simulation::act::Operation;
+use paste::words::{self, list};
 
-use super::names;
-use crate::answer::{Answer, Tone};
-use crate::trial::node;
-use crate::{Planner, commands, story};
+use super::restart::mitigate;
+use crate::Planner;
+use crate::advice::{Action, Lagging, Plan};
+use crate::answer::{Answer, Target, Tone};
+use crate::model::cluster::Cluster;
+use crate::story::Scene;
+use crate::verdict::Draft;
 
 impl Planner {
-    pub(crate) fn rolling_restart(&self) -> Result<Answer, String> {
-        let order = self.restart_order()?;
+    pub(crate) fn rolling_restart(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::to("Can I restart all brokers in turn?");
-        answer.play = story::caption("question", &answer.question, "This is your cluster as it is now.");
-        let mut trial = self.present.clone();
-        let (mut awaited, mut harmful) = (Vec::new(), Vec::new());
-        for &id in &order {
-            let mut impact = self.impact_of_stop(&trial, &[id])?;
-            if let Some(cure) = self.cure(&trial, &[id], &impact)? {
-                // Later steps count on everything that healed here, so the plan waits for all of it.
-                self.add_healing_steps(&mut answer, &trial, &cure.all_that_healed(&trial));
-                let back = format!("Back in sync: {}.", words::brokers(&cure.healing.brokers()));
-                answer.play += &cure.healing.story_lines(&trial);
-                answer.play +=
-                    &story::caption(&format!("before-{id}"), &back, &format!("Broker {id} had to wait for that."));
-                awaited.extend(cure.healing.brokers());
-                (trial, impact) = (cure.healed, cure.remaining);
+        let order = self.restart_order(cluster)?;
+        let mut down = Lagging::of(cluster, &cluster.select(&|state| !state.is_healthy()));
+        // A broker that is taken as down comes first also in a reading in which it is only late.
+        down = down
+            .retain(|id, index| {
+                (!cluster.runs(id) || self.is_down(&Target::Broker(id))) && !self.topic_of(index).marked_for_deletion
+            })
+            .with_voters(cluster);
+        let mut awaited = Vec::new();
+        let plan = Plan::new(&self.layout, cluster).then(|plan| {
+            plan.heal(&down)?;
+            for &id in &order {
+                if let Some(mitigation) = mitigate(plan, &[id], &plan.cluster().impact_of_stop(&[id])?) {
+                    awaited.extend(mitigation.lagging.nodes());
+                    *plan = mitigation.plan;
+                }
+                plan.restart(&[id], None)?;
             }
-            let mut text = format!("Stop broker {id}, on its machine.");
-            if !impact.is_harmless() {
-                harmful.push(id);
-                text += &format!(" {}", impact.sentences());
-                answer.find(
-                    impact.tone(),
-                    &format!("Interrupted while broker {id} is down"),
-                    names(impact.leaderless.iter().chain(&impact.refusing)),
-                );
-            }
-            answer.step(text, commands::STOP.to_string());
-            answer.play += &story::on_brokers("stop", &[id]);
-            answer.play +=
-                &story::caption(&format!("stopped-{id}"), &format!("Broker {id} is stopped."), &impact.sentences());
+            plan.elect_preferred_leaders()
+        });
+        let Ok(plan) = plan else {
+            answer.conclude_unknown("No plan was found that Kafka would accept for the brokers in the text.");
+            return Ok(Draft::new(answer));
+        };
 
-            for operation in [Operation::Stop(node(id)), Operation::Start(node(id))] {
-                trial.operate(operation);
-                trial.settle()?;
-            }
-            let in_sync = count(trial.states().iter().filter(|state| state.isr.contains(&id)).count(), "partition");
-            let text = format!("Start broker {id}, and wait until it is back in the ISR of {in_sync}.");
-            answer.step(text, format!("{}\n{}", commands::START, self.describe("under-replicated")));
-            answer.play += &story::on_brokers("start", &[id]);
-            answer.play += &story::caption(
-                &format!("started-{id}"),
-                &format!("Broker {id} is back."),
-                &format!("It is in the ISR of {in_sync}."),
+        let (mut scenes, mut harmful) = (vec![Scene::Question], Vec::new());
+        for step in plan.steps() {
+            scenes.push(Scene::Do(step.action.clone()));
+            let Action::Stop(ids) = &step.action else { continue };
+            let (id, impact) = (ids[0], &step.impact);
+            scenes.push(Scene::Stopped(id, self.harm(impact)));
+            harmful.extend((!impact.is_harmless()).then_some(id));
+            answer.find(
+                impact.tone(),
+                &format!("Interrupted while broker {id} is down"),
+                self.names(&impact.interrupted()),
             );
         }
-        self.add_preferred_election(&mut answer);
-        answer.play += &format!("elect preferred\n{}", story::SETTLE);
-        answer.play +=
-            &story::caption("done", "All brokers are restarted.", "Preferred replicas lead wherever they are in sync.");
+        scenes.push(Scene::say(
+            "done",
+            "All brokers are restarted.",
+            "Preferred replicas lead wherever they are in sync.",
+        ));
 
-        let in_order = format!("Restart {}, one at a time.", words::commas(&order).replace(',', ", "));
+        let named = if order.len() <= 12 { words::commas(&order).replace(',', ", ") } else { list(&order) };
+        let in_order = format!("Restart {named}, one at a time.");
+        awaited.sort_unstable();
+        awaited.dedup();
         if order.is_empty() {
-            answer = Answer { steps: self.health()?.steps, ..Answer::to(answer.question) };
             answer.conclude(Tone::Bad, "None is running.", "Start the brokers first.");
         } else if !harmful.is_empty() {
-            let reason = format!("{in_order} No order avoids an interruption at {}.", words::brokers(&harmful));
+            let reason =
+                format!("{in_order} No safe way was found: stopping {} interrupts service.", words::brokers(&harmful));
             answer.conclude(Tone::Bad, "Not without an outage.", reason);
+        } else if !down.0.is_empty() {
+            let reason = format!("First bring back what is missing: {}. {in_order}", down.cause(cluster, &self.layout));
+            answer.conclude(Tone::Warning, "Not yet.", reason);
         } else if !awaited.is_empty() {
             let reason =
                 format!("{in_order} Where the plan says so, {} must be back in sync first.", words::brokers(&awaited));
@@ -75,21 +77,21 @@ impl Planner {
         } else {
             answer.conclude(Tone::Good, "Yes.", format!("{in_order} No partition stops taking writes."));
         }
-        let mut down = self.layout.down();
-        down.retain(|id| !trial.runs(*id));
-        if !order.is_empty() && !down.is_empty() {
-            answer.reason += &format!(" The plan leaves {} down.", words::brokers(&down));
-        }
-        self.qualify(&mut answer);
-        Ok(answer)
+        Ok(Draft { answer, plan: Some(plan), scenes })
     }
 
     /// Brokers that need no waiting go first, rack by rack. The active controller goes last, so that it changes only once.
-    fn restart_order(&self) -> Result<Vec<i32>, String> {
+    fn restart_order(&self, cluster: &Cluster) -> Result<Vec<i32>, String> {
         let mut order = Vec::new();
-        for broker in self.layout.brokers.iter().filter(|broker| !broker.down) {
-            let has_to_wait = !self.impact_of_stop(&self.present, &[broker.id])?.is_harmless();
-            order.push((self.layout.quorum.leader == Some(broker.id), has_to_wait, &broker.rack, broker.id));
+        let is_planned = |id: &i32| self.layout.open.planned_brokers.contains(id);
+        for broker in self
+            .layout
+            .brokers
+            .iter()
+            .filter(|broker| cluster.runs(broker.id) && !broker.down && !is_planned(&broker.id))
+        {
+            let has_to_wait = !cluster.impact_of_stop(&[broker.id])?.is_harmless();
+            order.push((cluster.active_controller() == Some(broker.id), has_to_wait, &broker.rack, broker.id));
         }
         order.sort();
         Ok(order.into_iter().map(|(.., id)| id).collect())

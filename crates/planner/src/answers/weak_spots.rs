@@ -2,110 +2,190 @@
 
 use paste::words::{count, list};
 
-use super::names;
 use crate::Planner;
+use crate::advice::placer::Placer;
+use crate::advice::{Action, Lagging, Move, Plan};
 use crate::answer::{Answer, Tone};
-use crate::setup::UNCLEAN_ELECTION;
-use crate::trial::PartitionState;
+use crate::model::cluster::Cluster;
+use crate::model::partition::Partition;
+use crate::verdict::Draft;
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 enum WeakSpot {
     SingleCopy,
+    MinIsrAboveCopies,
     OneRack,
     NoSpareCopy,
+    NoneToSpareNow,
     MinIsrOne,
     UncleanElection,
 }
 use WeakSpot::*;
 
 /// With label and consequence, the gravest first.
-const WEAK_SPOTS: [(WeakSpot, &str, &str); 5] = [
+const WEAK_SPOTS: [(WeakSpot, &str, &str); 7] = [
     (SingleCopy, "A single copy", "offline at every restart, and lost with one disk"),
+    (
+        MinIsrAboveCopies,
+        "min.insync.replicas above the copies",
+        "before Kafka 3.7 every acks=all write is refused, and since then fewer copies acknowledge it than were asked for",
+    ),
     (OneRack, "All copies in one rack", "offline if that rack fails"),
     (NoSpareCopy, "min.insync.replicas needs every copy", "every restart stops acks=all"),
+    (NoneToSpareNow, "No copy to spare at present", "one more failure stops acks=all, if it works now"),
     (MinIsrOne, "min.insync.replicas is 1", "acks=all can succeed with a record on one broker only"),
     (UncleanElection, "Unclean election is on", "a replica that lacks acknowledged records can become the leader"),
 ];
+const SAFE_COPIES: usize = 3;
+const SAFE_MIN_ISR: usize = 2;
 
 impl Planner {
-    pub(crate) fn weak_spots(&self) -> Answer {
+    pub(crate) fn weak_spots(&self, cluster: &Cluster) -> Draft<'_> {
         let mut answer = Answer::to("Are there weak spots?");
-        let mut states = self.present.states();
-        // A partition that is moving is judged by where it ends.
-        states.iter_mut().for_each(|state| state.replicas.retain(|id| !state.removing.contains(id)));
-        let mut reasons = Vec::new();
+        let (mut reasons, mut plan) = (Vec::new(), Plan::new(&self.layout, cluster));
         for (spot, label, consequence) in WEAK_SPOTS {
-            let found: Vec<_> = states.iter().filter(|state| self.has(state, spot)).collect();
-            let mut topics: Vec<_> = found.iter().map(|state| state.topic.as_str()).collect();
-            topics.dedup();
-            if !found.is_empty() {
-                reasons.push(format!("{label} in {}: {consequence}.", list(&topics)));
-                self.add_remedy(&mut answer, spot, &found, &topics);
-                answer.find(Tone::Warning, label, names(found));
+            let found = Vec::from_iter(cluster.partitions().filter(|of| self.has(of, spot)).map(|of| of.index));
+            if found.is_empty() {
+                continue;
             }
+            let topics = self.topics_of(&found).into_iter().map(|topic| &self.layout.topics[topic].name);
+            let mut reason = format!("{label} in {}: {consequence}.", list(topics));
+            match self.remedy(&plan, spot, &found) {
+                Some(remedied) => plan = remedied,
+                None if spot == OneRack => reason += " That needs a running broker in another rack.",
+                None if matches!(spot, NoneToSpareNow | UncleanElection) => {}
+                None => reason += " Three copies on running brokers, with min.insync.replicas=2, would be safe.",
+            }
+            reasons.push(reason);
+            answer.find(Tone::Warning, label, self.names(&found));
+        }
+        if let Some(acks) = self.weak_acks() {
+            reasons.push(format!(
+                "The producer has acks={acks}: one failure can lose an acknowledged record. Use acks=all."
+            ));
+        }
+        if self.layout.producer.get("enable.idempotence").is_some_and(|value| value.eq_ignore_ascii_case("false")) {
+            reasons.push("The producer has enable.idempotence=false: a retry can duplicate or reorder records.".into());
         }
         match reasons.len() {
             0 => answer.conclude(
                 Tone::Good,
                 "None found.",
-                "Every partition needs two copies to acknowledge, and has one to spare.",
+                "Every partition needs at least two copies to acknowledge, and has one to spare.",
             ),
             n => answer.conclude(Tone::Warning, format!("Yes, of {}.", count(n, "kind")), reasons.join(" ")),
         }
-        if self.layout.min_isr_unknown {
-            let command = self.tool("configs", "--describe --all --entity-type topics");
-            answer.step("The text does not give min.insync.replicas. Add the output of this command.", command);
-        }
         if self.racks().is_empty() {
-            let command = self.tool("broker-api-versions", "| grep 'id:'");
-            answer.step("No racks are known. If you have some, add the output of this command.", command);
+            answer.add_sentence("No racks are known.");
         }
-        self.qualify(&mut answer);
-        answer
+        Draft { plan: Some(plan), ..Draft::new(answer) }
     }
 
-    fn has(&self, state: &PartitionState, spot: WeakSpot) -> bool {
-        let (topic, copies) = (self.layout.topic(&state.topic), state.replicas.len());
+    /// The pasted producer's `acks`, if it does not wait for the followers.
+    pub(super) fn weak_acks(&self) -> Option<&str> {
+        self.layout.producer.get("acks").map(String::as_str).filter(|acks| matches!(*acks, "0" | "1"))
+    }
+
+    pub(super) fn warn_of_new_weak_spots(
+        &self,
+        answer: &mut Answer,
+        before: &Cluster,
+        after: &Cluster,
+        moved: &[usize],
+    ) {
+        for (spot, label, consequence) in WEAK_SPOTS {
+            // Whatever a single copy turns into is no worse, and a move does not change min.insync.replicas.
+            let is_new = |index: &usize| {
+                let was_weak = [spot, SingleCopy].iter().any(|spot| self.has(&before.partition(*index), *spot));
+                !was_weak && spot != MinIsrOne && self.has(&after.partition(*index), spot)
+            };
+            let found = Vec::from_iter(moved.iter().copied().filter(is_new));
+            if found.is_empty() {
+                continue;
+            }
+            if answer.tone == Tone::Good {
+                answer.conclude(Tone::Warning, "It finishes, but leaves weak spots.", answer.reason.clone());
+            }
+            answer.add_sentence(format!("{label} in {} afterwards: {consequence}.", self.list(&found)));
+            answer.find(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
+        }
+    }
+
+    /// A partition that is moving is judged by where it ends.
+    fn has(&self, partition: &Partition<'_>, spot: WeakSpot) -> bool {
+        let state = &partition.state;
+        let (min_isr, copies) = (state.settings.min_isr, state.staying().count());
         match spot {
             SingleCopy => copies == 1,
+            MinIsrAboveCopies => min_isr > copies,
             _ if copies <= 1 => false,
             OneRack => {
-                let rack = self.rack_of(state.replicas[0]);
-                rack.is_some() && state.replicas.iter().all(|id| self.rack_of(*id) == rack)
+                let mut racks = partition.target().into_iter().map(|id| self.rack_of(id));
+                racks.next().is_some_and(|first| first.is_some() && racks.all(|rack| rack == first))
             }
-            NoSpareCopy => topic.min_isr >= copies,
-            MinIsrOne => topic.min_isr == 1,
-            UncleanElection => topic.settings.get(UNCLEAN_ELECTION).is_some_and(|value| value == "true"),
+            NoSpareCopy => min_isr == copies,
+            NoneToSpareNow => min_isr < copies && state.isr.len() <= min_isr,
+            MinIsrOne => min_isr == 1,
+            UncleanElection => state.settings.unclean_election,
         }
     }
 
-    fn add_remedy(&self, answer: &mut Answer, spot: WeakSpot, found: &[&PartitionState], topics: &[&str]) {
-        let set = |setting: &str| {
-            Some(Vec::from_iter(topics.iter().map(|topic| self.alter_topic(topic, setting))).join("\n"))
+    /// `partitions` is in ascending order, and so is the result.
+    fn topics_of(&self, partitions: &[usize]) -> Vec<usize> {
+        let mut topics = Vec::from_iter(partitions.iter().map(|index| self.positions[*index].0 as usize));
+        topics.dedup();
+        topics
+    }
+
+    /// The plan with more steps, if they remove the weak spot and do no harm.
+    fn remedy<'a>(&self, plan: &Plan<'a>, spot: WeakSpot, found: &[usize]) -> Option<Plan<'a>> {
+        let left = |plan: &Plan<'_>| {
+            Vec::from_iter(found.iter().copied().filter(|index| self.has(&plan.cluster().partition(*index), spot)))
         };
-        // Keeps the first replicas, and adds others until there are `copies`.
-        let spread = |kept: usize, copies: usize| {
-            let moves = found.iter().enumerate().map(|(turn, state)| {
-                let kept = state.replicas.iter().copied().take(kept).collect();
-                Some((*state, self.filled_up(kept, copies.max(state.replicas.len()), &[], turn)?))
-            });
-            Some(self.reassign(&moves.collect::<Option<Vec<_>>>()?, "execute"))
-        };
-        let has_three = found.iter().all(|state| state.replicas.len() >= 3);
-        let (remedy, command) = match spot {
-            OneRack if self.racks().len() < 2 => ("add brokers in another rack", None),
-            OneRack => ("spread the copies over the racks", spread(1, 2)),
-            UncleanElection => ("turn unclean election off", set(&format!("{UNCLEAN_ELECTION}=false"))),
-            NoSpareCopy | MinIsrOne if has_three => ("set min.insync.replicas to 2", set("min.insync.replicas=2")),
-            _ => match (spread(usize::MAX, 3), spot) {
-                (Some(command), _) => ("raise the copies to 3, then use min.insync.replicas=2", Some(command)),
-                (None, NoSpareCopy) => (
-                    "add a third broker and copy, or accept less durability with min.insync.replicas=1",
-                    set("min.insync.replicas=1"),
-                ),
-                (None, _) => ("3 copies with min.insync.replicas=2 are safe, but need 3 running brokers", None),
-            },
-        };
-        answer.step(format!("{}: {remedy}.", list(topics)), command);
+        let remedied = plan.then(|plan| {
+            let found = left(plan);
+            if found.is_empty() {
+                return Ok(());
+            }
+            if spot == UncleanElection {
+                return plan.run(Action::DisableUncleanElection(self.topics_of(&found))).map(drop);
+            }
+            plan.heal(&Lagging::of(plan.cluster(), &found))?;
+            match spot {
+                NoneToSpareNow => Ok(()),
+                OneRack => self.add_replicas(plan, &found, 1, 0),
+                _ => {
+                    self.add_replicas(plan, &found, usize::MAX, SAFE_COPIES)?;
+                    let mut unsafe_min_isr = found;
+                    unsafe_min_isr.retain(|index| {
+                        let state = plan.cluster().partition(*index).state;
+                        !(SAFE_MIN_ISR..state.staying().count()).contains(&state.settings.min_isr)
+                    });
+                    match self.topics_of(&unsafe_min_isr) {
+                        topics if topics.is_empty() => Ok(()),
+                        topics => plan.run(Action::SetMinIsr { topics, value: SAFE_MIN_ISR }).map(drop),
+                    }
+                }
+            }
+        });
+        remedied.ok().filter(|remedied| left(remedied).is_empty() && remedied.is_harmless_from(plan.steps().len()))
+    }
+
+    /// Keeps the first `kept` replicas, and adds others until there are as many as before, and at least `copies`.
+    fn add_replicas(
+        &self,
+        plan: &mut Plan<'_>,
+        partitions: &[usize],
+        kept: usize,
+        copies: usize,
+    ) -> Result<(), String> {
+        let mut placer = Placer::new(&self.layout, plan.cluster(), &[]);
+        let mut moves = Vec::new();
+        for &partition in partitions {
+            let present = plan.cluster().partition(partition).target();
+            let target = placer.fill(present.iter().copied().take(kept).collect(), copies.max(present.len()))?;
+            moves.extend((target != present).then_some(Move { partition, target }));
+        }
+        plan.reassign(moves)
     }
 }

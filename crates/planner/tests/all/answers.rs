@@ -1,8 +1,9 @@
 //! One answer of each kind, with values worked out from the rule of Kafka that each test names.
 
+use planner::advice::Action;
 use planner::answer::{Answer, Fault, Question, Target};
 
-use crate::{form, found, planner, what_if};
+use crate::{form, found, planner, says, what_if};
 
 /// Broker 3 is late in orders-1 only.
 const CLUSTER: &str = "\
@@ -15,11 +16,6 @@ Topic: orders Partition: 2 Leader: 2 Replicas: 2,3,4 Isr: 2,3,4 Elr:
 
 fn ask(text: &str, question: Question) -> Answer {
     planner(text).answer(&question).unwrap()
-}
-
-#[track_caller]
-fn says(answer: &Answer, words: &str) {
-    assert!(answer.to_string().contains(words), "{answer}");
 }
 
 fn plan(partition: i32, replicas: &str) -> String {
@@ -41,13 +37,13 @@ fn a_restart_waits_for_the_late_replica() {
     assert_eq!(answer.verdict, "Not yet.");
     assert_eq!(found(&answer, "Refuse acks=all"), ["orders-1"]);
     says(&answer, "Wait until broker 3 is in the ISR of orders-1.");
-    says(&answer, "How long that takes is unknown");
+    says(&answer, "How long the copying takes is unknown");
 }
 
 /// Partition.effectiveMinIsr caps the setting at the number of replicas.
 #[test]
 fn no_waiting_helps_where_every_copy_is_needed() {
-    let text = "default.replication.factor=2\nmin.insync.replicas=3";
+    let text = "min.insync.replicas=3\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2 Elr:";
     assert!(ask(text, Question::Health).findings.is_empty());
     assert_eq!(what_if(&planner(text), 1, Fault::Stop).verdict, "Not without an outage.");
 }
@@ -68,7 +64,7 @@ fn a_crash_of_the_last_in_sync_replica_loses_records_only_without_an_eligible_on
 /// ReplicationControlManager.generateLeaderAndIsrUpdates elects uncleanly where the topic allows it.
 #[test]
 fn with_unclean_election_even_a_clean_stop_loses_records() {
-    let text = form("18-shrink-log-line.txt");
+    let text = form("18-shrink-log-line.txt") + "min.insync.replicas=1\n";
     assert!(found(&what_if(&planner(&text), 0, Fault::Stop), "May lose acknowledged records").is_empty());
     let answer = what_if(&planner(&format!("{text}unclean.leader.election.enable=true")), 0, Fault::Stop);
     assert_eq!(found(&answer, "May lose acknowledged records"), ["orders-0"]);
@@ -92,7 +88,7 @@ fn a_rack_fails_as_a_whole() {
 /// ReplicationControlManager.handleBrokerUnfenced elects from the ISR only.
 #[test]
 fn only_the_last_in_sync_replica_brings_an_offline_partition_back() {
-    let cluster = planner("Topic: t Partition: 2 Leader: -1 Replicas: 1,3 Isr: 1");
+    let cluster = planner("min.insync.replicas=1\nTopic: t Partition: 2 Leader: -1 Replicas: 1,3 Isr: 1");
     assert_eq!(cluster.answer(&Question::Health).unwrap().verdict, "No: 1 partition is offline.");
     assert_eq!(found(&what_if(&cluster, 3, Fault::Stop), "Still no leader"), ["t-2"]);
     assert_eq!(found(&what_if(&cluster, 1, Fault::Stop), "Writable again"), ["t-2"]);
@@ -101,11 +97,15 @@ fn only_the_last_in_sync_replica_brings_an_offline_partition_back() {
 #[test]
 fn a_rolling_restart_waits_where_it_must() {
     let answer = ask(CLUSTER, Question::RollingRestart);
-    let steps =
-        answer.steps.iter().map(|step| &step.text).filter(|text| text.starts_with("Stop") || text.starts_with("Wait"));
-    let stop = |id| format!("Stop broker {id}, on its machine.");
-    let wait = "Wait until broker 3 is in the ISR of orders-1.";
-    assert_eq!(Vec::from_iter(steps), [&stop(3), &stop(4), wait, &stop(1), &stop(2)]);
+    let steps = answer.steps.iter().filter_map(|step| match step.action.as_ref()? {
+        Action::Stop(ids) => Some(format!("stop {}", ids[0])),
+        Action::AwaitIsr { broker, partitions } => Some(format!("await {broker} in {partitions:?}")),
+        _ => None,
+    });
+    assert_eq!(
+        Vec::from_iter(steps).join(", "),
+        "stop 3, await 3 in [0, 1, 2], stop 4, await 4 in [0, 2], stop 1, await 1 in [0, 1], stop 2, await 2 in [1, 2]"
+    );
 }
 
 /// PartitionReassignmentReplicas.maybeCompleteReassignment: a late replica that stays matters only if the copies shrink.
@@ -120,8 +120,8 @@ fn a_reassignment_waits_for_a_late_replica_only_if_it_lowers_the_copies() {
 #[test]
 fn a_running_reassignment_can_be_cancelled() {
     let row = "Topic: t Partition: 0 Leader: 1 Replicas: 3,2,1 Isr: 1 Adding Replicas: 3 Removing Replicas: 1";
-    let answer = ask(row, Question::Reassignment);
-    assert_eq!(answer.reason, "The move of t-0 waits because broker 3 has not caught up.");
+    let answer = ask(&format!("min.insync.replicas=1\n{row}"), Question::Reassignment);
+    says(&answer, "The move of t-0 waits because broker 3 has not caught up.");
     says(&answer, "That leaves t-0 on 2,1.");
     says(&answer, "--reassignment-json-file highwater-plan.json --cancel");
 }
@@ -138,22 +138,25 @@ fn a_known_backlog_gives_a_duration() {
     );
     says(
         &what_if(&planner(&text), 2, Fault::Stop),
-        "It lacks 600 MB: about 10 min of fetching at the throttle of 1 MB/s",
+        "Broker 3 lacks 600 MB: about 10 min of fetching at the throttle of 1 MB/s",
     );
 }
 
 /// KIP-595: two of three voters are a majority, one is not.
 #[test]
 fn a_broker_that_votes_may_not_stop_while_another_voter_is_down() {
-    let rows = form("02-4x-filter-rows-without-header.txt");
+    let rows = "Topic: t PartitionCount: 1 Configs:\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,4 Isr: 1,2,4\n\
+        k:9092 (id: 3 rack: null isFenced: true)\nLeaderId: 2\n";
     let verdict = |voters| what_if(&planner(&format!("{rows}CurrentVoters: [{voters}]")), 1, Fault::Stop).verdict;
-    assert_eq!([verdict("1,2,3"), verdict("101,102,103")], ["Not yet.", "Yes."]);
+    assert_eq!([verdict("1,2,3"), verdict("2,3,4")], ["Not yet.", "Yes."]);
 }
 
 #[test]
 fn weak_spots_need_no_failure() {
     let topic = |name, min_isr, ids| {
-        format!("Topic: {name} Configs: min.insync.replicas={min_isr}\nTopic: {name} Partition: 0 Replicas: {ids}\n")
+        format!(
+            "Topic: {name} Configs: min.insync.replicas={min_isr}\nTopic: {name} Partition: 0 Replicas: {ids} Isr: {ids}\n"
+        )
     };
     let text = [CLUSTER.into(), topic("single", 1, "1"), topic("near", 1, "1,2"), topic("tight", 2, "1,3")].concat();
     let answer = ask(&text, Question::WeakSpots);
@@ -161,13 +164,7 @@ fn weak_spots_need_no_failure() {
     assert_eq!(found(&answer, "All copies in one rack"), ["near-0"]);
     assert_eq!(found(&answer, "min.insync.replicas is 1"), ["near-0"]);
     assert_eq!(found(&answer, "min.insync.replicas needs every copy"), ["tight-0"]);
-    assert_eq!(ask(CLUSTER, Question::WeakSpots).verdict, "None found.");
-}
-
-#[test]
-fn a_rolling_restart_names_every_wait_that_later_steps_count_on() {
-    let text = CLUSTER.replace("Isr: 2,3,4", "Isr: 2,4");
-    says(&ask(&text, Question::RollingRestart), "Wait until broker 3 is in the ISR of orders-1 and orders-2.");
+    assert_eq!(ask(&CLUSTER.replace("Isr: 1,2 ", "Isr: 1,2,3 "), Question::WeakSpots).verdict, "None found.");
 }
 
 #[test]

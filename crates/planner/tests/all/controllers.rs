@@ -4,7 +4,13 @@ use planner::answer::{Fault, Question, Target};
 
 use crate::{found, planner, run, what_if};
 
-const ROW: &str = "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ";
+const ROW: &str = "min.insync.replicas=1\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: ";
+
+const ALL_FETCH: &str = "MaxFollowerLag: 0\nMaxFollowerLagTimeMs: 120\n";
+
+fn live(brokers: i32) -> String {
+    (1..=brokers).map(|id| format!("k:9092 (id: {id} rack: null) -> (\n")).collect()
+}
 
 fn status(voters: &str, isr: &str) -> String {
     format!("{ROW}{isr}\nLeaderId: {}\nLeaderEpoch: 7\nCurrentVoters: [{voters}]\n", voters.split(',').next().unwrap())
@@ -23,15 +29,17 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
     for (text, verdict) in [
         (status("1", "1,2,3"), "None."),
         (status("1,2,3", "1,2,3"), "1 at a time."),
-        (status("101,102,103,104", "1,2,3"), "1 at a time."),
-        (status("1,2,3,104,105", "1,2,3"), "2 at a time."),
-        (status("1,2,3", "1,2"), "None."),
-        (status("1,2,3", "1"), "Too many have."),
+        (status("101,102,103,104", "1,2,3"), "Unknown."),
+        (status("101,102,103,104", "1,2,3") + ALL_FETCH, "1 at a time."),
+        (status("1,2,3,104,105", "1,2,3") + ALL_FETCH, "2 at a time."),
+        (status("1,2,3", "1,2"), "Unknown."),
+        (status("1,2,3", "1,2") + &live(2), "None."),
+        (status("1,2,3", "1") + &live(1), "Too many have."),
         (format!("{ROW}1,2,3\n{replication}"), "None."),
     ] {
         let pasted = planner(&text);
         assert_eq!(pasted.answer(&Question::Controllers).unwrap().verdict, verdict, "{text}");
-        let story = pasted.overview().unwrap().story;
+        let story = crate::setup(&pasted);
         for question in pasted.questions() {
             let answer = pasted.answer(&question).unwrap_or_else(|error| panic!("{error} {question:?} {text}"));
             if !matches!(question, Question::WhatIf { target: Target::Broker(2..), .. }) {
@@ -43,7 +51,7 @@ fn a_minority_can_fail_and_every_answer_can_be_played() {
 
 #[test]
 fn nobody_replaces_a_leader_that_takes_the_majority_with_it() {
-    let crash = |voters| what_if(&planner(&status(voters, "1,2")), 1, Fault::Crash);
+    let crash = |voters| what_if(&planner(&(status(voters, "1,2") + &live(2))), 1, Fault::Crash);
     assert_eq!(found(&crash("1,2,3"), "No leader"), ["t-0"]);
     assert_eq!(found(&crash("101,102,103"), "Led by broker 2 instead"), ["t-0"]);
 }

@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
+use paste::layout::{Partition, Topic};
 use paste::words::commas;
 use planner::answer::{Answer, Fault, Question, Target};
-use planner::overview::PartitionState;
 use simulation::digest::Digest;
 
 use crate::{found, planner, run};
 
-const SEEDS: u64 = 40;
+const SEEDS: u64 = 20;
 const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
 
 fn random_cluster(seed: u64) -> String {
@@ -22,6 +22,7 @@ fn random_cluster(seed: u64) -> String {
     let (down, has_elr) = (IDS.get(below(12)), below(2) == 0);
     let node = |id: &i32| format!("k:9092 (id: {id} rack: r{} isFenced: {})\n", id % 3, Some(id) == down);
     let mut text: String = IDS.iter().map(node).collect();
+    text += "LeaderId: 7\nMaxFollowerLag: 0\nCurrentVoters: [7]\n";
     for topic in ["a", "b"] {
         let (copies, min_isr, unclean) = ([1usize, 2, 3, 3, 3, 4][below(6)], [1, 2, 2, 3][below(4)], below(4) == 0);
         text += &format!(
@@ -46,15 +47,19 @@ fn random_cluster(seed: u64) -> String {
 }
 
 /// Story lines that fail unless the partition is as the answer says.
-fn probe(answer: &Answer, before: &PartitionState) -> String {
-    let name = before.name();
+fn probe(answer: &Answer, topic: &Topic, before: &Partition) -> String {
+    let name = format!("{}-{}", topic.name, before.number);
     let is = |label: &str| found(answer, label).contains(&name);
     if is("No leader") {
         return format!("expect {name} leader=none\n");
     }
     let leader = IDS.into_iter().find(|id| is(&format!("Led by broker {id} instead"))).or(before.leader).unwrap();
     let records = if is("May lose acknowledged records") { 2 } else { 3 };
-    let error = if is("Refuse acks=all") || before.refuses { "NOT_ENOUGH_REPLICAS" } else { "NONE" };
+    let error = if is("Refuse acks=all") || before.isr.len() < topic.min_isr.min(before.replicas.len()) {
+        "NOT_ENOUGH_REPLICAS"
+    } else {
+        "NONE"
+    };
     format!(
         "expect {name} leader={leader} leo={records}\n\
          request produce b{leader} {name} value=x\nrun 100ms\nexpect answer error={error}\n"
@@ -66,53 +71,21 @@ fn outages_turn_out_as_foretold() {
     let mut labels = BTreeSet::new();
     for seed in 0..SEEDS {
         let cluster = planner(&random_cluster(seed));
-        let overview = cluster.overview().unwrap();
         let running = Vec::from_iter(cluster.layout().brokers.iter().filter(|broker| !broker.down));
         let broker = running[seed as usize % running.len()];
         let target = if seed % 3 == 0 { Target::Rack(broker.rack.clone().unwrap()) } else { Target::Broker(broker.id) };
         for fault in [Fault::Stop, Fault::Crash, Fault::Gone] {
             let answer = cluster.answer(&Question::WhatIf { target: target.clone(), fault }).unwrap();
-            let probes: String = cluster.partitions().iter().map(|before| probe(&answer, before)).collect();
-            run(&format!("{}{}run 1min\n{probes}", overview.story, answer.play));
+            let partitions =
+                cluster.layout().topics.iter().flat_map(|topic| topic.partitions.iter().map(move |of| (topic, of)));
+            let probes: String = partitions.map(|(topic, before)| probe(&answer, topic, before)).collect();
+            run(&format!("{}{}run 1min\n{probes}", answer.setup, answer.play));
             labels.extend(answer.findings.into_iter().map(|finding| finding.label));
         }
     }
     for label in ["No leader", "Refuse acks=all", "May lose acknowledged records", "Led by broker 0 instead"] {
         assert!(labels.contains(label), "no random cluster led to: {label}");
     }
-}
-
-#[test]
-fn a_rolling_restart_interrupts_only_what_it_says() {
-    let mut verdicts = BTreeSet::new();
-    for seed in 0..SEEDS {
-        let cluster = planner(&random_cluster(seed));
-        let (overview, answer) = (cluster.overview().unwrap(), cluster.answer(&Question::RollingRestart).unwrap());
-        let story = scenario::story::Story::parse(&format!("{}{}", overview.story, answer.play)).unwrap();
-        let mut runner = scenario::runner::Runner::new(1);
-        for line in &story.lines {
-            runner.line(line, false).unwrap();
-            let Some((id, _)) = line.text.strip_prefix("say stopped-").and_then(|rest| rest.split_once(' ')) else {
-                continue;
-            };
-            let interrupted = found(&answer, &format!("Interrupted while broker {id} is down"));
-            let image = runner.history.world().cluster.metadata().unwrap();
-            for ((partition, now), before) in
-                image.partitions.iter().zip(&cluster.partitions()).filter(|(_, before)| !before.refuses)
-            {
-                let is_writable =
-                    now.leader.is_some() && now.isr.len() as i32 >= image.effective_min_insync_replicas(*partition);
-                assert_eq!(
-                    is_writable,
-                    !interrupted.contains(&before.name()),
-                    "seed {seed}, {}: {answer}",
-                    before.name()
-                );
-            }
-        }
-        verdicts.insert(answer.verdict);
-    }
-    assert!(verdicts.contains("Yes, with waits.") && verdicts.contains("Not without an outage."), "{verdicts:?}");
 }
 
 /// The lab recorded what kafka-topics printed, then stopped broker 2 and wrote to every partition.

@@ -58,8 +58,7 @@ fn what_is_played_has_the_lag_that_it_speaks_of() {
         let play = answer(&text).play;
         assert!(play.contains("say answer"), "{text}");
         let checked = play.replace("say answer", &format!("expect foo.t-0 {expected}\nsay answer"));
-        run(&(planner(&text).overview().unwrap().story
-            + &checked.replace("say ended", "expect foo.t-0 lag=0\nsay ended")));
+        run(&(crate::setup(&planner(&text)) + &checked.replace("say ended", "expect foo.t-0 lag=0\nsay ended")));
     }
 }
 

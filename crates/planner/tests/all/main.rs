@@ -1,9 +1,16 @@
+mod advice;
 mod answers;
+mod commands;
 mod controllers;
+mod follow;
 mod foretold;
 mod lag;
 mod language;
+mod random;
+mod report;
 mod restored;
+mod sizes;
+mod sound;
 
 use planner::Planner;
 use planner::answer::{Answer, Fault, Question, Target};
@@ -26,6 +33,16 @@ fn what_if(planner: &Planner, broker: i32, fault: Fault) -> Answer {
 
 fn found<'a>(answer: &'a Answer, label: &str) -> &'a [String] {
     answer.findings.iter().find(|finding| finding.label == label).map_or(&[], |finding| &finding.partitions)
+}
+
+/// The story of the whole cluster, up to `begin`.
+fn setup(planner: &Planner) -> String {
+    planner.answer(&Question::Health).unwrap().setup
+}
+
+#[track_caller]
+fn says(answer: &Answer, words: &str) {
+    assert!(format!("{answer:#}").contains(words), "expected: {words}\n{answer:#}");
 }
 
 fn run(story: &str) -> Runner {

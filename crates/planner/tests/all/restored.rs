@@ -3,7 +3,6 @@
 use paste::choices::{CaughtUp, Choices};
 use planner::Planner;
 use planner::answer::Fault;
-use scenario::language::limits;
 
 use crate::{FORMS, form, planner, run, what_if};
 
@@ -38,9 +37,9 @@ fn describe_prints_the_pasted_state_a_minute_later() {
 fn every_answer_can_be_played_and_the_story_reads_as_the_same_cluster() {
     for text in forms() {
         let pasted = planner(&text);
-        let overview = pasted.overview().unwrap();
         for question in pasted.questions() {
-            run(&format!("{}{}", overview.story, pasted.answer(&question).unwrap().play));
+            let answer = pasted.answer(&question).unwrap();
+            run(&(answer.setup + &answer.play));
         }
         let story = planner::import(&text).unwrap();
         let commands = |story: &str| story[story.find("\ncluster").unwrap()..].to_string();
@@ -50,7 +49,7 @@ fn every_answer_can_be_played_and_the_story_reads_as_the_same_cluster() {
 
 #[test]
 fn one_replica_of_a_live_broker_stays_behind_until_it_is_said_to_have_caught_up() {
-    let text = "min.insync.replicas=2\n\
+    let text = "Topic: t PartitionCount: 2 Configs: min.insync.replicas=2\n\
         Topic: t Partition: 0 Leader: 1 Replicas: 1,2,44256 Isr: 1,2,44256\n\
         Topic: t Partition: 1 Leader: 1 Replicas: 1,2,44256 Isr: 1,2";
     let story = planner::import(text).unwrap();
@@ -63,7 +62,7 @@ fn one_replica_of_a_live_broker_stays_behind_until_it_is_said_to_have_caught_up(
         Choices { caught_up: vec![CaughtUp { broker: 44256, partition: Some("t-1".into()) }], ..Choices::default() };
     let healed = Planner::new(text, &choices).unwrap();
     assert_eq!(what_if(&healed, 2, Fault::Stop).verdict, "Yes.");
-    run(&format!("{}expect t-1 isr=1,2,44256", healed.overview().unwrap().story));
+    run(&format!("{}expect t-1 isr=1,2,44256", crate::setup(&healed)));
 }
 
 #[test]
@@ -73,11 +72,7 @@ fn a_partition_takes_records_although_lower_numbers_are_missing() {
 }
 
 #[test]
-fn a_story_takes_the_largest_paste() {
-    assert_eq!(
-        [paste::limits::BROKERS, paste::limits::TOPICS, paste::limits::PARTITIONS, paste::limits::NAME_CHARACTERS],
-        [limits::BROKERS as usize, limits::TOPICS, limits::PARTITIONS_TOGETHER as usize, limits::NAME_CHARACTERS]
-    );
+fn a_cluster_at_the_limits_of_a_story_is_not_cut() {
     let row =
         |n: usize| format!("Topic: {:x>249} Partition: {} Replicas: {},{}\n", n % 300, n / 300, n % 64, (n + 1) % 64);
     let story = planner::import(&String::from_iter((0..2_000).map(row))).unwrap();
@@ -85,8 +80,13 @@ fn a_story_takes_the_largest_paste() {
 }
 
 #[test]
-fn lines_that_were_not_understood_stay_out_of_the_story_of_the_page() {
-    let overview = planner("num.partitions=2\nssl.key.password=hunter2\npassword \"hunter2\";").overview().unwrap();
-    assert!(overview.notes.last().unwrap().text.contains("line 3"));
-    assert!(!overview.story.contains("hunter2"));
+fn lines_that_were_not_understood_and_host_names_stay_out_of_stories() {
+    let text = "num.partitions=2\nssl.key.password=hunter2\npassword \"hunter2\";\nhunter2.example.com:9092\n\
+        listeners=PLAINTEXT://hunter2:9092\n$ kafka-topics.sh --bootstrap-server hunter2:9092 --describe";
+    let pasted = planner(text);
+    assert!(pasted.overview().unwrap().notes.last().unwrap().text.contains("line 3"));
+    let answers = pasted.questions().into_iter().map(|question| pasted.answer(&question).unwrap());
+    for story in answers.map(|answer| answer.setup + &answer.play).chain([planner::import(text).unwrap()]) {
+        assert!(!story.contains("hunter2"), "{story}");
+    }
 }

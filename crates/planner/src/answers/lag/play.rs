@@ -1,14 +1,15 @@
 //! Story lines that bring about a cause of lag on the pasted cluster, with its few assumed records.
 
+use paste::group::PartitionName;
+
 use super::cause::Cause;
 use crate::story::caption;
-use crate::trial::PartitionState;
 
 /// Longer than a group's first rebalance and an automatic commit together.
 const WAIT: &str = "run 12s\n";
 
-pub(super) fn lines(group: &str, state: &PartitionState, cause: Cause) -> Option<String> {
-    let (PartitionState { topic, number, end, .. }, partition) = (state, state.name());
+pub(super) fn lines(group: &str, (topic, number): &PartitionName, end: i64, cause: Cause) -> Option<String> {
+    let partition = format!("{topic}-{number}");
     let say = |id, headline, text| format!("{}focus {partition}\n", caption(id, headline, text));
     let produce = |from| format!("produce {topic} partition={number} value=new count=2 from={from}\n");
     let transaction =
@@ -18,7 +19,7 @@ pub(super) fn lines(group: &str, state: &PartitionState, cause: Cause) -> Option
             false,
             format!(
                 "{transaction}transaction commit writer\n{WAIT}commit {partition} offset={} by=member\nrun 1s\n",
-                end.0 + 2
+                end + 2
             ) + &say("answer", "Every record is read, and the lag is 1.", cause.words().1),
         ),
         Cause::NoMember => (

@@ -1,0 +1,58 @@
+//! Strimzi's custom resources in YAML. The settings of a KafkaTopic belong to that topic, and its name may come last.
+
+use super::{Reader, settings, values};
+use crate::facts::Form;
+
+#[derive(Default)]
+pub(super) struct Resource {
+    is_topic: bool,
+    name: Option<String>,
+    partitions: Option<usize>,
+    replicas: Option<usize>,
+    settings: Vec<(String, String)>,
+}
+
+impl Reader {
+    pub(super) fn resource_line(&mut self, text: &str) -> bool {
+        let text = text.strip_prefix("- ").unwrap_or(text);
+        let (key, value) = text.split_once(':').map_or(("", ""), |(key, value)| (key, value.trim()));
+        // The keys of a resource begin with a small letter, unlike tool output, log lines and prompts.
+        let is_property = text.split(':').next().is_some_and(|start| start.contains('='));
+        let is_yaml = !text.starts_with(|c: char| c.is_uppercase() || c.is_numeric() || matches!(c, '[' | '$'))
+            && !is_property
+            && !super::is_command(text);
+        let begins = key == "kind" && value.starts_with("Kafka");
+        if begins || !is_yaml || key == "apiVersion" {
+            self.end_resource();
+        }
+        if begins {
+            self.end_row();
+            self.resource = Some(Resource { is_topic: value == "KafkaTopic", ..Resource::default() });
+        }
+        let Some(resource) = &mut self.resource else { return key == "apiVersion" };
+        match key {
+            "name" if resource.name.is_some() => {}
+            "name" | "topicName" => resource.name = values::name(value).map(String::from),
+            "partitions" => resource.partitions = values::number(value),
+            "replicas" => resource.replicas = values::number(value),
+            _ if resource.is_topic => resource.settings.extend(settings::setting(text)),
+            _ => drop(self.settings_line(text)),
+        }
+        true
+    }
+
+    /// A resource says what is wanted, so what a tool has printed about the topic wins.
+    pub(super) fn end_resource(&mut self) {
+        let Some(Resource { is_topic: true, name: Some(name), partitions, replicas, settings }) = self.resource.take()
+        else {
+            return;
+        };
+        self.facts.forms.insert(Form::Settings);
+        let topic = self.facts.topic(&name);
+        topic.partition_count = topic.partition_count.or(partitions);
+        topic.replication_factor = topic.replication_factor.or(replicas);
+        for (name, value) in settings {
+            topic.settings.entry(name).or_insert(value);
+        }
+    }
+}

@@ -1,0 +1,52 @@
+//! The `min.insync.replicas` of a topic, or the values that it can have where the text does not give it.
+
+use std::ops::RangeInclusive;
+
+use super::{Resolver, positive};
+use crate::facts::{MIN_ISR, TopicFacts, Version};
+use crate::layout::NoteKind::{Conflict, Missing, Read};
+use crate::layout::Partition;
+
+/// A value above the number of copies acts like that number until copies are added, and advice adds them up to three.
+const LEAST_UPPER_BOUND: usize = 3;
+
+impl Resolver<'_> {
+    pub(super) fn min_isr(&mut self, name: &str, partitions: &[Partition]) -> RangeInclusive<usize> {
+        let no_facts = TopicFacts::default();
+        let topic = self.facts.topics.get(name).unwrap_or(&no_facts);
+        let exactly = |value: usize| value.max(1)..=value.max(1);
+        if let Some(own) = self.choices.topic_min_isr.get(name).copied().or(positive(&topic.settings, MIN_ISR)) {
+            return exactly(own);
+        }
+        if let Some(chosen) = self.choices.min_isr {
+            self.layout.min_isr_unknown = true;
+            return exactly(chosen);
+        }
+        // An ELR only has members while the ISR is below the minimum.
+        let below = partitions.iter().filter(|partition| !partition.elr.is_empty() && partition.leader.is_some());
+        let least = below.map(|partition| partition.isr.len() + 1).fold(topic.min_isr_at_least.max(1), usize::max);
+        let defaults = self.facts.default_min_isr.last_key_value().map(|(_, values)| values);
+        if let Some((&lowest, &highest)) = defaults.and_then(|values| values.first().zip(values.last())) {
+            if lowest != highest {
+                self.layout.min_isr_unknown = true;
+                self.remark(Conflict, name, "the brokers' defaults of min.insync.replicas differ. Each is tried.");
+            }
+            return lowest..=highest;
+        }
+        // kafka-topics prints every setting that is not Kafka's default, whether it is the topic's or the broker's. Through
+        // ZooKeeper it printed only the topic's. Source: TopicCommand.TopicDescription.printDescription.
+        let has_full_header =
+            topic.has_configs_column && topic.partition_count.is_some() && self.facts.version != Version::Before3_7;
+        if has_full_header && least == 1 {
+            self.remark(Read, name, "the header has no min.insync.replicas, so it is Kafka's default of 1.");
+            return exactly(1);
+        }
+        if self.choices.added_topics.iter().any(|added| added.name == name) {
+            return exactly(1);
+        }
+        self.layout.min_isr_unknown = true;
+        self.remark(Missing, name, "no min.insync.replicas. Every possible value is tried.");
+        let copies = partitions.iter().map(|partition| partition.replicas.len());
+        least..=copies.fold(least.max(LEAST_UPPER_BOUND), usize::max)
+    }
+}

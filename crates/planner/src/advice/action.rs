@@ -1,0 +1,206 @@
+//! What an operator can be told to do, and what it does to the cluster.
+
+use paste::layout::Layout;
+use replication::message::admin::ElectionType;
+
+use crate::model::cluster::{Cluster, Status};
+use crate::model::sample::{Ending, Event, State};
+
+/// Partitions are given by their position in `Layout::partitions`, and topics by theirs in the layout.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Action {
+    /// A broker or controller, with its disk. Nothing happens if it runs.
+    Start(i32),
+    /// A controlled shutdown of these brokers.
+    Stop(Vec<i32>),
+    /// Starts an empty broker with the id of one that is gone.
+    Replace(i32),
+    /// Of a broker that is stopped.
+    RepairLogDirectory(i32),
+    AwaitIsr {
+        broker: i32,
+        partitions: Vec<usize>,
+    },
+    /// Until this voter has caught up with the active controller.
+    AwaitVoter(i32),
+    ElectUnclean(Vec<usize>),
+    /// `None` means all partitions.
+    ElectPreferred(Option<Vec<usize>>),
+    Reassign {
+        moves: Vec<Move>,
+        additional: bool,
+    },
+    AwaitMoves(Vec<Move>),
+    CancelMoves(Vec<Move>),
+    Unregister(i32),
+    SetMinIsr {
+        topics: Vec<usize>,
+        value: usize,
+    },
+    DisableUncleanElection(Vec<usize>),
+    /// Changes nothing.
+    Check(Check),
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Move {
+    pub partition: usize,
+    pub target: Vec<i32>,
+}
+
+impl Move {
+    pub(crate) fn brokers(moves: &[Move]) -> Vec<i32> {
+        let mut brokers = Vec::from_iter(moves.iter().flat_map(|of| of.target.iter().copied()));
+        brokers.sort_unstable();
+        brokers.dedup();
+        brokers
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Check {
+    /// These brokers are about to be stopped.
+    SpareReplicas(Vec<i32>),
+    Outages,
+    /// Every partition of these brokers has a leader, except those of which no copy is left.
+    Leaders {
+        brokers: Vec<i32>,
+        wiped: Vec<usize>,
+    },
+    Quorum,
+}
+
+fn require(holds: bool, otherwise: &str) -> Result<(), String> {
+    if holds { Ok(()) } else { Err(otherwise.into()) }
+}
+
+impl Action {
+    pub(super) fn started(&self) -> Option<i32> {
+        if let Action::Start(id) | Action::Replace(id) = self { Some(*id) } else { None }
+    }
+
+    fn nodes(&self) -> Vec<i32> {
+        match self {
+            Action::Start(id) | Action::Replace(id) | Action::RepairLogDirectory(id) | Action::Unregister(id) => {
+                vec![*id]
+            }
+            Action::AwaitIsr { broker: id, .. } | Action::AwaitVoter(id) => vec![*id],
+            Action::Stop(ids) => ids.clone(),
+            Action::Reassign { moves, .. } => Move::brokers(moves),
+            _ => Vec::new(),
+        }
+    }
+
+    /// Fails if a tool would refuse the command or time out, or if a wait would never end.
+    pub(super) fn execute(&self, cluster: &mut Cluster, layout: &Layout) -> Result<(), String> {
+        for id in self.nodes() {
+            let is_made_up = layout.broker(id).is_some_and(|broker| broker.made_up);
+            require(cluster.status(id).is_some() && !is_made_up, "The text has no such broker.")?;
+        }
+        if !matches!(self, Action::Start(_) | Action::Stop(_) | Action::Replace(_) | Action::RepairLogDirectory(_)) {
+            // Even kafka-topics --describe asks the controller, through a broker.
+            require(cluster.has_controller(), "No controller is active.")?;
+            require(layout.brokers.iter().any(|broker| cluster.runs(broker.id)), "No broker runs.")?;
+        }
+        match self {
+            Action::Start(id) => match cluster.status(*id) {
+                Some(Status::Down) => cluster.start(*id),
+                status => require(status == Some(Status::Running), "Its disk is gone."),
+            },
+            Action::Stop(ids) => {
+                require(ids.iter().all(|id| cluster.runs(*id)), "It does not run.")?;
+                cluster.end(Ending::Shutdown, ids)
+            }
+            Action::Replace(id) => {
+                require(cluster.status(*id) == Some(Status::Gone), "It still has its disk.")?;
+                cluster.start(*id)
+            }
+            Action::RepairLogDirectory(id) => {
+                cluster.repair_log_directory(*id);
+                require(!cluster.runs(*id), "It still runs.")
+            }
+            Action::AwaitIsr { broker, partitions } => partitions.iter().try_for_each(|&index| {
+                cluster.catch_up(*broker, index)?;
+                let partition = cluster.partition(index);
+                let is_in_sync = partition.leader().is_some() && partition.has(&partition.state.isr, *broker);
+                require(is_in_sync && cluster.runs(*broker), "It never joins the ISR.")
+            }),
+            Action::AwaitVoter(id) => require(cluster.has_caught_up_as_voter(*id), "It never catches up."),
+            Action::ElectUnclean(partitions) => apply(cluster, partitions, &Event::Elect(ElectionType::Unclean)),
+            Action::ElectPreferred(partitions) => {
+                let all = || cluster.select(&|state| state.leader != Some(state.replicas[0]));
+                let partitions = partitions.clone().unwrap_or_else(all);
+                apply(cluster, &partitions, &Event::Elect(ElectionType::Preferred))
+            }
+            Action::Reassign { moves, additional } => {
+                if let Some(refusal) = cluster.refuses_another_reassignment().filter(|_| !additional) {
+                    return Err(refusal);
+                }
+                moves.iter().try_for_each(|of| {
+                    let has_observers = !cluster.partition(of.partition).state.observers.is_empty();
+                    require(!has_observers, "Kafka's tool cannot place Confluent's observers.")?;
+                    cluster.reassign(of.partition, &of.target)
+                })
+            }
+            Action::AwaitMoves(moves) => moves.iter().try_for_each(|of| {
+                // --verify removes the throttles from every broker of the plan, and times out on one that is down.
+                require(of.target.iter().all(|id| cluster.runs(*id)), "A broker of the plan is down.")?;
+                copy_to_new_replicas(cluster, of.partition, &[])?;
+                let partition = cluster.partition(of.partition);
+                require(!partition.state.is_moving() && partition.replicas() == of.target, "The move never ends.")
+            }),
+            Action::CancelMoves(moves) => {
+                moves.iter().try_for_each(|of| cluster.apply(of.partition, Event::CancelReassignment))
+            }
+            Action::Unregister(id) => {
+                require(cluster.hosted_by(&[*id]).is_empty(), "It still has replicas.")?;
+                cluster.unregister(*id)
+            }
+            Action::SetMinIsr { topics, value } => configure(cluster, layout, topics, &Event::SetMinIsr(*value)),
+            Action::DisableUncleanElection(topics) => {
+                configure(cluster, layout, topics, &Event::DisableUncleanElection)
+            }
+            Action::Check(Check::Leaders { brokers, wiped }) => {
+                let mut leaderless = cluster.hosted_by(brokers);
+                leaderless.retain(|index| cluster.partition(*index).leader().is_none());
+                require(leaderless.iter().all(|index| wiped.binary_search(index).is_ok()), "Some have no leader.")
+            }
+            Action::Check(_) => Ok(()),
+        }
+    }
+
+    /// The partitions for which this elects a replica that Kafka does not know to be complete. The model's offsets are
+    /// assumed, so such an election counts as a loss whatever they say.
+    pub(super) fn unclean_leaders(&self, before: &Cluster) -> Vec<usize> {
+        let Action::ElectUnclean(partitions) = self else { return Vec::new() };
+        let is_unclean = |state: &State| {
+            let has_complete = state.isr.iter().chain(&state.elr).any(|slot| state.runs(*slot));
+            state.leader.is_none() && !has_complete && state.end > 0
+        };
+        partitions.iter().copied().filter(|index| is_unclean(&before.partition(*index).state)).collect()
+    }
+}
+
+/// Lets the replicas that a reassignment adds catch up, except those on these brokers.
+pub(crate) fn copy_to_new_replicas(cluster: &mut Cluster, index: usize, except: &[i32]) -> Result<(), String> {
+    let partition = cluster.partition(index);
+    let adding = partition.ids(&partition.state.adding);
+    adding.into_iter().filter(|id| !except.contains(id)).try_for_each(|id| cluster.catch_up(id, index))
+}
+
+fn apply(cluster: &mut Cluster, partitions: &[usize], event: &Event) -> Result<(), String> {
+    partitions.iter().try_for_each(|index| cluster.apply(*index, event.clone()))
+}
+
+/// `topics` is in ascending order.
+fn configure(cluster: &mut Cluster, layout: &Layout, topics: &[usize], event: &Event) -> Result<(), String> {
+    let mut first = 0;
+    for (number, topic) in layout.topics.iter().enumerate() {
+        if topics.binary_search(&number).is_ok() {
+            require(!topic.made_up, "The text has no such topic.")?;
+            apply(cluster, &Vec::from_iter(first..first + topic.partitions.len()), event)?;
+        }
+        first += topic.partitions.len();
+    }
+    Ok(())
+}

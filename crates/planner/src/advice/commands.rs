@@ -1,0 +1,125 @@
+//! Command lines of Kafka's tools. Topic names and the address contain no character that a shell interprets.
+//!
+//! Source: the options of TopicCommand, ConfigCommand, LeaderElectionCommand, ReassignPartitionsCommand, LogDirsCommand,
+//! ClusterTool and StorageTool in 4.3.
+
+use paste::facts::MIN_ISR;
+use paste::words::commas;
+
+use super::{Action, Check, Move};
+use crate::Planner;
+use crate::settings::UNCLEAN_ELECTION;
+
+const STOP: &str = "kafka-server-stop.sh";
+const START: &str = "kafka-server-start.sh -daemon config/server.properties";
+const START_CONTROLLER: &str = "kafka-server-start.sh -daemon config/controller.properties";
+/// The controller writes at most 10,000 records for one request. Source: QuorumController.MAX_RECORDS_PER_USER_OP.
+const PARTITIONS_PER_REQUEST: usize = 5_000;
+
+fn lines(lines: impl IntoIterator<Item = String>) -> String {
+    Vec::from_iter(lines).join("\n")
+}
+
+impl Planner {
+    pub(crate) fn tool(&self, tool: &str, options: &str) -> String {
+        let server = self.layout.bootstrap_server.as_deref().unwrap_or("localhost:9092");
+        // kafka-cluster wants its subcommand before all options.
+        let tool = tool.split_once(' ').map_or(format!("{tool}.sh"), |(tool, action)| format!("{tool}.sh {action}"));
+        format!("kafka-{tool} --bootstrap-server {server} {options}")
+    }
+
+    /// Unlike a topic's name, a group's may contain any character.
+    pub(crate) fn group_tool(&self, group: &str, options: &str) -> String {
+        let is_plain = group.chars().all(paste::is_name_character);
+        let word = if is_plain { group.into() } else { format!("'{}'", group.replace('\'', r"'\''")) };
+        self.tool("consumer-groups", &format!("--group {word} {options}"))
+    }
+
+    pub(crate) fn describe(&self, filter: &str) -> String {
+        self.tool("topics", &format!("--describe --{filter}-partitions"))
+    }
+
+    pub(crate) fn describe_quorum(&self) -> String {
+        self.tool("metadata-quorum", "describe --replication")
+    }
+
+    pub(crate) fn list_brokers(&self) -> String {
+        self.tool("broker-api-versions", "| grep 'id:'")
+    }
+
+    /// `None` for work on a machine.
+    pub(super) fn command(&self, action: &Action) -> Option<String> {
+        Some(match action {
+            Action::Start(id) if self.layout.broker(*id).is_none() => START_CONTROLLER.into(),
+            Action::Start(_) => START.into(),
+            Action::Stop(_) => STOP.into(),
+            Action::Replace(_) if self.layout.uses_zookeeper => START.into(),
+            Action::Replace(_) => {
+                let id = self.tool("cluster cluster-id", "| cut -d ' ' -f 3");
+                format!("kafka-storage.sh format --config config/server.properties --cluster-id=\"$({id})\"\n{START}")
+            }
+            Action::RepairLogDirectory(_) => return None,
+            Action::AwaitIsr { broker, partitions } => {
+                // A replica that is being added does not make its partition under-replicated.
+                let is_new = partitions.iter().any(|index| self.pasted(*index).adding.contains(broker));
+                let list = is_new.then(|| self.tool("reassign-partitions", "--list"));
+                lines([self.describe("under-replicated")].into_iter().chain(list))
+            }
+            Action::AwaitVoter(_) | Action::Check(Check::Quorum) => self.describe_quorum(),
+            Action::ElectUnclean(partitions) => self.elect("unclean", partitions),
+            Action::ElectPreferred(Some(partitions)) => self.elect("preferred", partitions),
+            Action::ElectPreferred(None) => {
+                self.tool("leader-election", "--election-type preferred --all-topic-partitions")
+            }
+            Action::Reassign { moves, additional } => self.reassign(moves, &|first| match first && !additional {
+                true => "--execute",
+                false => "--execute --additional",
+            }),
+            Action::AwaitMoves(moves) => self.reassign(moves, &|_| "--verify"),
+            // Without this option the tool goes on to ask every broker of the move, and times out if one is down.
+            Action::CancelMoves(moves) => self.reassign(moves, &|_| "--cancel --preserve-throttles"),
+            Action::Unregister(id) => self.tool("cluster unregister", &format!("--id {id}")),
+            Action::SetMinIsr { topics, value } => self.configure(topics, &format!("{MIN_ISR}={value}")),
+            Action::DisableUncleanElection(topics) => self.configure(topics, &format!("{UNCLEAN_ELECTION}=false")),
+            Action::Check(Check::SpareReplicas(_)) => {
+                lines(["at-min-isr", "under-min-isr"].map(|of| self.describe(of)))
+            }
+            Action::Check(Check::Leaders { .. }) => self.describe("unavailable"),
+            Action::Check(Check::Outages) => lines(["unavailable", "under-min-isr"].map(|of| self.describe(of))),
+        })
+    }
+
+    fn configure(&self, topics: &[usize], setting: &str) -> String {
+        lines(topics.iter().map(|topic| {
+            let name = &self.layout.topics[*topic].name;
+            self.tool("configs", &format!("--alter --entity-type topics --entity-name {name} --add-config {setting}"))
+        }))
+    }
+
+    fn json_fields(&self, partition: usize) -> String {
+        format!(r#""topic":"{}","partition":{}"#, self.topic_of(partition).name, self.pasted(partition).number)
+    }
+
+    fn elect(&self, election: &str, partitions: &[usize]) -> String {
+        let run = |which: &str| self.tool("leader-election", &format!("--election-type {election} {which}"));
+        if let [only] = *partitions {
+            return run(&format!("--topic {} --partition {}", self.topic_of(only).name, self.pasted(only).number));
+        }
+        lines(partitions.chunks(PARTITIONS_PER_REQUEST).map(|chunk| {
+            let entries = commas(chunk.iter().map(|index| format!("{{{}}}", self.json_fields(*index))));
+            let run = run("--path-to-json-file highwater-election.json");
+            format!("echo '{{\"partitions\":[{entries}]}}' > highwater-election.json\n{run}")
+        }))
+    }
+
+    /// Writes the moves to a file and runs the tool on it. `options` is told whether this is the first such file.
+    fn reassign(&self, moves: &[Move], options: &dyn Fn(bool) -> &'static str) -> String {
+        lines(moves.chunks(PARTITIONS_PER_REQUEST).enumerate().map(|(number, chunk)| {
+            let entry =
+                |of: &Move| format!(r#"{{{},"replicas":[{}]}}"#, self.json_fields(of.partition), commas(&of.target));
+            let options = format!("--reassignment-json-file highwater-plan.json {}", options(number == 0));
+            let (entries, run) = (commas(chunk.iter().map(entry)), self.tool("reassign-partitions", &options));
+            format!("echo '{{\"version\":1,\"partitions\":[{entries}]}}' > highwater-plan.json\n{run}")
+        }))
+    }
+}

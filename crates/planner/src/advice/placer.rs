@@ -1,0 +1,54 @@
+//! Chooses brokers for new replicas: in turn, and from racks that the partition lacks first.
+
+use std::collections::BTreeSet;
+
+use paste::layout::Layout;
+
+use crate::model::cluster::Cluster;
+
+pub(crate) struct Placer<'a> {
+    layout: &'a Layout,
+    candidates: Vec<i32>,
+    racks: BTreeSet<&'a str>,
+    next: usize,
+}
+
+impl<'a> Placer<'a> {
+    /// Takes running brokers whose existence is certain.
+    pub fn new(layout: &'a Layout, cluster: &Cluster, avoided: &[i32]) -> Placer<'a> {
+        let is_excluded = |id: &i32| avoided.contains(id) || layout.open.planned_brokers.contains(id);
+        let usable = layout.brokers.iter().filter(|of| cluster.runs(of.id) && !of.made_up && !is_excluded(&of.id));
+        let racks = usable.clone().filter_map(|broker| broker.rack.as_deref()).collect();
+        Placer { layout, candidates: usable.map(|broker| broker.id).collect(), racks, next: 0 }
+    }
+
+    fn rack(&self, id: i32) -> Option<&'a str> {
+        self.layout.broker(id)?.rack.as_deref()
+    }
+
+    pub fn fill(&mut self, replicas: Vec<i32>, copies: usize) -> Result<Vec<i32>, String> {
+        self.fill_avoiding(replicas, copies, &[])
+    }
+
+    pub fn fill_avoiding(
+        &mut self,
+        mut replicas: Vec<i32>,
+        copies: usize,
+        avoided: &[i32],
+    ) -> Result<Vec<i32>, String> {
+        while replicas.len() < copies {
+            let used = Vec::from_iter(replicas.iter().filter_map(|id| self.rack(*id)));
+            let has_unused_rack = self.racks.iter().any(|rack| !used.contains(rack));
+            let is_suitable = |id: i32| {
+                !replicas.contains(&id)
+                    && !avoided.contains(&id)
+                    && (!has_unused_rack || self.rack(id).is_some_and(|rack| !used.contains(&rack)))
+            };
+            let mut turn = (0..self.candidates.len()).map(|n| (self.next + n) % self.candidates.len());
+            let found = turn.find(|at| is_suitable(self.candidates[*at])).ok_or("Too few brokers run.")?;
+            replicas.push(self.candidates[found]);
+            self.next = found + 1;
+        }
+        Ok(replicas)
+    }
+}

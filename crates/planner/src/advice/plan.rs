@@ -1,0 +1,114 @@
+//! Actions that have been executed one after another, and the cluster that they lead to.
+
+use std::rc::Rc;
+
+use paste::layout::Layout;
+
+use super::Action;
+use crate::model::cluster::Cluster;
+use crate::model::impact::Impact;
+use crate::model::sample::Ending;
+
+#[derive(Debug)]
+pub(crate) struct Executed {
+    pub action: Action,
+    pub impact: Impact,
+    /// The broker that the action starts, if it is then unfenced. Without a controller, none can be waited for.
+    pub joined: Option<i32>,
+}
+
+/// The only way to add a step is to execute it.
+#[derive(Clone, Debug)]
+pub(crate) struct Plan<'a> {
+    pub layout: &'a Layout,
+    /// The failure that the plan responds to.
+    failure: Option<(Ending, Vec<i32>)>,
+    steps: Vec<Rc<Executed>>,
+    cluster: Cluster,
+}
+
+impl<'a> Plan<'a> {
+    pub fn new(layout: &'a Layout, cluster: &Cluster) -> Plan<'a> {
+        Plan { layout, failure: None, steps: Vec::new(), cluster: cluster.clone() }
+    }
+
+    pub fn after_failure(layout: &'a Layout, cluster: &Cluster, ending: Ending, nodes: &[i32]) -> Result<Self, String> {
+        let mut plan = Plan { failure: Some((ending, nodes.to_vec())), ..Plan::new(layout, cluster) };
+        plan.cluster.end(ending, nodes)?;
+        Ok(plan)
+    }
+
+    pub fn cluster(&self) -> &Cluster {
+        &self.cluster
+    }
+
+    pub fn steps(&self) -> &[Rc<Executed>] {
+        &self.steps
+    }
+
+    /// Adds a step and returns the harm that it does. If the action fails, the plan stays as it was.
+    pub fn run(&mut self, action: Action) -> Result<&Impact, String> {
+        let mut after = self.cluster.clone();
+        action.execute(&mut after, self.layout)?;
+        let mut impact = Impact::between(&self.cluster, &after);
+        impact.loses_quorum = matches!(action, Action::Stop(_)) && !after.has_controller();
+        impact.lost.extend(action.unclean_leaders(&self.cluster));
+        impact.lost.sort_unstable();
+        impact.lost.dedup();
+        let joined = action.started().filter(|id| self.layout.broker(*id).is_some() && after.has_controller());
+        self.cluster = after;
+        self.steps.push(Rc::new(Executed { action, impact, joined }));
+        Ok(&self.steps[self.steps.len() - 1].impact)
+    }
+
+    /// A clone with more steps, if they all succeed.
+    pub fn then(&self, more: impl FnOnce(&mut Plan<'a>) -> Result<(), String>) -> Result<Plan<'a>, String> {
+        let mut plan = self.clone();
+        more(&mut plan)?;
+        Ok(plan)
+    }
+
+    /// Whether no step from this one on does any harm.
+    pub fn is_harmless_from(&self, first: usize) -> bool {
+        self.steps[first..].iter().all(|step| step.impact.is_harmless())
+    }
+
+    /// How many of the assumed records the partitions have at the end.
+    pub fn records_kept(&self) -> i64 {
+        self.cluster.partitions().map(|partition| partition.state.end).sum()
+    }
+
+    /// Whether the same steps work on another reading of the paste: each is accepted and does no harm that it does not
+    /// announce, and the partitions and the quorum that the plan makes healthy are healthy there too.
+    pub fn holds_for(&self, other: &Cluster) -> bool {
+        let start = match &self.failure {
+            Some((ending, nodes)) => Plan::after_failure(self.layout, other, *ending, nodes),
+            None => Ok(Plan::new(self.layout, other)),
+        };
+        let Ok(mut replay) = start else { return false };
+        let mut is_as_announced = |step: &Rc<Executed>| {
+            replay.run(step.action.clone()).is_ok_and(|impact| impact.is_within(&step.impact))
+                && (step.joined.is_none() || replay.cluster.has_controller())
+        };
+        if !self.steps.iter().all(&mut is_as_announced) {
+            return false;
+        }
+        let mends_quorum = self.steps.iter().any(|step| matches!(step.action, Action::AwaitVoter(_)));
+        if mends_quorum && replay.cluster.voters_down().iter().any(|id| self.cluster.runs(*id)) {
+            return false;
+        }
+        self.touched().into_iter().all(|index| {
+            !self.cluster.partition(index).state.is_healthy() || replay.cluster.partition(index).state.is_healthy()
+        })
+    }
+
+    /// The partitions that a step waits for or moves.
+    fn touched(&self) -> Vec<usize> {
+        let of_step = |step: &Rc<Executed>| match &step.action {
+            Action::AwaitIsr { partitions, .. } | Action::ElectUnclean(partitions) => partitions.clone(),
+            Action::AwaitMoves(moves) => moves.iter().map(|of| of.partition).collect(),
+            _ => Vec::new(),
+        };
+        self.steps.iter().flat_map(of_step).collect()
+    }
+}

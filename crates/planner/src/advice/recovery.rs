@@ -1,0 +1,239 @@
+//! Sequences of steps that several answers share. Each looks at the cluster as the steps before it have left it.
+
+use std::collections::BTreeMap;
+
+use paste::layout::Layout;
+use paste::words::{self, agree, list};
+
+use super::placer::Placer;
+use super::{Action, Move, Plan};
+use crate::model::cluster::{Cluster, Status};
+use crate::model::sample::State;
+
+/// By broker, the partitions in which it is out of sync.
+#[derive(Clone, Default, Debug)]
+pub(crate) struct Lagging(pub BTreeMap<i32, Vec<usize>>);
+
+impl Lagging {
+    /// Brokers that are gone are left out.
+    pub fn of(cluster: &Cluster, partitions: &[usize]) -> Lagging {
+        let mut lagging = Lagging::default();
+        for &index in partitions {
+            for id in cluster.partition(index).out_of_sync() {
+                lagging.0.entry(id).or_default().push(index);
+            }
+        }
+        lagging.0.retain(|id, _| cluster.status(*id) != Some(Status::Gone));
+        lagging
+    }
+
+    pub fn with_voters(mut self, cluster: &Cluster) -> Lagging {
+        for id in cluster.voters_down().into_iter().filter(|id| cluster.status(*id) == Some(Status::Down)) {
+            self.0.entry(id).or_default();
+        }
+        self
+    }
+
+    pub fn retain(mut self, keep: impl Fn(i32, usize) -> bool) -> Lagging {
+        self.0.retain(|id, partitions| {
+            partitions.retain(|index| keep(*id, *index));
+            !partitions.is_empty()
+        });
+        self
+    }
+
+    pub fn nodes(&self) -> Vec<i32> {
+        self.0.keys().copied().collect()
+    }
+
+    /// "broker 3 is down and broker 1 has not caught up". Made-up brokers are not named.
+    pub fn cause(&self, cluster: &Cluster, layout: &Layout) -> String {
+        let [mut down, mut guessed, mut late, mut failed] = [const { Vec::new() }; 4];
+        let mut others = Vec::new();
+        for (&id, partitions) in &self.0 {
+            match layout.broker(id) {
+                None => others.push(format!("controller {id} is down")),
+                Some(broker) if broker.made_up => {
+                    others.push("a copy that the text does not name is out of sync".into())
+                }
+                _ if !cluster.runs(id) && layout.open.brokers.contains(&id) => guessed.push(id),
+                _ if !cluster.runs(id) => down.push(id),
+                _ if partitions.iter().any(|index| cluster.is_offline(id, *index)) => failed.push(id),
+                _ => late.push(id),
+            }
+        }
+        others.dedup();
+        let kinds = [
+            (down, "is down", "are down"),
+            (guessed, "seems to be down", "seem to be down"),
+            (late, "has not caught up", "have not caught up"),
+            (failed, "has a failed log directory", "have failed log directories"),
+        ];
+        let present = kinds.iter().filter(|(ids, ..)| !ids.is_empty());
+        let named = present.map(|(ids, one, many)| format!("{} {}", words::brokers(ids), agree(ids.len(), one, many)));
+        list(named.chain(others))
+    }
+}
+
+impl Plan<'_> {
+    /// Starts those of the nodes that are down. The order matters: with unclean elections, or as the last known leader, the
+    /// first replica to return leads. So each start is tried first, and one that loses records waits for the others.
+    pub fn start(&mut self, nodes: &[i32]) -> Result<(), String> {
+        let cluster = self.cluster();
+        let mut down = Vec::from_iter(nodes.iter().copied().filter(|id| cluster.status(*id) == Some(Status::Down)));
+        let voters = Vec::from_iter(down.iter().copied().filter(|id| cluster.voters().contains(id)));
+        if !cluster.has_controller() {
+            down.sort_by_key(|id| !voters.contains(id));
+        }
+        while !down.is_empty() {
+            let mut best: Option<(usize, usize, Plan<'_>)> = None;
+            for (position, id) in down.iter().enumerate() {
+                let mut trial = self.clone();
+                let losses = trial.run(Action::Start(*id))?.lost.len();
+                if best.as_ref().is_none_or(|(fewest, ..)| losses < *fewest) {
+                    best = Some((losses, position, trial));
+                }
+                if losses == 0 {
+                    break;
+                }
+            }
+            let (_, position, plan) = best.expect("some node is down");
+            *self = plan;
+            down.remove(position);
+        }
+        voters.into_iter().try_for_each(|id| self.run(Action::AwaitVoter(id)).map(drop))
+    }
+
+    /// Waits for the broker in those of the partitions that have a leader to copy from.
+    pub fn await_isr(&mut self, broker: i32, partitions: &[usize]) -> Result<(), String> {
+        self.await_isr_where(broker, partitions, &|_| false)
+    }
+
+    /// Also waits in the partitions that pass the test, although the broker is in their ISR.
+    fn await_isr_where(
+        &mut self,
+        broker: i32,
+        partitions: &[usize],
+        also: &dyn Fn(usize) -> bool,
+    ) -> Result<(), String> {
+        let cluster = self.cluster();
+        let can_join = |index: &usize| {
+            let partition = cluster.partition(*index);
+            let is_awaited = partition.out_of_sync().contains(&broker)
+                || also(*index) && partition.has(&partition.state.isr, broker);
+            partition.leader().is_some() && is_awaited && !cluster.is_offline(broker, *index)
+        };
+        let partitions = Vec::from_iter(partitions.iter().copied().filter(can_join));
+        if !partitions.is_empty() {
+            self.run(Action::AwaitIsr { broker, partitions })?;
+        }
+        Ok(())
+    }
+
+    /// Stops the brokers, starts them again and waits until they are back in sync.
+    pub fn restart(&mut self, brokers: &[i32], while_down: Option<Action>) -> Result<(), String> {
+        self.run(Action::Stop(brokers.to_vec()))?;
+        while_down.into_iter().try_for_each(|action| self.run(action).map(drop))?;
+        self.start(brokers)?;
+        brokers.iter().try_for_each(|id| self.await_isr(*id, &self.cluster().hosted_by(&[*id])))
+    }
+
+    /// Starts the lagging brokers and waits for them. It elects nobody.
+    pub fn heal(&mut self, lagging: &Lagging) -> Result<(), String> {
+        let before = self.cluster().clone();
+        self.start(&lagging.nodes())?;
+        for (&id, partitions) in &lagging.0 {
+            // Where a start ends an outage, it is a race which replica an unclean election takes. So one that was late is
+            // waited for even if the model has elected it.
+            let may_be_behind = |index| before.runs(id) && before.partition(index).leader().is_none();
+            self.await_isr_where(id, partitions, &may_be_behind)?;
+        }
+        for (id, partitions) in &lagging.0 {
+            let mut offline = partitions.clone();
+            offline.retain(|index| self.cluster().is_offline(*id, *index));
+            if !offline.is_empty() {
+                self.replace_offline_replicas(*id, &offline)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// A failed log directory only returns with a restart. If that would do harm, the replicas move to other brokers instead.
+    fn replace_offline_replicas(&mut self, broker: i32, partitions: &[usize]) -> Result<(), String> {
+        let repaired = self.then(|plan| plan.restart(&[broker], Some(Action::RepairLogDirectory(broker))))?;
+        let is_harmless = repaired.is_harmless_from(self.steps().len());
+        let moved = (!is_harmless).then(|| self.then(|plan| plan.move_away(&[broker], partitions)).ok());
+        *self = moved.flatten().unwrap_or(repaired);
+        Ok(())
+    }
+
+    /// Elects a leader for those of the partitions that have none although one of their replicas runs.
+    pub fn elect_missing_leaders(&mut self, partitions: &[usize]) -> Result<(), String> {
+        let is_electable =
+            |state: &State| state.leader.is_none() && state.replicas.iter().any(|slot| state.runs(*slot));
+        let mut electable = partitions.to_vec();
+        electable.retain(|index| is_electable(&self.cluster().partition(*index).state));
+        if !electable.is_empty() {
+            self.run(Action::ElectUnclean(electable))?;
+        }
+        Ok(())
+    }
+
+    /// Brings back every replica of these partitions that is not gone. An election is forced only after all have started.
+    pub fn recover(&mut self, partitions: &[usize]) -> Result<(), String> {
+        let lagging = Lagging::of(self.cluster(), partitions).with_voters(self.cluster());
+        self.heal(&lagging)?;
+        self.elect_missing_leaders(partitions)?;
+        self.heal(&Lagging::of(self.cluster(), partitions))
+    }
+
+    pub fn begin_moves(&mut self, moves: Vec<Move>) -> Result<(), String> {
+        // A move that runs in the paste may still run when the command is typed, even if the plan has waited for it.
+        let additional = self.layout.has_running_moves || self.cluster().refuses_another_reassignment().is_some();
+        self.run(Action::Reassign { moves, additional }).map(drop)
+    }
+
+    /// Starts the moves and waits for their end. The tool wants every broker of the plan to run.
+    pub fn reassign(&mut self, moves: Vec<Move>) -> Result<(), String> {
+        if moves.is_empty() {
+            return Ok(());
+        }
+        self.start(&Move::brokers(&moves))?;
+        self.begin_moves(moves.clone())?;
+        self.await_moves(moves)
+    }
+
+    pub fn await_moves(&mut self, moves: Vec<Move>) -> Result<(), String> {
+        self.start(&Move::brokers(&moves))?;
+        self.run(Action::AwaitMoves(moves)).map(drop)
+    }
+
+    /// Replaces the replicas that these partitions have on these brokers.
+    pub fn move_away(&mut self, brokers: &[i32], partitions: &[usize]) -> Result<(), String> {
+        let mut placer = Placer::new(self.layout, self.cluster(), brokers);
+        let mut moves = Vec::new();
+        for &partition in partitions {
+            let current = self.cluster().partition(partition);
+            let mut kept = current.target();
+            let copies = kept.len();
+            kept.retain(|id| !brokers.contains(id));
+            if kept.len() < copies {
+                // A broker that a running move takes the replica from is the last choice.
+                let leaving = current.ids(&current.state.removing);
+                let target =
+                    placer.fill_avoiding(kept.clone(), copies, &leaving).or_else(|_| placer.fill(kept, copies))?;
+                moves.push(Move { partition, target });
+            }
+        }
+        self.reassign(moves)
+    }
+
+    /// For all partitions if the tool then reports no error, else for those whose preferred replica is in sync.
+    pub fn elect_preferred_leaders(&mut self) -> Result<(), String> {
+        let displaced = self.cluster().select(&State::is_displaced);
+        if !displaced.is_empty() && self.run(Action::ElectPreferred(None)).is_err() {
+            self.run(Action::ElectPreferred(Some(displaced)))?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,131 @@
+//! What happens if a broker or a rack crashes or goes for good, and how to recover.
+
+use paste::words::{self, agree, list};
+
+use crate::Planner;
+use crate::advice::{Action, Check, Move, Plan};
+use crate::answer::{Answer, Target, Tone};
+use crate::model::cluster::{Cluster, Status};
+use crate::model::impact::Impact;
+use crate::model::sample::Ending;
+use crate::verdict::Draft;
+
+impl Planner {
+    fn failure(&self, cluster: &Cluster, impact: &Impact, brokers: &[i32]) -> Answer {
+        let mut answer = Answer::default();
+        let verdict = self.headline(impact).unwrap_or("The other brokers carry on".into());
+        answer.conclude(impact.tone(), verdict + ".", self.harm(impact));
+        self.add_findings(&mut answer, impact);
+        let mut led = cluster.hosted_by(brokers);
+        led.retain(|index| cluster.partition(*index).leader().is_some_and(|id| brokers.contains(&id)));
+        if let Some(acks) = self.weak_acks().filter(|_| !led.is_empty()) {
+            if impact.is_harmless() {
+                answer.conclude(
+                    Tone::Warning,
+                    format!("Records sent with acks={acks} can be lost."),
+                    self.harm(impact),
+                );
+            }
+            answer.add_sentence(format!("The pasted producer does not wait for copies of {}.", self.list(&led)));
+        }
+        answer
+    }
+
+    pub(super) fn crash(&self, cluster: &Cluster, target: &Target, brokers: &[i32]) -> Result<Draft<'_>, String> {
+        let (_, impact) = cluster.without(Ending::PowerLoss, brokers)?;
+        let mut answer = self.failure(cluster, &impact, brokers);
+        if !impact.loses_quorum {
+            answer.add_sentence(format!(
+                "Until the controller notices, within {} s, acks=all stalls wherever {target} is in the ISR.",
+                cluster.session_timeout_seconds()
+            ));
+        }
+        // The steps are for a disk that has kept its records. The model's power loss takes all of them, a real one the
+        // last seconds, which is no reason to elect a replica that may be hours behind.
+        let killed = Plan::after_failure(&self.layout, cluster, Ending::Kill, brokers)?;
+        if impact.lost.iter().any(|index| killed.cluster().partition(*index).leader().is_none()) {
+            answer.add_sentence("If only the process died, its records are all there; if the machine did, those not yet flushed are gone when it starts.");
+        }
+        let hosted = cluster.hosted_by(brokers);
+        let plan = killed.then(|plan| {
+            if plan.cluster().has_controller() && !impact.is_harmless() {
+                // With no broker left, there is nobody to ask.
+                plan.run(Action::Check(Check::Outages)).ok();
+            }
+            plan.recover(&hosted)?;
+            plan.start(brokers)
+        });
+        Ok(Draft::with_plan(answer, plan.ok()))
+    }
+
+    pub(super) fn gone(&self, cluster: &Cluster, brokers: &[i32]) -> Result<Draft<'_>, String> {
+        let (after, impact) = cluster.without(Ending::DiskLoss, brokers)?;
+        let mut answer = self.failure(cluster, &impact, brokers);
+        let hosted = after.hosted_by(brokers);
+        let (wiped, short): (Vec<usize>, Vec<usize>) =
+            hosted.iter().partition(|index| after.partition(**index).replicas().iter().all(|id| brokers.contains(id)));
+        if !wiped.is_empty() {
+            answer.add_sentence(format!("No copy at all is left of {}.", self.list(&wiped)));
+        }
+        answer.find(Tone::Bad, "No copy left", self.names(&wiped));
+        answer.find(Tone::Good, "Short of copies until replaced", self.names(&short));
+
+        let failed = Plan::after_failure(&self.layout, cluster, Ending::DiskLoss, brokers)?;
+        let voters =
+            Vec::from_iter(after.voters().iter().copied().filter(|id| after.status(*id) == Some(Status::Gone)));
+        if 2 * voters.len() >= after.voters().len() && !voters.is_empty() {
+            answer.add_sentence(format!(
+                "No safe way was found: reassigning, electing and unregistering need an active controller, and the voters \
+                 that are left are no majority. To get one back, restore the metadata directory of {} from a copy. With \
+                 static voters, a newly formatted node with the same id also votes, but metadata that only the lost one had \
+                 is gone, and its empty broker can be elected for a partition that has no leader.",
+                words::brokers(&voters)
+            ));
+            return Ok(Draft::new(answer));
+        }
+        if !voters.is_empty() {
+            let verb = agree(voters.len(), "is", "are");
+            answer.add_sentence(format!("The quorum lacks a voter until {} {verb} replaced.", list(&voters)));
+        }
+        let recovered = failed.then(|plan| plan.recover(&hosted));
+        let orders = [
+            recovered.clone().and_then(|plan| plan.then(|plan| reassign_away(plan, brokers, &hosted))),
+            recovered.and_then(|plan| plan.then(|plan| replace(plan, brokers, &hosted, &wiped))),
+            failed.then(|plan| replace(plan, brokers, &hosted, &wiped)),
+        ];
+        let is_repaired =
+            |plan: &Plan<'_>| hosted.iter().all(|index| plan.cluster().partition(*index).state.is_healthy());
+        // Of equally good orders, the first is taken.
+        let plan = orders.into_iter().flatten().filter(is_repaired).rev().max_by_key(Plan::records_kept);
+        Ok(Draft::with_plan(answer, plan))
+    }
+}
+
+/// Kafka does not replace copies by itself.
+fn reassign_away(plan: &mut Plan<'_>, brokers: &[i32], hosted: &[usize]) -> Result<(), String> {
+    plan.move_away(brokers, hosted)?;
+    // What is left are moves that were taking the replica away anyway.
+    let leaving = plan.cluster().hosted_by(brokers).into_iter();
+    let moves = Vec::from_iter(
+        leaving.map(|partition| Move { partition, target: plan.cluster().partition(partition).target() }),
+    );
+    if !moves.is_empty() {
+        plan.await_moves(moves)?;
+    }
+    // ZooKeeper forgets a broker by itself.
+    if plan.layout.uses_zookeeper {
+        return Ok(());
+    }
+    brokers.iter().try_for_each(|id| plan.run(Action::Unregister(*id)).map(drop))
+}
+
+fn replace(plan: &mut Plan<'_>, brokers: &[i32], hosted: &[usize], wiped: &[usize]) -> Result<(), String> {
+    // The check also guards partitions that the paste does not show. It is left out where it cannot pass.
+    plan.run(Action::Check(Check::Leaders { brokers: brokers.to_vec(), wiped: wiped.to_vec() })).ok();
+    brokers.iter().try_for_each(|id| plan.run(Action::Replace(*id)).map(drop))?;
+    // Kafka elects an empty broker by itself only in some orders of events, so this is not left to chance.
+    if !wiped.is_empty() {
+        plan.run(Action::ElectUnclean(wiped.to_vec()))?;
+    }
+    plan.recover(hosted)
+}

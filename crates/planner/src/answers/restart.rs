@@ -1,0 +1,156 @@
+//! Whether brokers may be restarted, and what starting one that is down brings back.
+
+use paste::words::{self, count};
+
+use crate::Planner;
+use crate::advice::placer::Placer;
+use crate::advice::{Action, Check, Lagging, Move, Plan};
+use crate::answer::{Answer, Outcome, Tone};
+use crate::model::cluster::Cluster;
+use crate::model::impact::Impact;
+use crate::verdict::Draft;
+
+/// Replicas that should catch up before a stop, the plan in which they have, and the stop's impact then.
+pub(super) struct Mitigation<'a> {
+    pub lagging: Lagging,
+    pub plan: Plan<'a>,
+    pub remaining: Impact,
+}
+
+/// `None` unless starting and waiting for other brokers makes the stop less harmful.
+pub(super) fn mitigate<'a>(plan: &Plan<'a>, stopped: &[i32], impact: &Impact) -> Option<Mitigation<'a>> {
+    let mut lagging = Lagging::of(plan.cluster(), &impact.harmed());
+    if impact.loses_quorum {
+        lagging = lagging.with_voters(plan.cluster());
+    }
+    lagging.0.retain(|id, _| !stopped.contains(id));
+    if lagging.0.is_empty() {
+        return None;
+    }
+    let healed = plan.then(|plan| plan.heal(&lagging)).ok()?;
+    let remaining = healed.cluster().impact_of_stop(stopped).ok()?;
+    (remaining.severity() < impact.severity()).then_some(Mitigation { lagging, plan: healed, remaining })
+}
+
+impl Planner {
+    pub(super) fn restart(&self, cluster: &Cluster, brokers: &[i32]) -> Result<Draft<'_>, String> {
+        let impact = cluster.impact_of_stop(brokers)?;
+        let mut answer = Answer::default();
+        self.add_findings(&mut answer, &impact);
+        let (mut reason, mut plan, mut remaining) =
+            (self.harm(&impact), Plan::new(&self.layout, cluster), impact.clone());
+        if let Some(mitigation) = mitigate(&plan, brokers, &impact) {
+            let partly = if mitigation.remaining.is_harmless() { "" } else { "partly " };
+            reason += &format!(" That is {partly}because {}.", mitigation.lagging.cause(cluster, &self.layout));
+            (plan, remaining) = (mitigation.plan, mitigation.remaining);
+        }
+        let weakened = Lagging::of(cluster, &impact.single_copy).retain(|id, _| !brokers.contains(&id));
+        let verdict = if !remaining.is_harmless() {
+            match plan.then(|plan| self.add_copies(plan, &remaining, brokers)) {
+                Ok(with_copies) => {
+                    plan = with_copies;
+                    "Not without more copies."
+                }
+                Err(_) => {
+                    reason +=
+                        " No safe way was found: neither waiting nor more copies on the running brokers avoid it.";
+                    "Not without an outage."
+                }
+            }
+        } else if !impact.is_harmless() {
+            "Not yet."
+        } else if weakened.0.is_empty() {
+            "Yes."
+        } else {
+            reason += &format!(" That is because {}.", weakened.cause(cluster, &self.layout));
+            plan = plan.then(|plan| plan.heal(&weakened)).unwrap_or(plan);
+            "Yes, but one copy would be left."
+        };
+        answer.conclude(impact.tone(), verdict, reason);
+        if answer.outcome == Outcome::Ok && !weakened.0.is_empty() {
+            answer.tone = Tone::Warning;
+        }
+        let plan = plan.then(|plan| {
+            plan.run(Action::Check(Check::SpareReplicas(brokers.to_vec())))?;
+            plan.restart(brokers, None)
+        });
+        // An outage is the operator's to accept, but a restart is never worth records.
+        let plan = plan.ok().filter(|plan| plan.steps().iter().all(|step| step.impact.lost.is_empty()));
+        Ok(Draft::with_plan(answer, plan))
+    }
+
+    /// Adds replicas until `min.insync.replicas` of them are outside the brokers. Fails unless the stop is harmless then.
+    fn add_copies(&self, plan: &mut Plan<'_>, impact: &Impact, brokers: &[i32]) -> Result<(), String> {
+        let mut placer = Placer::new(&self.layout, plan.cluster(), brokers);
+        let mut moves = Vec::new();
+        for partition in impact.harmed() {
+            let harmed = plan.cluster().partition(partition);
+            let stopped = harmed.target().iter().filter(|id| brokers.contains(id)).count();
+            moves.push(Move {
+                partition,
+                target: placer.fill(harmed.target(), harmed.state.settings.min_isr + stopped)?,
+            });
+        }
+        plan.reassign(moves)?;
+        plan.cluster().impact_of_stop(brokers)?.is_harmless().then_some(()).ok_or("The stop still does harm.".into())
+    }
+
+    pub(super) fn start(&self, cluster: &Cluster, brokers: &[i32]) -> Draft<'_> {
+        let mut answer = Answer::default();
+        let hosted = cluster.hosted_by(brokers);
+        let alone = Plan::new(&self.layout, cluster).then(|plan| {
+            brokers.iter().try_for_each(|id| plan.run(Action::Start(*id)).map(drop))?;
+            if plan.cluster().has_controller() {
+                brokers.iter().try_for_each(|id| plan.await_isr(*id, &hosted))?;
+            }
+            Ok(())
+        });
+        let Ok(alone) = alone else {
+            answer.conclude_unknown(format!("The text does not show that {} exists.", words::brokers(brokers)));
+            return Draft::new(answer);
+        };
+        let (after, mut unsolved, mut leads) = (alone.cluster(), Vec::new(), 0);
+        // A start makes the controller try every pending election, also in partitions that the broker has no part in.
+        let lost = Impact::between(cluster, after).lost;
+        answer.find(Tone::Bad, "May lose acknowledged records", self.names(&lost));
+        for &index in hosted.iter().filter(|index| lost.binary_search(index).is_err()) {
+            let (old, new) = (cluster.partition(index).state, after.partition(index).state);
+            let (tone, label) = match new.leader {
+                None => (Tone::Bad, "Still no leader"),
+                Some(_) if new.refuses => (Tone::Warning, "Still refuse acks=all"),
+                Some(_) if old.is_writable() => (Tone::Good, "One more copy in sync"),
+                Some(_) => (Tone::Good, "Writable again"),
+            };
+            answer.find(tone, label, [self.name(index)]);
+            unsolved.extend((tone != Tone::Good).then_some(index));
+            leads += usize::from(old.leader.is_none() && new.leader.is_some());
+        }
+        let tone = answer.findings.first().map_or(Tone::Good, |finding| finding.tone);
+        let findings = answer.findings.iter().map(|of| format!("{}: {}. ", of.label, words::list(&of.partitions)));
+        let reason = String::from_iter(findings) + "Its disk is taken to be intact.";
+        match tone {
+            _ if !after.has_controller() => {
+                answer.conclude(Tone::Bad, "That is not enough.", "The controllers would still have no majority.")
+            }
+            Tone::Good => answer.conclude(tone, "It rejoins.", reason),
+            _ if !lost.is_empty() => answer.conclude(tone, "That can lose records.", reason),
+            _ => answer.conclude(tone, "That is not enough.", reason),
+        }
+        if leads > 0 {
+            answer.add_sentence(format!("It would lead {}.", count(leads, "partition")));
+        }
+        if answer.outcome == Outcome::Ok {
+            return Draft { plan: Some(alone), ..Draft::new(answer) };
+        }
+        let missing = Lagging::of(after, &unsolved).retain(|id, _| !brokers.contains(&id)).with_voters(after);
+        if !missing.0.is_empty() {
+            answer.add_sentence(format!("That is because {}.", missing.cause(after, &self.layout)));
+        }
+        let plan = Plan::new(&self.layout, cluster).then(|plan| {
+            plan.recover(&lost)?;
+            plan.recover(&hosted)?;
+            plan.start(brokers)
+        });
+        Draft::with_plan(answer, plan.ok())
+    }
+}

@@ -1,0 +1,334 @@
+//! The whole cluster at one moment. A clone costs four bytes for each partition.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+use paste::layout::{self, Layout, Topic};
+use replication::base::id::NodeId;
+use simulation::act::Operation;
+use simulation::raft::DiskFault;
+
+use super::partition::Partition;
+use super::quorum::Quorum;
+use super::reading::Reading;
+use super::sample::{Ending, Event, GivenReplica, Kind, SampleId, Samples, Slot, State, TopicSettings};
+use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
+
+/// Which broker fills which slot. A reassignment adds slots and removes none.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Placement {
+    /// By partition, then by slot.
+    brokers: Vec<Vec<i32>>,
+    /// By broker, the partitions in which it has a slot.
+    partitions: BTreeMap<i32, Vec<usize>>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Status {
+    Running,
+    Down,
+    /// It has lost its disk.
+    Gone,
+}
+
+#[derive(Clone, Debug)]
+pub(crate) struct Cluster {
+    samples: Rc<Samples>,
+    placement: Rc<Placement>,
+    /// By partition.
+    current: Vec<SampleId>,
+    /// Brokers and controllers.
+    nodes: BTreeMap<i32, Status>,
+    /// The nodes that are no brokers.
+    controllers: Vec<i32>,
+    /// Replicas on a failed log directory, as broker and partition. In its sample, such a replica's broker is down.
+    offline: Rc<BTreeSet<(i32, usize)>>,
+    /// `None` stands for a controller that never fails.
+    quorum: Option<Quorum>,
+    has_controller: bool,
+}
+
+impl Placement {
+    pub fn of(layout: &Layout) -> Placement {
+        let mut placement = Placement::default();
+        for (index, partition) in layout.topics.iter().flat_map(|topic| &topic.partitions).enumerate() {
+            placement.brokers.push(partition.replicas.clone());
+            partition.replicas.iter().for_each(|id| placement.partitions.entry(*id).or_default().push(index));
+        }
+        placement
+    }
+
+    fn slot(&self, partition: usize, broker: i32) -> Option<Slot> {
+        self.brokers[partition].iter().position(|id| *id == broker).map(|slot| slot as Slot)
+    }
+}
+
+fn topic_settings(topic: &Topic, reading: &Reading) -> TopicSettings {
+    TopicSettings {
+        min_isr: reading.min_isr_of(topic),
+        unclean_election: topic.settings.get(UNCLEAN_ELECTION).is_some_and(|value| value == "true"),
+        flush_messages: topic.settings.get(FLUSH_MESSAGES).and_then(|value| value.parse().ok()).filter(|n| *n <= 3),
+    }
+}
+
+fn given_replica(partition: &layout::Partition, id: &i32, reading: &Reading, down: bool) -> GivenReplica {
+    let leads = partition.leader == Some(*id);
+    let is_doubted = reading.only_leaders_in_sync && partition.isr_unknown && partition.leader.is_some() && !leads;
+    GivenReplica {
+        leads,
+        in_isr: partition.isr.contains(id) && !is_doubted,
+        in_elr: partition.elr.contains(id),
+        led_last: partition.last_known_elr.contains(id),
+        adding: partition.adding.contains(id),
+        removing: partition.removing.contains(id),
+        observer: partition.observers.contains(id),
+        down: down || partition.offline.contains(id),
+        caught_up: partition.caught_up.contains(id),
+    }
+}
+
+impl Cluster {
+    /// The pasted state under one reading.
+    pub fn restore(
+        layout: &Layout,
+        reading: &Reading,
+        samples: Rc<Samples>,
+        placement: Rc<Placement>,
+    ) -> Result<Cluster, String> {
+        let down = reading.nodes_down(layout);
+        let (mut kinds, mut numbers, mut kind) = (Vec::new(), BTreeMap::new(), Kind::default());
+        let (mut kind_of, mut offline) = (Vec::new(), BTreeSet::new());
+        for topic in &layout.topics {
+            kind.settings = topic_settings(topic, reading);
+            for partition in &topic.partitions {
+                offline.extend(partition.offline.iter().map(|id| (*id, kind_of.len())));
+                kind.replicas.clear();
+                let replicas = partition.replicas.iter();
+                kind.replicas.extend(replicas.map(|id| given_replica(partition, id, reading, down.contains(id))));
+                kind_of.push(numbers.get(&kind).copied().unwrap_or_else(|| {
+                    numbers.insert(kind.clone(), kinds.len() as SampleId);
+                    kinds.push(kind.clone());
+                    kinds.len() as SampleId - 1
+                }));
+            }
+        }
+        let restored = samples.restore(&kinds)?;
+        let ids = layout.brokers.iter().map(|broker| broker.id).chain(layout.quorum.voters.iter().copied());
+        let existing = ids.filter(|id| !(reading.planned_brokers_absent && layout.open.planned_brokers.contains(id)));
+        let mut cluster = Cluster {
+            samples,
+            placement,
+            current: kind_of.into_iter().map(|kind| restored[kind as usize]).collect(),
+            nodes: existing.map(|id| (id, if down.contains(&id) { Status::Down } else { Status::Running })).collect(),
+            controllers: layout.quorum.voters.iter().copied().filter(|id| layout.broker(*id).is_none()).collect(),
+            offline: Rc::new(offline),
+            quorum: None,
+            has_controller: true,
+        };
+        let mut voters = layout.quorum.voters.clone();
+        voters.sort_by_key(|id| Some(*id) != layout.quorum.leader);
+        if !voters.is_empty() {
+            cluster.set_voters(voters)?;
+        }
+        Ok(cluster)
+    }
+
+    /// The first voter is the active controller.
+    pub fn set_voters(&mut self, voters: Vec<i32>) -> Result<(), String> {
+        let down = Vec::from_iter(voters.iter().copied().filter(|id| !self.runs(*id)));
+        self.quorum = Some(Quorum::start(voters, &self.samples.controller)?);
+        self.operate_voters(&down, Operation::Crash)
+    }
+
+    /// The same cluster with other ids for its voters. They must be down in the same positions.
+    pub fn rename_voters(&mut self, voters: Vec<i32>) {
+        self.quorum.iter_mut().for_each(|quorum| quorum.voters.clone_from(&voters));
+    }
+
+    pub fn partition(&self, index: usize) -> Partition<'_> {
+        Partition { index, state: self.samples.state(self.current[index]), brokers: &self.placement.brokers[index] }
+    }
+
+    pub fn partitions(&self) -> impl Iterator<Item = Partition<'_>> {
+        (0..self.current.len()).map(|index| self.partition(index))
+    }
+
+    /// The partitions whose state passes the test, which runs once for each sample.
+    pub fn select(&self, test: &dyn Fn(&State) -> bool) -> Vec<usize> {
+        let passes = self.samples.select(test);
+        (0..self.current.len()).filter(|index| passes[self.current[*index] as usize]).collect()
+    }
+
+    /// The partitions that may differ between the two.
+    pub fn changed_since(&self, before: &Cluster) -> Vec<usize> {
+        let pairs = self.current.iter().zip(&before.current).enumerate();
+        pairs.filter(|(_, (now, before))| now != before).map(|(index, _)| index).collect()
+    }
+
+    /// The partitions that have a replica on one of these brokers.
+    pub fn hosted_by(&self, brokers: &[i32]) -> Vec<usize> {
+        let mut hosted = self.with_slot_for(brokers);
+        hosted.retain(|index| {
+            let partition = self.partition(*index);
+            brokers.iter().any(|id| partition.has(&partition.state.replicas, *id))
+        });
+        hosted
+    }
+
+    fn with_slot_for(&self, brokers: &[i32]) -> Vec<usize> {
+        let mut all =
+            Vec::from_iter(brokers.iter().filter_map(|id| self.placement.partitions.get(id)).flatten().copied());
+        all.sort_unstable();
+        all.dedup();
+        all
+    }
+
+    /// `None` if there is no such node.
+    pub fn status(&self, node: i32) -> Option<Status> {
+        self.nodes.get(&node).copied()
+    }
+
+    pub fn runs(&self, node: i32) -> bool {
+        self.status(node) == Some(Status::Running)
+    }
+
+    pub fn is_offline(&self, broker: i32, partition: usize) -> bool {
+        self.offline.contains(&(broker, partition))
+    }
+
+    pub fn has_controller(&self) -> bool {
+        self.has_controller
+    }
+
+    pub fn active_controller(&self) -> Option<i32> {
+        self.quorum.as_ref()?.active()
+    }
+
+    pub fn voters(&self) -> &[i32] {
+        self.quorum.as_ref().map_or(&[], |quorum| &quorum.voters)
+    }
+
+    pub fn voters_down(&self) -> Vec<i32> {
+        let mut down = Vec::from_iter(self.voters().iter().copied().filter(|id| !self.runs(*id)));
+        down.sort_unstable();
+        down
+    }
+
+    /// Also true of a node that is no voter.
+    pub fn has_caught_up_as_voter(&self, node: i32) -> bool {
+        self.quorum.as_ref().is_none_or(|quorum| !quorum.voters.contains(&node) || quorum.has_caught_up(node))
+    }
+
+    /// How often the active controller can be crashed until no other takes over.
+    pub fn crashes_until_no_majority(&self) -> Result<usize, String> {
+        let (mut quorum, mut crashes) = (self.quorum.clone(), 0);
+        while let Some((active, quorum)) = quorum.as_mut().and_then(|quorum| Some((quorum.active()?, quorum))) {
+            quorum.operate(&[active], Operation::Crash)?;
+            crashes += 1;
+        }
+        Ok(crashes)
+    }
+
+    pub fn session_timeout_seconds(&self) -> u64 {
+        self.samples.controller.session_timeout.micros().0.div_ceil(1_000_000)
+    }
+
+    pub fn apply(&mut self, partition: usize, event: Event) -> Result<(), String> {
+        self.current[partition] = self.samples.after(self.current[partition], event)?;
+        Ok(())
+    }
+
+    fn operate_voters(&mut self, nodes: &[i32], operation: fn(NodeId) -> Operation) -> Result<(), String> {
+        let Some(quorum) = &mut self.quorum else { return Ok(()) };
+        quorum.operate(nodes, operation)?;
+        let is_active = quorum.active().is_some();
+        if std::mem::replace(&mut self.has_controller, is_active) != is_active {
+            (0..self.current.len()).try_for_each(|index| self.apply(index, Event::ControllerActive(is_active)))?;
+        }
+        Ok(())
+    }
+
+    /// Ends these nodes at once.
+    pub fn end(&mut self, ending: Ending, nodes: &[i32]) -> Result<(), String> {
+        // A combined node shuts its broker down while its controller still votes. A failure takes both at once.
+        match ending {
+            Ending::Shutdown => {}
+            Ending::Kill | Ending::PowerLoss => self.operate_voters(nodes, Operation::Crash)?,
+            Ending::DiskLoss => self.operate_voters(nodes, |node| Operation::on_disk(node, DiskFault::Lost))?,
+        }
+        for index in self.with_slot_for(nodes) {
+            let slots = (0..).zip(&self.placement.brokers[index]).filter(|(_, id)| nodes.contains(id));
+            self.apply(index, Event::End(ending, slots.map(|(slot, _)| slot).collect()))?;
+        }
+        for (_, status) in self.nodes.iter_mut().filter(|(id, _)| nodes.contains(id)) {
+            *status = if ending == Ending::DiskLoss { Status::Gone } else { Status::Down };
+        }
+        match ending {
+            Ending::Shutdown => self.operate_voters(nodes, Operation::Stop),
+            Ending::DiskLoss => {
+                nodes.iter().for_each(|id| self.repair_log_directory(*id));
+                Ok(())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub fn start(&mut self, node: i32) -> Result<(), String> {
+        self.nodes.insert(node, Status::Running);
+        self.operate_voters(&[node], Operation::Start)?;
+        if self.controllers.contains(&node) {
+            return Ok(());
+        }
+        let leaderless = self.select(&|state| state.leader.is_none());
+        for index in self.with_slot_for(&[node]) {
+            if let Some(slot) = self.placement.slot(index, node).filter(|_| !self.is_offline(node, index)) {
+                self.apply(index, Event::Start(slot))?;
+            }
+        }
+        for index in leaderless {
+            if self.placement.slot(index, node).is_none() {
+                self.apply(index, Event::BystanderStarts)?;
+            }
+        }
+        Ok(())
+    }
+
+    pub fn repair_log_directory(&mut self, broker: i32) {
+        Rc::make_mut(&mut self.offline).retain(|(id, _)| *id != broker);
+    }
+
+    /// Lets the replica fetch until nothing changes any more.
+    pub fn catch_up(&mut self, broker: i32, partition: usize) -> Result<(), String> {
+        self.placement.slot(partition, broker).map_or(Ok(()), |slot| self.apply(partition, Event::CatchUp(slot)))
+    }
+
+    /// What `kafka-reassign-partitions --execute` says without `--additional`.
+    pub fn refuses_another_reassignment(&self) -> Option<String> {
+        let moving = *self.select(&State::is_moving).first()?;
+        self.samples.refuses_another_reassignment(self.current[moving])
+    }
+
+    pub fn reassign(&mut self, partition: usize, target: &[i32]) -> Result<(), String> {
+        let mut slots = Vec::new();
+        for &id in target {
+            // The sample's tool sees only the brokers that the partition already has.
+            if self.placement.slot(partition, id).is_none() {
+                if !self.runs(id) {
+                    return Err(format!("Unknown broker id {id}"));
+                }
+                let placement = Rc::make_mut(&mut self.placement);
+                placement.brokers[partition].push(id);
+                placement.partitions.entry(id).or_default().push(partition);
+            }
+            slots.extend(self.placement.slot(partition, id));
+        }
+        self.apply(partition, Event::Reassign(slots))
+    }
+
+    pub fn unregister(&mut self, broker: i32) -> Result<(), String> {
+        for index in self.with_slot_for(&[broker]) {
+            self.apply(index, Event::Unregister(self.placement.slot(index, broker).unwrap_or_default()))?;
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,103 @@
+//! What got worse between two moments.
+
+use super::cluster::Cluster;
+use super::sample::Ending;
+use crate::answer::Tone;
+
+/// Partitions are given by their index, in ascending order.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Impact {
+    /// Acknowledged records are missing from the new leader, or from every disk.
+    pub lost: Vec<usize>,
+    pub leaderless: Vec<usize>,
+    /// Includes partitions that refused before and now have even fewer replicas in sync.
+    pub refusing: Vec<usize>,
+    /// They take writes, and their ISR has shrunk to one replica.
+    pub single_copy: Vec<usize>,
+    /// With the new leader.
+    pub moved: Vec<(usize, i32)>,
+    pub loses_quorum: bool,
+}
+
+impl Cluster {
+    /// A clone in which these nodes have ended, and the harm that does.
+    pub fn without(&self, ending: Ending, nodes: &[i32]) -> Result<(Cluster, Impact), String> {
+        let mut after = self.clone();
+        after.end(ending, nodes)?;
+        let impact = Impact { loses_quorum: !after.has_controller(), ..Impact::between(self, &after) };
+        Ok((after, impact))
+    }
+
+    pub fn impact_of_stop(&self, brokers: &[i32]) -> Result<Impact, String> {
+        Ok(self.without(Ending::Shutdown, brokers)?.1)
+    }
+}
+
+impl Impact {
+    pub fn between(before: &Cluster, after: &Cluster) -> Impact {
+        let mut impact = Impact::default();
+        for index in after.changed_since(before) {
+            let (old, new) = (before.partition(index), after.partition(index));
+            let has_shrunk = new.state.isr.len() < old.state.isr.len();
+            if new.state.end < old.state.end {
+                impact.lost.push(index);
+            }
+            let has_other_leader = old.leader().is_some() && old.leader() != new.leader();
+            if new.state.refuses
+                && (old.state.is_writable() || has_shrunk || has_other_leader)
+                && old.leader().is_some()
+            {
+                impact.refusing.push(index);
+            }
+            if new.state.is_writable() && has_shrunk && new.state.isr.len() == 1 {
+                impact.single_copy.push(index);
+            }
+            match new.leader() {
+                Some(leader) if has_other_leader => impact.moved.push((index, leader)),
+                None if has_other_leader => impact.leaderless.push(index),
+                _ => {}
+            }
+        }
+        impact
+    }
+
+    pub fn interrupted(&self) -> Vec<usize> {
+        let mut all = [&self.leaderless[..], &self.refusing].concat();
+        all.sort_unstable();
+        all
+    }
+
+    pub fn harmed(&self) -> Vec<usize> {
+        let mut all = [&self.lost[..], &self.leaderless, &self.refusing].concat();
+        all.sort_unstable();
+        all.dedup();
+        all
+    }
+
+    pub fn is_harmless(&self) -> bool {
+        self.tone() == Tone::Good
+    }
+
+    pub fn tone(&self) -> Tone {
+        if self.loses_quorum || !self.lost.is_empty() || !self.leaderless.is_empty() {
+            Tone::Bad
+        } else if self.refusing.is_empty() {
+            Tone::Good
+        } else {
+            Tone::Warning
+        }
+    }
+
+    /// Orders impacts from harmless to grave.
+    pub fn severity(&self) -> (usize, bool, usize, usize) {
+        (self.lost.len(), self.loses_quorum, self.leaderless.len(), self.refusing.len())
+    }
+
+    /// Whether a warning about the other impact also covers this one.
+    pub fn is_within(&self, other: &Impact) -> bool {
+        let is_subset = |some: &[usize], all: &[usize]| some.iter().all(|index| all.binary_search(index).is_ok());
+        is_subset(&self.lost, &other.lost)
+            && is_subset(&self.interrupted(), &other.interrupted())
+            && (other.loses_quorum || !self.loses_quorum)
+    }
+}

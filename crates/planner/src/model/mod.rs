@@ -1,0 +1,13 @@
+//! The pasted cluster in the engine.
+//!
+//! Partitions do not affect each other: what happens to one depends only on its own brokers and on whether a controller is
+//! active. So the engine never runs the whole cluster. It runs one small [`sample`] for each kind of partition and one
+//! [`quorum`], and a [`cluster::Cluster`] maps real brokers onto them.
+
+pub(crate) mod cluster;
+pub(crate) mod impact;
+pub(crate) mod partition;
+mod quorum;
+pub(crate) mod reading;
+pub(crate) mod sample;
+mod trial;

@@ -1,0 +1,83 @@
+//! One partition at one moment: its sample's state, with the real brokers in place of the slots.
+
+use std::rc::Rc;
+
+use super::sample::{Slot, State};
+
+pub(crate) struct Partition<'a> {
+    /// Its position among all partitions of the layout.
+    pub index: usize,
+    pub state: Rc<State>,
+    /// By slot.
+    pub(super) brokers: &'a [i32],
+}
+
+impl Partition<'_> {
+    pub fn ids(&self, slots: &[Slot]) -> Vec<i32> {
+        slots.iter().map(|slot| self.brokers[*slot as usize]).collect()
+    }
+
+    /// Whether the broker is in one of the state's lists.
+    pub fn has(&self, slots: &[Slot], broker: i32) -> bool {
+        slots.iter().any(|slot| self.brokers[*slot as usize] == broker)
+    }
+
+    pub fn leader(&self) -> Option<i32> {
+        self.state.leader.map(|slot| self.brokers[slot as usize])
+    }
+
+    pub fn replicas(&self) -> Vec<i32> {
+        self.ids(&self.state.replicas)
+    }
+
+    /// The replicas that it has once a running reassignment has ended.
+    pub fn target(&self) -> Vec<i32> {
+        self.ids(&Vec::from_iter(self.state.staying()))
+    }
+
+    pub fn out_of_sync(&self) -> Vec<i32> {
+        self.ids(&Vec::from_iter(self.state.out_of_sync()))
+    }
+}
+
+impl State {
+    pub fn is_writable(&self) -> bool {
+        self.leader.is_some() && !self.refuses
+    }
+
+    pub fn is_moving(&self) -> bool {
+        !self.adding.is_empty() || !self.removing.is_empty()
+    }
+
+    pub fn staying(&self) -> impl Iterator<Item = Slot> {
+        self.replicas.iter().copied().filter(|slot| !self.removing.contains(slot))
+    }
+
+    pub fn runs(&self, slot: Slot) -> bool {
+        self.endings[slot as usize].is_none()
+    }
+
+    /// The replicas worth waiting for. An observer never joins the ISR, and one that is being removed may go before it does.
+    /// Without a leader, any replica may be the one that is needed.
+    pub fn out_of_sync(&self) -> impl Iterator<Item = Slot> {
+        self.replicas.iter().copied().filter(|slot| {
+            let is_exempt = self.observers.contains(slot) || self.removing.contains(slot) && self.leader.is_some();
+            !(is_exempt || self.isr.contains(slot) && self.runs(*slot))
+        })
+    }
+
+    /// As for kafka-topics, a replica that is being added does not count.
+    pub fn is_under_replicated(&self) -> bool {
+        let is_exempt = |slot: &Slot| self.adding.contains(slot) || self.observers.contains(slot);
+        self.replicas.iter().any(|slot| !(is_exempt(slot) || self.isr.contains(slot) && self.runs(*slot)))
+    }
+
+    pub fn is_healthy(&self) -> bool {
+        self.is_writable() && self.out_of_sync().next().is_none()
+    }
+
+    /// The preferred replica is in sync, but another one leads.
+    pub fn is_displaced(&self) -> bool {
+        self.isr.contains(&self.replicas[0]) && self.leader.is_some_and(|leader| leader != self.replicas[0])
+    }
+}

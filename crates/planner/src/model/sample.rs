@@ -1,0 +1,377 @@
+//! One partition on a cluster that has only its brokers. The brokers are numbered by their position in the assignment, so
+//! partitions that are the same up to renaming brokers share a sample, and each event is run once for all of them.
+//!
+//! A replica that is out of sync does not fetch until [`Event::CatchUp`]. Advice that forgets a wait therefore fails.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use paste::facts::MIN_ISR;
+use replication::base::config::{BrokerConfig, ConfigResource, ControllerConfig};
+use replication::base::id::{BrokerId, ControllerId, NodeId, TopicId, TopicPartition};
+use replication::base::time::Micros;
+use replication::message::Request;
+use replication::message::admin::{
+    AlterConfigsRequest, ElectLeadersRequest, ElectionType, NamedPartition, UnregisterBrokerRequest,
+};
+use replication::message::reassignment::{AlterPartitionReassignmentsRequest, ReassignablePartition};
+use simulation::act::Operation;
+use simulation::restore::{GivenPartition, GivenTopic, phases};
+use tools::printed::reassignment::refused;
+
+use super::trial::Trial;
+use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
+
+/// Each kind costs runs of the engine. Real clusters have dozens, whatever their size.
+const MOST_KINDS: usize = 2_000;
+const TOPIC: &str = "sample";
+const CONTROLLER: ControllerId = ControllerId(0);
+/// Brokers that hold no replica get ids from here on.
+const FIRST_BYSTANDER: i32 = 10_000;
+/// A broker with a new disk reports it to the controller just after its start. Settling does not wait for that.
+const DIRECTORY_REPORT: Micros = Micros(1_000_000);
+
+/// A broker's id within a sample.
+pub(crate) type Slot = i32;
+pub(crate) type SampleId = u32;
+
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) struct TopicSettings {
+    pub min_isr: usize,
+    pub unclean_election: bool,
+    /// `flush.messages`, if it is low enough to flush any of the assumed records.
+    pub flush_messages: Option<u8>,
+}
+
+/// A replica as the paste shows it.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) struct GivenReplica {
+    pub leads: bool,
+    pub in_isr: bool,
+    pub in_elr: bool,
+    pub led_last: bool,
+    pub adding: bool,
+    pub removing: bool,
+    pub observer: bool,
+    pub down: bool,
+    pub caught_up: bool,
+}
+
+/// A partition without its names.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(super) struct Kind {
+    pub settings: TopicSettings,
+    pub replicas: Vec<GivenReplica>,
+}
+
+/// The ways in which a broker ends.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Ending {
+    Shutdown,
+    /// The process dies, and the page cache survives.
+    Kill,
+    PowerLoss,
+    DiskLoss,
+}
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(crate) enum Event {
+    End(Ending, Vec<Slot>),
+    Start(Slot),
+    /// A broker without a replica is unfenced, which makes the controller try the pending election again.
+    BystanderStarts,
+    CatchUp(Slot),
+    ControllerActive(bool),
+    Elect(ElectionType),
+    /// Slots that the sample lacks are added, and run.
+    Reassign(Vec<Slot>),
+    CancelReassignment,
+    Unregister(Slot),
+    SetMinIsr(usize),
+    DisableUncleanElection,
+}
+
+/// Everything that the future of a sample depends on. Samples with equal states are merged.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+pub(crate) struct State {
+    pub settings: TopicSettings,
+    /// `None` also if the leader is down and no controller has noticed.
+    pub leader: Option<Slot>,
+    pub replicas: Vec<Slot>,
+    pub isr: Vec<Slot>,
+    pub elr: Vec<Slot>,
+    pub adding: Vec<Slot>,
+    pub removing: Vec<Slot>,
+    pub observers: Vec<Slot>,
+    /// The leader answers acks=all with NOT_ENOUGH_REPLICAS.
+    pub refuses: bool,
+    /// The end of the leader's log or, without a leader, of the longest log on any disk.
+    pub end: i64,
+    /// By slot; `None` while it runs.
+    pub endings: Vec<Option<Ending>>,
+    last_known_elr: Vec<Slot>,
+    in_lost_directory: Vec<Slot>,
+    /// By slot: the log's end, and whether the broker is registered.
+    disks: Vec<(i64, bool)>,
+    has_controller: bool,
+}
+
+#[derive(Clone, Debug)]
+struct Sample {
+    trial: Trial,
+    state: Rc<State>,
+    /// No broker has flushed since the restore. `State` does not show that, so such a sample is never merged.
+    is_fresh: bool,
+}
+
+#[derive(Debug, Default)]
+struct Cache {
+    samples: Vec<Sample>,
+    /// Clusters without topics, by their number of brokers.
+    empty: BTreeMap<usize, Trial>,
+    by_kind: BTreeMap<Kind, SampleId>,
+    by_state: BTreeMap<Rc<State>, SampleId>,
+    results: BTreeMap<(SampleId, Event), Result<SampleId, String>>,
+}
+
+/// All samples of one paste, and the result of every event that was run on them.
+#[derive(Debug)]
+pub(crate) struct Samples {
+    broker: BrokerConfig,
+    pub controller: ControllerConfig,
+    cache: RefCell<Cache>,
+}
+
+fn partition() -> TopicPartition {
+    TopicPartition::new(TopicId(0), 0)
+}
+
+fn node(slot: Slot) -> NodeId {
+    NodeId::Broker(BrokerId(slot))
+}
+
+impl Samples {
+    pub fn new((broker, controller): (BrokerConfig, ControllerConfig)) -> Samples {
+        Samples { broker, controller, cache: RefCell::default() }
+    }
+
+    pub fn state(&self, id: SampleId) -> Rc<State> {
+        self.cache.borrow().samples[id as usize].state.clone()
+    }
+
+    /// By sample id, whether the state passes the test.
+    pub fn select(&self, test: &dyn Fn(&State) -> bool) -> Vec<bool> {
+        self.cache.borrow().samples.iter().map(|sample| test(&sample.state)).collect()
+    }
+
+    pub(super) fn restore(&self, kinds: &[Kind]) -> Result<Vec<SampleId>, String> {
+        if kinds.len() > MOST_KINDS {
+            return Err(format!(
+                "This cluster has {} kinds of partition that differ in more than their brokers' ids; Highwater takes at \
+                 most {MOST_KINDS}.",
+                kinds.len()
+            ));
+        }
+        kinds.iter().map(|kind| self.restore_one(kind)).collect()
+    }
+
+    fn restore_one(&self, kind: &Kind) -> Result<SampleId, String> {
+        let cache = &mut *self.cache.borrow_mut();
+        if let Some(id) = cache.by_kind.get(kind) {
+            return Ok(*id);
+        }
+        let size = kind.replicas.len();
+        let mut trial = cache.empty.get(&size).cloned().map_or_else(|| self.empty_cluster(size), Ok)?;
+        cache.empty.insert(size, trial.clone());
+        let down = kind.brokers(|replica| replica.down);
+        for phase in phases(trial.cluster(), &[kind.topic()], &down) {
+            phase.into_iter().for_each(|operation| trial.operate(operation));
+            trial.settle()?;
+        }
+        kind.brokers(|replica| replica.caught_up).iter().for_each(|broker| hold(&mut trial, broker.0, false));
+        let state = State {
+            settings: kind.settings,
+            observers: slots(&kind.brokers(|replica| replica.observer)),
+            endings: kind.replicas.iter().map(|replica| replica.down.then_some(Ending::Shutdown)).collect(),
+            ..State::default()
+        };
+        let state = come_to_rest(&mut trial, state)?;
+        cache.samples.push(Sample { trial, state, is_fresh: true });
+        let id = cache.samples.len() as SampleId - 1;
+        cache.by_kind.insert(kind.clone(), id);
+        Ok(id)
+    }
+
+    fn empty_cluster(&self, brokers: usize) -> Result<Trial, String> {
+        let mut trial = Trial::new();
+        trial.operate(Operation::AddController { id: CONTROLLER, config: self.controller.clone() });
+        (0..brokers as Slot).for_each(|slot| self.add_broker(&mut trial, slot));
+        trial.settle()?;
+        Ok(trial)
+    }
+
+    fn add_broker(&self, trial: &mut Trial, slot: Slot) {
+        trial.operate(Operation::AddBroker { id: BrokerId(slot), config: self.broker.clone() });
+    }
+
+    /// The sample after the event. Fails if Kafka refuses it.
+    pub fn after(&self, id: SampleId, event: Event) -> Result<SampleId, String> {
+        let cache = &mut *self.cache.borrow_mut();
+        let key = (id, event);
+        if let Some(result) = cache.results.get(&key) {
+            return result.clone();
+        }
+        let result = self.run(cache.samples[id as usize].clone(), &key.1).map(|sample| {
+            let new = cache.samples.len() as SampleId;
+            let id = if sample.is_fresh { new } else { *cache.by_state.entry(sample.state.clone()).or_insert(new) };
+            cache.samples.extend((id == new).then_some(sample));
+            id
+        });
+        cache.results.insert(key, result.clone());
+        result
+    }
+
+    /// The check that `kafka-reassign-partitions --execute` makes without `--additional`.
+    pub fn refuses_another_reassignment(&self, id: SampleId) -> Option<String> {
+        refused(self.cache.borrow().samples[id as usize].trial.cluster(), [], false)
+    }
+
+    fn run(&self, Sample { mut trial, state, is_fresh }: Sample, event: &Event) -> Result<Sample, String> {
+        let mut state = State::clone(&state);
+        let named = || NamedPartition { topic: TOPIC.into(), partition: 0 };
+        let reassign = |replicas| {
+            Request::AlterPartitionReassignments(AlterPartitionReassignmentsRequest {
+                allow_replication_factor_change: true,
+                partitions: vec![ReassignablePartition { partition: named(), replicas }],
+            })
+        };
+        let configure = |name: &str, value: String| {
+            let configs = vec![(name.into(), Some(value.into()))];
+            Request::AlterConfigs(AlterConfigsRequest { resource: ConfigResource::Topic(TOPIC.into()), configs })
+        };
+        match *event {
+            Event::End(ending, ref ended) => {
+                for &slot in ended {
+                    trial.operate(match ending {
+                        Ending::Shutdown => Operation::Stop(node(slot)),
+                        Ending::Kill => Operation::Crash(node(slot)),
+                        Ending::PowerLoss => Operation::PowerLoss(BrokerId(slot)),
+                        Ending::DiskLoss => Operation::LoseDisk(BrokerId(slot)),
+                    });
+                    state.endings[slot as usize] = state.endings[slot as usize].max(Some(ending));
+                }
+            }
+            Event::Start(slot) => {
+                trial.operate(Operation::Start(node(slot)));
+                if state.endings[slot as usize].take() == Some(Ending::DiskLoss) {
+                    trial.settle()?;
+                    trial.run_for(DIRECTORY_REPORT);
+                }
+            }
+            Event::BystanderStarts => {
+                let id = FIRST_BYSTANDER + trial.cluster().brokers().count() as i32;
+                self.add_broker(&mut trial, id);
+            }
+            Event::CatchUp(slot) => hold(&mut trial, slot, false),
+            Event::ControllerActive(true) => trial.operate(Operation::Start(NodeId::Controller(CONTROLLER))),
+            Event::ControllerActive(false) => trial.operate(Operation::Crash(NodeId::Controller(CONTROLLER))),
+            Event::Elect(election) => trial
+                .request(Request::ElectLeaders(ElectLeadersRequest { election, partitions: Some(vec![named()]) }))?,
+            Event::Reassign(ref target) => {
+                for slot in state.endings.len() as Slot..=target.iter().copied().max().unwrap_or(0) {
+                    self.add_broker(&mut trial, slot);
+                    hold(&mut trial, slot, true);
+                    state.endings.push(None);
+                }
+                trial.settle()?;
+                let target = Vec::from_iter(target.iter().copied().map(BrokerId));
+                if let Some(refusal) = refused(trial.cluster(), target.clone(), true) {
+                    return Err(refusal);
+                }
+                trial.request(reassign(Some(target)))?;
+            }
+            Event::CancelReassignment => trial.request(reassign(None))?,
+            Event::Unregister(slot) => {
+                trial.request(Request::UnregisterBroker(UnregisterBrokerRequest { broker: BrokerId(slot) }))?
+            }
+            Event::SetMinIsr(min_isr) => {
+                trial.request(configure(MIN_ISR, min_isr.to_string()))?;
+                state.settings.min_isr = min_isr;
+            }
+            Event::DisableUncleanElection => {
+                trial.request(configure(UNCLEAN_ELECTION, "false".into()))?;
+                state.settings.unclean_election = false;
+            }
+        }
+        let state = come_to_rest(&mut trial, state)?;
+        Ok(Sample { trial, state, is_fresh: is_fresh && *event == Event::ControllerActive(false) })
+    }
+}
+
+fn slots(brokers: &[BrokerId]) -> Vec<Slot> {
+    brokers.iter().map(|id| id.0).collect()
+}
+
+fn hold(trial: &mut Trial, slot: Slot, held: bool) {
+    trial.operate(Operation::HoldReplicas { broker: BrokerId(slot), partitions: vec![partition()], held });
+}
+
+/// Lets the trial settle, reads its state, and holds back every replica that is not in sync.
+fn come_to_rest(trial: &mut Trial, known: State) -> Result<Rc<State>, String> {
+    trial.settle()?;
+    let cluster = trial.cluster();
+    let image = cluster.metadata().expect("the sample was restored");
+    let of = cluster.registration(partition()).expect("the sample has its partition");
+    let sorted = |brokers: &[BrokerId]| {
+        let mut slots = slots(brokers);
+        slots.sort_unstable();
+        slots
+    };
+    let end_on = |broker: &BrokerId| cluster.log(*broker, partition()).map_or(0, |log| log.log_end_offset().0);
+    let leader = of.leader.filter(|leader| cluster.node(node(leader.0)).is_some());
+    let brokers = (0..known.endings.len() as Slot).map(BrokerId);
+    let state = State {
+        leader: leader.map(|leader| leader.0),
+        replicas: slots(&of.replicas),
+        isr: sorted(&of.isr),
+        elr: sorted(&of.elr),
+        adding: sorted(&of.adding_replicas),
+        removing: sorted(&of.removing_replicas),
+        last_known_elr: sorted(&of.last_known_elr),
+        in_lost_directory: sorted(&of.in_lost_directory),
+        refuses: leader.and_then(|id| cluster.leading(id, partition())).is_some_and(|leading| leading.under_min_isr),
+        end: leader.as_ref().map(end_on).or(of.replicas.iter().map(end_on).max()).unwrap_or(0),
+        disks: brokers.map(|id| (end_on(&id), image.brokers.get(&id).is_some())).collect(),
+        has_controller: cluster.controller_is_up(),
+        ..known
+    };
+    for (slot, ending) in (0..).zip(&state.endings) {
+        hold(trial, slot, ending.is_some() || !state.isr.contains(&slot));
+    }
+    Ok(Rc::new(state))
+}
+
+impl Kind {
+    fn brokers(&self, test: fn(&GivenReplica) -> bool) -> Vec<BrokerId> {
+        (0..).zip(&self.replicas).filter(|(_, replica)| test(replica)).map(|(slot, _)| BrokerId(slot)).collect()
+    }
+
+    fn topic(&self) -> GivenTopic {
+        let TopicSettings { min_isr, unclean_election, flush_messages } = self.settings;
+        let mut configs =
+            vec![(MIN_ISR.into(), min_isr.to_string()), (UNCLEAN_ELECTION.into(), unclean_election.to_string())];
+        configs.extend(flush_messages.map(|count| (FLUSH_MESSAGES.into(), count.to_string())));
+        let partition = GivenPartition {
+            number: 0,
+            replicas: self.brokers(|_| true),
+            leader: self.brokers(|replica| replica.leads).pop(),
+            isr: self.brokers(|replica| replica.in_isr),
+            elr: self.brokers(|replica| replica.in_elr),
+            last_known_elr: self.brokers(|replica| replica.led_last),
+            adding: self.brokers(|replica| replica.adding),
+            removing: self.brokers(|replica| replica.removing),
+        };
+        GivenTopic { name: TOPIC.into(), configs, partitions: vec![partition] }
+    }
+}

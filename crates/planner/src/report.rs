@@ -1,0 +1,117 @@
+//! What `highwater plan` and `highwater-playground plan` print, and their exit status. Both only parse their arguments.
+
+use paste::choices::Choices;
+use paste::layout::{Note, NoteKind};
+use serde::{Deserialize, Serialize};
+
+use crate::Planner;
+use crate::answer::{Answer, Fault, Outcome, Question, Target};
+
+/// The exit status if a question cannot be answered at all. It is not 1, which means "no".
+pub const UNUSABLE_INPUT: u8 = 2;
+
+/// The command's options. At most one of them is a question.
+#[derive(Clone, Debug, Default, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS), ts(rename = "PlanRequest"))]
+#[serde(default, rename_all = "kebab-case")]
+pub struct Request {
+    pub health: bool,
+    pub weak_spots: bool,
+    pub rolling_restart: bool,
+    pub reassignment: bool,
+    pub controllers: bool,
+    /// A broker's id, a rack's name, or `rack:` and a name.
+    pub restart: Vec<String>,
+    pub crash: Vec<String>,
+    pub gone: Vec<String>,
+    pub lag: Vec<String>,
+    pub ignore_topic: Vec<String>,
+    pub json: bool,
+    pub full: bool,
+}
+
+#[derive(Debug, Serialize)]
+pub struct Report {
+    pub stdout: String,
+    pub stderr: String,
+    pub status: u8,
+}
+
+#[derive(Serialize)]
+struct Json<'a> {
+    summary: String,
+    notes: &'a [Note],
+    answers: &'a [Answer],
+}
+
+fn target(text: &str) -> Target {
+    match (text.strip_prefix("rack:"), text.parse()) {
+        (None, Ok(id)) => Target::Broker(id),
+        (rack, _) => Target::Rack(rack.unwrap_or(text).into()),
+    }
+}
+
+impl Request {
+    fn questions(&self) -> Vec<Question> {
+        let general = [
+            (self.health, Question::Health),
+            (self.weak_spots, Question::WeakSpots),
+            (self.rolling_restart, Question::RollingRestart),
+            (self.reassignment, Question::Reassignment),
+            (self.controllers, Question::Controllers),
+        ];
+        let mut questions =
+            Vec::from_iter(general.into_iter().filter_map(|(is_asked, question)| is_asked.then_some(question)));
+        for (targets, fault) in [(&self.restart, Fault::Stop), (&self.crash, Fault::Crash), (&self.gone, Fault::Gone)] {
+            questions.extend(targets.iter().map(|text| Question::WhatIf { target: target(text), fault }));
+        }
+        questions.extend(self.lag.iter().map(|group| Question::Lag { group: group.clone() }));
+        questions
+    }
+
+    /// `text` is the paste, or why it could not be read.
+    pub fn run(&self, text: Result<&str, &str>) -> Report {
+        let status = if self.questions().is_empty() { 1 } else { UNUSABLE_INPUT };
+        let report = text.map_err(String::from).and_then(|text| self.report(text));
+        report.unwrap_or_else(|message| Report { stdout: String::new(), stderr: message + "\n", status })
+    }
+
+    fn report(&self, text: &str) -> Result<Report, String> {
+        let asked = self.questions();
+        if asked.len() > 1 {
+            return Err("Ask one question at a time, or none for all answers.".into());
+        }
+        let planner = Planner::new(text, &Choices { ignored_topics: self.ignore_topic.clone(), ..Choices::default() })?;
+        let layout = planner.layout();
+        let questions = if asked.is_empty() { planner.questions() } else { asked.clone() };
+        let (mut answers, mut stdout) = (Vec::new(), String::new());
+        if asked.is_empty() {
+            stdout = format!("Your cluster: {}.\n", layout.summary());
+            stdout.extend(layout.notes.iter().map(|note| format!("  {note}\n")));
+        }
+        let mut status = 0;
+        for question in &questions {
+            let answer = planner.answer(question)?;
+            status = match answer.outcome {
+                _ if asked.is_empty() => 0,
+                Outcome::Ok => 0,
+                Outcome::Harmful => 1,
+                Outcome::Unknown => 3,
+            };
+            let gap = if asked.is_empty() { "\n" } else { "" };
+            match (self.json, self.full) {
+                (true, _) => answers.push(answer),
+                (false, true) => stdout += &format!("{gap}{answer:#}"),
+                (false, false) => stdout += &format!("{gap}{answer}"),
+            }
+        }
+        if self.json {
+            let json = Json { summary: layout.summary(), notes: &layout.notes, answers: &answers };
+            stdout = serde_json::to_string(&json).map_err(|error| error.to_string())? + "\n";
+        }
+        // A single answer comes without the notes, but nobody should miss that a line was skipped.
+        let is_warning = |note: &&Note| matches!(note.kind, NoteKind::Conflict | NoteKind::NotUnderstood);
+        let warnings = layout.notes.iter().filter(is_warning).filter(|_| !asked.is_empty() && !self.json);
+        Ok(Report { stdout, stderr: warnings.map(|note| format!("{note}\n")).collect(), status })
+    }
+}

@@ -1,0 +1,73 @@
+//! The pasted settings that the engine is given.
+
+use paste::facts::{MIN_ISR, Settings};
+use paste::layout::{Layout, NoteKind};
+use paste::words::count;
+use replication::base::config::{BrokerConfig, ControllerConfig, TopicConfig};
+use replication::quorum::image::ELR_FEATURE;
+
+/// The static settings that bear on the answers.
+const CLUSTER_SETTINGS: [&str; 9] = [
+    "auto.leader.rebalance.enable",
+    "broker.heartbeat.interval.ms",
+    "broker.session.timeout.ms",
+    "leader.imbalance.check.interval.seconds",
+    "offsets.topic.num.partitions",
+    "offsets.topic.replication.factor",
+    "replica.lag.time.max.ms",
+    "transaction.state.log.num.partitions",
+    "transaction.state.log.replication.factor",
+];
+/// Topic settings, and the names of their defaults on a broker. Source: ServerTopicConfigSynonyms.
+const TOPIC_SETTINGS: [(&str, &str); 4] = [
+    (MIN_ISR, MIN_ISR),
+    (UNCLEAN_ELECTION, UNCLEAN_ELECTION),
+    (FLUSH_MESSAGES, "log.flush.interval.messages"),
+    ("max.message.bytes", "message.max.bytes"),
+];
+pub(crate) const FLUSH_MESSAGES: &str = "flush.messages";
+pub(crate) const UNCLEAN_ELECTION: &str = "unclean.leader.election.enable";
+
+/// Leaves only the settings that the engine is given, with the defaults written into each topic, and notes the others.
+pub(crate) fn keep_modelled_settings(layout: &mut Layout) {
+    let (mut unused, mut invalid) = (Settings::new(), Settings::new());
+    let mut defaults = std::mem::take(&mut layout.settings);
+    let inherited = TOPIC_SETTINGS.map(|(name, on_broker)| (name, defaults.remove(on_broker)));
+    for topic in &mut layout.topics {
+        let mut own = std::mem::take(&mut topic.settings);
+        for (name, default) in &inherited {
+            let Some(value) = own.remove(*name).or(default.clone()).map(|value| value.to_lowercase()) else { continue };
+            let is_valid = TopicConfig::default().set(name, &value).is_ok();
+            if is_valid { &mut topic.settings } else { &mut invalid }.insert(name.to_string(), value);
+        }
+        topic.settings.insert(MIN_ISR.into(), topic.min_isr.to_string());
+        unused.extend(own);
+    }
+    for name in CLUSTER_SETTINGS {
+        let Some(value) = defaults.remove(name).map(|value| value.to_lowercase()) else { continue };
+        let is_valid =
+            BrokerConfig::default().set(name, &value).or(ControllerConfig::default().set(name, &value)).is_ok();
+        if is_valid { &mut layout.settings } else { &mut invalid }.insert(name.into(), value);
+    }
+    layout.settings.insert(ELR_FEATURE.into(), u8::from(layout.elr_enabled).to_string());
+    unused.extend(defaults);
+    if !unused.is_empty() {
+        // Their names stay out of the notes, which go into stories: a host name looks like the name of a setting.
+        layout.note(NoteKind::Read, format!("The answers do not use {}.", count(unused.len(), "other setting")));
+    }
+    for (name, value) in invalid {
+        layout
+            .note(NoteKind::NotUnderstood, format!("{name}={value:.40} is not a valid value, so the default is used."));
+    }
+}
+
+/// The settings of every broker and controller in a trial.
+pub(crate) fn process_configs(layout: &Layout) -> (BrokerConfig, ControllerConfig) {
+    let (mut broker, mut controller) = (BrokerConfig::default(), ControllerConfig::default());
+    for (name, value) in &layout.settings {
+        broker.set(name, value).or(controller.set(name, value)).expect("only valid settings were kept");
+    }
+    // Otherwise a result would depend on how long the trial has run before.
+    controller.auto_leader_rebalance = false;
+    (broker, controller)
+}

@@ -1,0 +1,117 @@
+//! An answer as the page shows it. A cluster can have far more partitions than a page should be sent, so lists are cut here.
+
+use std::collections::BTreeMap;
+
+use paste::words::commas;
+use serde::Serialize;
+
+use crate::Planner;
+use crate::answer::Answer;
+use crate::model::partition::Partition;
+
+/// Up to this many partitions keep their order: they fit a laptop's screen.
+const FEW: usize = 10;
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct AnswerView {
+    pub answer: Answer,
+    /// The answer in full, as plain text.
+    pub text: String,
+    /// The story up to `begin`, and the lines that play the answer.
+    pub setup: String,
+    pub play: String,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Columns {
+    pub shown: Vec<Column>,
+    /// How many partitions pass the filter.
+    pub matching: usize,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Column {
+    pub name: String,
+    pub topic: String,
+    pub number: i32,
+    /// As kafka-topics prints the partition.
+    pub description: String,
+    /// By broker.
+    pub roles: BTreeMap<i32, Role>,
+    /// The position of the gravest finding about it.
+    pub finding: Option<usize>,
+}
+
+#[derive(Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "lowercase")]
+pub enum Role {
+    Leader,
+    Copy,
+    Late,
+    /// A reassignment adds it, and it has not caught up.
+    New,
+    Down,
+    /// Its log directory has failed.
+    Offline,
+    Observer,
+}
+
+impl AnswerView {
+    pub fn of(answer: &Answer) -> AnswerView {
+        AnswerView {
+            text: format!("{answer:#}"),
+            setup: answer.setup.clone(),
+            play: answer.play.clone(),
+            answer: answer.clone(),
+        }
+    }
+}
+
+impl Planner {
+    /// At most `limit` of the partitions whose name contains the filter: those of the findings first, then those that lack
+    /// a copy.
+    pub fn columns(&self, answer: &Answer, filter: &str, limit: usize) -> Columns {
+        let (cluster, unaffected) = (self.likely(), answer.findings.len());
+        let mut ranks = vec![unaffected + 1; self.positions.len()];
+        cluster.select(&|state| !state.is_healthy()).into_iter().for_each(|index| ranks[index] = unaffected);
+        for (rank, finding) in answer.findings.iter().enumerate().rev() {
+            finding.partitions.iter().filter_map(|name| self.index_named(name)).for_each(|index| ranks[index] = rank);
+        }
+        let mut matching = Vec::from_iter(0..ranks.len());
+        if ranks.len() > FEW {
+            let wanted = filter.trim().to_ascii_lowercase();
+            matching.retain(|index| wanted.is_empty() || self.name(*index).to_ascii_lowercase().contains(&wanted));
+            matching.sort_by_key(|index| ranks[*index]);
+        }
+        let column =
+            |index: &usize| self.column(&cluster.partition(*index), Some(ranks[*index]).filter(|of| *of < unaffected));
+        Columns { shown: matching.iter().take(limit).map(column).collect(), matching: matching.len() }
+    }
+
+    fn column(&self, partition: &Partition<'_>, finding: Option<usize>) -> Column {
+        let (cluster, state, index) = (self.likely(), &partition.state, partition.index);
+        let role = |id: i32| match partition.has(&state.isr, id) {
+            _ if !cluster.runs(id) => Role::Down,
+            _ if cluster.is_offline(id, index) => Role::Offline,
+            true if partition.leader() == Some(id) => Role::Leader,
+            true => Role::Copy,
+            false if partition.has(&state.observers, id) => Role::Observer,
+            false if partition.has(&state.adding, id) => Role::New,
+            false => Role::Late,
+        };
+        let leader = partition.leader().map_or("none".into(), |id| id.to_string());
+        let [replicas, isr, elr] = [&state.replicas, &state.isr, &state.elr].map(|slots| commas(partition.ids(slots)));
+        Column {
+            name: self.name(index),
+            topic: self.topic_of(index).name.clone(),
+            number: self.pasted(index).number,
+            description: format!("Leader: {leader} Replicas: {replicas} Isr: {isr} Elr: {elr}"),
+            roles: partition.replicas().into_iter().map(|id| (id, role(id))).collect(),
+            finding,
+        }
+    }
+}

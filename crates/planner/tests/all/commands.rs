@@ -1,0 +1,66 @@
+//! The commands in answers, and the script that collects a paste.
+
+use std::collections::BTreeMap;
+
+use paste::layout::NoteKind;
+use planner::answer::{Fault, Outcome, Question};
+use scenario::story::Story;
+
+use crate::{planner, setup, what_if};
+
+const SCRIPT: &str = include_str!("../../../../web/src/cluster/collect.sh");
+
+fn texts_in(folder: &str) -> Vec<String> {
+    let entries = std::fs::read_dir(format!("{}/tests/{folder}", env!("CARGO_MANIFEST_DIR"))).unwrap();
+    let paths =
+        entries.map(|entry| entry.unwrap().path()).filter(|path| path.extension().is_some_and(|of| of == "txt"));
+    paths.map(|path| std::fs::read_to_string(path).unwrap()).collect()
+}
+
+/// `sound` runs the executed steps through the tools. This also covers those that ask for output or are about a group.
+#[test]
+fn the_tools_accept_the_arguments_of_every_command() {
+    let lags = ["8 9 1", "8 - -", "144 200 56"].map(|numbers| format!("g t 0 {numbers} m /10.0.0.1 c\n"));
+    let hanging = format!("{}Topic Partition ProducerId StartOffset\nt 0 7 144", lags[2]);
+    let mut lines = BTreeMap::new();
+    for text in [texts_in("advice"), lags.into(), vec![hanging, "g t 0 5 9 4 - - -".into()]].concat() {
+        let pasted = planner(&text);
+        let story = setup(&pasted);
+        let steps = pasted.questions().into_iter().flat_map(|question| pasted.answer(&question).unwrap().steps);
+        for command in steps.filter_map(|step| step.command) {
+            lines.extend(command.lines().map(|line| (line.split(" | ").next().unwrap().to_string(), story.clone())));
+        }
+    }
+    // These act on a machine, or are tools that the model lacks. tools/real_plans runs them on a real Kafka.
+    // Commands with a file are all executed steps.
+    let others = ["echo ", "kafka-server-", "kafka-storage.sh", "kafka-features.sh"];
+    lines.retain(|line, _| !others.iter().any(|start| line.starts_with(start)) && !line.contains("json-file"));
+    assert!(lines.len() > 20, "{:?}", lines.keys());
+    for (line, story) in lines {
+        assert_eq!(Story::parse(&format!("{story}{line}")).err(), None, "{line}");
+    }
+    assert!(Story::parse("cluster brokers=1\nkafka-topics.sh --describe --at-min-partitions").is_err());
+}
+
+/// `tests/collected` has what the script wrote on Kafka 4.3.1, recorded by tools/real_plans.
+#[test]
+fn the_script_leaves_nothing_open() {
+    let collected = texts_in("collected");
+    assert!(!collected.is_empty());
+    for text in collected {
+        let pasted = planner(&text);
+        assert!(
+            pasted.layout().notes.iter().all(|note| matches!(note.kind, NoteKind::Read | NoteKind::Assumed)),
+            "{text}"
+        );
+        assert_eq!(pasted.overview().unwrap().suggested == Question::Health, !text.contains("Adding Replicas"));
+        let answer = what_if(&pasted, 1, Fault::Stop);
+        assert_ne!(answer.outcome, Outcome::Unknown, "{answer}");
+        assert!(!(answer.setup + &answer.play).contains("127.0.0.1"));
+    }
+}
+
+#[test]
+fn the_manual_has_the_script_of_the_page() {
+    assert!(include_str!("../../../../docs/your-cluster.md").contains(SCRIPT));
+}

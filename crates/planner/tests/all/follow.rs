@@ -1,0 +1,167 @@
+//! Follows advice as an operator would, on the whole cluster in one run of the engine, with its real quorum and with every
+//! invariant checked. The planner itself only ever runs samples.
+
+use std::collections::BTreeMap;
+
+use planner::Planner;
+use planner::advice::Action;
+use planner::answer::{Answer, Step};
+use replication::base::id::{BrokerId, ControllerId, NodeId};
+use scenario::language::declared::Declared;
+use scenario::runner::Runner;
+use scenario::story::Story;
+use simulation::cluster::Cluster;
+
+const SETTLE: &str = "settle max=10min";
+
+pub struct Operator {
+    runner: Runner,
+    declared: Declared,
+}
+
+/// One partition, as the engine has it.
+#[derive(Clone, Debug)]
+pub struct Observed {
+    pub is_writable: bool,
+    pub is_in_sync: bool,
+    pub replicas: Vec<i32>,
+    pub isr: Vec<i32>,
+    /// The leader's records or, without a leader, the most that any disk has.
+    pub records: i64,
+}
+
+impl Operator {
+    pub fn new(setup: &str) -> Operator {
+        Operator { runner: crate::run(setup), declared: Story::parse(setup).unwrap().declared }
+    }
+
+    pub fn play(&mut self, lines: &str) -> Result<(), String> {
+        lines.lines().try_for_each(|text| {
+            let line = scenario::language::line(1, text, &mut self.declared).unwrap().unwrap();
+            self.runner.line(&line, false).map_err(|error| format!("{text}: {error}"))
+        })
+    }
+
+    fn cluster(&self) -> &Cluster {
+        &self.runner.history.world().cluster
+    }
+
+    fn runs(&self, broker: BrokerId) -> bool {
+        self.cluster().node(NodeId::Broker(broker)).is_some()
+    }
+
+    pub fn observe(&self) -> BTreeMap<String, Observed> {
+        let cluster = self.cluster();
+        let image = cluster.metadata().unwrap();
+        let observed = image.partitions.iter().map(|(id, of)| {
+            let leader = of.leader.filter(|leader| self.runs(*leader));
+            let records = |broker: &BrokerId| cluster.log(*broker, *id).map_or(0, |log| log.log_end_offset().0);
+            let partition = Observed {
+                is_writable: leader.is_some() && of.isr.len() as i32 >= image.effective_min_insync_replicas(*id),
+                is_in_sync: leader.is_some() && of.replicas.iter().all(|id| of.isr.contains(id) && self.runs(*id)),
+                replicas: of.replicas.iter().map(|id| id.0).collect(),
+                isr: of.isr.iter().map(|id| id.0).collect(),
+                records: leader.as_ref().map(records).or(of.replicas.iter().map(records).max()).unwrap(),
+            };
+            (format!("{}-{}", image.topic_name(id.topic).unwrap(), id.partition), partition)
+        });
+        observed.collect()
+    }
+
+    /// Fails if a command is refused, a wait does not end, or a step does harm that it has not announced.
+    pub fn follow(&mut self, planner: &Planner, answer: &Answer) -> Result<(), String> {
+        let names = Vec::from_iter(planner.layout().partitions().map(|(name, _)| name));
+        for step in &answer.steps {
+            // Cancelling is offered in place of the steps before it.
+            let Some(action) = step.action.as_ref().filter(|of| !matches!(of, Action::CancelMoves(_))) else {
+                continue;
+            };
+            let before = self.observe();
+            self.perform(step, action, &names).map_err(|error| format!("{}: {error}", step.text))?;
+            for (name, after) in self.observe() {
+                if after.records < before[&name].records && !step.loses.contains(&name) {
+                    return Err(format!("{}: {name} loses records", step.text));
+                }
+                if before[&name].is_writable && !after.is_writable && !step.interrupts.contains(&name) {
+                    return Err(format!("{}: {name} stops taking writes", step.text));
+                }
+            }
+            if !self.cluster().controller_is_up()
+                && matches!(action, Action::Stop(_))
+                && !step.text.contains("majority")
+            {
+                return Err(format!("{}: the majority is lost", step.text));
+            }
+        }
+        Ok(())
+    }
+
+    fn perform(&mut self, step: &Step, action: &Action, names: &[String]) -> Result<(), String> {
+        match action {
+            Action::Start(id) | Action::Replace(id) => {
+                let broker = NodeId::Broker(BrokerId(*id));
+                let is_broker = self.cluster().slot(broker).is_some();
+                let node = if is_broker { broker } else { NodeId::Controller(ControllerId(*id)) };
+                if self.cluster().node(node).is_none() {
+                    self.play(&format!("start {}{id}\n{SETTLE}\nrun 1s", if is_broker { 'b' } else { 'c' }))?;
+                }
+            }
+            Action::Stop(ids) => {
+                self.play(&format!("stop{}", String::from_iter(ids.iter().map(|id| format!(" b{id}")))))?
+            }
+            Action::RepairLogDirectory(_) => {}
+            Action::AwaitIsr { broker, partitions } => {
+                for name in partitions.iter().map(|index| &names[*index]) {
+                    self.catch_up(*broker, name)?;
+                    if !self.observe()[name].isr.contains(broker) {
+                        return Err(format!("it never joins the ISR of {name}"));
+                    }
+                }
+                self.type_in(step)?;
+            }
+            Action::AwaitMoves(moves) => {
+                for of in moves {
+                    let name = &names[of.partition];
+                    let (topic, number) = name.rsplit_once('-').unwrap();
+                    let id = self.cluster().partition_named(topic, number.parse().unwrap()).unwrap();
+                    for broker in self.cluster().registration(id).unwrap().adding_replicas.clone() {
+                        self.catch_up(broker.0, name)?;
+                    }
+                    if self.observe()[name].replicas != of.target {
+                        return Err(format!("the move of {name} never ends"));
+                    }
+                }
+                self.type_in(step)?;
+            }
+            _ => self.type_in(step)?,
+        }
+        self.play(SETTLE)
+    }
+
+    /// Time passes for a replica that the story holds back.
+    fn catch_up(&mut self, broker: i32, name: &str) -> Result<(), String> {
+        let (topic, number) = name.rsplit_once('-').unwrap();
+        let id = self.cluster().partition_named(topic, number.parse().unwrap()).unwrap();
+        if self.cluster().is_held_back(BrokerId(broker), id) {
+            self.play(&format!("release-replica b{broker} {name}\n{SETTLE}"))?;
+        }
+        Ok(())
+    }
+
+    /// Runs the step's commands as they are printed, through the checks of Kafka's tools.
+    fn type_in(&mut self, step: &Step) -> Result<(), String> {
+        let mut files = Vec::new();
+        for line in step.command.iter().flat_map(|command| command.lines()) {
+            if let Some((json, name)) = line.strip_prefix("echo '").and_then(|rest| rest.split_once("' > ")) {
+                files = vec![(name, json)];
+                continue;
+            }
+            let output = self.runner.run_tool(line, &files).map_err(|error| format!("{line}: {error}"))?;
+            let printed = output.stdout() + &output.stderr();
+            if output.status != 0 || printed.contains("Error") || printed.contains("still in progress") {
+                return Err(format!("{line}: {printed}{}", output.notes()));
+            }
+        }
+        Ok(())
+    }
+}

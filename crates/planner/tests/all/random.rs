@@ -1,0 +1,191 @@
+//! Random clusters, and what Kafka's tools print about them, with parts left out.
+
+use paste::words::commas;
+use simulation::digest::Digest;
+
+const IDS: [i32; 5] = [0, 11, 100, 1003, 44256];
+
+pub struct Dice {
+    seed: u64,
+    draws: u64,
+}
+
+impl Dice {
+    pub fn new(seed: u64) -> Dice {
+        Dice { seed, draws: 0 }
+    }
+
+    pub fn below(&mut self, n: usize) -> usize {
+        self.draws += 1;
+        (Digest::of(&(self.seed, self.draws)) >> 24) as usize % n
+    }
+
+    pub fn one_in(&mut self, n: usize) -> bool {
+        self.below(n) == 0
+    }
+
+    pub fn pick<T: Copy>(&mut self, of: &[T]) -> T {
+        of[self.below(of.len())]
+    }
+
+    pub fn distinct(&mut self, of: &[i32], count: usize) -> Vec<i32> {
+        let mut free = of.to_vec();
+        (0..count.min(of.len())).map(|_| free.remove(self.below(free.len()))).collect()
+    }
+}
+
+struct Row {
+    leader: Option<i32>,
+    replicas: Vec<i32>,
+    isr: Vec<i32>,
+    elr: Vec<i32>,
+    /// The replica that is being added, and the one that it replaces.
+    moving: Option<(i32, i32)>,
+}
+
+struct Topic {
+    name: &'static str,
+    min_isr: usize,
+    unclean: bool,
+    rows: Vec<Row>,
+}
+
+pub struct RandomCluster {
+    pub brokers: Vec<i32>,
+    /// Brokers and controllers.
+    down: Vec<i32>,
+    /// The first one is active.
+    voters: Vec<i32>,
+    has_elr: bool,
+    topics: Vec<Topic>,
+    /// A new target for a-0.
+    plan: Option<Vec<i32>>,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Omissions {
+    headers: bool,
+    broker_list: bool,
+    /// `--status` in place of `--replication`.
+    voter_states: bool,
+    pub quorum: bool,
+    isr_column: bool,
+    pub rows: bool,
+}
+
+impl Omissions {
+    pub fn random(dice: &mut Dice) -> Omissions {
+        let [headers, broker_list, voter_states, quorum, isr_column, rows] =
+            [3, 2, 2, 4, 10, 6].map(|n| dice.one_in(n));
+        Omissions { headers, broker_list, voter_states, quorum, isr_column, rows }
+    }
+}
+
+impl RandomCluster {
+    pub fn new(dice: &mut Dice) -> RandomCluster {
+        let brokers = IDS[..dice.pick(&[3, 4, 5, 5])].to_vec();
+        let count = dice.pick(&[0, 0, 1, 1, 1, 2]);
+        let mut down = dice.distinct(&brokers, count);
+        let running = Vec::from_iter(brokers.iter().copied().filter(|id| !down.contains(id)));
+        let voters = match dice.below(3) {
+            0 => vec![7],
+            _ if running.len() >= 2 && dice.one_in(2) => {
+                let mut voters = dice.distinct(&running, if down.is_empty() { 3 } else { 2 });
+                voters.extend(down.first());
+                voters
+            }
+            _ => {
+                down.extend(dice.one_in(2).then_some(9));
+                vec![7, 8, 9]
+            }
+        };
+        let (has_elr, is_calm) = (dice.one_in(2), dice.one_in(3));
+        let mut topic = |name| {
+            let copies = if is_calm { 3 } else { dice.pick(&[1, 2, 2, 3, 3, 3, 4]).min(brokers.len()) };
+            let (min_isr, unclean) = (dice.pick(&[1, 1, 2, 2, 2, 3]), dice.one_in(6));
+            let mut row = || {
+                let mut replicas = dice.distinct(&brokers, copies + 1);
+                let adding = (replicas.len() > copies).then(|| replicas.pop().unwrap()).filter(|_| dice.one_in(10));
+                let (mut isr, mut elr): (Vec<i32>, Vec<i32>) =
+                    replicas.iter().partition(|id| !down.contains(id) && (is_calm || !dice.one_in(5)));
+                let leader = (!isr.is_empty()).then(|| dice.pick(&isr));
+                if leader.is_none() {
+                    // Only a broker that is down can have been the last one in sync.
+                    elr.retain(|id| down.contains(id));
+                    if elr.is_empty() {
+                        return Row { leader: Some(replicas[0]), isr: replicas.clone(), replicas, elr, moving: None };
+                    }
+                    isr.extend((!has_elr).then(|| elr[0]));
+                }
+                elr.truncate(if has_elr { copies.min(min_isr).saturating_sub(isr.len()) } else { 0 });
+                let moving = adding.map(|id| (id, replicas[copies - 1]));
+                replicas.splice(copies - 1..copies - 1, adding);
+                Row { leader, replicas, isr, elr, moving }
+            };
+            Topic { name, min_isr, unclean, rows: vec![row(), row()] }
+        };
+        let topics = vec![topic("a"), topic("b")];
+        let copies = dice.pick(&[2, 3]);
+        let plan = (topics[0].rows[0].moving.is_none() && dice.one_in(2)).then(|| dice.distinct(&brokers, copies));
+        RandomCluster { brokers, down, voters, has_elr, topics, plan }
+    }
+
+    /// Whether a paste without the quorum still shows what endangers it. Otherwise the answer states its assumption.
+    pub fn has_visible_voters(&self) -> bool {
+        let hosts = |id: &i32| self.topics.iter().flat_map(|topic| &topic.rows).any(|row| row.replicas.contains(id));
+        self.down.iter().filter(|id| self.voters.contains(id)).all(hosts)
+    }
+
+    pub fn print(&self, without: Omissions) -> String {
+        let mut lines = Vec::new();
+        for Topic { name, min_isr, unclean, rows } in &self.topics {
+            let mut configs = Vec::from_iter((*min_isr > 1).then(|| format!("min.insync.replicas={min_isr}")));
+            configs.extend(unclean.then(|| "unclean.leader.election.enable=true".into()));
+            match without.headers {
+                // Without any mention of it, unclean election is taken to be off.
+                true => {
+                    lines.extend(unclean.then(|| format!("Configs for topic {name} are {}", configs.last().unwrap())))
+                }
+                false => lines.push(format!("Topic: {name}\tPartitionCount: 2\tConfigs: {}", commas(configs))),
+            }
+            for (number, row) in rows.iter().enumerate().skip(usize::from(without.rows)) {
+                let leader = row.leader.map_or("none".into(), |id| id.to_string());
+                let mut line = format!(
+                    "\tTopic: {name}\tPartition: {number}\tLeader: {leader}\tReplicas: {}",
+                    commas(&row.replicas)
+                );
+                line.extend(
+                    (!without.isr_column || row.leader.is_none()).then(|| format!("\tIsr: {}", commas(&row.isr))),
+                );
+                line.extend(row.moving.map(|(new, old)| format!("\tAdding Replicas: {new}\tRemoving Replicas: {old}")));
+                let elr = if self.has_elr { commas(&row.elr) } else { "N/A".into() };
+                let last = if self.has_elr && row.leader.is_none() { row.elr[0].to_string() } else { String::new() };
+                lines.push(line + &format!("\tElr: {elr}\tLastKnownElr: {last}"));
+            }
+        }
+        for id in self.brokers.iter().filter(|_| !without.broker_list) {
+            lines.push(format!("k:9092 (id: {id} rack: r{} isFenced: {})", id % 3, self.down.contains(id)));
+        }
+        let lag = |id: &i32| if self.down.contains(id) { 120 } else { 0 };
+        if without.quorum {
+        } else if without.voter_states {
+            let lag = self.voters.iter().map(lag).max().unwrap();
+            lines.push(format!(
+                "LeaderId: {}\nMaxFollowerLag: {lag}\nMaxFollowerLagTimeMs: {}",
+                self.voters[0],
+                lag * 500
+            ));
+            lines.push(format!("CurrentVoters: [{}]", commas(&self.voters)));
+        } else {
+            lines.push("NodeId\tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus".into());
+            for id in &self.voters {
+                let (status, time) =
+                    (if *id == self.voters[0] { "Leader" } else { "Follower" }, 900_000 - lag(id) * 500);
+                lines.push(format!("{id}\t{}\t{}\t{time}\t{time}\t{status}", 1_000 - lag(id), lag(id)));
+            }
+        }
+        let plan = self.plan.as_ref().map(commas);
+        lines.extend(plan.map(|ids| format!(r#"{{"partitions":[{{"topic":"a","partition":0,"replicas":[{ids}]}}]}}"#)));
+        lines.join("\n") + "\n"
+    }
+}

@@ -1,0 +1,59 @@
+//! What the `plan` commands print, and their exit status.
+
+use planner::report::{Report, Request};
+use serde_json::{Value, json};
+
+const CLUSTER: &str = "\
+k1:9092 (id: 1 rack: a) -> (\nk2:9092 (id: 2 rack: a) -> (\nk3:9092 (id: 3 rack: 7) -> (
+Topic: orders PartitionCount: 1 Configs: min.insync.replicas=2
+Topic: orders Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
+Topic: tmp-scratch PartitionCount: 1 Configs:
+Topic: tmp-scratch Partition: 0 Leader: 3 Replicas: 3 Isr: 3
+";
+
+fn run(options: Value, text: &str) -> Report {
+    serde_json::from_value::<Request>(options).unwrap().run(Ok(text))
+}
+
+#[test]
+fn the_exit_status_is_the_verdict() {
+    for (options, status) in [
+        (json!({"health": true}), 0),
+        (json!({"restart": ["1"]}), 0),
+        (json!({"restart": ["3"]}), 1),
+        (json!({"restart": ["3"], "ignore-topic": ["tmp-*"]}), 0),
+        (json!({"restart": ["3"], "ignore-topic": ["tmp"]}), 1),
+        (json!({"crash": ["a"]}), 1),
+        (json!({"gone": ["rack:7"], "ignore-topic": ["*scr*ch"]}), 0),
+        (json!({"gone": ["7"]}), 2),
+        (json!({"reassignment": true}), 2),
+        (json!({"restart": ["1", "2"]}), 2),
+        (json!({}), 0),
+    ] {
+        let report = run(options.clone(), CLUSTER);
+        assert_eq!(report.status, status, "{options}: {report:?}");
+        assert_eq!(report.stdout.is_empty(), status == 2);
+    }
+    assert_eq!(run(json!({"restart": ["1"]}), "Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3").status, 3);
+    assert_eq!([json!({"health": true}), json!({})].map(|options| run(options, "hello").status), [2, 1]);
+}
+
+#[test]
+fn json_has_the_outcome_and_what_each_step_costs() {
+    let report: Value = serde_json::from_str(&run(json!({"gone": ["3"], "json": true}), CLUSTER).stdout).unwrap();
+    let answer = &report["answers"][0];
+    assert_eq!(
+        (&answer["outcome"], &answer["findings"][0]["partitions"]),
+        (&json!("harmful"), &json!(["tmp-scratch-0"]))
+    );
+    assert_eq!(answer["steps"][0]["loses"], json!([]));
+}
+
+#[test]
+fn long_lists_and_commands_are_capped_unless_asked_for() {
+    let text = crate::sizes::randomly_placed(1_900, 12);
+    assert!(run(json!({}), &text).stdout.len() < 60_000);
+    let [short, full] = [false, true].map(|full| run(json!({"gone": ["3"], "full": full}), &text).stdout);
+    assert!(short.len() < 2_000 && short.contains("--full prints it"), "{short}");
+    assert!(full.contains("--execute") && !full.contains('…'));
+}

@@ -1,0 +1,50 @@
+//! Clusters that are larger than a story can be.
+
+use paste::words::commas;
+use planner::Planner;
+use planner::answer::{Fault, Outcome, Question};
+
+use crate::random::Dice;
+use crate::{found, planner, run, what_if};
+
+/// Ten partitions to a topic, with three copies.
+pub fn randomly_placed(partitions: usize, brokers: i32) -> String {
+    let (mut dice, ids) = (Dice::new(1), Vec::from_iter(0..brokers));
+    let mut text = String::new();
+    for n in 0..partitions {
+        let (topic, replicas) = (n / 10, dice.distinct(&ids, 3));
+        if n % 10 == 0 {
+            text += &format!("Topic: t{topic} PartitionCount: 10 Configs: min.insync.replicas=2\n");
+        }
+        let (leader, replicas) = (replicas[0], commas(&replicas));
+        text +=
+            &format!("Topic: t{topic} Partition: {} Leader: {leader} Replicas: {replicas} Isr: {replicas}\n", n % 10);
+    }
+    text
+}
+
+#[test]
+fn the_stage_gets_an_excerpt_with_the_affected_partitions() {
+    let late = "Topic: zz PartitionCount: 1 Configs: min.insync.replicas=2\n\
+        Topic: zz Partition: 0 Leader: 250 Replicas: 250,251,252 Isr: 250,251\n";
+    let cluster = planner(&(randomly_placed(3_000, 256) + late));
+    assert_eq!(what_if(&cluster, 252, Fault::Stop).outcome, Outcome::Ok);
+    let answer = what_if(&cluster, 251, Fault::Stop);
+    assert_eq!(found(&answer, "Refuse acks=all"), ["zz-0"]);
+    assert!(answer.play.contains("This is an excerpt of your cluster"));
+    run(&format!("{}{}expect zz-0 isr=250", answer.setup, answer.play));
+    assert!(what_if(&planner(&answer.setup), 252, Fault::Stop).verdict.ends_with("shown only."));
+    let health = cluster.answer(&Question::Health).unwrap();
+    assert_eq!(cluster.columns(&health, "", 1).shown[0].name, "zz-0");
+    run(&format!("{}{}expect zz-0 isr=250,251,252", health.setup, health.play));
+}
+
+#[test]
+fn too_many_kinds_of_partition_are_refused_before_any_is_run() {
+    let row = |n: i32| {
+        let isr = commas((0..12).filter(|bit| (2 * n + 1) >> bit & 1 == 1));
+        format!("Topic: t Partition: {n} Leader: 0 Replicas: {} Isr: {isr}\n", commas(0..12))
+    };
+    let refusal = Planner::new(&String::from_iter((0..2_001).map(row)), &Default::default()).unwrap_err();
+    assert!(refusal.contains("2001 kinds of partition"), "{refusal}");
+}

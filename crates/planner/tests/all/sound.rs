@@ -1,0 +1,134 @@
+//! Over random clusters and random omissions from their paste: "Yes" is never said where the complete paste gets a no, and
+//! the advice, followed on the complete cluster, reaches what it promises. `HIGHWATER_PLANNER_SEEDS=2000` is a long run.
+
+use std::collections::BTreeMap;
+
+use planner::Planner;
+use planner::advice::Action;
+use planner::answer::{Answer, Fault, Outcome, Question, Target};
+
+use crate::follow::Operator;
+use crate::random::{Dice, Omissions, RandomCluster};
+use crate::{planner, setup, what_if};
+
+#[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
+fn seeds() -> std::ops::Range<u64> {
+    0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
+}
+
+fn questions(cluster: &RandomCluster, complete: &Planner, dice: &mut Dice, without: Omissions) -> Vec<Question> {
+    let broker = dice.pick(&cluster.brokers);
+    let is_rack = dice.one_in(4) && !without.quorum;
+    let target = if is_rack { Target::Rack(format!("r{}", broker % 3)) } else { Target::Broker(broker) };
+    let mut questions = complete.questions();
+    questions.retain(|question| !matches!(question, Question::WhatIf { target: other, .. } if *other != target));
+    questions
+}
+
+/// The cluster as it is just before the first step.
+fn operator_for(complete: &Planner, question: &Question) -> Operator {
+    let mut operator = Operator::new(&setup(complete));
+    if let Question::WhatIf { target, fault: fault @ (Fault::Crash | Fault::Gone) } = question {
+        let brokers = complete.layout().brokers.iter().filter(|broker| match target {
+            Target::Broker(id) => broker.id == *id,
+            Target::Rack(rack) => broker.rack.as_ref() == Some(rack),
+        });
+        for broker in brokers.filter(|broker| *fault == Fault::Gone || !broker.down) {
+            operator
+                .play(&format!("{} b{}", if *fault == Fault::Gone { "lose-disk" } else { "crash" }, broker.id))
+                .unwrap();
+        }
+        operator.play("settle max=10min").unwrap();
+    }
+    operator
+}
+
+/// Follows the steps, and checks what they are for.
+fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer: &Answer) -> Result<(), String> {
+    let mut operator = operator_for(complete, question);
+    let before = operator.observe();
+    operator.follow(asked, answer)?;
+    let after = operator.observe();
+    for (name, partition) in complete.layout().partitions() {
+        let topic = complete.layout().topic(name.rsplit_once('-').unwrap().0);
+        // With unclean elections, the order of starts that saves one partition can cost another its records.
+        let is_unclean = topic.settings.contains_key("unclean.leader.election.enable");
+        if after[&name].records < before[&name].records && !is_unclean {
+            return Err(format!(
+                "{name} had {} records on some disk, and has {}",
+                before[&name].records, after[&name].records
+            ));
+        }
+        let must_be_in_sync = match question {
+            _ if answer.question.contains("I start") => false,
+            Question::Health => partition.adding.is_empty(),
+            Question::WhatIf { target: Target::Broker(id), fault: Fault::Crash | Fault::Gone } => {
+                partition.replicas.contains(id)
+            }
+            _ => false,
+        };
+        if must_be_in_sync && !(after[&name].is_in_sync && after[&name].is_writable) && partition.adding.is_empty() {
+            return Err(format!("{name} is left as {:?}", after[&name]));
+        }
+        if *question == Question::Reassignment
+            && partition.target.as_ref().is_some_and(|of| *of != after[&name].replicas)
+        {
+            return Err(format!("{name} is left on {:?}", after[&name].replicas));
+        }
+    }
+    Ok(())
+}
+
+#[test]
+fn verdicts_and_advice_hold_for_the_complete_cluster() {
+    let mut seen: BTreeMap<String, usize> = BTreeMap::new();
+    let mut failures = Vec::new();
+    for seed in seeds() {
+        let dice = &mut Dice::new(seed);
+        let cluster = RandomCluster::new(dice);
+        let mut without = if seed % 3 == 0 { Omissions::default() } else { Omissions::random(dice) };
+        without.quorum &= cluster.has_visible_voters();
+        let text = cluster.print(without);
+        let (complete, asked) = (planner(&cluster.print(Omissions::default())), planner(&text));
+        for question in questions(&cluster, &complete, dice, without) {
+            // A paste that lacks a broker, a rack or the quorum cannot be asked about it.
+            let Ok(answer) = asked.answer(&question) else { continue };
+            let truth = complete.answer(&question).unwrap();
+            let mut fail = |problem: String| {
+                failures.push(format!("seed {seed}: {problem}\n{text}{answer:#}complete: {}", truth.verdict))
+            };
+            let is_limited =
+                answer.verdict.ends_with("only.") && without.rows || without.quorum && question == Question::Health;
+            if answer.outcome == Outcome::Ok && truth.outcome == Outcome::Harmful && !is_limited {
+                fail("a wrong yes".into());
+            }
+            let actions = Vec::from_iter(answer.steps.iter().filter_map(|step| step.action.as_ref()));
+            if !actions.is_empty() && !without.rows {
+                check_advice(&complete, &asked, &question, &answer).unwrap_or_else(&mut fail);
+            }
+            let kinds = actions.iter().map(|action| format!("{action:?}")).chain([format!("{:?}", answer.outcome)]);
+            for kind in kinds {
+                *seen.entry(kind.split(['(', ' ']).next().unwrap().into()).or_default() += 1;
+            }
+        }
+    }
+    assert!(failures.is_empty(), "{} failures\n{}", failures.len(), failures[..failures.len().min(5)].join("\n"));
+    for kind in
+        ["Ok", "Harmful", "Unknown", "Replace", "ElectUnclean", "Reassign", "Unregister", "AwaitVoter", "SetMinIsr"]
+    {
+        assert!(seen.contains_key(kind), "no random cluster led to {kind}: {seen:?}");
+    }
+}
+
+/// The check above must be able to fail. Starting the empty broker first was once the only step for this paste.
+#[test]
+fn the_check_rejects_a_new_broker_that_wipes_the_last_copy() {
+    let pasted = planner(&crate::advice::input("w1-new-broker-wipes-the-last-copy"));
+    let question = Question::WhatIf { target: Target::Broker(1), fault: Fault::Gone };
+    let mut answer = what_if(&pasted, 1, Fault::Gone);
+    assert_eq!(check_advice(&pasted, &pasted, &question, &answer), Ok(()));
+    answer.steps.retain(|step| matches!(step.action, Some(Action::Replace(1) | Action::Start(2))));
+    answer.steps.reverse();
+    let problem = check_advice(&pasted, &pasted, &question, &answer).unwrap_err();
+    assert!(problem.contains("orders-0 loses records"), "{problem}");
+}

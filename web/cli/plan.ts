@@ -1,0 +1,70 @@
+// `highwater-playground plan`. The planner's module writes the output and decides the exit status, as in `highwater plan`.
+
+import { createReadStream, readFileSync } from 'node:fs';
+import { parseArgs } from 'node:util';
+import { initSync, plan as runPlanner } from '../engine/planner.js';
+import { beside } from '../src/engine/beside';
+import type { PlanRequest } from '../src/engine/plan';
+import { decode } from '../src/text/file_text';
+
+export const PLAN_HELP = `  highwater-playground plan [FILE...] [QUESTION] [--ignore-topic PATTERN] [--json] [--full]
+      Reads the output of Kafka's tools, from standard input if no file is named, and prints all answers or one.
+      QUESTION is --health, --restart TARGET, --crash TARGET, --gone TARGET, --reassignment, --rolling-restart,
+      --weak-spots, --controllers or --lag GROUP. TARGET is a broker's id, a rack's name, or rack:NAME.
+      With a question, the exit status is 0 for yes or harmless, 1 for no or harmful, 3 for unknown, 2 for unusable input.`;
+
+/** The planner's own limit. It keeps a wrong file, or an endless pipe, from filling the memory. */
+const MAX_MEBIBYTES = 64;
+
+const flag = { type: 'boolean' } as const;
+const list = { type: 'string', multiple: true } as const;
+const options = {
+  health: flag,
+  'weak-spots': flag,
+  'rolling-restart': flag,
+  reassignment: flag,
+  controllers: flag,
+  restart: list,
+  crash: list,
+  gone: list,
+  lag: list,
+  'ignore-topic': list,
+  json: flag,
+  full: flag,
+} satisfies Record<keyof PlanRequest, unknown>;
+
+export async function plan(args: string[]): Promise<number> {
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  const [text, isReadable] = await Promise.all((positionals.length > 0 ? positionals : ['-']).map(readText)).then(
+    (texts) => [texts.join('\n'), true] as const,
+    (error: Error) => [error.message, false] as const,
+  );
+  initSync({ module: readFileSync(new URL(beside('../highwater-playground.planner.wasm'))) });
+  const report: { stdout: string; stderr: string; status: number } = JSON.parse(
+    runPlanner(JSON.stringify(values), text, isReadable),
+  );
+  process.stderr.write(report.stderr);
+  // A reader such as `head` may leave early. The exit status still gives the verdict.
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    if (error.code !== 'EPIPE') throw error;
+  });
+  process.stdout.write(report.stdout);
+  return report.status;
+}
+
+async function readText(path: string): Promise<string> {
+  const chunks: Buffer[] = [];
+  let size = 0;
+  try {
+    for await (const chunk of path === '-' ? process.stdin : createReadStream(path)) {
+      size += chunk.length;
+      if (size > MAX_MEBIBYTES * 2 ** 20) throw new Error(`too large; expected at most ${MAX_MEBIBYTES} MiB of text`);
+      chunks.push(chunk);
+    }
+    const { text } = decode(Buffer.concat(chunks));
+    if (text.includes('\0')) throw new Error('cannot be read as text; save it as plain text in UTF-8');
+    return text;
+  } catch (error) {
+    throw new Error(`${path}: ${(error as Error).message}`);
+  }
+}
