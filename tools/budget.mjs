@@ -40,7 +40,7 @@ await script(async () => {
   if (!values['no-build']) {
     setup({ tests: true });
     build();
-    if (wanted.includes('cli')) must('cargo', ['build', '--release', '-p', 'cli']);
+    if (wanted.includes('cli') || wanted.includes('planner')) must('cargo', ['build', '--release', '-p', 'cli']);
   }
   for (const name of wanted) {
     await measure(name, repeatable.includes(name) ? 1 : rounds, other, values['all-sizes'] === true);
