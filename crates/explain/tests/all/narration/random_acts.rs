@@ -25,7 +25,7 @@ const WAITS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_000];
 const POSITIONS: usize = 16;
 
 fn seeds() -> Range<u64> {
-    let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..48 };
+    let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..60 };
     let text = text.to_string_lossy();
     let (first, end) = text.split_once("..").unwrap_or(("0", &text));
     first.parse().expect("a seed")..end.parse().expect("a number of seeds")
@@ -81,7 +81,7 @@ fn every_sentence_is_true_and_no_change_is_untold() {
         failures.len(),
         failures[..failures.len().min(12)].join("\n\n")
     );
-    if seeds().count() >= 48 {
+    if seeds().count() >= 60 {
         for id in
             ["elected", "leaderless", "safe", "lagged", "change-lost", "change-truncated", "change-produce-refused"]
         {
