@@ -16,7 +16,8 @@ run 9s
 expect g.t-0 owner=a
 expect a received=3
 run until b received=4 max=7s
-commit by=a
+# It has no positions any more, so the application names the offset.
+commit t-0 offset=3 by=a
 run until a commit=CommitFailedException max=1s
 expect g.t-0 saved=-1 owner=b
 resume-polling a

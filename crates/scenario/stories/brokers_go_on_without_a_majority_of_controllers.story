@@ -86,11 +86,11 @@ run 1s
   19.934697    -- A second voter makes a majority again.
   20.135599  b1 learns that c1 leads the quorum
   20.139114  b2 learns that c1 leads the quorum
-  30.084697  c1 appends metadata: leo 45 → 47
-  30.085075  c2 copies metadata: leo 45 → 47
-  30.085548  c1 commits metadata: hw 47
-  30.085548  c1 orders-0: isr 1,2,3 → 1,2
-  30.085548  c1 fences b3
-  30.085910  b1 (leader) orders-0: hw 2 → 3
-  30.488792  b2 (follower) orders-0: hw 2 → 3
-  30.488792    -- Broker 3 is fenced, and the record is committed.
+  28.959697  c1 appends metadata: leo 42 → 45
+  28.960075  c2 copies metadata: leo 42 → 45
+  28.960548  c1 commits metadata: hw 45
+  28.960548  c1 orders-0: isr 1,2,3 → 1,2
+  28.960548  c1 fences b3
+  28.960910  b1 (leader) orders-0: hw 2 → 3
+  28.986536  b2 (follower) orders-0: hw 2 → 3
+  28.986536    -- Broker 3 is fenced, and the record is committed.

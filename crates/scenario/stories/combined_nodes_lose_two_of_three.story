@@ -60,28 +60,29 @@ run 1s
   17.278460  c3 is the active controller in epoch 2
   17.278460    -- Node 2 is back, and so is the quorum.
   17.279118  b2 is follower of orders-0 in epoch 0: leo 1, hw 0
-  27.332782  c3 appends metadata: leo 37 → 39
-  27.333045  c2 copies metadata: leo 37 → 39
-  27.333405  c3 commits metadata: hw 39
-  27.333405  c3 orders-0: isr 1,3,2 → 1,3
-  27.333405  c3 registers b2, broker epoch 37
-  27.370742  c3 appends metadata: leo 39 → 40
-  27.371005  c2 copies metadata: leo 39 → 40
-  27.371365  c3 commits metadata: hw 40
+  26.303460  c3 appends metadata: leo 34 → 39
+  26.303723  c2 copies metadata: leo 34 → 39
+  26.304083  c3 commits metadata: hw 39
+  26.304083  c3 orders-0: isr 1,3,2 → 3,2
+  26.304083  c3 orders-0: leader b1 → b3 in epoch 1, partition epoch 1
+  26.304083  c3 fences b1
+  26.304083  c3 orders-0: isr 3,2 → 3
+  26.304083  c3 fences b2
+  26.304305  b3 is leader of orders-0 in epoch 1: leo 1, hw 1
+  26.304741  b2 is follower of orders-0 in epoch 1: leo 1, hw 0
+  26.305125  b3 hears that b2 is at 1 of orders-0 (knew -1)
+  26.805414  b2 (follower) orders-0: hw 0 → 1
+  27.332782  c3 appends metadata: leo 41 → 42
+  27.333045  c2 copies metadata: leo 41 → 42
+  27.333405  c3 commits metadata: hw 42
+  27.333405  c3 registers b2, broker epoch 41
+  27.370742  c3 appends metadata: leo 42 → 43
+  27.371005  c2 copies metadata: leo 42 → 43
+  27.371365  c3 commits metadata: hw 43
   27.371365  c3 unfences b2
-  27.428460  c3 appends metadata: leo 40 → 42
-  27.428723  c2 copies metadata: leo 40 → 42
-  27.429083  c3 commits metadata: hw 42
-  27.429083  c3 orders-0: isr 1,3 → 3
-  27.429083  c3 orders-0: leader b1 → b3 in epoch 1, partition epoch 2
-  27.429083  c3 fences b1
-  27.429305  b3 is leader of orders-0 in epoch 1: leo 1, hw 1
-  27.429741  b2 is follower of orders-0 in epoch 1: leo 1, hw 0
-  27.430125  b3 hears that b2 is at 1 of orders-0 (knew -1)
-  27.430125  b3 asks for isr 3 → 2,3 of orders-0
-  27.455402  c3 appends metadata: leo 42 → 43
-  27.455665  c2 copies metadata: leo 42 → 43
-  27.456025  c3 commits metadata: hw 43
-  27.456025  c3 orders-0: isr 3 → 2,3
-  27.930414  b2 (follower) orders-0: hw 0 → 1
-  27.930414    -- Now broker 3 leads.
+  27.807144  b3 asks for isr 3 → 2,3 of orders-0
+  27.832421  c3 appends metadata: leo 44 → 45
+  27.832684  c2 copies metadata: leo 44 → 45
+  27.833044  c3 commits metadata: hw 45
+  27.833044  c3 orders-0: isr 3 → 2,3
+  27.833702    -- Now broker 3 leads.

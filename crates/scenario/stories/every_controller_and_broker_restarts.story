@@ -81,24 +81,24 @@ run 1s
    5.367630  b1 is leader of orders-0 in epoch 0: leo 1, hw 0
    5.367787  b2 learns that c1 leads the quorum
    5.368642  b2 is follower of orders-0 in epoch 0: leo 1, hw 0
-  15.411147  c1 appends metadata: leo 39 → 45
-  15.411476  c3 copies metadata: leo 39 → 45
-  15.411525  c2 copies metadata: leo 39 → 45
-  15.411887  c1 commits metadata: hw 45
-  15.411887  c1 orders-0: isr 1,2,3 → 2,3
-  15.411887  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 1
-  15.411887  c1 fences b1
-  15.411887  c1 orders-0: isr 2,3 → 3
-  15.411887  c1 orders-0: elr none → 2
-  15.411887  c1 orders-0: leader b2 → b3 in epoch 2, partition epoch 2
-  15.411887  c1 fences b2
-  15.411887  c1 orders-0: isr 3 → none
-  15.411887  c1 orders-0: elr 2 → 2,3
-  15.411887  c1 orders-0: leader b3 → none in epoch 3, partition epoch 3
-  15.411887  c1 fences b3
-  15.412229  b3 is offline of orders-0 in epoch 3: leo 1, hw 0
-  15.412324  b1 is offline of orders-0 in epoch 3: leo 1, hw 0
-  15.412382  b2 is offline of orders-0 in epoch 3: leo 1, hw 0
+  14.286147  c1 appends metadata: leo 36 → 43
+  14.286476  c3 copies metadata: leo 36 → 43
+  14.286525  c2 copies metadata: leo 36 → 43
+  14.286887  c1 commits metadata: hw 43
+  14.286887  c1 orders-0: isr 1,2,3 → 2,3
+  14.286887  c1 orders-0: leader b1 → b2 in epoch 1, partition epoch 1
+  14.286887  c1 fences b1
+  14.286887  c1 orders-0: isr 2,3 → 3
+  14.286887  c1 orders-0: elr none → 2
+  14.286887  c1 orders-0: leader b2 → b3 in epoch 2, partition epoch 2
+  14.286887  c1 fences b2
+  14.286887  c1 orders-0: isr 3 → none
+  14.286887  c1 orders-0: elr 2 → 2,3
+  14.286887  c1 orders-0: leader b3 → none in epoch 3, partition epoch 3
+  14.286887  c1 fences b3
+  14.287229  b3 is offline of orders-0 in epoch 3: leo 1, hw 0
+  14.287324  b1 is offline of orders-0 in epoch 3: leo 1, hw 0
+  14.287382  b2 is offline of orders-0 in epoch 3: leo 1, hw 0
   16.029161  c1 appends metadata: leo 46 → 51
   16.029490  c3 copies metadata: leo 46 → 51
   16.029539  c2 copies metadata: leo 46 → 51

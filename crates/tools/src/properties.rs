@@ -1,6 +1,6 @@
 //! Settings given as flags or in properties files, and which of them reach the engine.
 
-use replication::base::config::{Kind, Setting};
+use replication::base::config::{Kind, MigrationPolicy, Setting};
 
 use crate::context::Context;
 use crate::failure::{Failure, Outcome};
@@ -35,6 +35,7 @@ pub fn choices(kind: Kind) -> &'static [&'static str] {
         Kind::Acks => &["0", "1", "all"],
         Kind::Isolation => &["read_uncommitted", "read_committed"],
         Kind::GroupProtocol => &["classic", "consumer"],
+        Kind::MigrationPolicy => &MigrationPolicy::NAMES,
         Kind::OffsetReset => &["earliest", "latest", "none"],
         Kind::Millis { .. } | Kind::Int { .. } | Kind::Text => &[],
     }

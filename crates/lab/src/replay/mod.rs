@@ -62,6 +62,8 @@ pub struct Replay {
     runner: Runner,
     /// The names that story lines can refer to.
     declared: Declared,
+    /// For each consumer that does not poll: the facts that the lab read at its last `poll()`.
+    at_last_poll: BTreeMap<String, Facts>,
     /// The engine's controller for each recorded one.
     controllers: BTreeMap<i32, ControllerId>,
     controller_config: ControllerConfig,
@@ -125,6 +127,7 @@ impl Replay {
         let mut replay = Replay {
             runner: Runner::new(seed),
             declared: Declared::default(),
+            at_last_poll: BTreeMap::new(),
             controllers: BTreeMap::new(),
             controller_config: ControllerConfig::default(),
             last_on_kafka: BTreeMap::new(),

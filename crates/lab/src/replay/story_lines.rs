@@ -6,6 +6,7 @@ use replication::base::time::Millis;
 use replication::client::admin::API_TIMEOUT;
 use scenario::language::command::Command;
 use scenario::language::condition::{Condition, Subject, Wanted};
+use scenario::language::group::GroupCommand;
 use scenario::language::txn::TxnCommand;
 use scenario::printed::{Printout, Tool};
 use scenario::reading::unmet;
@@ -24,6 +25,14 @@ impl Replay {
             return Ok(Value::Null);
         };
         self.runner.line(&line, false).map_err(unsupported)?;
+        match &line.command {
+            Command::Group(GroupCommand::Polling { by, on: true }) => drop(self.at_last_poll.remove(by)),
+            Command::Group(GroupCommand::Polling { by, .. }) => self.read_assignment(by),
+            Command::Group(GroupCommand::Unsubscribe { by }) if self.at_last_poll.remove(by).is_some() => {
+                self.read_assignment(by)
+            }
+            _ => {}
+        }
         let tool = match line.command {
             Command::Print(tool) => tool,
             Command::Txn(TxnCommand::AbortHanging { name, .. } | TxnCommand::ForceTerminate { name, .. }) => {
@@ -46,7 +55,23 @@ impl Replay {
         Ok(self.tool_result(printout))
     }
 
+    /// The lab's application reads its assignment and positions after each `poll()`, and reports those until the next.
+    /// A member of the consumer protocol may drop its partitions in between.
+    fn read_assignment(&mut self, consumer: &str) {
+        let assigned = self.fact(consumer, "assigned").unwrap_or_default();
+        let positions = assigned.split(',').map(|partition| (format!("{consumer}.{partition}"), "position"));
+        let facts = positions.chain([(consumer.into(), "assigned")]).filter_map(|(subject, name)| {
+            let value = self.fact(&subject, name)?;
+            Some((subject, BTreeMap::from([(name.into(), value)])))
+        });
+        let facts = facts.collect();
+        self.at_last_poll.insert(consumer.into(), facts);
+    }
+
     fn fact(&self, subject: &str, name: &str) -> Option<String> {
+        if let Some(value) = self.at_last_poll.values().find_map(|facts| facts.get(subject)?.get(name)) {
+            return Some(value.clone());
+        }
         let parsed = Subject::read(subject, (1, 1), &self.declared).ok()?;
         let spec = parsed.facts().iter().find(|spec| spec.name == name)?;
         // No value lies in an empty range, so `unmet` reports the one it finds.

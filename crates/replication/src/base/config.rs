@@ -39,6 +39,7 @@ pub enum Kind {
     Isolation,
     OffsetReset,
     GroupProtocol,
+    MigrationPolicy,
     /// Free text, e.g. a rack name.
     Text,
 }
@@ -205,6 +206,32 @@ impl Value for AutoOffsetReset {
     }
 }
 
+/// In which directions a group with members may change its protocol. Source: ConsumerGroupMigrationPolicy.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum MigrationPolicy {
+    Bidirectional,
+    Upgrade,
+    Downgrade,
+    Disabled,
+}
+
+impl MigrationPolicy {
+    pub const NAMES: [&str; 4] = ["bidirectional", "upgrade", "downgrade", "disabled"];
+}
+
+impl Value for MigrationPolicy {
+    fn parse(text: &str, _: Kind) -> Option<Self> {
+        use MigrationPolicy::*;
+        [Bidirectional, Upgrade, Downgrade, Disabled]
+            .into_iter()
+            .find(|policy| policy.print().eq_ignore_ascii_case(text))
+    }
+
+    fn print(&self) -> String {
+        Self::NAMES[*self as usize].into()
+    }
+}
+
 /// How a consumer takes part in its group.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum GroupProtocol {
@@ -337,6 +364,8 @@ settings! {
             "Upper bound of group.consumer.heartbeat.interval.ms.";
         consumer_assignment_interval: Millis = "1000" "group.consumer.assignment.interval.ms" Kind::Millis { least: 0, most: 15_000 },
             "With group.protocol=consumer: least time between two target assignments.";
+        consumer_migration_policy: MigrationPolicy = "bidirectional" "group.consumer.migration.policy" Kind::MigrationPolicy,
+            "Whether a group with members may change to the consumer protocol (upgrade), and back (downgrade).";
         transaction_log_partitions: i32 = "50" "transaction.state.log.num.partitions" INTERNAL_PARTITIONS,
             "Partitions of __transaction_state; a transactional id hashes to one of them.";
         transaction_log_replication_factor: i32 = "3" "transaction.state.log.replication.factor" COUNT,

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::epoch::LeaderEpoch;
-use super::id::{ClientId, NamedPartition};
+use super::id::{ClientId, NamedPartition, TopicId};
 use super::offset::Offset;
 use super::set::Set;
 
@@ -28,6 +28,14 @@ pub struct CommittedOffset {
     pub offset: Offset,
     /// Leader epoch of the record before, if it was known.
     pub leader_epoch: Option<LeaderEpoch>,
+    /// The coordinator stores it, except in a transaction. Of the clients, only those of the consumer protocol send it.
+    pub topic_id: Option<TopicId>,
+}
+
+impl CommittedOffset {
+    pub fn new(offset: Offset, leader_epoch: Option<LeaderEpoch>) -> Self {
+        CommittedOffset { offset, leader_epoch, topic_id: None }
+    }
 }
 
 /// Source: GroupState.

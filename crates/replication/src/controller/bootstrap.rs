@@ -10,7 +10,7 @@
 use super::{Batch, Controller, Turn};
 use crate::base::config::ConfigResource;
 use crate::base::config::{ControllerConfig, TopicConfig};
-use crate::base::time::{Micros, Millis};
+use crate::base::time::{Micros, Millis, SimTime};
 use crate::base::timer::Timer;
 use crate::log::metadata_record::MetadataRecord;
 use crate::outbox::Delay;
@@ -30,9 +30,12 @@ impl Controller {
             }
             self.write(Batch::of(records), turn);
         }
+        // Sessions start just before the periodic tasks do, so the eighth check finds a silent broker's session expired.
+        // Source: QuorumController.claim; observed on 4.3.1.
+        let claimed_at = SimTime(turn.at.0.saturating_sub(1));
         for (broker, registration) in &self.image.brokers {
             if !registration.fenced {
-                self.sessions.touch(*broker, registration.broker_epoch, turn.at);
+                self.sessions.touch(*broker, registration.broker_epoch, claimed_at);
             }
         }
         turn.out.set_timer(Timer::FenceStaleBroker, turn.session_check_interval());
@@ -132,7 +135,8 @@ mod tests {
             bench.controller.sessions().last_contact(BrokerId(broker), epoch)
         };
         assert_eq!(contact(&bench, 0, bench.epoch(0)), None);
-        assert_eq!(contact(&bench, 1, bench.epoch(1)), Some(SimTime(3_000_000)));
+        // Just before the periodic tasks start, at 3 s.
+        assert_eq!(contact(&bench, 1, bench.epoch(1)), Some(SimTime(2_999_999)));
         bench.unfence(0);
         bench.create("u", &[&[0]], &[]);
         assert_ne!(bench.partition_id("u-0").topic, bench.partition_id("t-0").topic);

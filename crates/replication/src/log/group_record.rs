@@ -21,17 +21,32 @@ pub enum GroupEntry {
     Offset(NamedPartition, Option<CommittedOffset>),
     /// A whole classic group. The other variants describe a group of the consumer protocol, part by part.
     Classic(Option<ClassicMetadata>),
-    Member(MemberId, Option<Subscription>),
+    Member(MemberId, Option<MemberMetadata>),
     /// The group epoch, and the subscribed topics as they were then.
-    Epoch(Option<(i32, TopicSizes)>),
+    Epoch(Option<(i32, SubscribedTopics)>),
     Target(MemberId, Option<Assignment>),
-    /// The group epoch for which the targets were computed, and when.
+    /// The group epoch for which the targets were computed, and when; at time zero if they come from a classic group.
     TargetEpoch(Option<(i32, SimTime)>),
     Current(MemberId, Option<CurrentAssignment>),
 }
 
-/// Id and number of partitions of each topic.
-pub type TopicSizes = Map<Arc<str>, (TopicId, i32)>;
+pub type SubscribedTopics = Map<Arc<str>, TopicLayout>;
+
+/// What a group of the consumer protocol watches of a topic, whatever its assignor. Source: Utils.computeTopicHash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct TopicLayout {
+    pub id: TopicId,
+    pub partitions: i32,
+    /// Partition and rack of each replica that has one, sorted.
+    pub racks: Vec<(i32, Arc<str>)>,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct MemberMetadata {
+    pub subscription: Subscription,
+    /// Only of a member that still speaks the classic protocol.
+    pub classic_session_timeout: Option<Millis>,
+}
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Subscription {
@@ -80,7 +95,7 @@ impl GroupRecord {
             }
             GroupEntry::Classic(group) => ("generation", group.as_ref().map(|group| group.generation.to_string())),
             GroupEntry::Member(_, member) => {
-                ("member", member.as_ref().map(|member| member.topics.iter().as_slice().join(",")))
+                ("member", member.as_ref().map(|member| member.subscription.topics.iter().as_slice().join(",")))
             }
             GroupEntry::Epoch(epoch) => ("epoch", epoch.as_ref().map(|(epoch, _)| epoch.to_string())),
             GroupEntry::Target(_, target) => ("target", target.as_ref().map(|target| list(&mut target.iter()))),

@@ -1,7 +1,7 @@
 //! Requests to a group coordinator: membership in both protocols, and committed offsets.
 //!
-//! Simplified: one group in each request, one error for all its partitions, and topics by name. A heartbeat of the
-//! consumer protocol always has all its fields, where Kafka leaves out those that have not changed.
+//! Simplified: one group in each request, only the first error of its partitions, and assignments by topic name. A
+//! heartbeat of the consumer protocol always has all its fields, where Kafka leaves out those that have not changed.
 
 use std::sync::Arc;
 
@@ -98,6 +98,8 @@ pub struct OffsetCommitResponse {
 pub struct OffsetFetchRequest {
     pub group: Arc<str>,
     pub partitions: Assignment,
+    /// As the consumer protocol asks. An offset of an earlier topic of the same name is then left out.
+    pub by_topic_id: bool,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

@@ -268,6 +268,7 @@ static CONSUMER: &[FactSpec] = &[
             "CommitFailedException",
             "RebalanceInProgressException",
             "RetriableCommitFailedException",
+            "StaleMemberEpochException",
             "TimeoutException",
             "KafkaException",
         ],

@@ -70,17 +70,6 @@ impl Runner {
         if !is_subscribed(id) && cluster.consumer(id).is_some_and(|consumer| !consumer.assigned().is_empty()) {
             return Err(StoryError::new(Code::NotPossible, at, "subscribe", SUBSCRIBE_OR_ASSIGN));
         }
-        let Some((_, name, own)) = cluster.group_consumers().find(|(other, ..)| *other == id) else { return Ok(()) };
-        let members = cluster.group(name).map(|group| group.members).unwrap_or_default();
-        let is_mixed = cluster.group_consumers().any(|(other, group, config)| {
-            let is_member = is_subscribed(other) || members.iter().any(|member| member.id.client == other);
-            group == name && config.group_protocol != own.group_protocol && is_member
-        });
-        if is_mixed {
-            let reason =
-                "Kafka lets members of both protocols share a group, the model does not; let the others leave first";
-            return Err(StoryError::new(Code::NotPossible, at, "subscribe", reason));
-        }
         Ok(())
     }
 
@@ -90,9 +79,7 @@ impl Runner {
         offsets: Vec<(NamedPartition, i64)>,
         at: At,
     ) -> Result<ErrorCode, StoryError> {
-        let offsets = offsets
-            .into_iter()
-            .map(|(name, offset)| (name, CommittedOffset { offset: Offset(offset), leader_epoch: None }));
+        let offsets = offsets.into_iter().map(|(name, offset)| (name, CommittedOffset::new(Offset(offset), None)));
         let request = OffsetCommitRequest {
             group: group.into(),
             member: None,

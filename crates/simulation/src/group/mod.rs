@@ -61,16 +61,21 @@ impl GroupSummary {
 pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
     match membership {
         Membership::Classic(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
-            // Source: GroupMetadataManager.describeGroups, which names assignments of a stable group only.
-            let assigned =
-                Vec::from_iter(member.assignment.iter().filter(|_| group.state == GroupState::Stable).cloned());
+            // During a rebalance that is the last assignment. Source: ClassicGroupMember.describeNoMetadata.
+            let assigned = Vec::from_iter(member.assignment.iter().cloned());
             MemberSummary { id: *id, epoch: group.generation, target: assigned.clone(), assigned }
         })),
-        Membership::Consumer(group) => Vec::from_iter(group.members.iter().map(|(id, member)| MemberSummary {
-            id: *id,
-            epoch: member.current.epoch,
-            assigned: member.current.assigned.keys().cloned().collect(),
-            target: member.target.iter().flatten().cloned().collect(),
+        Membership::Consumer(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
+            MemberSummary {
+                id: *id,
+                epoch: member.current.epoch,
+                // With what it has yet to give up. Source: ConsumerGroupMember.asConsumerGroupDescribeMember.
+                assigned: Set::from_iter(member.current.assigned.keys().chain(member.current.revoking.keys()))
+                    .into_iter()
+                    .cloned()
+                    .collect(),
+                target: member.target.iter().flatten().cloned().collect(),
+            }
         })),
     }
 }

@@ -5,10 +5,12 @@ use replication::base::id::{ClientId, NamedPartition, NodeId};
 use replication::client::consumer::Consumer;
 use replication::client::consumer::group::Phase;
 use replication::client::consumer::subscription::{AssignedPartition, FetchState};
+use replication::client::producer::txn::SessionState;
 
 use super::members_of;
 use crate::cluster::Cluster;
 use crate::settle::NotSettled;
+use crate::txn;
 
 #[inline(never)]
 pub(crate) fn unsettled(cluster: &Cluster, open: &mut Vec<NotSettled>) {
@@ -42,7 +44,8 @@ fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option
     listed.retain(|member| member.id.client == client);
     let Some((consumer, own)) = consumer.zip(consumer.and_then(Consumer::group)) else { return listed.is_empty() };
     let lacks_position =
-        consumer.assigned().values().any(|one| one.state == FetchState::Initializing && !one.is_paused);
+        consumer.assigned().values().any(|one| one.state == FetchState::Initializing && !one.is_paused)
+            && !waits_for_open_transaction(cluster, name, consumer);
     match listed.as_slice() {
         _ if own.is_busy() || lacks_position => false,
         [] => own.phase != Phase::Stable,
@@ -56,6 +59,21 @@ fn agrees_with_coordinator(cluster: &Cluster, client: ClientId, consumer: Option
         }
         _ => false,
     }
+}
+
+/// Whether the coordinator withholds the member's offsets for a transaction that only its application can end.
+fn waits_for_open_transaction(cluster: &Cluster, group: &str, consumer: &Consumer) -> bool {
+    let mut sessions = cluster.slots.keys().filter_map(|node| txn::session(cluster, node.client()?));
+    sessions.any(|session| {
+        let pending = || {
+            cluster
+                .coordinated_group(group)?
+                .pending
+                .get(&txn::describe(cluster, &session.transactional_id)?.metadata.producer.id)
+        };
+        session.state == SessionState::InTransaction
+            && pending().is_some_and(|pending| pending.keys().any(|name| consumer.assigned().contains_key(name)))
+    })
 }
 
 fn behind(

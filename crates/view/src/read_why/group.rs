@@ -181,8 +181,10 @@ impl Asking<'_> {
             Membership::Classic(group) if group.state == GroupState::PreparingRebalance => (Api::JoinGroup, Vec::new()),
             Membership::Classic(_) => (Api::SyncGroup, Vec::new()),
             Membership::Consumer(group) => {
-                let current = Some(&group.members[&id].current).filter(|current| !current.has_reached(group.epoch))?;
-                (Api::ConsumerGroupHeartbeat, current.revoking.keys().map(ToString::to_string).collect())
+                let member = group.members.get(&id).filter(|member| !member.current.has_reached(group.epoch))?;
+                let is_classic = member.metadata.classic_session_timeout.is_some();
+                let api = if is_classic { Api::JoinGroup } else { Api::ConsumerGroupHeartbeat };
+                (api, member.current.revoking.keys().map(ToString::to_string).collect())
             }
         };
         let (client, consumer) = (id.client, id.client.label(self.cluster));

@@ -121,11 +121,14 @@ impl ClassicGroup {
         self.members.values().map(|member| member.subscription.rebalance_timeout).max().unwrap_or(Millis(0))
     }
 
-    fn prepare_rebalance(&mut self, turn: &mut Turn<'_>) {
+    pub(super) fn prepare_rebalance(&mut self, turn: &mut Turn<'_>) {
         match self.state {
             GroupState::PreparingRebalance => return,
             GroupState::Empty => self.delay_join(turn, self.rebalance_timeout()),
             _ => turn.schedule(Deadline::Join, self.rebalance_timeout()),
+        }
+        if self.state == GroupState::CompletingRebalance {
+            self.members = self.members_with(&Map::new());
         }
         self.fail_parked(turn, ErrorCode::RebalanceInProgress);
         self.unsynced = Set::new();
@@ -301,7 +304,7 @@ impl ClassicGroup {
                     self.leave(turn, id, RebalanceCause::TooSlow);
                 }
             }
-            (Deadline::Session(_) | Deadline::Revocation(_), _) => {}
+            (Deadline::Session(_) | Deadline::Revocation(_) | Deadline::MemberSync(_), _) => {}
         }
     }
 }

@@ -9,15 +9,16 @@
 use super::turn::{Deadline, Turn};
 use super::uniform_assignor;
 use crate::base::error_code::ErrorCode;
-use crate::base::group::{Assignment, GroupState, MemberId};
+use crate::base::group::{Assignment, GroupState, MemberId, Topics};
 use crate::base::group_event::RebalanceCause;
 use crate::base::id::{NamedPartition, TopicPartition};
 use crate::base::map::Map;
 use crate::base::rule::Rule;
+use crate::base::sort::sort;
 use crate::base::time::SimTime;
-use crate::log::group_record::{CurrentAssignment, GroupEntry, Subscription, TopicSizes};
+use crate::log::group_record::{CurrentAssignment, GroupEntry, MemberMetadata, SubscribedTopics, TopicLayout};
 use crate::message::group::{
-    ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, OffsetCommitRequest,
+    ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, OffsetCommitRequest,
 };
 use crate::quorum::image::MetadataImage;
 
@@ -27,13 +28,13 @@ pub struct ConsumerGroup {
     /// The group epoch for which the targets were computed.
     pub assignment_epoch: i32,
     assigned_at: Option<SimTime>,
-    topics: TopicSizes,
+    topics: SubscribedTopics,
     pub members: Map<MemberId, Member>,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Member {
-    pub subscription: Subscription,
+    pub metadata: MemberMetadata,
     pub target: Option<Assignment>,
     pub current: CurrentAssignment,
 }
@@ -71,14 +72,16 @@ impl ConsumerGroup {
 
     pub(super) fn apply(&mut self, entry: &GroupEntry) {
         match entry.clone() {
-            GroupEntry::Member(id, Some(subscription)) => {
+            GroupEntry::Member(id, Some(metadata)) => {
                 let (target, current) =
                     self.members.remove(&id).map(|known| (known.target, known.current)).unwrap_or_default();
-                self.members.insert(id, Member { subscription, target, current });
+                self.members.insert(id, Member { metadata, target, current });
             }
             GroupEntry::Member(id, None) => drop(self.members.remove(&id)),
             GroupEntry::Epoch(Some((epoch, topics))) => (self.epoch, self.topics) = (epoch, topics),
-            GroupEntry::TargetEpoch(Some((epoch, at))) => (self.assignment_epoch, self.assigned_at) = (epoch, Some(at)),
+            GroupEntry::TargetEpoch(Some((epoch, at))) => {
+                (self.assignment_epoch, self.assigned_at) = (epoch, Some(at).filter(|at| *at > SimTime::ZERO))
+            }
             GroupEntry::Target(id, target) => {
                 if let Some(member) = self.members.get_mut(&id) {
                     member.target = target;
@@ -93,7 +96,7 @@ impl ConsumerGroup {
         }
     }
 
-    fn write(&mut self, turn: &mut Turn<'_>, entry: GroupEntry) {
+    pub(super) fn write(&mut self, turn: &mut Turn<'_>, entry: GroupEntry) {
         self.apply(&entry);
         turn.entries.push(entry);
     }
@@ -105,20 +108,15 @@ impl ConsumerGroup {
     ) -> Result<ConsumerGroupHeartbeatResponse, ErrorCode> {
         let id = request.member;
         self.validate_heartbeat(request)?;
-        if request.member_epoch == LEAVE_EPOCH {
-            self.remove(turn, id, RebalanceCause::Left);
-        } else {
-            self.update_subscription(turn, id, &request.subscription);
-            self.maybe_update_targets(turn);
-            self.reconcile(turn, id, &request.owned);
-            turn.schedule(Deadline::Session(id), turn.config.broker().consumer_session_timeout);
-        }
-        let current = self.members.get(&id).map(|member| &member.current);
+        let metadata = MemberMetadata { subscription: request.subscription.clone(), classic_session_timeout: None };
+        self.update_member(turn, id, metadata, &request.owned);
+        turn.schedule(Deadline::Session(id), turn.config.broker().consumer_session_timeout);
+        let current = &self.members[&id].current;
         Ok(ConsumerGroupHeartbeatResponse {
             error: ErrorCode::None,
-            member_epoch: current.map_or(LEAVE_EPOCH, |current| current.epoch),
+            member_epoch: current.epoch,
             heartbeat_interval: turn.config.broker().consumer_heartbeat_interval,
-            assignment: current.iter().flat_map(|current| current.assigned.keys().cloned()).collect(),
+            assignment: current.assigned.keys().cloned().collect(),
         })
     }
 
@@ -130,39 +128,57 @@ impl ConsumerGroup {
         let current = &self.members.get(&request.member).ok_or(ErrorCode::UnknownMemberId)?.current;
         let missed_an_answer =
             epoch == current.previous_epoch && request.owned.iter().all(|owned| current.assigned.contains_key(owned));
-        if epoch == LEAVE_EPOCH || epoch == current.epoch || missed_an_answer {
-            Ok(())
-        } else {
-            Err(ErrorCode::FencedMemberEpoch)
-        }
+        if epoch == current.epoch || missed_an_answer { Ok(()) } else { Err(ErrorCode::FencedMemberEpoch) }
     }
 
-    fn update_subscription(&mut self, turn: &mut Turn<'_>, id: MemberId, subscription: &Subscription) {
-        let known = self.members.get(&id).map(|member| member.subscription.clone());
-        if known.as_ref() != Some(subscription) {
-            self.write(turn, GroupEntry::Member(id, Some(subscription.clone())));
-        }
-        match known {
-            None => self.bump_epoch(turn, RebalanceCause::Joined, Some(id)),
-            Some(known) if known.topics != subscription.topics => {
-                self.bump_epoch(turn, RebalanceCause::Rejoined, Some(id))
+    /// Adds or updates a member, and moves it one step towards its target.
+    pub(super) fn update_member(
+        &mut self,
+        turn: &mut Turn<'_>,
+        id: MemberId,
+        metadata: MemberMetadata,
+        owned: &Assignment,
+    ) {
+        let known = self.members.get(&id).map(|member| &member.metadata);
+        let cause = match known {
+            None => Some(RebalanceCause::Joined),
+            Some(known) => {
+                (known.subscription.topics != metadata.subscription.topics).then_some(RebalanceCause::Rejoined)
             }
-            Some(_) if self.subscribed_topics(turn.image) != self.topics => {
+        };
+        if known != Some(&metadata) {
+            self.write(turn, GroupEntry::Member(id, Some(metadata)));
+        }
+        match cause {
+            Some(cause) => self.bump_epoch(turn, cause, Some(id)),
+            None if self.subscribed_topics(turn.image) != self.topics => {
                 self.bump_epoch(turn, RebalanceCause::TopicsChanged, None)
             }
-            Some(_) => {}
+            None => {}
+        }
+        self.maybe_update_targets(turn);
+        if cause == Some(RebalanceCause::Rejoined) || !self.members[&id].current.has_reached(self.assignment_epoch) {
+            self.reconcile(turn, id, owned);
         }
     }
 
-    fn subscribed_topics(&self, image: &MetadataImage) -> TopicSizes {
-        let names = self.members.values().flat_map(|member| &member.subscription.topics);
-        let sizes = names.filter_map(|name| {
-            let id = *image.topic_ids.get(name)?;
-            let (last, _) =
-                image.partitions.range(TopicPartition::new(id, 0)..=TopicPartition::new(id, i32::MAX)).next_back()?;
-            Some((name.clone(), (id, last.partition + 1)))
+    pub(super) fn subscribed_topics(&self, image: &MetadataImage) -> SubscribedTopics {
+        let names: Topics =
+            self.members.values().flat_map(|member| &member.metadata.subscription.topics).cloned().collect();
+        let layouts = names.into_iter().filter_map(|name| {
+            let id = *image.topic_ids.get(&name)?;
+            let mut layout = TopicLayout { id, partitions: 0, racks: Vec::new() };
+            for (partition, record) in
+                image.partitions.range(TopicPartition::new(id, 0)..=TopicPartition::new(id, i32::MAX))
+            {
+                let racks = record.replicas.iter().filter_map(|broker| image.brokers.get(broker)?.rack.clone());
+                layout.racks.extend(racks.map(|rack| (partition.partition, rack)));
+                layout.partitions += 1;
+            }
+            sort(&mut layout.racks);
+            Some((name, layout)).filter(|(_, layout)| layout.partitions > 0)
         });
-        sizes.collect()
+        layouts.collect()
     }
 
     fn bump_epoch(&mut self, turn: &mut Turn<'_>, cause: RebalanceCause, member: Option<MemberId>) {
@@ -178,7 +194,7 @@ impl ConsumerGroup {
         let members = self
             .members
             .values()
-            .map(|member| (&member.subscription.topics, member.target.clone().unwrap_or_default()));
+            .map(|member| (&member.metadata.subscription.topics, member.target.clone().unwrap_or_default()));
         let targets = uniform_assignor::assign(members.collect(), &self.topics);
         for (id, target) in Vec::from_iter(self.members.keys().copied().zip(targets)) {
             if self.members[&id].target.as_ref() != Some(&target) {
@@ -189,29 +205,27 @@ impl ConsumerGroup {
     }
 
     fn reconcile(&mut self, turn: &mut Turn<'_>, id: MemberId, owned: &Assignment) {
-        let Member { current, target, subscription } = &self.members[&id];
-        if current.has_reached(self.assignment_epoch)
-            || current.revoking.keys().any(|partition| owned.contains(partition))
-        {
+        let Member { current, target, metadata } = &self.members[&id];
+        if current.revoking.keys().any(|partition| owned.contains(partition)) {
             return;
         }
-        let target = target.clone().unwrap_or_default();
+        // The target may be older than the subscription, or than the deletion of a topic.
+        let mut target = target.clone().unwrap_or_default();
+        target.retain(|name| {
+            metadata.subscription.topics.contains(&name.topic) && turn.image.topic_ids.contains_key(&name.topic)
+        });
         let (assigned, revoking): (Map<_, _>, Map<_, _>) =
             current.assigned.clone().into_iter().partition(|(partition, _)| target.contains(partition));
         let mut next = CurrentAssignment { assigned, previous_epoch: current.epoch, ..CurrentAssignment::default() };
         if revoking.keys().any(|partition| owned.contains(partition)) {
             // It stays in its epoch, and gains nothing, until it has confirmed this.
             (next.epoch, next.revoking) = (current.epoch, revoking);
-            turn.schedule(Deadline::Revocation(id), subscription.rebalance_timeout);
+            turn.schedule(Deadline::Revocation(id), metadata.subscription.rebalance_timeout);
         } else {
             next.epoch = self.assignment_epoch;
             turn.cancel(Deadline::Revocation(id));
             for partition in target.into_iter().filter(|partition| !current.assigned.contains_key(partition)) {
-                let is_held = self
-                    .members
-                    .iter()
-                    .any(|(other, member)| *other != id && member.current.held_since(&partition).is_some());
-                if is_held && turn.config.rules.on(Rule::RevocationComesFirst) {
+                if self.is_held_by_another(id, &partition) && turn.config.rules.on(Rule::RevocationComesFirst) {
                     next.awaits_release = true;
                 } else {
                     next.assigned.insert(partition, next.epoch);
@@ -223,35 +237,33 @@ impl ConsumerGroup {
         }
     }
 
-    fn remove(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) {
+    pub(super) fn remove(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) {
         for tombstone in [GroupEntry::Current(id, None), GroupEntry::Target(id, None), GroupEntry::Member(id, None)] {
             self.write(turn, tombstone);
         }
         turn.cancel(Deadline::Session(id));
         turn.cancel(Deadline::Revocation(id));
+        turn.cancel(Deadline::MemberSync(id));
         self.bump_epoch(turn, cause, Some(id));
     }
 
-    pub(super) fn expire(&mut self, turn: &mut Turn<'_>, deadline: Deadline) {
-        match deadline {
-            Deadline::Session(id) => self.remove(turn, id, RebalanceCause::SessionExpired),
-            Deadline::Revocation(id) => self.remove(turn, id, RebalanceCause::TooSlow),
-            Deadline::Join | Deadline::Sync => {}
-        }
+    pub(super) fn is_held_by_another(&self, id: MemberId, partition: &NamedPartition) -> bool {
+        self.members.iter().any(|(other, member)| *other != id && member.current.held_since(partition).is_some())
     }
 
     pub(super) fn start_deadlines(&self, turn: &mut Turn<'_>) {
         for (id, member) in &self.members {
             turn.schedule(Deadline::Session(*id), turn.config.broker().consumer_session_timeout);
             if !member.current.revoking.is_empty() {
-                turn.schedule(Deadline::Revocation(*id), member.subscription.rebalance_timeout);
+                turn.schedule(Deadline::Revocation(*id), member.metadata.subscription.rebalance_timeout);
             }
         }
     }
 
     /// An older epoch will do for partitions that the member has held since. Source: ConsumerGroup.validateOffsetCommit; KIP-1251.
     pub(super) fn validate_commit(&self, request: &OffsetCommitRequest) -> Result<(), ErrorCode> {
-        let current = &request.member.and_then(|id| self.members.get(&id)).ok_or(ErrorCode::UnknownMemberId)?.current;
+        let Member { current, metadata, .. } =
+            request.member.and_then(|id| self.members.get(&id)).ok_or(ErrorCode::UnknownMemberId)?;
         let epoch = request.generation;
         let held_them = request
             .offsets
@@ -259,6 +271,8 @@ impl ConsumerGroup {
             .all(|(partition, _)| current.held_since(partition).is_some_and(|since| since <= epoch));
         if epoch == current.epoch || (epoch < current.epoch && held_them) {
             Ok(())
+        } else if metadata.classic_session_timeout.is_some() {
+            Err(ErrorCode::IllegalGeneration)
         } else {
             Err(ErrorCode::StaleMemberEpoch)
         }

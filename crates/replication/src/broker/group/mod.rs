@@ -11,6 +11,7 @@
 
 pub mod classic;
 pub mod consumer;
+mod migration;
 mod requests;
 pub mod store;
 #[cfg(test)]
@@ -271,10 +272,7 @@ impl Broker {
         let Some((_, name, deadline)) = self.shard_mut(id).next_deadline() else { return };
         self.operate_on_group(context, id, &name, None, &|group, turn| {
             turn.cancel(deadline);
-            match &mut group.membership {
-                Membership::Classic(group) => group.expire(turn, deadline),
-                Membership::Consumer(group) => group.expire(turn, deadline),
-            }
+            group.expire(turn, deadline);
         });
     }
 

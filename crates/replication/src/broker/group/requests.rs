@@ -6,20 +6,21 @@
 //! Source: GroupCoordinatorService, GroupCoordinatorShard, OffsetMetadataManager.
 
 use super::classic::{ClassicGroup, join_error, sync_error};
-use super::consumer::ConsumerGroup;
 use super::store::{Group, Membership};
-use super::turn::{Deferred, Turn};
+use super::turn::{Deadline, Deferred, Turn};
 use crate::base::error_code::ErrorCode;
-use crate::base::group::{Assignment, GroupState, NO_GENERATION};
+use crate::base::group::{Assignment, CommittedOffset, GroupState, MemberId, NO_GENERATION};
 use crate::base::group_event::RebalanceCause;
-use crate::base::id::{NamedPartition, TopicPartition};
+use crate::base::id::{NamedPartition, TopicId, TopicPartition};
 use crate::base::time::Millis;
 use crate::broker::delayed::Requester;
 use crate::log::group_record::GroupEntry;
 use crate::message::group::{
-    ConsumerGroupHeartbeatResponse, JOIN_EPOCH, OffsetCommitRequest, OffsetCommitResponse, OffsetFetchResponse,
+    ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse, JOIN_EPOCH, LEAVE_EPOCH, OffsetCommitRequest,
+    OffsetCommitResponse, OffsetFetchRequest, OffsetFetchResponse,
 };
 use crate::message::{Api, Request, Response};
+use crate::quorum::image::MetadataImage;
 
 pub(super) fn error_response(api: Api, error: ErrorCode) -> Response {
     match api {
@@ -46,6 +47,20 @@ pub(super) fn error_response(api: Api, error: ErrorCode) -> Response {
     }
 }
 
+/// The id of the topic for which an offset is committed, or why that partition is refused.
+fn topic_id_for(
+    image: &MetadataImage,
+    name: &NamedPartition,
+    committed: &CommittedOffset,
+) -> Result<TopicId, ErrorCode> {
+    let id = image.topic_ids.get(&name.topic).copied();
+    if committed.topic_id.is_some() && committed.topic_id != id {
+        return Err(ErrorCode::UnknownTopicId);
+    }
+    id.filter(|id| image.partitions.contains_key(&TopicPartition::new(*id, name.partition)))
+        .ok_or(ErrorCode::UnknownTopicOrPartition)
+}
+
 impl Group {
     pub(super) fn handle(&mut self, turn: &mut Turn<'_>, from: Requester, request: &Request) -> Result<(), ErrorCode> {
         let response = match request {
@@ -56,23 +71,30 @@ impl Group {
                 {
                     return Err(ErrorCode::InvalidSessionTimeout);
                 }
-                if join.member.is_none() && self.classic().is_err() {
-                    self.change_protocol(turn, Membership::default())?;
+                match &mut self.membership {
+                    Membership::Consumer(group) if !group.members.is_empty() => {
+                        return group.classic_join(turn, from, join);
+                    }
+                    Membership::Consumer(_) if join.member.is_none() => {
+                        self.replace_membership(turn, Membership::default())
+                    }
+                    _ => {}
                 }
                 return self.classic()?.join(turn, from, join);
             }
-            Request::SyncGroup(sync) => return self.classic()?.sync(turn, from, sync),
-            Request::Heartbeat(heartbeat) => Response::Heartbeat(self.classic()?.heartbeat(turn, heartbeat)?),
+            Request::SyncGroup(sync) => match &mut self.membership {
+                Membership::Classic(group) => return group.sync(turn, from, sync),
+                Membership::Consumer(group) => group.classic_sync(turn, &sync.from)?,
+            },
+            Request::Heartbeat(heartbeat) => Response::Heartbeat(match &self.membership {
+                Membership::Classic(group) => group.heartbeat(turn, heartbeat)?,
+                Membership::Consumer(group) => group.classic_heartbeat(turn, heartbeat)?,
+            }),
             Request::LeaveGroup(leave) => {
-                Response::LeaveGroup(self.classic()?.leave(turn, leave.member, RebalanceCause::Left))
+                Response::LeaveGroup(self.remove_member(turn, leave.member, RebalanceCause::Left))
             }
             Request::ConsumerGroupHeartbeat(heartbeat) => {
-                if heartbeat.member_epoch == JOIN_EPOCH && self.classic().is_ok() {
-                    self.change_protocol(turn, Membership::Consumer(ConsumerGroup::default()))?;
-                    turn.exists = true;
-                }
-                let Membership::Consumer(group) = &mut self.membership else { return Err(ErrorCode::GroupIdNotFound) };
-                Response::ConsumerGroupHeartbeat(group.heartbeat(turn, heartbeat)?)
+                Response::ConsumerGroupHeartbeat(self.consumer_heartbeat(turn, heartbeat)?)
             }
             Request::OffsetCommit(commit) => Response::OffsetCommit(self.commit(turn, commit, false)?),
             Request::TxnOffsetCommit(request) => match self.commit(turn, &request.commit, true) {
@@ -81,7 +103,7 @@ impl Group {
                 }
                 result => Response::TxnOffsetCommit(result?),
             },
-            Request::OffsetFetch(fetch) => self.fetch_offsets(&fetch.partitions),
+            Request::OffsetFetch(fetch) => self.fetch_offsets(turn.image, fetch),
             Request::DeleteGroups(_) if !turn.exists => Response::DeleteGroups(ErrorCode::GroupIdNotFound),
             Request::DeleteGroups(_) if !self.is_empty() => Response::DeleteGroups(ErrorCode::NonEmptyGroup),
             Request::DeleteGroups(_) => {
@@ -107,33 +129,72 @@ impl Group {
         }
     }
 
-    /// Deletes an empty group but for its offsets. Differs: Kafka also converts a group that has members.
-    fn change_protocol(&mut self, turn: &mut Turn<'_>, to: Membership) -> Result<(), ErrorCode> {
-        if !self.is_empty() {
-            return Err(ErrorCode::InconsistentGroupProtocol);
+    fn consumer_heartbeat(
+        &mut self,
+        turn: &mut Turn<'_>,
+        request: &ConsumerGroupHeartbeatRequest,
+    ) -> Result<ConsumerGroupHeartbeatResponse, ErrorCode> {
+        if request.member_epoch == JOIN_EPOCH {
+            self.upgrade(turn)?;
         }
-        if std::mem::take(&mut turn.exists) {
-            turn.entries.extend(self.membership.tombstones());
+        let Membership::Consumer(group) = &mut self.membership else { return Err(ErrorCode::GroupIdNotFound) };
+        if request.member_epoch != LEAVE_EPOCH {
+            return group.heartbeat(turn, request);
         }
-        turn.deadlines.clear();
-        self.membership = to;
-        Ok(())
+        match self.remove_member(turn, request.member, RebalanceCause::Left) {
+            ErrorCode::None => Ok(ConsumerGroupHeartbeatResponse {
+                error: ErrorCode::None,
+                member_epoch: LEAVE_EPOCH,
+                heartbeat_interval: turn.config.broker().consumer_heartbeat_interval,
+                assignment: Assignment::new(),
+            }),
+            error => Err(error),
+        }
     }
 
-    /// Only the sender is checked. An offset may go back, or lie beyond the end of its partition.
+    fn remove_member(&mut self, turn: &mut Turn<'_>, id: MemberId, cause: RebalanceCause) -> ErrorCode {
+        if !self.downgrade_without(turn, id, cause) {
+            match &mut self.membership {
+                Membership::Classic(group) => return group.leave(turn, id, cause),
+                Membership::Consumer(group) if group.members.contains_key(&id) => group.remove(turn, id, cause),
+                Membership::Consumer(_) => return ErrorCode::UnknownMemberId,
+            }
+        }
+        ErrorCode::None
+    }
+
+    pub(super) fn expire(&mut self, turn: &mut Turn<'_>, deadline: Deadline) {
+        let (id, cause) = match (&mut self.membership, deadline) {
+            (Membership::Classic(group), _) => return group.expire(turn, deadline),
+            (_, Deadline::Session(id)) => (id, RebalanceCause::SessionExpired),
+            (_, Deadline::Revocation(id) | Deadline::MemberSync(id)) => (id, RebalanceCause::TooSlow),
+            (_, Deadline::Join | Deadline::Sync) => return,
+        };
+        self.remove_member(turn, id, cause);
+    }
+
+    /// Only the sender is checked. An offset may go back, or lie beyond the end of its partition. If some
+    /// partitions are unknown, the others are committed all the same. Source: KafkaApis.handleOffsetCommitRequest.
     fn commit(
         &mut self,
         turn: &mut Turn<'_>,
         request: &OffsetCommitRequest,
         is_transactional: bool,
     ) -> Result<OffsetCommitResponse, ErrorCode> {
-        let is_known = |name: &NamedPartition| {
-            let topic = turn.image.topic_ids.get(&name.topic);
-            topic.is_some_and(|id| turn.image.partitions.contains_key(&TopicPartition::new(*id, name.partition)))
-        };
-        if !request.offsets.iter().all(|(name, _)| is_known(name)) {
-            return Err(ErrorCode::UnknownTopicOrPartition);
+        let (mut accepted, mut error) = (Vec::new(), ErrorCode::None);
+        for (name, committed) in &request.offsets {
+            match topic_id_for(turn.image, name, committed) {
+                Ok(id) => accepted.push((
+                    name.clone(),
+                    CommittedOffset { topic_id: (!is_transactional).then_some(id), ..*committed },
+                )),
+                Err(refusal) => error = refusal,
+            }
         }
+        if accepted.is_empty() && error.is_error() {
+            return Err(error);
+        }
+        let request = &OffsetCommitRequest { offsets: accepted, group: request.group.clone(), ..*request };
         let needs_no_member = self.is_empty() || (is_transactional && request.member.is_none());
         match &self.membership {
             _ if request.generation == NO_GENERATION && needs_no_member => turn.exists = true,
@@ -151,15 +212,22 @@ impl Group {
         }
         turn.entries
             .extend(request.offsets.iter().map(|(name, offset)| GroupEntry::Offset(name.clone(), Some(*offset))));
-        Ok(OffsetCommitResponse { error: ErrorCode::None })
+        Ok(OffsetCommitResponse { error })
     }
 
-    fn fetch_offsets(&self, partitions: &Assignment) -> Response {
+    fn fetch_offsets(&self, image: &MetadataImage, request: &OffsetFetchRequest) -> Response {
+        let partitions = &request.partitions;
         if self.pending.values().any(|pending| partitions.iter().any(|name| pending.contains_key(name))) {
             return error_response(Api::OffsetFetch, ErrorCode::UnstableOffsetCommit);
         }
-        let offsets =
-            partitions.iter().map(|name| (name.clone(), self.offsets.get(name).map(|stored| stored.committed)));
+        let offsets = partitions.iter().map(|name| {
+            // Source: OffsetMetadataManager.isMismatchedTopicId.
+            let asked = image.topic_ids.get(&name.topic).filter(|_| request.by_topic_id);
+            let matches = |committed: &CommittedOffset| {
+                committed.topic_id.zip(asked).is_none_or(|(stored, asked)| stored == *asked)
+            };
+            (name.clone(), self.offsets.get(name).map(|stored| stored.committed).filter(matches))
+        });
         Response::OffsetFetch(OffsetFetchResponse { error: ErrorCode::None, offsets: offsets.collect() })
     }
 

@@ -74,14 +74,24 @@ impl Membership {
     pub fn topics_of(&self, member: MemberId) -> Option<&Topics> {
         Some(match self {
             Membership::Classic(group) => &group.members.get(&member)?.subscription.topics,
-            Membership::Consumer(group) => &group.members.get(&member)?.subscription.topics,
+            Membership::Consumer(group) => &group.members.get(&member)?.metadata.subscription.topics,
         })
     }
 
     pub(super) fn tombstones(&self) -> Vec<GroupEntry> {
         match self {
             Membership::Classic(_) => vec![GroupEntry::Classic(None)],
-            Membership::Consumer(_) => vec![GroupEntry::TargetEpoch(None), GroupEntry::Epoch(None)],
+            Membership::Consumer(group) => {
+                let ids = || group.members.keys().copied();
+                let assignments =
+                    ids().map(|id| GroupEntry::Current(id, None)).chain(ids().map(|id| GroupEntry::Target(id, None)));
+                let members = ids().map(|id| GroupEntry::Member(id, None));
+                assignments
+                    .chain([GroupEntry::TargetEpoch(None)])
+                    .chain(members)
+                    .chain([GroupEntry::Epoch(None)])
+                    .collect()
+            }
         }
     }
 }
@@ -131,7 +141,7 @@ impl GroupStore {
                 offsets.insert(partition.clone(), StoredOffset { committed: *committed, record });
             }
             (GroupEntry::Classic(Some(metadata)), membership) => *membership = Membership::Classic(metadata.into()),
-            // Offsets outlive the tombstone of an empty group that changes its protocol.
+            // Offsets outlive the tombstone of a group that changes its protocol.
             (GroupEntry::Classic(None) | GroupEntry::Epoch(None), membership) => {
                 *membership = Membership::default();
                 if group.offsets.is_empty() && group.pending.values().all(Map::is_empty) {

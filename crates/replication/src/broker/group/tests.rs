@@ -13,7 +13,9 @@ use crate::base::id::{BrokerId, ClientId, CorrelationId, NamedPartition, NodeId}
 use crate::base::offset::Offset;
 use crate::base::time::{Millis, SimTime};
 use crate::broker::delayed::Requester;
-use crate::log::group_record::{ClassicMember, ClassicMetadata, CurrentAssignment, GroupEntry, Subscription};
+use crate::log::group_record::{
+    ClassicMember, ClassicMetadata, CurrentAssignment, GroupEntry, MemberMetadata, Subscription,
+};
 use crate::message::group::OffsetCommitRequest;
 use crate::message::{Connection, Purpose, Request};
 
@@ -82,11 +84,14 @@ fn an_older_member_epoch_counts_only_for_a_partition_held_since() {
     let partition = |partition| NamedPartition { topic: "t".into(), partition };
     let current = CurrentAssignment { epoch: 10, assigned: [(partition(0), 7)].into(), ..CurrentAssignment::default() };
     let mut group = ConsumerGroup::default();
-    group.apply(&GroupEntry::Member(MEMBER, Some(subscription())));
+    group.apply(&GroupEntry::Member(
+        MEMBER,
+        Some(MemberMetadata { subscription: subscription(), classic_session_timeout: None }),
+    ));
     group.apply(&GroupEntry::Current(MEMBER, Some(current)));
     let stale = Err(ErrorCode::StaleMemberEpoch);
     for (epoch, index, expected) in [(10, 1, Ok(())), (9, 1, stale), (11, 0, stale), (7, 0, Ok(())), (6, 0, stale)] {
-        let offsets = vec![(partition(index), CommittedOffset { offset: Offset(100), leader_epoch: None })];
+        let offsets = vec![(partition(index), CommittedOffset::new(Offset(100), None))];
         assert_eq!(
             group.validate_commit(&OffsetCommitRequest { offsets, ..request(Some(MEMBER), epoch) }),
             expected,

@@ -24,8 +24,10 @@ pub enum Deadline {
     Join,
     /// Classic: every member has to have sent its SyncGroup.
     Sync,
-    /// Consumer protocol: the member has to have given up its partitions.
+    /// Consumer protocol: the member has to have given up its partitions. A classic one has to have joined again.
     Revocation(MemberId),
+    /// A classic member of a group of the consumer protocol has to have sent its SyncGroup.
+    MemberSync(MemberId),
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

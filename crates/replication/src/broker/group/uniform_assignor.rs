@@ -7,16 +7,16 @@
 
 use crate::base::group::{Assignment, Topics};
 use crate::base::id::NamedPartition;
-use crate::log::group_record::TopicSizes;
+use crate::log::group_record::SubscribedTopics;
 
 /// A member's subscription and its target assignment.
 type Member<'a> = (&'a Topics, Assignment);
 
 /// The new target of each member, in the order given.
-pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &TopicSizes) -> Vec<Assignment> {
-    let all = topics
-        .iter()
-        .flat_map(|(topic, (_, size))| (0..*size).map(|partition| NamedPartition { topic: topic.clone(), partition }));
+pub(super) fn assign(mut members: Vec<Member<'_>>, topics: &SubscribedTopics) -> Vec<Assignment> {
+    let all = topics.iter().flat_map(|(topic, layout)| {
+        (0..layout.partitions).map(|partition| NamedPartition { topic: topic.clone(), partition })
+    });
     let all: Assignment = all.collect();
     for (subscribed, target) in &mut members {
         target.retain(|partition| subscribed.contains(&partition.topic) && all.contains(partition));
@@ -77,6 +77,7 @@ fn least_loaded(members: &[Member<'_>], partition: &NamedPartition) -> Option<us
 mod tests {
     use super::*;
     use crate::base::id::TopicId;
+    use crate::log::group_record::TopicLayout;
 
     /// Topics are letters, and `a0` is a partition. Each member is its subscription and what it has.
     fn check(sizes: &[(&str, i32)], members: &[(&str, &str)], expected: &[&str]) {
@@ -89,7 +90,10 @@ mod tests {
         let topics =
             Vec::from_iter(members.iter().map(|(topics, _)| Topics::from_iter(topics.split(' ').map(Into::into))));
         let members = topics.iter().zip(members.iter().map(|(_, held)| partitions(held))).collect();
-        let sizes = sizes.iter().map(|&(name, size)| (name.into(), (TopicId(0), size))).collect();
+        let sizes = sizes
+            .iter()
+            .map(|&(name, partitions)| (name.into(), TopicLayout { id: TopicId(0), partitions, racks: Vec::new() }))
+            .collect();
         assert_eq!(assign(members, &sizes), Vec::from_iter(expected.iter().map(|text| partitions(text))));
     }
 

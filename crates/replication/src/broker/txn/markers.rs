@@ -43,12 +43,12 @@ impl Broker {
     pub(super) fn continue_markers(&mut self, context: &mut Context<'_>, keys: &[Key]) {
         let mut by_leader: Map<BrokerId, Vec<(Key, WritableTxnMarker)>> = Map::new();
         for key in keys {
+            self.resolve_partitions(key);
             let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_finishing(entry)).cloned() else { continue };
             let (Some(result), Some(own)) = (entry.metadata.prepared(), self.partitions.get(&key.partition)) else {
                 continue;
             };
             let marker = EndTransactionMarker { result, coordinator_epoch: own.leader_epoch.0 };
-            // A partition of a deleted topic needs no marker.
             let leader = |id: &TopicPartition| Some((*id, self.metadata.image.partitions.get(id)?.leader));
             let lacking: Vec<_> = entry.metadata.partitions.iter().filter_map(leader).collect();
             if lacking.is_empty() {
@@ -74,6 +74,21 @@ impl Broker {
                 self.send_to_broker(context, leader, Purpose::TxnMarkers, Request::WriteTxnMarkers(request));
             context.out.set_timer(Timer::Txn(TxnTimer::MarkerTimeout(leader)), context.config.broker().request_timeout);
             self.txn_mut().sent_markers.insert(leader, SentMarkers { correlation, markers });
+        }
+    }
+
+    /// Kafka keeps a transaction's partitions by topic name. A deleted topic needs no marker, and one that was created
+    /// again gets it. Source: TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue.
+    fn resolve_partitions(&mut self, key: &Key) {
+        let Some(entry) = self.txn_entry(key).ok().filter(|entry| is_finishing(entry)) else { return };
+        let image = &self.metadata.image;
+        let current = entry.metadata.partitions.iter().filter_map(|id| {
+            let topic = image.topic_ids.get(image.topic_label(id.topic)?)?;
+            Some(TopicPartition::new(*topic, id.partition)).filter(|id| image.partitions.contains_key(id))
+        });
+        let current = current.collect();
+        if let Some(entry) = self.txn_mut().entries.get_mut(key) {
+            entry.metadata.partitions = current;
         }
     }
 

@@ -161,8 +161,8 @@ impl Consumer {
     fn save(&mut self, name: NamedPartition, offset: Option<Offset>) {
         let position = self.assigned.get(&name).and_then(AssignedPartition::position);
         let saved = match (offset, position) {
-            (Some(offset), _) => SavedOffset { offset, leader_epoch: None },
-            (None, Some(position)) => SavedOffset { offset: position.offset, leader_epoch: position.offset_epoch },
+            (Some(offset), _) => SavedOffset::new(offset, None),
+            (None, Some(position)) => SavedOffset::new(position.offset, position.offset_epoch),
             (None, None) => return,
         };
         self.saved.insert(name, saved);

@@ -311,18 +311,21 @@ impl TransactionManager {
     }
 
     /// Once nothing of the partition is in flight: if a later batch was acknowledged, the expired one was stored;
-    /// otherwise its result stays unknown.
+    /// otherwise its result stays unknown. Returns whether one does.
     /// Source: TransactionManager.maybeResolveSequences.
-    pub(super) fn maybe_resolve_sequences(&mut self) {
+    pub(super) fn maybe_resolve_sequences(&mut self) -> bool {
         let drained = |partition: &&TopicPartition| !self.has_in_flight(**partition);
         let resolved: Vec<TopicPartition> = self.unresolved.keys().filter(drained).copied().collect();
+        let mut is_unknown = false;
         for partition in resolved {
             self.unresolved.remove(&partition);
             let next = self.entry(partition).next_sequence;
             if !self.is_next(partition, next) {
                 self.request_epoch_bump(partition);
+                is_unknown = true;
             }
         }
+        is_unknown
     }
 
     /// Whether the next pass of the loop has something to conclude.
@@ -363,7 +366,6 @@ impl TransactionManager {
 /// What only a transactional producer needs.
 impl TransactionManager {
     pub(super) fn take_failure(&mut self) -> Option<ErrorCode> {
-        self.maybe_resolve_sequences();
         self.failure.take()
     }
 

@@ -168,6 +168,7 @@ fn setting_kind(kind: SettingKind) -> String {
             "expected earliest, latest, none, or by_duration: with a duration such as PT1H".into()
         }
         SettingKind::GroupProtocol => "expected classic or consumer".into(),
+        SettingKind::MigrationPolicy => "expected bidirectional, upgrade, downgrade or disabled".into(),
         SettingKind::Text => "expected a text".into(),
     }
 }

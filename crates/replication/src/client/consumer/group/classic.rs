@@ -29,6 +29,16 @@ impl Member<'_> {
             || classic.sizes.iter().any(|(topic, size)| self.size_of(topic).is_some_and(|now| now != *size))
     }
 
+    /// A client that reaches no broker starts over from its bootstrap list, without any topic. To a leader that is a
+    /// change too. Simplified: it always rejoins; in Kafka only if one `poll()` sees the empty metadata
+    /// and finds the coordinator. Source: ConsumerCoordinator.rejoinNeededOrPending; observed on 4.3.1.
+    pub(super) fn notice_rebootstrap(&mut self) {
+        let classic = &mut self.group.classic;
+        classic.needs_rejoin |= self.group.phase == Phase::Stable
+            && self.client.metadata.snapshot().is_bootstrap
+            && classic.sizes.values().any(|size| *size > 0);
+    }
+
     /// `None` until metadata has told of the topic.
     fn size_of(&self, topic: &str) -> Option<i32> {
         let metadata = &self.client.metadata;

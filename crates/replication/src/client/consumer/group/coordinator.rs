@@ -11,6 +11,7 @@ use crate::base::coordinator::CoordinatorType;
 use crate::base::error_code::ErrorCode;
 use crate::base::id::BrokerId;
 use crate::base::time::Millis;
+use crate::base::why::NodeNotReady;
 use crate::client::consumer::Asked;
 use crate::client::network::{Lost, coordinator_node};
 use crate::message::coordinator::FindCoordinatorRequest;
@@ -37,8 +38,16 @@ impl Member<'_> {
             return;
         }
         let Some(node) = self.group.coordinator.map(coordinator_node) else { return self.look_up_coordinator() };
-        if self.client.ready(node, self.at, &self.settings, self.out).is_err() {
+        if !self.needs_connection() {
             return;
+        }
+        match self.client.ready(node, self.at, &self.settings, self.out) {
+            Ok(()) => {}
+            Err(NodeNotReady::ReconnectBackoff) if self.has_unsent_background_commit() => {
+                self.commit_ended(ErrorCode::NetworkException);
+                return self.forget_coordinator();
+            }
+            Err(_) => return,
         }
         if let Some(request) = self.group.farewell.take() {
             self.send(node, Api::LeaveGroup, request);
@@ -47,6 +56,21 @@ impl Member<'_> {
         for request in [self.commit_request(), membership, self.offset_fetch_request()].into_iter().flatten() {
             self.send(node, request.api(), request);
         }
+    }
+
+    /// A classic member watches its connection. With the consumer protocol only a failed request shows that the
+    /// coordinator is gone. Source: CoordinatorRequestManager.handleCoordinatorDisconnect.
+    fn needs_connection(&self) -> bool {
+        self.is_classic()
+            || self.group.farewell.is_some()
+            || self.has_unsent_background_commit()
+            || self.is_heartbeat_due()
+            || self.offset_fetch_request().is_some()
+    }
+
+    /// Such a commit fails with its connection. Source: NetworkClientDelegate.checkDisconnects.
+    fn has_unsent_background_commit(&self) -> bool {
+        !self.is_classic() && self.group.is_committing() && !self.awaits(Api::OffsetCommit)
     }
 
     fn send(&mut self, node: BrokerId, api: Api, request: Request) {
@@ -78,7 +102,7 @@ impl Member<'_> {
         let backoff = Millis(self.config.retry_backoff.0.saturating_mul(1 << self.group.failed_lookups.min(20)));
         self.group.retry_at = self.at + backoff.min(self.config.retry_backoff_max);
         self.group.failed_lookups += 1;
-        self.commit_ended(ErrorCode::CoordinatorNotAvailable);
+        self.commit_found_no_coordinator();
     }
 
     fn back_off(&mut self) {
@@ -98,7 +122,11 @@ impl Member<'_> {
 
     #[inline(never)]
     pub(in crate::client::consumer) fn handle_lost(&mut self, lost: &Lost<Asked>) {
-        if self.group.coordinator.map(coordinator_node) == Some(lost.broker) {
+        let is_noticed = !lost.requests.is_empty() || self.needs_connection();
+        if self.group.coordinator.map(coordinator_node) == Some(lost.broker) && is_noticed {
+            if lost.requests.is_empty() && self.has_unsent_background_commit() {
+                self.commit_ended(ErrorCode::NetworkException);
+            }
             self.forget_coordinator();
         }
         for (_, asked) in &lost.requests {

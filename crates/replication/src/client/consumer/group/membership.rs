@@ -17,15 +17,21 @@ impl Member<'_> {
         topics.iter().for_each(|topic| self.client.metadata.add_topic(topic, self.at));
         self.group.classic.needs_rejoin |= self.is_classic() && self.group.topics != *topics;
         self.group.topics = topics.clone();
-        if matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) {
+        // With the consumer protocol it joins at its next `poll()`, and never after a fatal error.
+        if self.is_classic() && matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) {
             self.begin_joining();
         }
     }
 
     /// It does not commit, even with `enable.auto.commit`; `close()` does.
     pub(super) fn unsubscribe(&mut self) {
-        self.take_up(Assignment::new());
-        self.leave(Phase::Unsubscribed);
+        if self.is_classic() || self.group.phase != Phase::Failed {
+            self.take_up(Assignment::new());
+            self.leave(Phase::Unsubscribed);
+        }
+        if !self.is_classic() {
+            self.group.metadata = None;
+        }
         self.group.topics = Topics::new();
     }
 
@@ -51,17 +57,25 @@ impl Member<'_> {
         self.end_membership(phase);
     }
 
-    /// A classic member needs a new id; with the consumer protocol a process keeps its own.
+    /// A classic member needs a new id. With the consumer protocol a process keeps its id, and drops its partitions at once.
+    /// Source: AbstractMembershipManager.transitionToStale, transitionToFenced.
     fn end_membership(&mut self, phase: Phase) {
         (self.group.phase, self.group.generation, self.group.target) = (phase, NO_GENERATION, None);
         if self.is_classic() {
             self.group.member = None;
+        } else {
+            self.take_up(Assignment::new());
         }
     }
 
+    /// The thread that sends heartbeats checks it, and only while it knows the coordinator.
+    /// Source: AbstractCoordinator.HeartbeatThread.run, AbstractHeartbeatRequestManager.poll.
     pub(super) fn check_poll_interval(&mut self) {
         let last_poll = *self.group.last_poll.get_or_insert(self.at);
-        if self.group.is_member() && last_poll + self.config.max_poll_interval <= self.at {
+        let joining = if self.is_classic() { Phase::Syncing } else { Phase::Joining };
+        let sends_heartbeats =
+            self.group.coordinator.is_some() && (self.group.is_member() || self.group.phase == joining);
+        if sends_heartbeats && last_poll + self.config.max_poll_interval <= self.at {
             self.report(GroupEvent::PollIntervalExceeded);
             self.leave(Phase::Fenced);
         }
@@ -69,11 +83,16 @@ impl Member<'_> {
 
     /// The part of a rebalance that needs `poll()`.
     pub(super) fn rebalance(&mut self) {
-        if self.group.phase == Phase::Fenced {
+        let has_subscribed = self.group.phase == Phase::Unsubscribed && !self.group.topics.is_empty();
+        if self.group.phase == Phase::Fenced || has_subscribed {
             self.begin_joining();
         }
-        if self.group.phase == Phase::Stable && (self.group.target.is_some() || self.must_rejoin()) {
+        self.notice_rebootstrap();
+        // A classic member finds its coordinator before it gives up anything. Source: AbstractCoordinator.joinGroupIfNeeded.
+        let rejoins = self.must_rejoin() && self.group.coordinator.is_some();
+        if self.group.phase == Phase::Stable && (self.group.target.is_some() || rejoins) {
             self.group.phase = Phase::Revoking;
+            self.update_group_metadata();
             self.auto_commit(CommitKind::BeforeRevocation);
         }
         if self.group.phase != Phase::Revoking || self.group.has_commit(CommitKind::BeforeRevocation) {
@@ -88,6 +107,13 @@ impl Member<'_> {
             self.take_up(target);
             self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
             self.group.owes_heartbeat = true;
+        }
+    }
+
+    /// Source: ConsumerCoordinator.onJoinComplete, AsyncKafkaConsumer.updateGroupMetadata.
+    fn update_group_metadata(&mut self) {
+        if self.group.generation > JOIN_EPOCH {
+            self.group.metadata = self.group.member.map(|member| (member, self.group.generation));
         }
     }
 
@@ -120,12 +146,17 @@ impl Member<'_> {
         })))
     }
 
-    pub(super) fn heartbeat_request(&mut self) -> Option<Request> {
+    pub(super) fn is_heartbeat_due(&self) -> bool {
         let is_active = self.group.is_member() || self.group.phase == Phase::Joining;
-        let may_send = is_active && !self.awaits(Api::ConsumerGroupHeartbeat);
-        let is_due =
-            may_send && (std::mem::take(&mut self.group.owes_heartbeat) || self.group.next_heartbeat <= self.at);
-        is_due.then(|| self.heartbeat(self.group.generation))?
+        is_active
+            && (self.group.owes_heartbeat || self.group.next_heartbeat <= self.at)
+            && !self.awaits(Api::ConsumerGroupHeartbeat)
+    }
+
+    pub(super) fn heartbeat_request(&mut self) -> Option<Request> {
+        let request = self.is_heartbeat_due().then(|| self.heartbeat(self.group.generation))?;
+        self.group.owes_heartbeat = false;
+        request
     }
 
     pub(super) fn handle_heartbeat_response(&mut self, response: &ConsumerGroupHeartbeatResponse) {
@@ -136,12 +167,18 @@ impl Member<'_> {
         group.generation = response.member_epoch;
         group.next_heartbeat = self.at + response.heartbeat_interval;
         group.target = self.assigned.keys().ne(&response.assignment).then(|| response.assignment.clone());
+        self.update_group_metadata();
     }
 
     pub(super) fn handle_membership_error(&mut self, error: ErrorCode) {
         match error {
             _ if matches!(self.group.phase, Phase::Unsubscribed | Phase::Failed) => {}
-            ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch => self.end_membership(Phase::Fenced),
+            ErrorCode::UnknownMemberId | ErrorCode::FencedMemberEpoch => {
+                self.end_membership(Phase::Fenced);
+                if !self.is_classic() {
+                    self.begin_joining();
+                }
+            }
             ErrorCode::IllegalGeneration => {
                 let member = self.group.member;
                 self.end_membership(Phase::Fenced);

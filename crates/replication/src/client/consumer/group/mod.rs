@@ -1,7 +1,9 @@
 //! The part of a consumer that talks to its group's coordinator.
 //!
 //! Two threads matter. The application's `poll()` rebalances, commits by time and takes records; it runs all the time
-//! unless the story stops it or it waits in `commitSync()`. Heartbeats go on in the background regardless.
+//! unless the story stops it or it waits in `commitSync()`. Heartbeats go on in the background regardless. With the consumer
+//! protocol the background thread does more: it keeps commits until there is a coordinator, and when the member is
+//! fenced it drops the partitions and joins again.
 //!
 //! | file | Kafka |
 //! | --- | --- |
@@ -47,7 +49,7 @@ pub enum Phase {
     Stable,
     /// It commits before its partitions change.
     Revoking,
-    /// It is no member any more. The next `poll()` drops its partitions and joins again.
+    /// It is no member any more. The next `poll()` joins again; a classic member drops its partitions only then.
     Fenced,
     /// The coordinator refused it for good.
     Failed,
@@ -62,6 +64,9 @@ pub struct GroupClient {
     pub member: Option<MemberId>,
     /// Generation or member epoch.
     pub generation: i32,
+    /// Id and generation of its latest membership, which outlast that membership: `groupMetadata()`. A producer sends
+    /// them with its offsets, so the coordinator can refuse a member that it has replaced (KIP-447).
+    metadata: Option<(MemberId, i32)>,
     /// False between `stop-polling` and `resume-polling`.
     pub polling: bool,
     /// Since when `poll()` has not been called, for whatever reason.
@@ -221,6 +226,7 @@ impl Member<'_> {
     pub(super) fn run(&mut self) -> bool {
         self.expire_commits();
         if let Some(close_by) = self.group.close_by {
+            self.drop_commits_on_close();
             if !self.group.is_committing() {
                 self.unsubscribe();
             }
@@ -247,8 +253,10 @@ impl Member<'_> {
         let group = &*self.group;
         let is_revoked =
             |name| group.phase == Phase::Revoking && group.target.as_ref().is_none_or(|target| !target.contains(name));
+        // Source: SubscriptionState.isFetchableAndSubscribed.
+        let is_unsubscribed = |name: &NamedPartition| !group.topics.is_empty() && !group.topics.contains(&name.topic);
         for (name, partition) in &mut *self.assigned {
-            partition.is_paused = !group.polls() || group.error.is_some() || is_revoked(name);
+            partition.is_paused = !group.polls() || group.error.is_some() || is_revoked(name) || is_unsubscribed(name);
         }
     }
 
@@ -260,7 +268,7 @@ impl Member<'_> {
             self.coordinator_silent_at(),
             (config.enable_auto_commit && !self.assigned.is_empty()).then_some(group.next_auto_commit),
             group.last_poll.map(|last| last + config.max_poll_interval),
-            group.commits.first().map(|commit| commit.deadline),
+            group.commits.iter().filter_map(|commit| commit.deadline).filter(|deadline| *deadline > self.at).min(),
             group.close_by,
         ];
         let next = times.into_iter().flatten().filter(|time| *time > self.at).min();

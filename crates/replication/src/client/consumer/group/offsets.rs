@@ -3,9 +3,9 @@
 //! Source: ConsumerCoordinator.commitOffsetsSync, commitOffsetsAsync, initWithCommittedOffsetsIfNeeded;
 //! CommitRequestManager.
 
-use super::{GroupClient, Member, Phase};
+use super::{Member, Phase};
 use crate::base::error_code::ErrorCode;
-use crate::base::group::{Assignment, CommittedOffset};
+use crate::base::group::{Assignment, CommittedOffset, NO_GENERATION};
 use crate::base::group_event::{CommitFailure, GroupEvent};
 use crate::base::id::NamedPartition;
 use crate::base::map::Map;
@@ -13,7 +13,7 @@ use crate::base::offset::Offset;
 use crate::base::time::SimTime;
 use crate::client::consumer::subscription::{AssignedPartition, FetchPosition, FetchState, reset_strategy};
 use crate::client::consumer::{Consumer, id_of};
-use crate::message::group::{OffsetCommitRequest, OffsetFetchRequest};
+use crate::message::group::{JOIN_EPOCH, OffsetCommitRequest, OffsetFetchRequest};
 use crate::message::{Api, Request};
 
 type Offsets = Vec<(NamedPartition, CommittedOffset)>;
@@ -27,12 +27,17 @@ pub(super) enum CommitKind {
     ByTime,
     /// Also before closing. Retried until the rebalance time-out.
     BeforeRevocation,
+    /// Consumer protocol: a `commitSync()` that timed out before it could be sent. It stays queued, and is sent once.
+    /// Source: CommitRequestManager.RetriableRequestState.maybeExpire.
+    TimedOut,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub(super) struct Commit {
     pub kind: CommitKind,
-    pub deadline: SimTime,
+    /// With the consumer protocol, commits that nobody waits for have none.
+    pub deadline: Option<SimTime>,
+    has_failed_before: bool,
     offsets: Offsets,
     last_error: ErrorCode,
 }
@@ -40,25 +45,19 @@ pub(super) struct Commit {
 /// A position that is being validated is left out. Source: SubscriptionState.allConsumed.
 fn positions(assigned: &Map<NamedPartition, AssignedPartition>) -> Offsets {
     let valid = assigned.iter().filter_map(|(name, partition)| match partition.state {
-        FetchState::Fetching(at) => {
-            Some((name.clone(), CommittedOffset { offset: at.offset, leader_epoch: at.offset_epoch }))
-        }
+        FetchState::Fetching(at) => Some((name.clone(), CommittedOffset::new(at.offset, at.offset_epoch))),
         _ => None,
     });
     valid.collect()
 }
 
-impl GroupClient {
-    fn commit_of(&self, offsets: Offsets) -> OffsetCommitRequest {
-        let member = self.member.filter(|_| self.phase != Phase::Unsubscribed);
-        OffsetCommitRequest { group: self.name.clone(), member, generation: self.generation, offsets }
-    }
-}
-
 impl Consumer {
     /// Its positions and `groupMetadata()`, as an application passes them to `sendOffsetsToTransaction()`.
     pub fn offsets_to_commit(&self) -> Option<OffsetCommitRequest> {
-        Some(self.group.as_ref()?.commit_of(positions(&self.assigned)))
+        let group = self.group.as_ref()?;
+        let (member, generation) = group.metadata.unzip();
+        let (generation, offsets) = (generation.unwrap_or(NO_GENERATION), positions(&self.assigned));
+        Some(OffsetCommitRequest { group: group.name.clone(), member, generation, offsets })
     }
 }
 
@@ -66,9 +65,7 @@ impl Member<'_> {
     pub(super) fn commit_by_hand(&mut self, partition: Option<&NamedPartition>, offset: Option<Offset>, sync: bool) {
         let mut offsets = positions(self.assigned);
         match (partition, offset) {
-            (Some(name), Some(offset)) => {
-                offsets = vec![(name.clone(), CommittedOffset { offset, leader_epoch: None })]
-            }
+            (Some(name), Some(offset)) => offsets = vec![(name.clone(), CommittedOffset::new(offset, None))],
             (Some(name), None) => offsets.retain(|(other, _)| other == name),
             (None, _) => {}
         }
@@ -78,7 +75,12 @@ impl Member<'_> {
 
     /// It commits whether or not a position has moved.
     pub(super) fn maybe_commit_by_time(&mut self) {
-        if self.group.next_auto_commit <= self.at && self.group.coordinator.is_some() && !self.group.is_committing() {
+        let group = &*self.group;
+        let may_commit = match self.is_classic() {
+            true => group.coordinator.is_some() && !group.is_committing(),
+            false => !group.has_commit(CommitKind::ByTime) && !group.has_commit(CommitKind::BeforeRevocation),
+        };
+        if group.next_auto_commit <= self.at && may_commit {
             self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
             self.auto_commit(CommitKind::ByTime);
         }
@@ -96,10 +98,12 @@ impl Member<'_> {
         } else {
             self.config.default_api_timeout
         };
+        let has_deadline = self.is_classic() || matches!(kind, CommitKind::Sync | CommitKind::BeforeRevocation);
         if !offsets.is_empty() {
             self.group.commits.push(Commit {
                 kind,
-                deadline: self.at + timeout,
+                deadline: has_deadline.then_some(self.at + timeout),
+                has_failed_before: false,
                 offsets,
                 last_error: ErrorCode::RequestTimedOut,
             });
@@ -108,13 +112,13 @@ impl Member<'_> {
 
     /// Ends commits whose time is over, and those that a member without a valid generation does not even send.
     pub(super) fn expire_commits(&mut self) {
+        while let Some(index) = self.group.commits.iter().position(|commit| self.is_overdue(commit)) {
+            self.time_out_commit(index);
+        }
         while let Some(commit) = self.group.commits.first() {
             let is_checked =
                 (self.is_classic() || commit.kind == CommitKind::BeforeRevocation) && !self.awaits(Api::OffsetCommit);
             match self.group.phase {
-                _ if commit.deadline <= self.at => {
-                    self.finish_commit(Err(CommitFailure { exception: "TimeoutException", error: commit.last_error }))
-                }
                 Phase::Joining | Phase::Syncing if is_checked => self.commit_ended(ErrorCode::RebalanceInProgress),
                 Phase::Fenced | Phase::Failed if is_checked => self.commit_ended(ErrorCode::UnknownMemberId),
                 _ => return,
@@ -122,23 +126,84 @@ impl Member<'_> {
         }
     }
 
+    fn is_overdue(&self, commit: &Commit) -> bool {
+        // The background thread looks at a deadline only after a failed attempt, and while it knows the coordinator.
+        let is_watched = self.is_classic()
+            || commit.kind == CommitKind::Sync
+            || commit.has_failed_before && self.group.coordinator.is_some();
+        is_watched && commit.deadline.is_some_and(|deadline| deadline <= self.at)
+    }
+
+    fn time_out_commit(&mut self, index: usize) {
+        let Commit { kind, last_error, has_failed_before, .. } = self.group.commits[index];
+        if self.is_classic() || has_failed_before || (index == 0 && self.awaits(Api::OffsetCommit)) {
+            self.remove_commit(index);
+        } else {
+            let commit = &mut self.group.commits[index];
+            (commit.kind, commit.deadline) = (CommitKind::TimedOut, None);
+        }
+        let is_awaited = matches!(kind, CommitKind::Sync | CommitKind::BeforeRevocation);
+        let exception = if is_awaited { "TimeoutException" } else { "RetriableCommitFailedException" };
+        self.report_commit(kind, Err(CommitFailure { exception, error: last_error }));
+    }
+
+    /// `close()` waits for its own commit, but for no other that has no coordinator. Source: CommitRequestManager.poll.
+    pub(super) fn drop_commits_on_close(&mut self) {
+        let is_awaited = self.group.has_commit(CommitKind::Sync) || self.group.has_commit(CommitKind::BeforeRevocation);
+        while !self.is_classic() && !is_awaited && self.group.coordinator.is_none() && self.group.is_committing() {
+            let error = ErrorCode::CoordinatorNotAvailable;
+            self.finish_commit(Err(CommitFailure { exception: "CommitFailedException", error }));
+        }
+    }
+
+    /// For a classic member that is a failed attempt. With the consumer protocol the commit waits.
+    pub(super) fn commit_found_no_coordinator(&mut self) {
+        if self.is_classic() {
+            return self.commit_ended(ErrorCode::CoordinatorNotAvailable);
+        }
+        for commit in &mut self.group.commits {
+            commit.last_error = ErrorCode::CoordinatorNotAvailable;
+        }
+    }
+
     pub(super) fn commit_request(&self) -> Option<Request> {
-        let commit = self.group.commits.first().filter(|_| !self.awaits(Api::OffsetCommit))?;
-        Some(Request::OffsetCommit(Box::new(self.group.commit_of(commit.offsets.clone()))))
+        let group = &*self.group;
+        let mut offsets = group.commits.first().filter(|_| !self.awaits(Api::OffsetCommit))?.offsets.clone();
+        // Source: CommitRequestManager.OffsetCommitRequestState.toUnsentRequest.
+        let ids = &self.client.metadata.snapshot().topics;
+        if !self.is_classic() && offsets.iter().all(|(name, _)| ids.contains_key(&name.topic)) {
+            offsets.iter_mut().for_each(|(name, committed)| committed.topic_id = ids.get(&name.topic).copied());
+        }
+        let member = group.member.filter(|_| group.phase != Phase::Unsubscribed);
+        let generation =
+            if group.generation == JOIN_EPOCH && !self.is_classic() { NO_GENERATION } else { group.generation };
+        Some(Request::OffsetCommit(Box::new(OffsetCommitRequest {
+            group: group.name.clone(),
+            member,
+            generation,
+            offsets,
+        })))
     }
 
     /// An attempt of the first commit has ended. If the commit stays in the queue, it is sent again.
     pub(super) fn commit_ended(&mut self, error: ErrorCode) {
         let is_classic = self.is_classic();
         let Some(commit) = self.group.commits.first_mut() else { return };
-        commit.last_error = error;
+        (commit.last_error, commit.has_failed_before) = (error, true);
         let exception = match (error, commit.kind) {
             (ErrorCode::None, _) => return self.finish_commit(Ok(())),
-            (ErrorCode::StaleMemberEpoch, CommitKind::BeforeRevocation) => return,
             (ErrorCode::UnknownTopicOrPartition, CommitKind::BeforeRevocation) if !is_classic => {
                 "UnknownTopicOrPartitionException"
             }
-            (_, CommitKind::Sync | CommitKind::BeforeRevocation) if error.is_retriable() => return,
+            (_, CommitKind::BeforeRevocation) if error.is_retriable() || error == ErrorCode::StaleMemberEpoch => {
+                // The next attempt takes the positions as they are then.
+                commit.offsets = positions(self.assigned);
+                if commit.offsets.is_empty() {
+                    self.finish_commit(Ok(()));
+                }
+                return;
+            }
+            (_, CommitKind::Sync) if error.is_retriable() => return,
             (_, kind) if error.is_retriable() => {
                 if kind == CommitKind::ByTime {
                     self.group.next_auto_commit = self.at + self.config.retry_backoff;
@@ -146,17 +211,32 @@ impl Member<'_> {
                 "RetriableCommitFailedException"
             }
             (ErrorCode::RebalanceInProgress, _) => "RebalanceInProgressException",
-            (ErrorCode::UnknownMemberId | ErrorCode::IllegalGeneration | ErrorCode::StaleMemberEpoch, _) => {
+            (ErrorCode::UnknownMemberId, _) | (ErrorCode::StaleMemberEpoch, CommitKind::Sync) => {
                 "CommitFailedException"
             }
+            (ErrorCode::IllegalGeneration, _) if is_classic => "CommitFailedException",
+            (ErrorCode::StaleMemberEpoch, _) => "StaleMemberEpochException",
             _ => "KafkaException",
         };
         self.finish_commit(Err(CommitFailure { exception, error }));
     }
 
     fn finish_commit(&mut self, result: Result<(), CommitFailure>) {
-        let is_manual = matches!(self.group.commits.remove(0).kind, CommitKind::Sync | CommitKind::Async);
-        self.group.commit_count += 1;
+        let kind = self.remove_commit(0).kind;
+        self.report_commit(kind, result);
+    }
+
+    fn remove_commit(&mut self, index: usize) -> Commit {
+        // An answer to the first commit no longer applies.
+        self.group.commit_count += u32::from(index == 0);
+        self.group.commits.remove(index)
+    }
+
+    fn report_commit(&mut self, kind: CommitKind, result: Result<(), CommitFailure>) {
+        if kind == CommitKind::TimedOut {
+            return;
+        }
+        let is_manual = matches!(kind, CommitKind::Sync | CommitKind::Async);
         if is_manual {
             self.group.last_manual_commit = Some(result);
         }
@@ -173,8 +253,13 @@ impl Member<'_> {
                 && id_of(&self.client.metadata, name).is_some()
         });
         let partitions: Assignment = unpositioned.map(|(name, _)| name.clone()).collect();
-        (!partitions.is_empty() && !self.awaits(Api::OffsetFetch))
-            .then(|| Request::OffsetFetch(OffsetFetchRequest { group: self.group.name.clone(), partitions }))
+        (!partitions.is_empty() && !self.awaits(Api::OffsetFetch)).then(|| {
+            Request::OffsetFetch(OffsetFetchRequest {
+                group: self.group.name.clone(),
+                partitions,
+                by_topic_id: !self.is_classic(),
+            })
+        })
     }
 
     pub(super) fn start_from_committed(&mut self, offsets: &[(NamedPartition, Option<CommittedOffset>)]) {
@@ -182,7 +267,7 @@ impl Member<'_> {
             let partition = self.assigned.get_mut(name).filter(|partition| partition.state == FetchState::Initializing);
             let (Some(partition), Some(id)) = (partition, id_of(&self.client.metadata, name)) else { continue };
             match (committed, reset_strategy(self.config.auto_offset_reset)) {
-                (Some(CommittedOffset { offset, leader_epoch }), _) => {
+                (Some(CommittedOffset { offset, leader_epoch, .. }), _) => {
                     if let Some(epoch) = leader_epoch {
                         self.client.metadata.update_last_seen_epoch_if_newer(id, *epoch);
                     }

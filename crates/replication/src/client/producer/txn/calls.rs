@@ -48,7 +48,7 @@ impl TxnSession {
             }
             _ => return Err(self.refusal()),
         };
-        self.state = state;
+        (self.state, self.asked_for_new_epoch) = (state, self.needs_new_epoch);
         Ok(request)
     }
 

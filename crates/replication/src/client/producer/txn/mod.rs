@@ -109,6 +109,8 @@ pub struct TxnSession {
     is_started: bool,
     /// Under version 1, sequences are in doubt after a failed record: the abort is followed by a new epoch.
     needs_new_epoch: bool,
+    /// `needs_new_epoch` as it was when the application ended the transaction.
+    asked_for_new_epoch: bool,
     first_record: Option<RecordId>,
 }
 
@@ -133,6 +135,7 @@ impl TxnSession {
             backs_off: false,
             is_started: false,
             needs_new_epoch: false,
+            asked_for_new_epoch: false,
             first_record: None,
         })
     }
@@ -163,6 +166,14 @@ impl TxnSession {
         let is_vague = code.is_retriable() || code == ErrorCode::InvalidTxnState;
         self.needs_new_epoch |= !self.bumps_epoch && self.state == SessionState::InTransaction;
         self.spoil(TxnError::Broker(if is_vague { ErrorCode::TransactionAbortable } else { code }));
+    }
+
+    /// A retried batch has expired, and nothing tells whether it was stored. That error replaces the batch's own, and
+    /// asks for a new epoch even while the transaction ends. Source: TransactionManager.maybeResolveSequences.
+    #[inline(never)]
+    fn sequence_stays_unknown(&mut self) {
+        self.needs_new_epoch |= !self.bumps_epoch;
+        self.spoil(TxnError::Wrapped(ErrorCode::RequestTimedOut));
     }
 
     /// Source: TransactionManager.transitionToAbortableError.
@@ -243,6 +254,9 @@ impl Producer {
             (Some(_), Some(code)) => txn.state = SessionState::FatalError(TxnError::Broker(code)),
             (Some(code), None) => txn.record_failed(code),
             (None, _) => {}
+        }
+        if sequences.maybe_resolve_sequences() {
+            txn.sequence_stays_unknown();
         }
     }
 

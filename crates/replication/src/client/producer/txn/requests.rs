@@ -122,8 +122,13 @@ impl TxnSession {
                 }
                 (self.state, self.partitions, self.is_started) = (SessionState::Ready, Set::new(), false);
                 if std::mem::take(&mut self.needs_new_epoch) {
-                    (*request, self.state) = (Pending::Init, SessionState::Initializing);
-                    return;
+                    self.state = SessionState::Initializing;
+                    // If the need arose during the abort, nobody requests the epoch and the producer stays in this state.
+                    // Source: TransactionManager.beginCompletingTransaction, resetTransactionState.
+                    if self.asked_for_new_epoch {
+                        *request = Pending::Init;
+                        return;
+                    }
                 }
             }
         }
