@@ -5,9 +5,11 @@
 #![allow(clippy::disallowed_types, reason = "a measurement needs a clock; no run depends on it")]
 #![allow(clippy::float_arithmetic, reason = "figures for people")]
 
+use std::hint::black_box;
 use std::time::Instant;
 
 use replication::base::time::Micros;
+use scenario::story::Story;
 use simulation::history::Position;
 use simulation::workload::{Figures, Shape, Workload, fast_forward};
 
@@ -39,6 +41,37 @@ pub fn run() -> Result<(), String> {
         "cost of a step, 32 brokers × 1,024 partitions to 3 × 3\t{:.1} ×\t≤ 2 ×",
         small.per_second / large.per_second
     ));
+    check_times(&mut line)
+}
+
+/// `check` beside `run`, at 1, 10 and 100 times the records and the partitions.
+fn check_times(line: &mut impl FnMut(String)) -> Result<(), String> {
+    let records = |count: u32| {
+        let burst = "produce t k{n} count=200 rate=100\nrun 2s\n";
+        format!("cluster brokers=3\ntopic t assignment=1,2,3\n{}", burst.repeat(count as usize / 200))
+    };
+    let partitions = |count: u32| {
+        format!(
+            "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t partitions={count} replication-factor=3\n\
+             consumer a group.id=g\nconsumer b group.id=g\nsubscribe t by=a\nsubscribe t by=b\n\
+             produce t k{{n}} count={} rate=1000\nrun 10s\ncrash b1\nrun 15s\n",
+            10 * count
+        )
+    };
+    let stories = [200, 2_000, 20_000].map(|count| (format!("{count} records"), records(count)));
+    let more = [10, 100, 1_000].map(|count| (format!("a group on {count} partitions"), partitions(count)));
+    for (name, text) in stories.into_iter().chain(more) {
+        let story = Story::parse(&text).map_err(|error| error.to_string())?;
+        let (mut run, mut checking) = (f64::MAX, f64::MAX);
+        for _ in 0..SAMPLES {
+            let begin = Instant::now();
+            let mut runner = scenario::runner::run(&story).map_err(|error| error.to_string())?;
+            run = run.min(begin.elapsed().as_secs_f64());
+            black_box(runner.history.check());
+            checking = checking.min(begin.elapsed().as_secs_f64());
+        }
+        line(format!("check, {name}\t{:.0} ms, {:.1} × run\t≤ 10 × run", checking * 1e3, checking / run));
+    }
     Ok(())
 }
 

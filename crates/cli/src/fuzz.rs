@@ -16,6 +16,7 @@ use explorer::{Found, GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSA
 use indicatif::ProgressBar;
 use replication::base::rule::Rule;
 use scenario::language::limits::CONTROLLERS;
+use simulation::invariant::Coverage;
 
 use crate::progress;
 
@@ -113,6 +114,9 @@ fn fuzz(options: &Options) -> Result<(), String> {
         results.seeds as f64 / seconds,
         results.steps as f64 / seconds / 1e6,
     );
+    let (most, seed) = results.most_exempt;
+    let worst = if most > 0.0 { format!(", most in seed {seed}: {most:.1} %") } else { String::new() };
+    outln!("{:.2} % of the partition time was exempt{worst}", percent(results.exempt_time, results.partition_time));
     if failed == 0 { Ok(()) } else { Err(format!("{failed} of {} seeds failed", results.seeds)) }
 }
 
@@ -158,8 +162,28 @@ fn mutations(options: &Options) -> Result<(), String> {
 struct Results {
     seeds: u64,
     steps: u64,
+    /// Partition time in µs, and the part of it that was exempt from the invariants.
+    partition_time: u128,
+    exempt_time: u128,
+    /// The highest exempt share of any run, with its seed.
+    most_exempt: (f64, u64),
     found: Vec<(u64, Found)>,
     panicked: Vec<u64>,
+}
+
+impl Results {
+    fn add_coverage(&mut self, seed: u64, Coverage { total, exempt }: Coverage) {
+        self.partition_time += u128::from(total);
+        self.exempt_time += u128::from(exempt);
+        let share = (percent(exempt.into(), total.into()), seed);
+        if share > self.most_exempt {
+            self.most_exempt = share;
+        }
+    }
+}
+
+fn percent(part: u128, whole: u128) -> f64 {
+    100.0 * part as f64 / whole.max(1) as f64
 }
 
 /// Runs seeds until all are done or `enough` of them have failed.
@@ -186,6 +210,7 @@ fn run_seeds(from: u64, seeds: u64, plan: &Plan, enough: usize, progress: &Progr
                         continue;
                     };
                     results.steps += outcome.steps;
+                    results.add_coverage(seed, outcome.coverage);
                     results.found.extend(outcome.found.map(|found| (seed, found)));
                 }
             });

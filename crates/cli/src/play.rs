@@ -10,7 +10,6 @@ use scenario::reading::all_facts;
 use scenario::recording::recording;
 use scenario::runner::{Runner, run_to_first_error};
 use scenario::story::Story;
-use simulation::invariant::Seen;
 
 use crate::input::read_story;
 
@@ -83,7 +82,7 @@ pub fn check(files: &[String]) -> Outcome {
 /// printed.
 fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
-    let found = unexpected(&story, &mut runner.history, &mut Seen::default());
+    let found = unexpected(&story, &mut runner.history);
     let world = runner.history.world();
     for (at, finding) in runner.history.track().findings() {
         outln!("{file}: {}", finding_text(world, *at, finding));

@@ -3,6 +3,7 @@
 use scenario::checking::finding_text;
 use scenario::language::error::StoryError;
 use simulation::history::Position;
+use simulation::invariant::Coverage;
 
 use crate::gambit::{GAMBITS, gambit};
 use crate::rest::{repair, verdict};
@@ -38,6 +39,7 @@ pub struct Outcome {
     pub steps: u64,
     /// Of all state at the end.
     pub digest: u64,
+    pub coverage: Coverage,
     pub found: Option<Found>,
 }
 
@@ -66,6 +68,7 @@ pub fn fuzz(seed: u64, plan: &Plan) -> Outcome {
     Outcome {
         steps: world.cluster.steps,
         digest: world.state_digest(),
+        coverage: walk.coverage(),
         found: found.map(|(position, what, text)| Found { position, what, story: walk.story(seed, &text), text }),
     }
 }

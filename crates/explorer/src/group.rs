@@ -3,13 +3,15 @@
 //! Three members read `t` and `jobs`. They commit whenever a gambit produces, and `__consumer_offsets` mostly has the
 //! replicas of `t-0`, so that every fault plan aimed at that partition meets the coordinator too.
 
-use replication::base::config::GroupProtocol;
 use replication::base::coordinator::OFFSETS_TOPIC;
 use replication::base::id::{BrokerId, NodeId};
+use replication::base::offset::Offset;
 use replication::client::consumer::Consumer;
+use replication::client::consumer::group::Phase;
 use scenario::language::error::StoryError;
 use scenario::reading::{partition_name, state};
-use simulation::invariant::contract_is_void;
+use simulation::exemption::{has_uncovered_loss, is_exempt};
+use simulation::ghost::PartitionGhost;
 use simulation::world::World;
 
 use crate::gambit::moves::end;
@@ -19,9 +21,17 @@ use crate::walk::Walk;
 const GROUP: &str = "workers";
 pub(crate) const MEMBERS: [&str; 3] = ["w1", "w2", "w3"];
 
-/// Draws the protocol, and returns the group's part of the `cluster` line.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum Protocols {
+    Classic,
+    Consumer,
+    /// The group is upgraded and downgraded as its members come and go.
+    Mixed,
+}
+
+/// Draws the protocols, and returns the group's part of the `cluster` line.
 pub(crate) fn settings(walk: &mut Walk) -> String {
-    walk.group = Some(walk.dice.pick(&[GroupProtocol::Classic, GroupProtocol::Consumer]));
+    walk.group = Some(walk.dice.pick(&[Protocols::Classic, Protocols::Consumer, Protocols::Mixed]));
     let session = walk.dice.pick(&[8_000, 45_000]);
     format!(
         " offsets.topic.num.partitions=1 group.consumer.min.session.timeout.ms=8000 group.consumer.session.timeout.ms={session}"
@@ -34,9 +44,11 @@ pub(crate) fn set_up(walk: &mut Walk) {
     walk.run_line(format!("topic {OFFSETS_TOPIC} assignment={replicas} min.insync.replicas={min_isr}"));
     walk.run_line("topic jobs assignment=1/2".into());
     for name in MEMBERS {
-        let protocol = match walk.group {
-            Some(GroupProtocol::Classic) => format!("session.timeout.ms={}", walk.dice.pick(&[8_000, 45_000])),
-            _ => "group.protocol=consumer".into(),
+        let is_classic =
+            walk.group == Some(Protocols::Classic) || walk.group == Some(Protocols::Mixed) && name != MEMBERS[0];
+        let protocol = match is_classic {
+            true => format!("session.timeout.ms={}", walk.dice.pick(&[8_000, 45_000])),
+            false => "group.protocol=consumer".into(),
         };
         let (auto_commit, reset) = (walk.dice.percent(50), walk.dice.pick(&["earliest", "latest"]));
         // Long waits and back-offs keep idle members from using up the walk's steps.
@@ -123,6 +135,10 @@ fn failover_in_rebalance(walk: &mut Walk) {
 
 fn revive(walk: &mut Walk) {
     for name in MEMBERS {
+        // After a fatal error the application needs a new consumer.
+        if consumer(walk.world(), name).and_then(Consumer::group).is_some_and(|group| group.phase == Phase::Failed) {
+            walk.run_line(format!("crash {name}"));
+        }
         match state_of(walk, name) {
             "down" => walk.run_line(format!("start {name}")),
             "paused" => walk.run_line(format!("resume {name}")),
@@ -151,7 +167,8 @@ pub(crate) fn elect_leaders(walk: &mut Walk) {
 pub(crate) fn repair(walk: &mut Walk) -> Result<(), StoryError> {
     // A log that mixes two histories can give two members the same target, and one waits for ever. New processes have new ids.
     let World { cluster, ghosts, .. } = walk.world();
-    if cluster.group_partition(GROUP).is_some_and(|log| ghosts.partitions[&log].gaps.logs_may_differ()) {
+    let mixes_histories = |ghost: &PartitionGhost| ghost.gaps.logs_may_differ() || ghost.reused_below > Offset::ZERO;
+    if cluster.group_partition(GROUP).is_some_and(|log| mixes_histories(&ghosts.partitions[&log])) {
         for name in MEMBERS {
             if state_of(walk, name) != "down" {
                 walk.run_line(format!("crash {name}"));
@@ -171,7 +188,7 @@ pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
     cluster.client_named(MEMBERS[0])?;
     let log = cluster.group_partition(GROUP)?;
-    if contract_is_void(world, log) && cluster.acting_leader(log).is_none() {
+    if (is_exempt(world, log) || has_uncovered_loss(world, log)) && cluster.acting_leader(log).is_none() {
         return None;
     }
     let read =

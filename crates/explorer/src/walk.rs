@@ -1,6 +1,5 @@
 //! A random run, built line by line, and the queries from which gambits choose the next line.
 
-use replication::base::config::GroupProtocol;
 use replication::base::id::{BrokerId, ControllerId, NodeId, TopicPartition};
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Purpose;
@@ -11,7 +10,7 @@ use scenario::language::value::print_duration;
 use scenario::runner::Runner;
 use simulation::act::Act;
 use simulation::history::Position;
-use simulation::invariant::Finding;
+use simulation::invariant::{Coverage, Finding};
 use simulation::world::World;
 
 use crate::dice::Dice;
@@ -46,7 +45,7 @@ pub(crate) struct Walk {
     sent: u64,
     pub quorum: Option<raft::Kind>,
     pub transactions: Option<txn::Kind>,
-    pub group: Option<GroupProtocol>,
+    pub group: Option<group::Protocols>,
     /// The controller that was in charge when the current gambit began.
     pub controller: ControllerId,
 }
@@ -288,6 +287,10 @@ impl Walk {
 
     pub fn findings(&self) -> &[(Position, Finding)] {
         self.runner.history.track().findings()
+    }
+
+    pub fn coverage(&self) -> Coverage {
+        self.runner.history.coverage()
     }
 
     /// Whether its process runs and is not paused.

@@ -5,11 +5,16 @@ use explorer::{GROUP_MUTATIONS, MUTATIONS, Plan, QUORUM_MUTATIONS, TRANSACTION_M
 
 /// A range of seeds for each test, so that the test runner's threads share the work.
 fn clean(first: u64, seeds: u64) {
+    let (mut total, mut exempt) = (0, 0);
     for seed in first..first + seeds {
-        if let Some(found) = fuzz(seed, &Plan::default()).found {
+        let outcome = fuzz(seed, &Plan::default());
+        if let Some(found) = outcome.found {
             panic!("seed {seed}: {}\n{}", found.text, found.story);
         }
+        (total, exempt) = (total + outcome.coverage.total, exempt + outcome.coverage.exempt);
     }
+    // Finding nothing counts only while the invariants apply.
+    assert!(exempt * 25 < total, "{exempt} of {total} µs of partition time were exempt");
 }
 
 #[test]
@@ -30,14 +35,6 @@ fn seeds_101_to_150_find_nothing() {
 #[test]
 fn seeds_151_to_200_find_nothing() {
     clean(151, 50);
-}
-
-/// A consumer that spins, deleted records that return without epochs, and a min ISR that a leader has not heard of.
-#[test]
-fn seeds_that_reach_rare_corners_find_nothing() {
-    for seed in [1123, 1595, 2968, 3417, 7853, 7896] {
-        clean(seed, 1);
-    }
 }
 
 /// Twenty seeds of one model minute. WebAssembly must give the same digests.
@@ -101,50 +98,10 @@ fn groups_keep_their_invariants_and_need_each_of_their_rules() {
     }
 }
 
-/// Brokers that act before they have registered, and transactions that lose their state.
 #[test]
-fn rare_corners_of_quorum_groups_and_transactions_together_find_nothing() {
+fn a_quorum_groups_and_transactions_keep_their_invariants_together() {
     let plan = Plan { controllers: Some(3), groups: true, transactions: true, length: 120_000_000, ..Plan::default() };
-    for seed in [170, 536, 1072, 1728, 3156, 3625, 5323, 8808] {
+    for seed in 1..=10 {
         assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
-    }
-}
-
-/// A follower stuck on reused offsets, a raised min ISR, a cut within a batch, a refused cancellation, and a proposal
-/// overtaken by metadata.
-#[test]
-fn rare_corners_of_long_runs_find_nothing() {
-    let plan = Plan { controllers: Some(3), groups: true, transactions: true, ..Plan::default() };
-    for seed in [1043, 3547, 3942, 4192, 4529] {
-        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
-    }
-}
-
-/// A cancelled move that leaves a fenced broker in the ISR, and a follower that loses its log while it is proposed.
-#[test]
-fn gaps_of_the_controller_are_not_reported() {
-    for seed in [636, 7293] {
-        assert_eq!(fuzz(seed, &Plan { controllers: Some(3), ..Plan::default() }).found, None, "seed {seed}");
-    }
-}
-
-/// A producer epoch that is handed out twice, and a transaction that hangs in an offline `__consumer_offsets`.
-#[test]
-fn coordinators_that_lost_records_come_to_rest() {
-    let plan = Plan { groups: true, transactions: true, length: 120_000_000, ..Plan::default() };
-    for seed in [3497, 9721] {
-        assert_eq!(fuzz(seed, &plan).found, None, "seed {seed}");
-    }
-}
-
-/// A former replica in the ELR that two reassignments add back, and a marker among deleted records.
-#[test]
-fn what_was_deleted_on_purpose_is_not_missed() {
-    for seed in [125, 4620] {
-        assert_eq!(
-            fuzz(seed, &Plan { groups: true, transactions: true, ..Plan::default() }).found,
-            None,
-            "seed {seed}"
-        );
     }
 }

@@ -1,7 +1,5 @@
-//! Situations in which Kafka itself can lose committed records. The engine does as Kafka does, so invariants leave out a
-//! partition that has been in one of them. `watch.rs` and `ghost_updates.rs` notice them.
-
-use replication::base::rule::Rules;
+//! Situations in which Kafka itself can lose committed records (docs/kafka-gaps.md). The engine does as Kafka does, so each
+//! begins an exemption from the invariants (`exemption.rs`). `watch.rs` and `ghost_updates.rs` notice them.
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Gaps {
@@ -33,12 +31,6 @@ pub struct Gaps {
 }
 
 impl Gaps {
-    pub fn may_lose_committed_records(&self, rules: &Rules) -> bool {
-        // With a rule off, these two may be the very effect that is to be shown.
-        let by_a_race = (self.committed_without_candidate || self.lost_while_proposed) && *rules == Rules::default();
-        by_a_race || self.logs_may_differ() || self.overslept || self.trusted_while_added || self.reverted_to_fenced
-    }
-
     /// Whether replicas may hold different records that no comparison of leader epochs reveals.
     pub fn logs_may_differ(&self) -> bool {
         self.lost_epochs || self.reused_offsets

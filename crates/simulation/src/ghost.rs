@@ -21,6 +21,7 @@ use replication::log::record_batch::RecordBatch;
 use replication::message::application::SendError;
 
 use crate::cluster::End;
+use crate::exemption::Recovery;
 use crate::gaps::Gaps;
 use crate::group::ghost::GroupGhosts;
 use crate::packed::PackedList;
@@ -158,8 +159,13 @@ pub struct PartitionGhost {
     pub terms: Vec<Term>,
     /// Failures since the ISR was last full and caught up.
     pub harm: Harm,
-    /// The most simultaneous failures so far that included lost records.
+    /// The most simultaneous failures that included lost records, since the partition was last healthy.
     pub worst: Harm,
+    /// Replicas whose disks have lost records since then.
+    pub damaged: Set<BrokerId>,
+    pub damaged_replica_has_led: bool,
+    /// Since the partition was last healthy. An election without consent does not count.
+    pub riskiest_election: Election,
     /// The least effective min ISR that it ever had.
     pub least_min_isr: i32,
     /// The one that the controller goes by now.
@@ -168,9 +174,15 @@ pub struct PartitionGhost {
     /// proposal; until the leader learns that, it does not count the new members.
     /// Source: Partition.makeLeader.
     pub overtaken: Option<(LeaderEpoch, PartitionEpoch)>,
+    /// Whether the leader has committed records in that state.
+    pub committed_while_overtaken: bool,
     /// Followers that a leader has proposed for the ISR without a broker epoch, since the controller last changed the partition.
     pub proposed_without_epoch: Set<BrokerId>,
+    /// Since the partition was last healthy.
     pub gaps: Gaps,
+    pub recovery: Option<Recovery>,
+    /// Below this offset, logs keep the traces of `Gaps::reused_offsets` after they have recovered.
+    pub reused_below: Offset,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.
     pub deleted_below: Offset,
     /// When the controller deleted its topic.

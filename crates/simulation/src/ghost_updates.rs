@@ -140,7 +140,9 @@ impl Ghosts {
         let ghost = Arc::make_mut(ghost);
         ghost.true_high_watermark = to;
         let record = &ghost.registration;
-        let dropped_proposal_was_accepted = ghost.overtaken == Some((leader.leader_epoch, leader.partition_epoch))
+        let is_overtaken = ghost.overtaken == Some((leader.leader_epoch, leader.partition_epoch));
+        ghost.committed_while_overtaken |= is_overtaken;
+        let dropped_proposal_was_accepted = is_overtaken
             && record.leader_epoch == leader.leader_epoch
             && record.partition_epoch > leader.partition_epoch;
         // The ISR is large enough for an earlier setting, but not for the current one.
@@ -161,7 +163,8 @@ impl Ghosts {
     /// A leader gave up its proposal because of metadata.
     pub(crate) fn overtaken(&mut self, partition: TopicPartition, leader: &Replica) {
         if let Some(ghost) = self.partition_mut(partition) {
-            ghost.overtaken = Some((leader.leader_epoch, leader.partition_epoch));
+            let state = Some((leader.leader_epoch, leader.partition_epoch));
+            ghost.committed_while_overtaken &= std::mem::replace(&mut ghost.overtaken, state) == state;
         }
     }
 
@@ -227,11 +230,17 @@ impl Ghosts {
                     terms: vec![term],
                     harm: Harm::default(),
                     worst: Harm::default(),
+                    damaged: Set::new(),
+                    damaged_replica_has_led: false,
+                    riskiest_election: Election::Clean,
                     least_min_isr: i32::MAX,
                     min_isr: i32::MAX,
                     overtaken: None,
+                    committed_while_overtaken: false,
                     proposed_without_epoch: Set::new(),
                     gaps: Gaps::default(),
+                    recovery: None,
+                    reused_below: Offset::ZERO,
                     deleted_below: Offset::ZERO,
                     deleted_at: None,
                     registration,
@@ -250,9 +259,15 @@ impl Ghosts {
                 ghost.gaps.trusted_while_added |=
                     old.adding_replicas.iter().filter(|member| old.elr.contains(member)).any(counts_as_complete);
                 let was_moving = !old.adding_replicas.is_empty() || !old.removing_replicas.is_empty();
-                ghost.gaps.reverted_to_fenced |= was_moving
-                    && registration.leader.is_none()
-                    && registration.isr.iter().any(|member| !old.isr.contains(member));
+                let has_new_member = registration.isr.iter().any(|member| !old.isr.contains(member));
+                ghost.gaps.reverted_to_fenced |= was_moving && registration.leader.is_none() && has_new_member;
+                // The dropped proposal arrives only now.
+                ghost.gaps.committed_without_candidate |= has_new_member
+                    && ghost.committed_while_overtaken
+                    && ghost.overtaken == Some((old.leader_epoch, old.partition_epoch));
+                if election != Election::WithoutConsent {
+                    ghost.riskiest_election = ghost.riskiest_election.max(election);
+                }
                 ghost.proposed_without_epoch = Set::new();
                 let newer = ghost.terms.last().is_none_or(|last| last.epoch < term.epoch);
                 ghost.registration = registration;

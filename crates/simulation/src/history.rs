@@ -13,7 +13,7 @@ use crate::checkpoints::Checkpoints;
 use crate::chooser::scripted;
 use crate::diff::Before;
 use crate::event::Step;
-use crate::invariant::{PartitionSnapshots, check_all, check_closely, check_step};
+use crate::invariant::{Checker, Coverage, Finding, check_all, check_closely};
 use crate::observe::Change;
 use crate::track::{LeaderPoint, Track, moments_of};
 use crate::watch::Notes;
@@ -82,7 +82,7 @@ pub struct History {
     begin: Position,
     end: Position,
     /// Set in a run that only checks invariants and keeps no checkpoints.
-    checks: Option<PartitionSnapshots>,
+    checks: Option<Checker>,
 }
 
 impl History {
@@ -108,7 +108,26 @@ impl History {
     /// Switches to check-only mode: invariants are checked on what each step touches, and periodically on everything.
     /// Violations go to `Track::findings`. Seeking back is no longer possible.
     pub fn check_every_step(&mut self) {
-        self.checks = Some(PartitionSnapshots::default());
+        self.checks = Some(Checker::default());
+    }
+
+    /// How much of a run in check-only mode was exempt from the invariants.
+    pub fn coverage(&self) -> Coverage {
+        self.checks.as_ref().map(Checker::coverage).unwrap_or_default()
+    }
+
+    /// Replays the whole run, and checks what each step changed and everything at the end. Each finding comes with the
+    /// position after the step that showed it.
+    pub fn check(&mut self) -> Vec<(Position, Finding)> {
+        let (mut world, mut notes) = (self.world_at(0), Notes::default());
+        let (mut checker, mut found) = (Checker::default(), Vec::new());
+        while world.cluster.steps < self.end {
+            let act = self.choices.get(&world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
+            let step = replay(&mut world, &self.choices, &mut notes);
+            found.extend(checker.check(act, &step, &notes, &world).into_iter().map(|finding| (step.number, finding)));
+        }
+        found.extend(check_all(&world).into_iter().map(|finding| (self.end, finding)));
+        found
     }
 
     /// The world at the current position.
@@ -344,11 +363,11 @@ impl History {
 
     /// Plays a step for the first time: its changes are entered into the track.
     fn play_one(&mut self) -> Step {
-        if let Some(mut before) = self.checks.take() {
-            let step = self.replay_one();
+        if let Some(checker) = &mut self.checks {
+            let act = self.choices.get(&self.world.cluster.steps).map_or(&Act::Due, |choice| &choice.act);
+            let step = replay(&mut self.world, &self.choices, &mut self.notes);
             self.track.keep_answers(&step);
-            self.track.findings_of(&step, check_step(&mut before, &step, &self.world));
-            self.checks = Some(before);
+            self.track.findings_of(&step, checker.check(act, &step, &self.notes, &self.world));
             if step.number.is_multiple_of(STEPS_BETWEEN_CHECKS) {
                 self.track.findings_of(&step, check_all(&self.world));
             }

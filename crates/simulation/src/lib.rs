@@ -12,6 +12,7 @@ pub mod cluster;
 pub mod diff;
 pub mod digest;
 pub mod event;
+pub mod exemption;
 mod fault;
 pub mod feed;
 pub mod gaps;

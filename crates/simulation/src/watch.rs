@@ -8,6 +8,7 @@ use std::sync::Arc;
 use replication::base::config::{Acks, ConfigResource};
 use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::base::timer::Timer;
 use replication::base::why::Why;
 use replication::input::Input;
 use replication::log::disk::Disk;
@@ -33,9 +34,20 @@ pub struct Notes {
     pub work: u64,
     /// Connections on which a Produce, its answer or the answer to a Fetch was sent.
     pub(crate) sent_on: Vec<Connection>,
+    /// Partitions at risk of which a replica or its checkpoint changed.
+    pub(crate) may_have_recovered: Vec<TopicPartition>,
+    /// How many inputs brokers handled. `reached` is that of the last.
+    broker_inputs: u32,
     reached: Vec<TopicPartition>,
     before: Vec<Before>,
     effects: Vec<Effect>,
+}
+
+impl Notes {
+    /// The only partitions that the acting broker can have changed, if they are known.
+    pub(crate) fn reached(&self) -> Option<&[TopicPartition]> {
+        (self.broker_inputs == 1).then_some(&self.reached)
+    }
 }
 
 /// Ghosts at work during one step.
@@ -58,7 +70,7 @@ struct Before {
 
 impl Ghosts {
     pub(crate) fn watching<'a>(&'a mut self, notes: &'a mut Notes) -> Watching<'a> {
-        notes.work = 0;
+        (notes.work, notes.broker_inputs) = (0, 0);
         notes.sent_on.clear();
         Watching { ghosts: self, notes }
     }
@@ -81,6 +93,7 @@ impl Watch for Watching<'_> {
         self.notes.before.clear();
         match node {
             Node::Broker(broker) => {
+                self.notes.broker_inputs += 1;
                 broker.reach(disk, input, &mut self.notes.reached);
                 self.look_before(node, disk, input);
             }
@@ -122,6 +135,10 @@ impl Watch for Watching<'_> {
                     self.compare(moment, broker, node, disk, n);
                 }
                 self.broker_did(broker, node, disk, input, effects);
+                if matches!(input, Input::Timer(Timer::HighWatermarkCheckpoint)) {
+                    let at_risk = self.ghosts.partitions.iter().filter(|(_, ghost)| ghost.is_at_risk());
+                    self.notes.may_have_recovered.extend(at_risk.map(|(partition, _)| *partition));
+                }
             }
             (Node::Controller(_), _) => self.controller_wrote(moment, node, disk, Some(input)),
             (_, NodeId::Client(client)) => self.client_did(moment, client, node, effects),
@@ -182,6 +199,7 @@ impl Watch for Watching<'_> {
             if to < from || cause == LossCause::DiskLoss {
                 self.ghosts.harmed_partition(*partition, |harm| harm.lossy += 1);
                 if let Some(ghost) = self.ghosts.partition_mut(*partition) {
+                    ghost.damaged.insert(broker);
                     ghost.gaps.lost_while_proposed |= ghost.proposed_without_epoch.contains(&broker);
                 }
                 self.lost(moment, broker, *partition, log, to, cause, None);
@@ -270,6 +288,12 @@ impl Watching<'_> {
         }
         if is_leader && after.high_watermark != old_high_watermark.unwrap_or(Offset::ZERO) {
             self.ghosts.committed(moment, partition, log, &after);
+        }
+        if self.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.is_at_risk()) {
+            self.notes.may_have_recovered.push(partition);
+            if let Some(ghost) = self.ghosts.partition_mut(partition).filter(|_| is_leader) {
+                ghost.damaged_replica_has_led |= ghost.damaged.contains(&broker);
+            }
         }
     }
 

@@ -5,6 +5,7 @@ use crate::chooser::{Chooser, by_seed};
 use crate::cluster::Cluster;
 use crate::digest::Digest;
 use crate::event::Step;
+use crate::exemption::end_if_recovered;
 use crate::ghost::Ghosts;
 use crate::watch::Notes;
 
@@ -28,7 +29,11 @@ impl World {
     /// Applies an act. What the ghosts notice on the way is added to the notes.
     pub fn apply(&mut self, act: &Act, decide: &mut Chooser<'_>, notes: &mut Notes) -> Step {
         let mut watching = self.ghosts.watching(notes);
-        self.cluster.apply_watched(act, decide, &mut watching)
+        let step = self.cluster.apply_watched(act, decide, &mut watching);
+        while let Some(partition) = notes.may_have_recovered.pop() {
+            end_if_recovered(self, partition);
+        }
+        step
     }
 
     /// The digest of all state, ghosts included. The same build gives the same digest on every target.

@@ -19,7 +19,7 @@ use simulation::act::{Act, ClientKind, Links, Operation};
 use simulation::chooser::by_seed;
 use simulation::diff::diff;
 use simulation::history::History;
-use simulation::invariant::{PartitionSnapshots, Seen, check_all, check_step, check_touched};
+use simulation::invariant::{Checker, Finding, Seen, check_all, check_touched};
 use simulation::observe::Change;
 use simulation::settle::settled;
 use simulation::track::MomentKind;
@@ -322,7 +322,13 @@ fn invariants_hold_through_harm_and_their_twins_are_seen() {
             let before = world.clone();
             let act = run.history.act_at(world.cluster.steps);
             let step = world.apply(&act, &mut by_seed(seed), &mut Notes::default());
-            assert_eq!(check_touched(&before, &world), [], "seed {seed}, step {} {:?}", step.number, step.happening);
+            assert_eq!(
+                check_touched(&before, &world, false),
+                [],
+                "seed {seed}, step {} {:?}",
+                step.number,
+                step.happening
+            );
             if step.number.is_multiple_of(7) {
                 seen.look(&world);
             }
@@ -343,16 +349,19 @@ fn findings(kind: fn(Shape) -> Workload, without: Rule) -> BTreeSet<&'static str
     for seed in 1..4 {
         let run = kind(Shape { without: Some(without), ..seed_of(seed) });
         let mut world = World::new(seed);
-        let mut snapshots = PartitionSnapshots::default();
+        let (mut checker, mut notes) = (Checker::default(), Notes::default());
+        let (mut by_comparison, mut by_checker) = (BTreeSet::new(), BTreeSet::new());
         while world.cluster.steps < run.history.end() {
             let before = world.clone();
             let act = run.history.act_at(world.cluster.steps);
-            let step = world.apply(&act, &mut by_seed(seed), &mut Notes::default());
-            let findings = check_touched(&before, &world);
-            // Without a copy of the world before it, the same is found.
-            assert_eq!(check_step(&mut snapshots, &step, &world), findings, "{step:?}");
-            found.extend(findings.iter().map(|finding| finding.invariant));
+            let step = world.apply(&act, &mut by_seed(seed), &mut notes);
+            let violation = |finding: Finding| (finding.invariant, finding.partition, finding.brokers);
+            by_comparison.extend(check_touched(&before, &world, false).into_iter().map(violation));
+            by_checker.extend(checker.check(&act, &step, &notes, &world).into_iter().map(violation));
+            // The checker reads only what is new, and still finds each violation in the same step.
+            assert_eq!(by_checker, by_comparison, "{step:?}");
         }
+        found.extend(by_checker.iter().map(|(invariant, ..)| *invariant));
         found.extend(check_all(&world).iter().map(|finding| finding.invariant));
     }
     found

@@ -5,7 +5,6 @@ use scenario::language::error::{Code, StoryError as Mistake};
 use scenario::recording::recording;
 use scenario::runner::run;
 use scenario::story::Story;
-use simulation::invariant::Seen;
 
 use crate::session_view::told;
 use crate::story::StoryError;
@@ -18,7 +17,7 @@ pub fn check_story(text: &str) -> Result<String, StoryError> {
 fn output_of(text: &str) -> Result<String, Mistake> {
     let story = Story::parse(text)?;
     let mut runner = run(&story)?;
-    if let Some((position, finding)) = unexpected(&story, &mut runner.history, &mut Seen::default()).first() {
+    if let Some((position, finding)) = unexpected(&story, &mut runner.history).first() {
         // A broken invariant belongs to the run, not to one line.
         let found = format!("at {}", finding_text(runner.history.world(), *position, finding));
         let expected = format!("if the story means to show that, add: expect finding {}", finding.invariant);

@@ -9,7 +9,8 @@ mod gambit;
 use replication::base::id::NodeId;
 use replication::client::producer::txn::{SessionState, TxnSession};
 use replication::message::txn::TxnCall;
-use simulation::invariant::{contract_is_void, coordinator_has_forgotten};
+use simulation::exemption::was_ever_exempt;
+use simulation::invariant::coordinator_has_forgotten;
 use simulation::txn;
 use simulation::world::World;
 
@@ -80,6 +81,8 @@ fn recover(walk: &mut Walk, name: &str) -> Option<SessionState> {
     let line = match (session.to_repeat(), session.state) {
         _ if session.is_busy() => return None,
         (_, SessionState::FatalError(_)) => "crash",
+        // With version 1, a batch that expires during an abort leaves the producer like this for good.
+        (None, SessionState::Initializing) => "crash",
         (Some(TxnCall::Init), _) => "transaction init",
         (Some(TxnCall::Commit), _) => "transaction commit",
         (Some(_), _) | (None, SessionState::AbortableError(_)) => "transaction abort",
@@ -139,7 +142,7 @@ pub(crate) fn abort_hanging_offsets(walk: &mut Walk) {
         let cluster = &world.cluster;
         let offsets = cluster.partition_named("__consumer_offsets", 0)?;
         let has_lost =
-            contract_is_void(world, offsets) || coordinator_has_forgotten(world, txn::state_partition(cluster, "pay")?);
+            was_ever_exempt(world, offsets) || coordinator_has_forgotten(world, txn::state_partition(cluster, "pay")?);
         txn::holder(cluster, cluster.acting_leader(offsets)?.0, offsets).filter(|_| has_lost)
     };
     let mut previous = None;
@@ -156,16 +159,23 @@ pub(crate) fn abort_hanging_offsets(walk: &mut Walk) {
     }
 }
 
-/// If no partition lost anything, every transaction has ended and every record was copied once.
+/// Every transaction has ended and every record was copied once, unless a partition that it depends on has lost records.
 pub(crate) fn verdict(world: &World) -> Option<String> {
     let cluster = &world.cluster;
-    if coordinator_has_forgotten(world, txn::state_partition(cluster, "pay")?)
-        || cluster.partitions().into_iter().any(|id| contract_is_void(world, id) || cluster.acting_leader(id).is_none())
-    {
+    let is_intact = |id| !was_ever_exempt(world, id) && cluster.acting_leader(id).is_some();
+    let state = txn::state_partition(cluster, "pay")?;
+    if coordinator_has_forgotten(world, state) || !is_intact(state) {
         return None;
     }
-    let unfinished = txn::list(cluster).into_iter().find(|known| !known.metadata.partitions.is_empty());
-    let stuck = unfinished
-        .map(|known| format!("the transaction of {} stays {}", known.transactional_id, known.metadata.state.name()));
-    stuck.or_else(|| copy::verdict(cluster))
+    let unfinished = txn::list(cluster).into_iter().find(|known| {
+        let partitions = &known.metadata.partitions;
+        !partitions.is_empty() && partitions.iter().copied().all(is_intact)
+    });
+    if let Some(known) = unfinished {
+        return Some(format!("the transaction of {} stays {}", known.transactional_id, known.metadata.state.name()));
+    }
+    // A marker that waits for one partition may be owed to the others too.
+    let have_all_ended = txn::list(cluster).iter().all(|known| known.metadata.partitions.is_empty());
+    let of_copy = ["source", "sink", "__consumer_offsets"].map(|topic| cluster.partition_named(topic, 0));
+    copy::verdict(cluster).filter(|_| have_all_ended && of_copy.into_iter().flatten().all(is_intact))
 }

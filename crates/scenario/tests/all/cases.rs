@@ -6,7 +6,6 @@ use std::path::Path;
 use scenario::checking::{finding_text, unexpected};
 use scenario::runner::run;
 use scenario::story::Story;
-use simulation::invariant::Seen;
 
 #[test]
 fn every_case_does_what_it_expects_and_keeps_the_invariants() {
@@ -28,7 +27,7 @@ fn every_case_does_what_it_expects_and_keeps_the_invariants() {
         match run(&story) {
             Err(error) => wrong.push(format!("{name}: {error}")),
             Ok(mut runner) => {
-                let found = unexpected(&story, &mut runner.history, &mut Seen::default());
+                let found = unexpected(&story, &mut runner.history);
                 let world = runner.history.world();
                 wrong
                     .extend(found.iter().map(|(at, finding)| format!("{name}: {}", finding_text(world, *at, finding))));

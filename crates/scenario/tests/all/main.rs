@@ -5,6 +5,7 @@ mod as_typed;
 mod by_hand;
 mod cases;
 mod describe;
+mod gaps;
 mod groups;
 mod jumps;
 mod language;

@@ -8,11 +8,10 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 
 use scenario::catalog::{STORIES, find};
-use scenario::checking::{finding_text, findings, unexpected};
+use scenario::checking::{finding_text, unexpected};
 use scenario::language::value::print_duration;
 use scenario::runner::{Runner, run};
 use scenario::story::Story;
-use simulation::invariant::Seen;
 
 struct Mutation {
     /// What is switched on again for the comparison. A story may switch off more: an older rule that a newer one covers.
@@ -171,7 +170,7 @@ fn left_when_nothing_is_expected(mutation: &Mutation) -> BTreeSet<&'static str> 
     let lines = text_of(mutation).lines();
     let lines: Vec<&str> = lines.filter(|line| !line.starts_with("expect finding")).collect();
     let (story, mut runner) = played(mutation.story, &lines.join("\n"));
-    let left = unexpected(&story, &mut runner.history, &mut Seen::default());
+    let left = unexpected(&story, &mut runner.history);
     left.iter().map(|(_, finding)| finding.invariant).collect()
 }
 
@@ -180,7 +179,7 @@ fn without_its_rule_each_story_turns_red() {
     let mut table = String::new();
     for mutation in MUTATIONS {
         let (story, mut runner) = played(mutation.story, text_of(mutation));
-        let left = unexpected(&story, &mut runner.history, &mut Seen::default());
+        let left = unexpected(&story, &mut runner.history);
         assert!(left.is_empty(), "{}: {left:?}", mutation.story);
         assert_eq!(left_when_nothing_is_expected(mutation), found_codes(&runner));
         let begin = runner.begin.expect("it begins");
@@ -231,7 +230,7 @@ fn with_its_rule_each_story_stays_green() {
     for mutation in MUTATIONS {
         let (_, mut runner) = played(mutation.story, &with_the_rule(mutation));
         let mut found = runner.history.track().findings().to_vec();
-        found.extend(findings(&mut runner.history, &mut Seen::default()));
+        found.extend(runner.history.check());
         let world = runner.history.world();
         let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
         assert!(texts.is_empty(), "{}:\n{}", mutation.story, texts.join("\n"));

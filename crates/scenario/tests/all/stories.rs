@@ -54,7 +54,9 @@ fn every_story_keeps_the_invariants() {
     let mut seen = Seen::default();
     for story in STORIES {
         let (parsed, mut runner) = played(story.name, story.text);
-        let found = unexpected(&parsed, &mut runner.history, &mut seen);
+        let found = unexpected(&parsed, &mut runner.history);
+        let end = runner.history.end();
+        runner.history.each_step(0, end, &mut |_, world| seen.look(world));
         let world = runner.history.world();
         let texts: Vec<String> = found.iter().map(|(at, finding)| finding_text(world, *at, finding)).collect();
         assert!(texts.is_empty(), "{}:\n{}", story.name, texts.join("\n"));

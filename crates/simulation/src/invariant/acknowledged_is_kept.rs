@@ -1,12 +1,14 @@
 //! I-20: what was acknowledged with acks=all is in the log of whoever leads, at the offset that was told.
 //!
-//! As far as the contract goes: see `contract_is_void`.
+//! As far as the contract goes: see `is_exempt`.
 
 use replication::base::config::Acks;
+use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{RecordId, TopicPartition};
 use replication::base::offset::Offset;
+use replication::log::log::Log;
 
-use super::{Check, Invariant, Report, contract_is_void, deleted_below, txn};
+use super::{Check, Invariant, Report, deleted_below, is_exempt, txn, was_lost_while_exempt};
 use crate::ghost::Outcome;
 use crate::world::World;
 
@@ -16,21 +18,39 @@ pub const INVARIANT: Invariant = Invariant {
     source: "the contract of acks=all, min.insync.replicas and KIP-966",
     check: Check::Whole(check),
     sometimes: "records were acknowledged with acks=all",
-    seen: |world, partition| !acknowledged(world, partition).is_empty(),
+    seen: |world, partition| !acknowledged(world, partition, &mut Report::default()).is_empty(),
 };
 
-/// Offset and first record of each batch that was acknowledged with acks=all.
-pub fn acknowledged(world: &World, partition: TopicPartition) -> Vec<(Offset, RecordId)> {
+/// A batch that was acknowledged with acks=all.
+pub struct Acknowledged {
+    pub offset: Offset,
+    pub first: RecordId,
+    epoch: LeaderEpoch,
+}
+
+impl Acknowledged {
+    pub fn is_in(&self, log: &Log) -> bool {
+        log.batch_at(self.offset).is_some_and(|batch| batch.records[0].id == self.first)
+    }
+
+    pub fn may_be_missing(&self, world: &World, partition: TopicPartition) -> bool {
+        self.offset < deleted_below(world, partition)
+            || was_lost_while_exempt(world, partition, self.offset, self.epoch)
+    }
+}
+
+pub fn acknowledged(world: &World, partition: TopicPartition, report: &mut Report) -> Vec<Acknowledged> {
     let mut acknowledged = Vec::new();
-    for batch in world.ghosts.senders.values().flat_map(|sender| sender.batches.iter()) {
-        if batch.partition == Some(partition)
-            && !batch.is_raw_copy
+    for batch in report.sent_to(world, partition) {
+        if !batch.is_raw_copy
             && batch.acks == Some(Acks::All)
             && let Some(told) = batch.told
             && let Outcome::Acknowledged { base_offset: Some(offset) } = told.outcome
             && !(batch.append.is_none() && world.ghosts.txn.is_some() && txn::may_pass_for_a_duplicate(world, &batch))
         {
-            acknowledged.push((offset, batch.first));
+            let append = batch.append.iter().chain(&batch.copies).rfind(|append| append.base_offset == offset);
+            let epoch = append.map_or(LeaderEpoch::ZERO, |append| append.epoch);
+            acknowledged.push(Acknowledged { offset, first: batch.first, epoch });
         }
     }
     acknowledged
@@ -40,16 +60,11 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some((leader, _)) = world.cluster.acting_leader(partition) else {
         return;
     };
-    let Some(log) = world.cluster.log(leader, partition) else {
+    let Some(log) = world.cluster.log(leader, partition).filter(|_| !is_exempt(world, partition)) else {
         return;
     };
-    if contract_is_void(world, partition) {
-        return;
-    }
-    let deleted = deleted_below(world, partition);
-    let kept = |(offset, _): &(Offset, RecordId)| *offset >= deleted;
-    for (offset, first) in acknowledged(world, partition).into_iter().filter(kept) {
-        let there = log.batch_at(offset).is_some_and(|batch| batch.records[0].id == first);
-        report.expect(there, &[leader], &[("offset", offset.0), ("record", i64::from(first.n))]);
+    for batch in acknowledged(world, partition, report) {
+        let holds = batch.is_in(log) || batch.may_be_missing(world, partition);
+        report.expect(holds, &[leader], &[("offset", batch.offset.0), ("record", i64::from(batch.first.n))]);
     }
 }

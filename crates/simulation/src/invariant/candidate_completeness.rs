@@ -2,7 +2,7 @@
 
 use replication::base::id::{NodeId, TopicPartition};
 
-use super::{Check, Invariant, Report, candidates, contract_is_void, is_lossy_unknown};
+use super::{Check, Invariant, Report, candidates, is_exempt, is_lossy_unknown};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -15,7 +15,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     let (Some(record), Some(image), Some(ghost)) =

@@ -3,7 +3,7 @@
 
 use replication::base::id::{BrokerId, TopicPartition};
 
-use super::{Check, Invariant, Report, candidates, contract_is_void, is_lossy_unknown};
+use super::{Check, Invariant, Report, candidates, is_exempt, is_lossy_unknown};
 use crate::queries::Role;
 use crate::world::World;
 
@@ -31,7 +31,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let (Some(record), Some(image)) = (world.cluster.registration(partition), world.cluster.metadata()) else {
         return;
     };
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     for (leader, replica) in world.cluster.replicas(partition) {

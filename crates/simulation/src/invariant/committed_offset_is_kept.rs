@@ -1,6 +1,6 @@
 //! A commit that was answered with success is known to whoever coordinates the group, until a later one replaces it.
 //!
-//! That holds as far as acks=all protects the partition of `__consumer_offsets`: see `contract_is_void`.
+//! That holds as far as acks=all protects the partition of `__consumer_offsets`: see `is_exempt`.
 
 use super::{Check, Invariant};
 
@@ -26,7 +26,7 @@ mod group {
     use replication::log::group_record::{GroupEntry, GroupRecord};
 
     use crate::group::ghost::GroupGhosts;
-    use crate::invariant::{Report, contract_is_void, deleted_below};
+    use crate::invariant::{Report, deleted_below, is_exempt, was_lost_while_exempt};
     use crate::world::World;
 
     #[inline(never)]
@@ -46,7 +46,10 @@ mod group {
                 commit.offset < deleted_below(world, id)
                     || log.batches_from(commit.offset).any(|batch| batch.group_records().contains(&tombstone))
             };
-            let holds = (is_in_log && is_served) || was_deleted() || contract_is_void(world, id);
+            let holds = (is_in_log && is_served)
+                || was_deleted()
+                || is_exempt(world, id)
+                || was_lost_while_exempt(world, id, commit.offset, commit.leader_epoch);
             report.expect(holds, &[leader], &[("offset", commit.offset.0)]);
         }
     }

@@ -2,7 +2,7 @@
 
 use replication::base::id::TopicPartition;
 
-use super::{Check, Invariant, Report, contract_is_void, deleted_below};
+use super::{Check, Invariant, Report, deleted_below, is_exempt, was_lost_while_exempt};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -25,15 +25,16 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let Some(log) = world.cluster.log(leader, partition) else {
         return;
     };
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     let deleted = deleted_below(world, partition);
     for read in world.ghosts.reads.iter().filter(|(key, _)| key.1 == partition).flat_map(|(_, reads)| reads.iter()) {
         let mut held = log.batches_from(read.from.max(deleted)).take_while(|batch| batch.base_offset < read.next);
-        let same = held.all(|batch| batch.leader_epoch == read.epoch);
+        let replaced = held.find(|batch| batch.leader_epoch != read.epoch).map(|batch| batch.base_offset);
+        let missing = replaced.or(Some(log.log_end_offset()).filter(|end| *end < read.next));
         report.expect(
-            same && log.log_end_offset() >= read.next,
+            missing.is_none_or(|offset| was_lost_while_exempt(world, partition, offset.max(read.from), read.epoch)),
             &[leader],
             &[("from", read.from.0), ("next", read.next.0), ("epoch", i64::from(read.epoch.0))],
         );

@@ -3,7 +3,7 @@
 
 use replication::base::id::TopicPartition;
 
-use super::{Check, Invariant, Report, deleted_below};
+use super::{Check, Invariant, Report, deleted_below, reused_below};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -36,13 +36,11 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
                 &[("start_offset", last.start_offset.0), ("log_end_offset", end.0)],
             );
         }
-        if world.ghosts.gaps(partition).reused_offsets {
-            continue;
-        }
-        let mut previous = None;
         // Records that a crash brought back have no entries any more, and a follower that copies them may lose some of its own.
-        let from = deleted_below(world, partition);
-        for batch in log.batches_from(from) {
+        let from = deleted_below(world, partition).max(reused_below(world, partition));
+        let unchecked = report.appended_from(&[broker]).max(from);
+        let mut previous = log.batch_at(unchecked).filter(|_| unchecked > from).map(|batch| batch.leader_epoch);
+        for batch in log.batches_from(unchecked) {
             if previous != Some(batch.leader_epoch) {
                 let first = batch.base_offset.max(from);
                 let entry = entries.iter().find(|entry| entry.epoch == batch.leader_epoch);

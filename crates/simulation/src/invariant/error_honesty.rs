@@ -2,8 +2,6 @@
 //!
 //! Looked at where there was one attempt only: after a time-out or a lost connection nobody can know.
 
-use std::borrow::Cow;
-
 use replication::base::error_code::ErrorCode;
 use replication::base::id::TopicPartition;
 
@@ -17,13 +15,10 @@ pub const INVARIANT: Invariant = Invariant {
     source: "ReplicaManager.appendRecords, Partition.appendRecordsToLeader",
     check: Check::Whole(check),
     sometimes: "a batch was refused before the append",
-    seen: |world, partition| batches(world, partition).any(|batch| refused_before_append(&batch)),
+    seen: |world, partition| {
+        Report::default().sent_to(world, partition).iter().any(|batch| refused_before_append(batch))
+    },
 };
-
-fn batches(world: &World, partition: TopicPartition) -> impl Iterator<Item = Cow<'_, BatchGhost>> {
-    let senders = world.ghosts.senders.values();
-    senders.flat_map(|sender| sender.batches.iter()).filter(move |batch| batch.partition == Some(partition))
-}
 
 fn refused_before_append(batch: &BatchGhost) -> bool {
     let Some(told) = batch.told else { return false };
@@ -38,7 +33,7 @@ fn refused_before_append(batch: &BatchGhost) -> bool {
 }
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    for batch in batches(world, partition).filter(|batch| refused_before_append(batch)) {
+    for batch in report.sent_to(world, partition).iter().filter(|batch| refused_before_append(batch)) {
         let brokers: Vec<_> = batch.append.iter().map(|append| append.broker).collect();
         report.expect(batch.append.is_none(), &brokers, &[("record", i64::from(batch.first.n))]);
     }

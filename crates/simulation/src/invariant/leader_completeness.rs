@@ -4,7 +4,7 @@
 use replication::base::id::TopicPartition;
 
 use super::acknowledged_is_kept::acknowledged;
-use super::{Check, Invariant, PartitionSnapshot, Report, contract_is_void, deleted_below};
+use super::{Check, Invariant, PartitionSnapshot, Report, is_exempt, last_recovery};
 use crate::queries::Role;
 use crate::world::World;
 
@@ -26,7 +26,10 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
     };
     let old = before.replica(leader);
     let led = old.is_some_and(|old| old.role == Role::Leader && old.leader_epoch == replica.leader_epoch);
-    if led || contract_is_void(after, partition) {
+    // The exemption of a single replica begins and ends when it takes up the leadership.
+    let has_just_recovered =
+        last_recovery(after, partition).is_some_and(|recovery| recovery.step == after.cluster.steps);
+    if led || has_just_recovered || is_exempt(after, partition) {
         return;
     }
     let Some(committed) = before.true_high_watermark() else {
@@ -37,16 +40,11 @@ fn check(before: &PartitionSnapshot, after: &World, partition: TopicPartition, r
         &[leader],
         &[("log_end_offset", replica.log_end_offset.0), ("committed", committed.0)],
     );
-    let deleted = deleted_below(after, partition);
-    for (offset, first) in acknowledged(after, partition) {
-        let Some(log) = after.cluster.log(leader, partition) else {
-            return;
-        };
-        let there = log.batch_at(offset).is_some_and(|batch| batch.records[0].id == first);
-        report.expect(
-            there || offset < deleted,
-            &[leader],
-            &[("acknowledged", offset.0), ("record", i64::from(first.n))],
-        );
+    let Some(log) = after.cluster.log(leader, partition) else {
+        return;
+    };
+    for batch in acknowledged(after, partition, report) {
+        let holds = batch.is_in(log) || batch.may_be_missing(after, partition);
+        report.expect(holds, &[leader], &[("acknowledged", batch.offset.0), ("record", i64::from(batch.first.n))]);
     }
 }

@@ -5,7 +5,7 @@
 
 use replication::base::id::TopicPartition;
 
-use super::{Check, Invariant, Report, contract_is_void, first_difference};
+use super::{Check, Invariant, Report, first_difference, is_exempt};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -21,7 +21,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     let replicas = world.cluster.replicas(partition);
@@ -30,7 +30,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             let logs = (world.cluster.log(*one, partition), world.cluster.log(*other, partition));
             let (Some(x), Some(y)) = logs else { continue };
             let bound = a.high_watermark.min(b.high_watermark);
-            if let Some(offset) = first_difference(world, partition, x, y, bound) {
+            if let Some(offset) =
+                first_difference(world, partition, x, y, report.committed_from(&[*one, *other])..bound)
+            {
                 report.broken(&[*one, *other], &[("offset", offset.0), ("below", bound.0)]);
             }
         }

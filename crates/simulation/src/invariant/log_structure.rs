@@ -7,7 +7,7 @@
 use replication::base::id::TopicPartition;
 use replication::base::offset::Offset;
 
-use super::{Check, Invariant, Report, deleted_below};
+use super::{Check, Invariant, Report, deleted_below, reused_below};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -21,16 +21,14 @@ pub const INVARIANT: Invariant = Invariant {
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let logs = world.cluster.logs(partition);
-    let deleted = deleted_below(world, partition);
-    // Batches written over lost offsets do not line up with those of other replicas, so a truncation can fall inside one.
-    let reused_offsets = world.ghosts.gaps(partition).reused_offsets;
+    let irregular_below = deleted_below(world, partition).max(reused_below(world, partition));
     let follows = |next: Option<Offset>, offset: Offset| {
-        next.is_none_or(|next| next == offset || next < offset && (offset <= deleted || reused_offsets))
+        next.is_none_or(|next| next == offset || next < offset && offset <= irregular_below)
     };
     for (broker, log) in logs {
         let mut next: Option<Offset> = None;
         let mut epoch = None;
-        for batch in log.batches() {
+        for batch in log.batches_from(report.appended_from(&[broker])) {
             report.expect(
                 follows(next, batch.base_offset),
                 &[broker],
@@ -44,7 +42,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
             next = Some(batch.next_offset());
             // Deleted records that a crash brought back have no entries in the epoch cache, so a divergent one is not
             // truncated, and the leader's next batch may be of an older epoch (LogLoader.load).
-            epoch = Some(batch.leader_epoch).filter(|_| batch.next_offset() > deleted && !reused_offsets);
+            epoch = Some(batch.leader_epoch).filter(|_| batch.next_offset() > irregular_below);
         }
         let end = log.log_end_offset();
         report.expect(

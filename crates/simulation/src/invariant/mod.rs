@@ -1,13 +1,14 @@
 //! What must hold at every moment, and what must be seen so that it does not hold for want of trying.
 //!
 //! One file per invariant, one line in the registry. An invariant looks and never acts; what it finds is data. What the
-//! modelled system may legitimately break (an unclean election, lost disks beyond the contract) is computed from the ghosts.
+//! modelled system may legitimately break (an unclean election, lost disks beyond the contract) is decided in `exemption.rs`.
 //! Stories name them by number (docs/invariants.md); each *always* has a *sometimes* twin.
 
 mod acknowledged_is_kept;
 mod acknowledged_is_somewhere;
 mod candidate_completeness;
 mod candidate_high_watermark;
+mod checker;
 mod committed_offset_is_kept;
 mod consistent_read;
 mod epoch_cache;
@@ -36,9 +37,12 @@ mod transactions;
 mod txn;
 mod weak_isr;
 
+use std::borrow::Cow;
+use std::ops::Range;
 use std::sync::Arc;
 
-use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::id::{BrokerId, ClientId, NodeId, TopicPartition};
+use replication::base::map::Map;
 use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::log::Log;
@@ -47,12 +51,16 @@ use replication::log::record_batch::RecordBatch;
 use replication::quorum::image::MetadataImage;
 
 use crate::cluster::Cluster;
-use crate::event::Step;
-use crate::ghost::{Election, LossCause};
+use crate::exemption::{has_lost_metadata, has_uncovered_loss, is_exempt, last_recovery, was_lost_while_exempt};
+use crate::ghost::{BatchGhost, LossCause};
 use crate::raft::Quorum;
 use crate::world::World;
-pub use snapshot::{PartitionSnapshot, PartitionSnapshots};
+pub use checker::{Checker, Coverage};
+use snapshot::Growth;
+pub use snapshot::PartitionSnapshot;
 pub use txn::coordinator_has_forgotten;
+
+const BEYOND_ANY_LOG: Offset = Offset(i64::MAX);
 
 /// One line of the registry.
 #[derive(Clone, Copy, Debug)]
@@ -133,6 +141,10 @@ pub struct Report {
     pub findings: Vec<Finding>,
     invariant: &'static str,
     partition: Option<TopicPartition>,
+    /// Set if the step only extended one replica, so that all earlier records have been checked already.
+    growth: Option<Growth>,
+    /// Sender and index of every batch that was sent to each partition. It is built on first use.
+    sent: Option<Map<TopicPartition, Vec<(ClientId, usize)>>>,
 }
 
 impl Report {
@@ -142,13 +154,7 @@ impl Report {
         if after.ghosts.partitions.get(&partition).is_some_and(|ghost| ghost.deleted_at.is_some()) {
             return;
         }
-        // Nor about any partition, once lost disks have taken committed metadata.
-        if after
-            .cluster
-            .quorum
-            .as_ref()
-            .is_some_and(|quorum| quorum.has_amnesiac_voter && quorum.rewritten_from.is_some())
-        {
+        if has_lost_metadata(&after.cluster) {
             return;
         }
         self.partition = Some(partition);
@@ -161,6 +167,42 @@ impl Report {
                 (Check::Whole(_) | Check::Quorum(_), _) | (Check::Step(_), None) => {}
             }
         }
+    }
+
+    /// Where to begin reading the logs of these brokers: at the last record that was there before the step.
+    fn appended_from(&self, brokers: &[BrokerId]) -> Offset {
+        self.unchecked_from(brokers, |growth| growth.log_end_offset + -1)
+    }
+
+    /// Where to begin reading what lies below the high watermarks of these brokers.
+    fn committed_from(&self, brokers: &[BrokerId]) -> Offset {
+        self.unchecked_from(brokers, |growth| growth.high_watermark)
+    }
+
+    fn unchecked_from(&self, brokers: &[BrokerId], offset: fn(&Growth) -> Offset) -> Offset {
+        match &self.growth {
+            None => Offset::ZERO,
+            Some(growth) if brokers.contains(&growth.broker) => offset(growth),
+            Some(_) => BEYOND_ANY_LOG,
+        }
+    }
+
+    /// The batches that clients have sent to a partition.
+    fn sent_to<'a>(&mut self, world: &'a World, partition: TopicPartition) -> Vec<Cow<'a, BatchGhost>> {
+        let senders = &world.ghosts.senders;
+        let sent = self.sent.get_or_insert_with(|| {
+            let mut sent: Map<_, Vec<_>> = Map::new();
+            for (client, sender) in senders {
+                for (index, batch) in sender.batches.iter().enumerate() {
+                    if let Some(partition) = batch.partition {
+                        sent.entry(partition).or_default().push((*client, index));
+                    }
+                }
+            }
+            sent
+        });
+        let batches = sent.get(&partition).into_iter().flatten();
+        batches.filter_map(|(client, index)| senders[client].batches.get(*index)).collect()
     }
 
     fn broken(&mut self, brokers: &[BrokerId], facts: &[(&'static str, i64)]) {
@@ -187,21 +229,22 @@ impl Finding {
     }
 }
 
-/// Checks what differs between two worlds a step apart, apart from what reads whole logs.
-pub fn check_touched(before: &World, after: &World) -> Vec<Finding> {
-    check(snapshot::touched(before, after), after, false, true)
-}
-
-/// Checks what differs between two worlds a step apart, whole logs as well: for short runs in which something is to be found.
+/// Checks the partitions that differ between two worlds a step apart, whole logs as well: for short runs in which
+/// something is to be found.
 pub fn check_closely(before: &World, after: &World) -> Vec<Finding> {
-    check(snapshot::touched(before, after), after, true, true)
+    check_touched(before, after, true)
 }
 
-/// As `check_touched`, of a step that a run took, with what is kept of the world before it.
-pub fn check_step(before: &mut PartitionSnapshots, step: &Step, after: &World) -> Vec<Finding> {
-    // What a broker applies too early shows at the next step of a controller.
-    let with_quorum = step.actor().is_none_or(|actor| actor.controller().is_some());
-    check(before.go_on(step, after), after, false, with_quorum)
+/// Checks the partitions that differ between two worlds a step apart. `Checker` finds the same with far less work.
+pub fn check_touched(before: &World, after: &World, whole_logs: bool) -> Vec<Finding> {
+    let mut report = Report::default();
+    if after.cluster.quorum.is_some() {
+        raft::check(&after.cluster, &mut report);
+    }
+    for (partition, before) in &snapshot::touched(before, after) {
+        report.look(Some(before), after, *partition, whole_logs);
+    }
+    report.findings
 }
 
 /// Checks everything that holds of one world.
@@ -216,49 +259,6 @@ pub fn check_all(world: &World) -> Vec<Finding> {
     report.findings
 }
 
-fn check(
-    touched: Vec<(TopicPartition, PartitionSnapshot)>,
-    after: &World,
-    whole_logs: bool,
-    with_quorum: bool,
-) -> Vec<Finding> {
-    let mut report = Report::default();
-    if with_quorum && after.cluster.quorum.is_some() {
-        raft::check(&after.cluster, &mut report);
-    }
-    for (partition, before) in &touched {
-        report.look(Some(before), after, *partition, whole_logs);
-    }
-    report.findings
-}
-
-/// Whether the contract of acks=all no longer covers a partition: somebody was elected of whom the controller could not be
-/// sure, the run fell into one of Kafka's own gaps (see `Gaps`),
-/// or more was lost at a time than min ISR, ELR and the kind of the losses make good.
-///
-/// | setting | covered |
-/// | --- | --- |
-/// | min ISR 1, or ELR off | any number of processes killed, no records lost by a disk |
-/// | min ISR m >= 2, ELR on | any number of processes killed; or fewer than m ended uncleanly, records lost or not |
-pub fn contract_is_void(world: &World, partition: TopicPartition) -> bool {
-    let Some(ghost) = world.ghosts.partitions.get(&partition) else {
-        return false;
-    };
-    let Some(image) = world.cluster.metadata() else {
-        return false;
-    };
-    let elected = |election| ghost.terms.iter().any(|term| term.election == election);
-    let min_isr = ghost.least_min_isr.max(1) as u32;
-    let lossy = ghost.worst.lossy > 0;
-    elected(Election::Unclean)
-        || ghost.gaps.may_lose_committed_records(&world.cluster.rules)
-        || lossy
-            && (elected(Election::LastKnownLeader)
-                || min_isr == 1
-                || !image.elr_enabled()
-                || ghost.worst.unclean_ends >= min_isr)
-}
-
 /// Below it records were deleted on purpose, from some log at least. A follower's log may begin lower until its next fetch, and
 /// then a tail that should have gone may still be there: with its records the leader forgot where the epochs began.
 ///
@@ -269,6 +269,20 @@ fn deleted_below(world: &World, partition: TopicPartition) -> Offset {
     starts.chain(remembered).max().unwrap_or(Offset::ZERO)
 }
 
+/// Below it, batches were written over lost offsets (`Gaps::reused_offsets`), so they need not line up with each other or
+/// with the leader epoch cache.
+fn reused_below(world: &World, partition: TopicPartition) -> Offset {
+    match world.ghosts.partitions.get(&partition) {
+        Some(ghost) if ghost.gaps.reused_offsets => BEYOND_ANY_LOG,
+        ghost => ghost.map_or(Offset::ZERO, |ghost| ghost.reused_below),
+    }
+}
+
+/// Where the log ended when the partition's latest exemption did.
+fn recovered_from(world: &World, partition: TopicPartition) -> Offset {
+    last_recovery(world, partition).map_or(Offset::ZERO, |recovery| recovery.log_end_offset)
+}
+
 /// Whom the controller may elect: members of ISR and ELR. One that a reassignment has removed may stay in the ELR (as seen on
 /// 4.3.1), and one that it has added anew has to fetch everything first.
 fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId> {
@@ -277,8 +291,11 @@ fn candidates(record: &PartitionRegistration) -> impl Iterator<Item = &BrokerId>
 }
 
 /// Whether a broker lost records of the partition and a process has not yet seen its new registration. That process
-/// rightly still counts it in the ISR or ELR.
+/// rightly still counts it in the ISR or ELR. After a loss that the guarantee does not cover, any process may.
 fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partition: TopicPartition) -> bool {
+    if has_uncovered_loss(world, partition) && world.ghosts.partitions[&partition].damaged.contains(&broker) {
+        return true;
+    }
     let node = NodeId::Broker(broker);
     let mut losses = world.ghosts.losses.iter();
     let last = losses
@@ -293,10 +310,16 @@ fn is_lossy_unknown(world: &World, to: &MetadataImage, broker: BrokerId, partiti
     end_of_known.is_some_and(|ended| last.step >= ended.step)
 }
 
-/// The first offset below `bound` at which two logs differ. Offsets that only one of them still has do not count.
+/// The first offset in the range at which two logs differ. Offsets that only one of them still has do not count.
 /// Nor do deleted records that a crash brought back: they have no epochs, so a fork among them is never truncated.
-fn first_difference(world: &World, partition: TopicPartition, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
-    let start = a.log_start_offset().max(b.log_start_offset());
+fn first_difference(
+    world: &World,
+    partition: TopicPartition,
+    a: &Log,
+    b: &Log,
+    range: Range<Offset>,
+) -> Option<Offset> {
+    let (start, bound) = (a.log_start_offset().max(b.log_start_offset()).max(range.start), range.end);
     // Most logs agree, which spares looking up what was deleted.
     first_difference_from(start, a, b, bound)?;
     first_difference_from(start.max(deleted_below(world, partition)), a, b, bound)

@@ -1,5 +1,5 @@
 //! I-07: if two replicas hold a record of the same epoch at the same offset, it is the same record, and everything before it
-//! is the same. Holds in every configuration of brokers, also after unclean elections and lost disks, but not once a replica
+//! is the same. Holds in every configuration of brokers, also after unclean elections and lost disks, but not while a replica
 //! has lost its leader epochs or reused offsets (see `Gaps`).
 
 use replication::base::id::TopicPartition;
@@ -19,7 +19,7 @@ pub const INVARIANT: Invariant = Invariant {
         let logs = world.cluster.logs(partition);
         let differ = |a: &Log, b: &Log| {
             let bound = a.log_end_offset().min(b.log_end_offset());
-            first_difference(world, partition, a, b, bound).is_some()
+            first_difference(world, partition, a, b, Offset::ZERO..bound).is_some()
         };
         logs.iter().enumerate().any(|(n, (_, a))| logs[n + 1..].iter().any(|(_, b)| differ(a, b)))
     },
@@ -32,8 +32,9 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let logs = world.cluster.logs(partition);
     for (n, (one, a)) in logs.iter().enumerate() {
         for (other, b) in &logs[n + 1..] {
-            let agreed = last_common(a, b);
-            if let Some(offset) = agreed.and_then(|end| first_difference(world, partition, a, b, end)) {
+            let from = report.appended_from(&[*one, *other]);
+            let agreed = last_common(a, b, from);
+            if let Some(offset) = agreed.and_then(|end| first_difference(world, partition, a, b, from..end)) {
                 report.broken(&[*one, *other], &[("offset", offset.0)]);
             }
         }
@@ -41,18 +42,19 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
 }
 
 /// The end of the last stretch in which both logs have the same epoch at the same offset.
-fn last_common(a: &Log, b: &Log) -> Option<Offset> {
-    let (mut left, mut right) = (a.batches().rev().peekable(), b.batches().rev().peekable());
-    loop {
-        let (x, y) = (*left.peek()?, *right.peek()?);
+fn last_common(a: &Log, b: &Log, from: Offset) -> Option<Offset> {
+    let (mut left, mut right) = (a.batches_from(from).peekable(), b.batches_from(from).peekable());
+    let mut end = None;
+    while let (Some(x), Some(y)) = (left.peek(), right.peek()) {
         let overlap = x.base_offset < y.next_offset() && y.base_offset < x.next_offset();
         if overlap && x.leader_epoch == y.leader_epoch {
-            return Some(x.next_offset().min(y.next_offset()));
+            end = Some(x.next_offset().min(y.next_offset()));
         }
-        if x.base_offset >= y.base_offset {
+        if x.next_offset() <= y.next_offset() {
             left.next();
         } else {
             right.next();
         }
     }
+    end
 }

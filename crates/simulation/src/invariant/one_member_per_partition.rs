@@ -20,7 +20,7 @@ pub const INVARIANT: Invariant = Invariant {
 
 mod group {
     use replication::base::id::{NamedPartition, TopicPartition};
-    use replication::base::set::Set;
+    use replication::base::sort::sort;
     use replication::broker::group::store::Membership;
 
     use crate::invariant::Report;
@@ -43,9 +43,10 @@ mod group {
     #[inline(never)]
     pub(super) fn check(world: &World, id: TopicPartition, report: &mut Report) {
         for members in holdings(world, id) {
-            let mut held = Set::new();
-            for partition in members.into_iter().flatten() {
-                report.expect(held.insert(partition), &[], &[("partition", partition.partition.into())]);
+            let mut held = members.concat();
+            sort(&mut held);
+            for pair in held.windows(2) {
+                report.expect(pair[0] != pair[1], &[], &[("partition", pair[0].partition.into())]);
             }
         }
     }

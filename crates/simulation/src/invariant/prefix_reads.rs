@@ -2,7 +2,7 @@
 
 use replication::base::id::TopicPartition;
 
-use super::{Check, Invariant, Report, contract_is_void};
+use super::{Check, Invariant, Report, is_exempt, last_recovery};
 use crate::world::World;
 
 pub const INVARIANT: Invariant = Invariant {
@@ -18,10 +18,11 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
-    for jump in world.ghosts.jumps.iter().filter(|jump| jump.partition == partition) {
+    let exempt_until = last_recovery(world, partition).map_or(0, |recovery| recovery.step);
+    for jump in world.ghosts.jumps.iter().filter(|jump| jump.partition == partition && jump.step > exempt_until) {
         report.broken(&[], &[("from", jump.from.0), ("to", jump.to.0)]);
     }
 }

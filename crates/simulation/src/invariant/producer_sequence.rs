@@ -11,7 +11,7 @@ use replication::base::time::{Millis, SimTime};
 use replication::log::log::Log;
 use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, increment_sequence};
 
-use super::{Check, Invariant, Report, contract_is_void, deleted_below};
+use super::{Check, Invariant, Report, deleted_below, is_exempt, recovered_from};
 use crate::ghost::{BatchGhost, Outcome};
 use crate::world::World;
 
@@ -38,12 +38,13 @@ struct Last {
 }
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     let expiration = shortest_expiration(world);
+    let from = deleted_below(world, partition).max(recovered_from(world, partition));
     for (broker, log) in world.cluster.logs(partition) {
-        if let Some(broken) = first_break(world, log, deleted_below(world, partition), expiration) {
+        if let Some(broken) = first_break(world, log, from, expiration) {
             let producer = broken.producer.map_or(-1, |producer| producer.id);
             let facts = [
                 ("offset", broken.base_offset.0),

@@ -1,23 +1,25 @@
 //! Snapshots of what invariants read of each partition, so that comparing two steps needs no copy of the world.
 //!
-//! A snapshot shares replicas, logs and partition records with the world by `Arc`. The world copies on write, so a
-//! changed pointer marks a replica that the step wrote to. Only those are compared by content; an idle fetch then
-//! counts as no change. One process acts in a step, and only that one is examined.
+//! A snapshot shares replicas and partition records with the world by `Arc`. The world copies on write, so a changed
+//! pointer marks a replica that the step wrote to. Only those are compared by content; an idle fetch then counts as no
+//! change. Logs are not shared, because every append would then copy one.
 
 use std::sync::Arc;
 
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
 use replication::base::offset::Offset;
+use replication::log::leader_epoch_cache::EpochEntry;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
+use replication::log::record_batch::RecordBatch;
 use replication::message::broker_lifecycle::BrokerRegistration;
 use replication::node::Node;
 use replication::partition::Partition;
 
 use crate::cluster::{Cluster, Slot};
-use crate::event::{Happening, Step};
-use crate::queries::{Leading, Replica, leading_in, replica_in};
+use crate::exemption::is_exempt;
+use crate::queries::{Leading, Replica, leading_in, replica_of};
 use crate::world::World;
 
 /// A partition as it was before a step.
@@ -25,57 +27,112 @@ use crate::world::World;
 pub struct PartitionSnapshot {
     registration: Option<Arc<PartitionRegistration>>,
     true_high_watermark: Option<Offset>,
+    pub(super) is_exempt: bool,
     replicas: Vec<(BrokerId, ReplicaSnapshot)>,
+}
+
+/// A step that only appended to one replica or moved its high watermark, with the offsets before it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) struct Growth {
+    pub broker: BrokerId,
+    pub log_end_offset: Offset,
+    pub high_watermark: Offset,
 }
 
 /// A replica: on its disk, and in its process while that runs.
 #[derive(Clone, Debug, Default)]
 struct ReplicaSnapshot {
-    log: Option<Arc<Log>>,
-    replica: Option<Arc<Partition>>,
+    log: Option<LogOutline>,
+    process: Option<Arc<Partition>>,
+    replica: Option<Replica>,
     /// The record that the process has applied.
     applied: Option<Arc<PartitionRegistration>>,
+    /// The sum of the broker epochs that the process knows. It changes when the process learns of a restart.
+    broker_epochs: i64,
+}
+
+/// Enough of a log to tell whether it has changed, and whether only by appends.
+#[derive(Clone, Debug)]
+struct LogOutline {
+    start: Offset,
+    end: Offset,
+    epochs: Vec<EpochEntry>,
+    last_batch: Option<Arc<RecordBatch>>,
+}
+
+impl LogOutline {
+    fn of(log: &Log) -> Self {
+        LogOutline {
+            start: log.log_start_offset(),
+            end: log.log_end_offset(),
+            epochs: log.epochs.entries().to_vec(),
+            last_batch: log.last_batch().cloned(),
+        }
+    }
+
+    fn is_prefix_of(&self, log: &Log) -> bool {
+        self.start == log.log_start_offset()
+            && self.end <= log.log_end_offset()
+            && self.epochs == log.epochs.entries()
+            && self.last_batch.as_ref().is_none_or(|last| same(Some(last), log.batch_at(last.base_offset)))
+    }
 }
 
 impl ReplicaSnapshot {
     fn of(slot: &Slot, partition: TopicPartition) -> ReplicaSnapshot {
-        let Some(Node::Broker(broker)) = slot.node() else {
-            return ReplicaSnapshot { log: slot.disk.logs.get(&partition).cloned(), ..ReplicaSnapshot::default() };
-        };
+        let (process, applied, broker_epochs) = in_process(slot, partition);
         ReplicaSnapshot {
-            log: slot.disk.logs.get(&partition).cloned(),
-            replica: broker.partitions.get(&partition).cloned(),
-            applied: broker.metadata.image.partitions.get(&partition).cloned(),
+            log: slot.disk.log(partition).map(LogOutline::of),
+            process: process.cloned(),
+            replica: slot.node().and_then(|node| replica_of(node, &slot.disk, partition)),
+            applied: applied.cloned(),
+            broker_epochs,
         }
     }
 
-    /// Whether all pointers are unchanged, so that nothing was written.
-    fn is_still(&self, slot: &Slot, partition: TopicPartition) -> bool {
-        let process = match slot.node() {
-            Some(Node::Broker(broker)) => Some(broker),
-            _ => None,
-        };
-        let applied = process.and_then(|broker| broker.metadata.image.partitions.get(&partition));
-        same(self.log.as_ref(), slot.disk.logs.get(&partition))
-            && same(self.replica.as_ref(), process.and_then(|broker| broker.partitions.get(&partition)))
-            && same(self.applied.as_ref(), applied)
+    fn has_same_log(&self, slot: &Slot, partition: TopicPartition) -> bool {
+        match (&self.log, slot.disk.log(partition)) {
+            (Some(old), Some(log)) => old.end == log.log_end_offset() && old.is_prefix_of(log),
+            (old, log) => old.is_none() && log.is_none(),
+        }
     }
 
     /// Whether the fields that invariants read are unchanged.
-    fn reads_like(&self, old: &ReplicaSnapshot) -> bool {
-        let facts = |held: &ReplicaSnapshot| (held.replica(), held.leading());
-        same(self.log.as_ref(), old.log.as_ref())
-            && same(self.applied.as_ref(), old.applied.as_ref())
-            && facts(self) == facts(old)
+    fn is_current(&self, slot: &Slot, partition: TopicPartition) -> bool {
+        let (process, applied, broker_epochs) = in_process(slot, partition);
+        self.has_same_log(slot, partition)
+            && same(self.applied.as_ref(), applied)
+            && self.broker_epochs == broker_epochs
+            && (same(self.process.as_ref(), process)
+                || self.replica == slot.node().and_then(|node| replica_of(node, &slot.disk, partition))
+                    && self.leading() == process.and_then(|process| leading_in(process)))
     }
 
-    fn replica(&self) -> Option<Replica> {
-        Some(replica_in(self.replica.as_ref()?, self.log.as_ref()?))
+    fn growth(&self, new: &ReplicaSnapshot, broker: BrokerId, log: &Log) -> Option<Growth> {
+        let old @ Replica { log_end_offset, high_watermark, .. } = self.replica?;
+        let isr = |snapshot: &ReplicaSnapshot| Some(snapshot.process.as_ref()?.as_leader()?.isr_state.isr().clone());
+        let has_only_grown = self.log.as_ref()?.is_prefix_of(log)
+            && old == Replica { log_end_offset, high_watermark, ..new.replica? }
+            && same(self.applied.as_ref(), new.applied.as_ref())
+            && self.broker_epochs == new.broker_epochs
+            && isr(self) == isr(new);
+        has_only_grown.then_some(Growth { broker, log_end_offset, high_watermark })
     }
 
     fn leading(&self) -> Option<Leading> {
-        leading_in(self.replica.as_ref()?)
+        leading_in(self.process.as_ref()?)
     }
+}
+
+/// The fields `process`, `applied` and `broker_epochs` of a snapshot.
+fn in_process(
+    slot: &Slot,
+    partition: TopicPartition,
+) -> (Option<&Arc<Partition>>, Option<&Arc<PartitionRegistration>>, i64) {
+    let Some(Node::Broker(broker)) = slot.node() else { return (None, None, 0) };
+    let image = &broker.metadata.image;
+    let Some(process) = broker.partitions.get(&partition) else { return (None, None, 0) };
+    (Some(process), image.partitions.get(&partition), image.brokers.values().map(|known| known.broker_epoch.0).sum())
 }
 
 fn same<T>(one: Option<&Arc<T>>, other: Option<&Arc<T>>) -> bool {
@@ -89,6 +146,7 @@ impl PartitionSnapshot {
         PartitionSnapshot {
             registration: image.and_then(|image| image.partitions.get(&partition)).cloned(),
             true_high_watermark: true_high_watermark(world, partition),
+            is_exempt: is_exempt(world, partition),
             replicas: world.cluster.brokers().map(held).collect(),
         }
     }
@@ -104,7 +162,7 @@ impl PartitionSnapshot {
 
     /// As the broker's running process held it.
     pub fn replica(&self, broker: BrokerId) -> Option<Replica> {
-        self.held(broker)?.replica()
+        self.held(broker)?.replica
     }
 
     /// What the broker knew as leader.
@@ -117,13 +175,34 @@ impl PartitionSnapshot {
         of_broker.map(|(_, held)| held)
     }
 
-    fn reads_like(&self, old: &PartitionSnapshot) -> bool {
-        let alike = |(new, old): (&(BrokerId, ReplicaSnapshot), &(BrokerId, ReplicaSnapshot))| {
-            new.0 == old.0 && new.1.reads_like(&old.1)
-        };
-        same(self.registration.as_ref(), old.registration.as_ref())
-            && self.replicas.len() == old.replicas.len()
-            && self.replicas.iter().zip(&old.replicas).all(alike)
+    /// Whether everything that invariants read is unchanged.
+    pub(super) fn is_current(&self, world: &World, partition: TopicPartition) -> bool {
+        let registration = world.cluster.metadata().and_then(|image| image.partitions.get(&partition));
+        same(self.registration.as_ref(), registration)
+            && self.is_exempt == is_exempt(world, partition)
+            && world.cluster.brokers().all(|(broker, _)| self.is_current_on(broker, world, partition))
+    }
+
+    pub(super) fn is_current_on(&self, broker: BrokerId, world: &World, partition: TopicPartition) -> bool {
+        let slot = world.cluster.slot(NodeId::Broker(broker));
+        self.held(broker).zip(slot).is_some_and(|(held, slot)| held.is_current(slot, partition))
+    }
+
+    /// Takes in a step of one broker. `check` is called before, with the snapshot as it was.
+    pub(super) fn update(
+        &mut self,
+        broker: BrokerId,
+        world: &World,
+        partition: TopicPartition,
+        check: impl FnOnce(&PartitionSnapshot, Option<Growth>),
+    ) {
+        let Some(slot) = world.cluster.slot(NodeId::Broker(broker)) else { return };
+        let Some(index) = self.replicas.iter().position(|(other, _)| *other == broker) else { return };
+        let (new, is_exempt) = (ReplicaSnapshot::of(slot, partition), is_exempt(world, partition));
+        let log = slot.disk.log(partition).filter(|_| is_exempt == self.is_exempt);
+        check(self, log.and_then(|log| self.replicas[index].1.growth(&new, broker, log)));
+        self.replicas[index].1 = new;
+        (self.true_high_watermark, self.is_exempt) = (true_high_watermark(world, partition), is_exempt);
     }
 }
 
@@ -134,81 +213,14 @@ fn true_high_watermark(world: &World, partition: TopicPartition) -> Option<Offse
 
 /// Partitions of which a broker, its disk or the controller's record reads differently, as they were before.
 pub(super) fn touched(before: &World, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
+    let have_brokers_changed = registered(&before.cluster) != registered(&after.cluster);
     let of = |partition| {
-        let (old, new) = (PartitionSnapshot::of(before, partition), PartitionSnapshot::of(after, partition));
-        let brokers = |world: &World| registered(&world.cluster);
-        (!new.reads_like(&old) || brokers(before) != brokers(after)).then_some((partition, old))
+        let old = PartitionSnapshot::of(before, partition);
+        (have_brokers_changed || !old.is_current(after, partition)).then_some((partition, old))
     };
     after.cluster.partitions().into_iter().filter_map(of).collect()
 }
 
-fn registered(cluster: &Cluster) -> Option<Map<BrokerId, BrokerRegistration>> {
-    cluster.metadata().map(|image| image.brokers.clone())
-}
-
-/// All partitions of a run as they were after its last step.
-#[derive(Clone, Debug, Default)]
-pub struct PartitionSnapshots {
-    partitions: Map<TopicPartition, PartitionSnapshot>,
-    /// Records of the controller's metadata log.
-    metadata_end: i64,
-}
-
-impl PartitionSnapshots {
-    /// The partitions that a step touched, as they were before it.
-    pub(super) fn go_on(&mut self, step: &Step, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
-        match step.actor() {
-            Some(NodeId::Client(_)) => Vec::new(),
-            Some(NodeId::Broker(broker)) => self.broker_acted(broker, after),
-            Some(NodeId::Controller(_)) if self.metadata_end == after.cluster.metadata_changed_at() => Vec::new(),
-            Some(NodeId::Controller(_)) => self.anybody_acted(after),
-            None => match step.happening {
-                // No process handled an input.
-                Happening::Refused { .. }
-                | Happening::InSocket { .. }
-                | Happening::Lost { .. }
-                | Happening::TimerOverdue { .. }
-                | Happening::Waited => Vec::new(),
-                _ => self.anybody_acted(after),
-            },
-        }
-    }
-
-    fn broker_acted(&mut self, broker: BrokerId, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
-        let Some(slot) = after.cluster.slot(NodeId::Broker(broker)) else {
-            return Vec::new();
-        };
-        let mut touched = Vec::new();
-        for (partition, snapshot) in &mut self.partitions {
-            let Some(place) = snapshot.replicas.iter().position(|(other, _)| *other == broker) else {
-                continue;
-            };
-            let old = &snapshot.replicas[place].1;
-            if old.is_still(slot, *partition) {
-                continue;
-            }
-            let new = ReplicaSnapshot::of(slot, *partition);
-            if !new.reads_like(old) {
-                touched.push((*partition, snapshot.clone()));
-                snapshot.true_high_watermark = true_high_watermark(after, *partition);
-            }
-            snapshot.replicas[place].1 = new;
-        }
-        touched
-    }
-
-    /// Who is registered, fenced or stopping concerns every partition.
-    fn anybody_acted(&mut self, after: &World) -> Vec<(TopicPartition, PartitionSnapshot)> {
-        let news = self.metadata_end != after.cluster.metadata_changed_at();
-        self.metadata_end = after.cluster.metadata_changed_at();
-        let mut touched = Vec::new();
-        for partition in after.cluster.partitions() {
-            let new = PartitionSnapshot::of(after, partition);
-            let old = self.partitions.insert(partition, new.clone()).unwrap_or_default();
-            if news || !new.reads_like(&old) {
-                touched.push((partition, old));
-            }
-        }
-        touched
-    }
+fn registered(cluster: &Cluster) -> Option<&Map<BrokerId, BrokerRegistration>> {
+    cluster.metadata().map(|image| &image.brokers)
 }

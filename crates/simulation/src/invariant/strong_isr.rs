@@ -4,7 +4,7 @@
 use replication::base::id::TopicPartition;
 
 use super::weak_isr::holds_committed;
-use super::{Check, Invariant, Report, contract_is_void};
+use super::{Check, Invariant, Report, is_exempt};
 use crate::queries::Role;
 use crate::world::World;
 
@@ -24,7 +24,7 @@ fn check(world: &World, partition: TopicPartition, report: &mut Report) {
     let (Some(record), Some(image)) = (world.cluster.registration(partition), world.cluster.metadata()) else {
         return;
     };
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     for (leader, replica) in world.cluster.replicas(partition) {

@@ -1,12 +1,15 @@
 //! The promises of transactions. Outcomes are read by a plain walk over the leader's log, not from the indexes that
-//! brokers use. Each promise holds only while the partitions involved, `__transaction_state` included, keep what they
-//! have committed.
+//! brokers use. Each promise holds for a transaction unless one of its partitions was exempt while it was open, or
+//! its coordinator has lost a record about it.
 
-use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::id::{BrokerId, NodeId, ProducerIdAndEpoch, RecordId, TopicPartition};
 use replication::base::map::Map;
+use replication::base::txn::TxnState;
+use replication::log::coordinator_record::CoordinatorRecords;
 use replication::log::record_batch::{RecordBatch, TransactionResult};
 
-use super::{Report, contract_is_void, deleted_below};
+use super::{Report, deleted_below, is_exempt, recovered_from};
+use crate::exemption::was_ever_exempt;
 use crate::ghost::{self, BatchGhost};
 use crate::txn::settle::reads_committed;
 use crate::txn::{self, Outcome};
@@ -16,24 +19,32 @@ use crate::world::World;
 struct Written<'a> {
     leader: BrokerId,
     batch: &'a RecordBatch,
-    producer_id: i64,
+    producer: ProducerIdAndEpoch,
     /// By the next marker of its producer.
     outcome: Outcome,
 }
 
+/// Without transactions that were open when an exemption ended: they may have lost records or a marker.
 fn written(world: &World, partition: TopicPartition) -> Vec<Written<'_>> {
-    let (mut next_marker, mut all) = (Map::new(), Vec::new());
-    let leader = world.cluster.acting_leader(partition).filter(|_| !contract_is_void(world, partition));
+    let (mut open, mut all): (Map<i64, Vec<Written<'_>>>, _) = (Map::new(), Vec::new());
+    let leader = world.cluster.acting_leader(partition).filter(|_| !is_exempt(world, partition));
     let Some((leader, _)) = leader else { return all };
-    for batch in world.cluster.log(leader, partition).into_iter().flat_map(|log| log.batches().rev()) {
+    let from = recovered_from(world, partition);
+    let mut end = |batches: Vec<_>, outcome| {
+        if batches.first().is_some_and(|first: &Written<'_>| first.batch.base_offset >= from) {
+            all.extend(batches.into_iter().map(|written| Written { outcome, ..written }));
+        }
+    };
+    for batch in world.cluster.log(leader, partition).into_iter().flat_map(|log| log.batches()) {
         let Some(producer) = batch.producer.filter(|_| batch.is_transactional) else { continue };
-        let outcome = next_marker.entry(producer.id).or_insert_with(|| Outcome::Open);
+        let batches = open.entry(producer.id).or_default();
         match batch.control.map(|marker| marker.result) {
-            Some(TransactionResult::Commit) => *outcome = Outcome::Committed,
-            Some(TransactionResult::Abort) => *outcome = Outcome::Aborted,
-            None => all.push(Written { leader, batch, producer_id: producer.id, outcome: *outcome }),
+            Some(TransactionResult::Commit) => end(std::mem::take(batches), Outcome::Committed),
+            Some(TransactionResult::Abort) => end(std::mem::take(batches), Outcome::Aborted),
+            None => batches.push(Written { leader, batch, producer, outcome: Outcome::Open }),
         }
     }
+    open.into_iter().for_each(|(_, batches)| end(batches, Outcome::Open));
     all
 }
 
@@ -71,20 +82,21 @@ pub(super) fn all_or_nothing(world: &World, state_partition: TopicPartition, rep
     };
     let producers: Vec<_> =
         cluster.slots.keys().filter_map(|node| node.client()).filter(|id| is_coordinated_here(*id)).collect();
-    if producers.is_empty() || !bumps_epochs(world) || coordinator_has_forgotten(world, state_partition) {
+    if producers.is_empty() || !bumps_epochs(world) {
         return;
     }
     let mut outcomes: Map<RecordId, Outcome> = Map::new();
-    for Written { leader, batch, producer_id, outcome } in
+    for Written { leader, batch, producer, outcome } in
         cluster.partitions().into_iter().flat_map(|id| written(world, id))
     {
         let record = batch.records[0].id;
         let counts = outcome != Outcome::Open
             && producers.contains(&record.producer)
-            && !ghosts.ended_by_hand.contains(&producer_id);
+            && !ghosts.ended_by_hand.contains(&producer.id);
         if let Some((first, told)) = ghosts.transaction_of(record).filter(|_| counts) {
             let expected = *outcomes.entry(first).or_insert_with(|| told.unwrap_or(outcome));
-            report.expect(outcome == expected, &[leader], &[("producer_id", producer_id), ("record", record.n.into())]);
+            let holds = outcome == expected || is_forgotten(world, state_partition, producer);
+            report.expect(holds, &[leader], &[("producer_id", producer.id), ("record", record.n.into())]);
         }
     }
 }
@@ -103,12 +115,35 @@ pub(super) fn nothing_hangs(world: &World, partition: TopicPartition, report: &m
         }
         // A raw request has no transactional.id, and is not verified.
         let Some(id) = txn::transactional_id(cluster, open.batch.records[0].id.producer) else { continue };
-        let is_intact = txn::state_partition(cluster, id).is_some_and(|state| !coordinator_has_forgotten(world, state));
-        if is_intact && txn::coordinator(cluster, id).is_some() {
-            let facts = [("producer_id", open.producer_id), ("offset", open.batch.base_offset.0)];
-            report.expect(txn::owing_marker(cluster, open.producer_id, partition).is_some(), &[open.leader], &facts);
-        }
+        let Some(state) = txn::state_partition(cluster, id).filter(|_| txn::coordinator(cluster, id).is_some()) else {
+            continue;
+        };
+        let holds = txn::owing_marker(cluster, open.producer.id, partition).is_some()
+            || is_forgotten(world, state, open.producer);
+        report.expect(
+            holds,
+            &[open.leader],
+            &[("producer_id", open.producer.id), ("offset", open.batch.base_offset.0)],
+        );
     }
+}
+
+/// Whether the coordinator has lost a record about this epoch of a producer, or about a later one. The record that
+/// completes a transaction does not count: the next coordinator writes it again.
+fn is_forgotten(world: &World, state_partition: TopicPartition, producer: ProducerIdAndEpoch) -> bool {
+    let cluster = &world.cluster;
+    let current = cluster.acting_leader(state_partition).and_then(|(leader, _)| cluster.log(leader, state_partition));
+    let removed =
+        world.ghosts.losses.iter().filter(|loss| loss.partition == state_partition).flat_map(|loss| &loss.batches);
+    let stored = cluster.logs(state_partition).into_iter().flat_map(|(_, log)| log.batches());
+    coordinator_has_forgotten(world, state_partition)
+        && removed.chain(stored).any(|batch| {
+            let Some(CoordinatorRecords::Transaction(_, metadata)) = batch.coordinator.as_deref() else { return false };
+            metadata.producer.id == producer.id
+                && metadata.producer.epoch >= producer.epoch
+                && !matches!(metadata.state, TxnState::CompleteCommit | TxnState::CompleteAbort)
+                && current.and_then(|log| log.batch_at(batch.base_offset)) != Some(batch)
+        })
 }
 
 /// Whether a record that a coordinator may have acted on is gone. Besides the usual losses, that happens when a leader
@@ -122,7 +157,7 @@ pub fn coordinator_has_forgotten(world: &World, state_partition: TopicPartition)
         partition == state_partition
             && terms.clone().any(|term| term.epoch > epoch && term.start_offset.is_some_and(|start| start < end))
     });
-    contract_is_void(world, state_partition)
+    was_ever_exempt(world, state_partition)
         || lost_after_restart
         || !terms.filter_map(|term| term.start_offset).is_sorted()
 }

@@ -8,7 +8,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::offset::Offset;
 use replication::quorum::image::MetadataImage;
 
-use super::{Check, Invariant, Report, contract_is_void, first_difference, is_lossy_unknown};
+use super::{Check, Invariant, Report, first_difference, is_exempt, is_lossy_unknown};
 use crate::queries::{Role, image_of};
 use crate::world::World;
 
@@ -24,7 +24,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 fn check(world: &World, partition: TopicPartition, report: &mut Report) {
-    if contract_is_void(world, partition) {
+    if is_exempt(world, partition) {
         return;
     }
     for (leader, replica) in world.cluster.replicas(partition) {
@@ -58,7 +58,9 @@ pub fn holds_committed(
     for member in members.filter(|member| *member != leader && !is_lossy_unknown(world, known, *member, partition)) {
         let missing = match world.cluster.log(member, partition) {
             None => (high_watermark > Offset::ZERO).then_some(Offset::ZERO),
-            Some(log) => first_difference(world, partition, of_leader, log, high_watermark),
+            Some(log) => {
+                first_difference(world, partition, of_leader, log, report.committed_from(&[leader])..high_watermark)
+            }
         };
         if let Some(offset) = missing {
             report.broken(&[leader, member], &[("offset", offset.0), ("high_watermark", high_watermark.0)]);

@@ -1,0 +1,59 @@
+//! The stories of docs/kafka-gaps.md reach the gaps that they stand for, and exemptions end.
+
+use std::fs;
+use std::path::Path;
+
+use scenario::runner::{Runner, run};
+use scenario::story::Story;
+use simulation::exemption::{is_exempt, was_ever_exempt};
+use simulation::gaps::Gaps;
+
+fn played(name: &str, more_lines: &str) -> Runner {
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}.story"));
+    let text = fs::read_to_string(path).unwrap_or_else(|error| panic!("{name}: {error}")) + more_lines;
+    run(&Story::parse(&text).unwrap()).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+#[test]
+fn each_gap_is_reached_by_its_story_and_is_not_reported() {
+    type IsOpen = fn(Gaps) -> bool;
+    let stories: [(&str, IsOpen); 9] = [
+        ("scenario/cases/a_leader_elected_again_in_its_sleep_counts_what_a_follower_has_cut_off", |gaps| {
+            gaps.overslept
+        }),
+        ("scenario/cases/deleted_records_that_come_back_without_epochs_fork_the_log", |gaps| gaps.lost_epochs),
+        ("scenario/cases/a_restarted_coordinator_writes_over_offsets_that_it_lost", |gaps| gaps.reused_offsets),
+        ("lab/stories/a_former_replica_added_while_fenced_is_elected_with_nothing", |gaps| gaps.trusted_while_added),
+        ("scenario/cases/a_second_reassignment_makes_a_former_replica_eligible_again", |gaps| gaps.trusted_while_added),
+        ("lab/stories/a_cancelled_move_puts_a_fenced_broker_into_the_isr", |gaps| gaps.reverted_to_fenced),
+        ("scenario/cases/a_leader_that_dropped_its_proposal_commits_without_the_new_member", |gaps| {
+            gaps.committed_without_candidate
+        }),
+        ("scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr", |gaps| {
+            gaps.committed_without_candidate
+        }),
+        ("scenario/cases/a_follower_proposed_without_a_broker_epoch_joins_with_an_empty_disk", |gaps| {
+            gaps.lost_while_proposed
+        }),
+    ];
+    for (name, is_open) in stories {
+        let mut history = played(name, "").history;
+        let mut was_reached = false;
+        history.each_step(0, history.end(), &mut |_, world| {
+            was_reached |= world.ghosts.partitions.values().any(|ghost| is_open(ghost.gaps));
+        });
+        assert!(was_reached, "{name}");
+        assert_eq!(history.check(), [], "{name}");
+    }
+}
+
+#[test]
+fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
+    let name = "scenario/cases/a_leader_that_missed_a_raised_min_isr_commits_without_the_elr";
+    for (more_lines, expected) in [("", true), ("release all\nsettle\n", false)] {
+        let history = played(name, more_lines).history;
+        let partition = history.world().cluster.partition_named("t", 0).unwrap();
+        assert!(was_ever_exempt(history.world(), partition));
+        assert_eq!(is_exempt(history.world(), partition), expected);
+    }
+}

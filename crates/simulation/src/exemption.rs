@@ -1,0 +1,146 @@
+//! When the invariants about committed records do not apply to a partition.
+//!
+//! An exemption begins when Kafka's guarantee ends: at an unclean election, in one of Kafka's own gaps, or when a replica
+//! leads that has lost records beyond what min ISR covers. It ends when the ISR has all that is committed again and no log
+//! differs from the leader's. From then on only the records that were lost meanwhile stay excused.
+
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::set::Set;
+use replication::log::log::Log;
+
+use crate::cluster::{Cluster, Slot};
+use crate::gaps::Gaps;
+use crate::ghost::{Election, Harm, PartitionGhost};
+use crate::queries::{Replica, accepts_requests};
+use crate::world::World;
+
+/// The end of a partition's latest exemption.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Recovery {
+    pub step: u64,
+    pub leader_epoch: LeaderEpoch,
+    /// Records from here on were written afterwards.
+    pub log_end_offset: Offset,
+}
+
+impl PartitionGhost {
+    /// Whether anything has happened that counts towards an exemption.
+    pub(crate) fn is_at_risk(&self) -> bool {
+        self.worst.lossy > 0 || self.riskiest_election != Election::Clean || self.gaps != Gaps::default()
+    }
+}
+
+/// Whether the guarantee of acks=all is suspended for a partition now.
+pub fn is_exempt(world: &World, partition: TopicPartition) -> bool {
+    world.ghosts.partitions.get(&partition).is_some_and(|ghost| {
+        let is_leader_in_doubt = ghost.damaged_replica_has_led || ghost.riskiest_election == Election::LastKnownLeader;
+        ghost.riskiest_election == Election::Unclean
+            || ghost.gaps != Gaps::default()
+            || is_leader_in_doubt && has_uncovered_loss(world, partition)
+    })
+}
+
+/// Whether disks have lost more than the guarantee covers. The controller may then trust a damaged replica.
+///
+/// | setting | what the guarantee covers |
+/// | --- | --- |
+/// | min ISR 1, or ELR off | any number of processes killed, no records lost by a disk |
+/// | min ISR m >= 2, ELR on | any number of processes killed; or fewer than m ended uncleanly, records lost or not |
+pub fn has_uncovered_loss(world: &World, partition: TopicPartition) -> bool {
+    let Some(ghost) = world.ghosts.partitions.get(&partition).filter(|ghost| ghost.worst.lossy > 0) else {
+        return false;
+    };
+    let min_isr = ghost.least_min_isr.max(1) as u32;
+    let is_covered = ghost.riskiest_election == Election::Clean
+        && min_isr > 1
+        && world.cluster.metadata().is_some_and(|image| image.elr_enabled())
+        && ghost.worst.unclean_ends < min_isr;
+    !is_covered
+}
+
+pub fn last_recovery(world: &World, partition: TopicPartition) -> Option<Recovery> {
+    world.ghosts.partitions.get(&partition)?.recovery
+}
+
+/// Whether a partition is exempt, or has been.
+pub fn was_ever_exempt(world: &World, partition: TopicPartition) -> bool {
+    is_exempt(world, partition) || last_recovery(world, partition).is_some()
+}
+
+/// Whether a missing record was lost during an exemption that has ended. One that outlived the exemption was on every
+/// member of the ISR then, so it can only be missing after a later loss.
+pub fn was_lost_while_exempt(world: &World, partition: TopicPartition, offset: Offset, epoch: LeaderEpoch) -> bool {
+    last_recovery(world, partition).is_some_and(|recovery| {
+        let later = world.ghosts.losses.iter().filter(|loss| loss.partition == partition && loss.step > recovery.step);
+        let mut lost_later = later.flat_map(|loss| &loss.batches);
+        epoch <= recovery.leader_epoch
+            && !lost_later
+                .any(|batch| batch.leader_epoch == epoch && (batch.base_offset..batch.next_offset()).contains(&offset))
+    })
+}
+
+/// Whether lost disks have taken committed metadata. Kafka then promises nothing about any partition.
+pub fn has_lost_metadata(cluster: &Cluster) -> bool {
+    cluster.quorum.as_ref().is_some_and(|quorum| quorum.has_amnesiac_voter && quorum.rewritten_from.is_some())
+}
+
+/// Forgets what has happened to a partition if it is healthy again.
+pub(crate) fn end_if_recovered(world: &mut World, partition: TopicPartition) {
+    let Some(leader) = leader_of_healthy(&world.cluster, partition) else { return };
+    let (was_exempt, step) = (is_exempt(world, partition), world.cluster.steps);
+    let Some(ghost) = world.ghosts.partition_mut(partition) else { return };
+    if was_exempt {
+        ghost.recovery =
+            Some(Recovery { step, leader_epoch: leader.leader_epoch, log_end_offset: leader.log_end_offset });
+        ghost.true_high_watermark = leader.high_watermark;
+    }
+    if ghost.gaps.reused_offsets {
+        ghost.reused_below = leader.log_end_offset;
+    }
+    (ghost.gaps, ghost.riskiest_election) = (Gaps::default(), Election::Clean);
+    (ghost.damaged, ghost.damaged_replica_has_led) = (Set::new(), false);
+    (ghost.harm, ghost.worst) = (Harm::default(), Harm::default());
+}
+
+/// The leader, if everybody who may be elected holds all that is committed, and no replica contradicts it.
+fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Replica> {
+    let record = cluster.registration(partition)?;
+    let min_isr = cluster.metadata()?.effective_min_insync_replicas(partition);
+    if !record.elr.is_empty() || (record.isr.len() as i32) < min_isr {
+        return None;
+    }
+    let (broker, leader) = cluster.acting_leader(partition)?;
+    let (leading, leaders_log) = (cluster.leading(broker, partition)?, cluster.log(broker, partition)?);
+    let is_in_sync = |id: &BrokerId| {
+        let believed = leading.followers.iter().find(|known| known.broker == *id).map(|known| known.log_end_offset);
+        let needed = leader.high_watermark.max(believed.unwrap_or(Offset::ZERO));
+        cluster.node(NodeId::Broker(*id)).is_some_and(accepts_requests)
+            && cluster.replica(*id, partition).is_some_and(|replica| replica.log_end_offset >= needed)
+    };
+    // One that is in an earlier epoch may lead, or may yet hear that it was elected.
+    let is_current = |(_, replica): &(BrokerId, Replica)| {
+        replica.leader_epoch == leader.leader_epoch && replica.high_watermark <= leader.high_watermark
+    };
+    // After a crash it would count new records as committed, up to where the lost ones were.
+    let has_stale_checkpoint = |(_, slot): (BrokerId, &Slot)| {
+        slot.disk.high_watermark_checkpoint.get(&partition).is_some_and(|offset| *offset > leader.high_watermark)
+    };
+    let is_healthy = leader.partition_epoch == record.partition_epoch
+        && leader.high_watermark >= leading.epoch_start_offset
+        && leading.proposed_isr.is_none()
+        && record.isr.iter().all(is_in_sync)
+        && cluster.replicas(partition).iter().all(is_current)
+        && !cluster.brokers().any(has_stale_checkpoint)
+        && cluster.logs(partition).iter().all(|(_, log)| agrees(log, leaders_log));
+    is_healthy.then_some(leader)
+}
+
+/// Whether a log has the leader's records as far as it goes, and knows the epoch of its last one.
+fn agrees(log: &Log, leaders: &Log) -> bool {
+    let start = log.log_start_offset().max(leaders.log_start_offset());
+    (log.latest_epoch().is_some() || log.log_start_offset() == log.log_end_offset())
+        && log.log_end_offset() <= leaders.log_end_offset()
+        && log.batches_from(start).zip(leaders.batches_from(start)).all(|(own, other)| own == other)
+}

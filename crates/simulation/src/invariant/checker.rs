@@ -1,0 +1,114 @@
+//! Checks a run step by step, with work in proportion to what each step changed.
+//!
+//! One process acts in a step. If it is a broker, only the replicas that its input can reach are examined, and of a
+//! replica that has only grown, only the new records.
+
+use replication::base::id::{BrokerId, NodeId, TopicPartition};
+use replication::base::map::Map;
+use replication::base::time::SimTime;
+use replication::base::timer::Timer;
+
+use super::{Finding, PartitionSnapshot, Report, raft};
+use crate::act::{Act, Operation};
+use crate::event::{Happening, Step};
+use crate::exemption::has_lost_metadata;
+use crate::watch::Notes;
+use crate::world::World;
+
+/// Model time in µs, summed over all partitions.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Coverage {
+    pub total: u64,
+    /// The part in which a partition was exempt from the invariants about committed records.
+    pub exempt: u64,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Checker {
+    /// As they were after the last step.
+    partitions: Map<TopicPartition, PartitionSnapshot>,
+    exempt_partitions: u64,
+    /// Records of the controller's metadata log.
+    metadata_end: i64,
+    now: SimTime,
+    coverage: Coverage,
+}
+
+impl Checker {
+    pub fn coverage(&self) -> Coverage {
+        self.coverage
+    }
+
+    /// Must be called for every step of a run, with the notes of that step and the world after it.
+    pub fn check(&mut self, act: &Act, step: &Step, notes: &Notes, world: &World) -> Vec<Finding> {
+        self.count_time(world);
+        let mut report = Report::default();
+        // What a broker applies too early shows at the next step of a controller.
+        if world.cluster.quorum.is_some() && step.actor().is_none_or(|actor| actor.controller().is_some()) {
+            raft::check(&world.cluster, &mut report);
+        }
+        match (step.actor(), &step.happening) {
+            (Some(NodeId::Client(_)), _) => {}
+            // A checkpoint changes no replica, but can end an exemption.
+            (_, Happening::TimerFired { timer: Timer::HighWatermarkCheckpoint, .. }) if self.exempt_partitions > 0 => {
+                self.check_cluster(world, &mut report)
+            }
+            (Some(NodeId::Broker(broker)), _) => self.check_broker(broker, notes, world, &mut report),
+            (Some(NodeId::Controller(_)), _) if self.metadata_end == world.cluster.metadata_changed_at() => {}
+            // No process handled an input.
+            (
+                _,
+                Happening::Refused { .. }
+                | Happening::InSocket { .. }
+                | Happening::Lost { .. }
+                | Happening::TimerOverdue { .. }
+                | Happening::Waited,
+            ) => {}
+            _ if matches!(act, Act::Operate(Operation::Command { .. })) => {}
+            _ => self.check_cluster(world, &mut report),
+        }
+        report.findings
+    }
+
+    fn count_time(&mut self, world: &World) {
+        let elapsed = world.cluster.now.0 - std::mem::replace(&mut self.now, world.cluster.now).0;
+        let partitions = self.partitions.len() as u64;
+        self.coverage.total += elapsed * partitions;
+        self.coverage.exempt +=
+            elapsed * if has_lost_metadata(&world.cluster) { partitions } else { self.exempt_partitions };
+    }
+
+    fn check_broker(&mut self, broker: BrokerId, notes: &Notes, world: &World, report: &mut Report) {
+        // A process that has exited has left all its replicas.
+        let Some(reached) = notes.reached().filter(|_| world.cluster.node(NodeId::Broker(broker)).is_some()) else {
+            return self.check_cluster(world, report);
+        };
+        for &partition in reached {
+            let Some(snapshot) = self.partitions.get_mut(&partition) else { continue };
+            if snapshot.is_current_on(broker, world, partition) {
+                continue;
+            }
+            self.exempt_partitions -= u64::from(snapshot.is_exempt);
+            snapshot.update(broker, world, partition, |before, growth| {
+                report.growth = growth;
+                report.look(Some(before), world, partition, false);
+            });
+            self.exempt_partitions += u64::from(snapshot.is_exempt);
+        }
+    }
+
+    /// Any metadata record concerns every partition: it may say who is registered, fenced or stopping.
+    fn check_cluster(&mut self, world: &World, report: &mut Report) {
+        let metadata_end = world.cluster.metadata_changed_at();
+        let has_new_metadata = std::mem::replace(&mut self.metadata_end, metadata_end) != metadata_end;
+        self.partitions.retain(|partition, _| world.cluster.registration(*partition).is_some());
+        for partition in world.cluster.partitions() {
+            let snapshot = self.partitions.entry(partition).or_default();
+            if has_new_metadata || !snapshot.is_current(world, partition) {
+                report.look(Some(snapshot), world, partition, false);
+                *snapshot = PartitionSnapshot::of(world, partition);
+            }
+        }
+        self.exempt_partitions = self.partitions.values().filter(|snapshot| snapshot.is_exempt).count() as u64;
+    }
+}
