@@ -1,4 +1,5 @@
 // Same inputs, same run: every story ends in the same state natively and in the shipped module.
+// The native program is the one that `node tools/rust.mjs compile` builds.
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -9,9 +10,7 @@ const native = new Map();
 let engine;
 
 before(() => {
-  const printed = execFileSync('cargo', ['run', '--quiet', '--locked', '-p', 'cli', '--', 'digests'], {
-    encoding: 'utf8',
-  });
+  const printed = execFileSync('target/tests/debug/highwater', ['digests'], { encoding: 'utf8' });
   for (const line of printed.trim().split('\n')) {
     const [name, state] = line.split(' ');
     native.set(name, state);
