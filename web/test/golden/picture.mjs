@@ -1,5 +1,5 @@
 // Pictures as they are kept and compared. Kept at half the size, with 16 shades of each colour: enough to look at, and small.
-// Compared by blocks of 16 by 16 pixels of the screen, so that another machine's fonts and edges make no difference, but what
+// Compared by blocks of 16 by 16 pixels of the screen, so that another machine's anti-aliasing makes no difference, but what
 // is missing, moved or in another colour does.
 
 import pixelmatch from 'pixelmatch';

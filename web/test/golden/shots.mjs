@@ -1,6 +1,7 @@
 // What is photographed: the first story at five moments and free play in three sizes and both themes, and what else a page may show.
 
 import { engineThere, openEmbed, openPage, shown } from '../browser/site.mjs';
+import { useBundledFonts } from './fonts.mjs';
 
 const sizes = { desktop: [1280, 800], tablet: [768, 1024], phone: [390, 844] };
 const moments = ['start', 'appended', 'committed', 'crash', 'elected'];
@@ -16,6 +17,7 @@ async function open(site, [width, height], colorScheme, address = site.firstStor
     colorScheme,
     reducedMotion: 'reduce',
     driven: true,
+    prepare: useBundledFonts,
   });
   await page.goto(address);
   await shown(page);
@@ -54,7 +56,7 @@ async function embed(site) {
   const { page } = await openEmbed(
     site,
     '<body style="margin:0"><highwater-playground at="appended" controls="minimal" style="height:640px"></highwater-playground>',
-    { viewport: { width: 320, height: 640 }, reducedMotion: 'reduce' },
+    { viewport: { width: 320, height: 640 }, reducedMotion: 'reduce', prepare: useBundledFonts },
   );
   await shown(page);
   await settled(page);
@@ -74,7 +76,7 @@ run 1s`;
   const { page } = await openEmbed(
     site,
     `<body style="margin:0"><highwater-playground style="height:800px"><script type="text/x-highwater">${story}</script></highwater-playground>`,
-    { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce' },
+    { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', prepare: useBundledFonts },
   );
   await shown(page);
   await page.locator('.hw-tile-row').first().waitFor();
