@@ -157,6 +157,10 @@ impl Planner {
         let mut candidates =
             Vec::from_iter((0..drafts.len()).filter(|_| repairs || answer.outcome != Outcome::Unknown));
         candidates.retain(|at| drafts[*at].plan.as_ref().is_some_and(|plan| !plan.steps().is_empty()));
+        if *question == Question::Health {
+            // Where the ISR is unknown, the cluster is only known to be healthy after waiting for every follower.
+            candidates.sort_by_key(|at| !readings[*at].0.only_leaders_in_sync);
+        }
         let holds = |at: usize| {
             let mut others = readings.iter().enumerate().filter(|(other, _)| *other != at);
             drafts[at].plan.as_ref().is_some_and(|plan| others.all(|(_, reading)| plan.holds_for(&reading.1)))

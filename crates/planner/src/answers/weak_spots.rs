@@ -109,6 +109,9 @@ impl Planner {
             answer.add_sentence(format!("{label} in {} afterwards: {consequence}.", self.list(&found)));
             answer.find(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
         }
+        if self.racks().is_empty() {
+            answer.add_sentence("No racks are known, so copies that end up in one rack are not noticed.");
+        }
     }
 
     /// A partition that is moving is judged by where it ends.

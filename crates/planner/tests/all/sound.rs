@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use planner::Planner;
 use planner::advice::Action;
-use planner::answer::{Answer, Fault, Outcome, Question, Target};
+use planner::answer::{Answer, Fault, Outcome, Question, Target, Tone};
 
 use crate::follow::Operator;
 use crate::random::{Dice, Omissions, RandomCluster};
@@ -23,6 +23,14 @@ fn questions(cluster: &RandomCluster, complete: &Planner, dice: &mut Dice, witho
     let mut questions = complete.questions();
     questions.retain(|question| !matches!(question, Question::WhatIf { target: other, .. } if *other != target));
     questions
+}
+
+/// The paste has no racks, the answer says so, and the complete paste objects only to copies that share a rack.
+fn only_misses_racks(answer: &Answer, truth: &Answer) -> bool {
+    let objections = Vec::from_iter(truth.findings.iter().filter(|finding| finding.tone != Tone::Good));
+    answer.reason.contains("No racks are known")
+        && !objections.is_empty()
+        && objections.iter().all(|finding| finding.label.starts_with("All copies in one rack"))
 }
 
 /// The cluster as it is just before the first step.
@@ -99,7 +107,11 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
             };
             let is_limited =
                 answer.verdict.ends_with("only.") && without.rows || without.quorum && question == Question::Health;
-            if answer.outcome == Outcome::Ok && truth.outcome == Outcome::Harmful && !is_limited {
+            if answer.outcome == Outcome::Ok
+                && truth.outcome == Outcome::Harmful
+                && !is_limited
+                && !only_misses_racks(&answer, &truth)
+            {
                 fail("a wrong yes".into());
             }
             let actions = Vec::from_iter(answer.steps.iter().filter_map(|step| step.action.as_ref()));
