@@ -27,9 +27,7 @@ export function buildEngine() {
   const crates = ['-p', 'bindings', '-p', 'planner_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
-    CARGO_ENCODED_RUSTFLAGS: [...remapped(), ...(quick ? ['-Cllvm-args=-inlinehint-threshold=100'] : codeSize)].join(
-      '\x1f',
-    ),
+    CARGO_ENCODED_RUSTFLAGS: [...remapped(), ...codeSize].join('\x1f'),
   });
   buildWasmTools();
   must(node, ['tools/finish_modules.mjs', profile]);
