@@ -40,7 +40,7 @@ enum LabCommand {
 
 pub fn run(args: &Args) -> Result<(), String> {
     let Some(command) = &args.command else {
-        return crate::command::dispatch(&["highwater", "lab", "--help"].map(String::from));
+        return crate::command::dispatch(&["highwater", "lab", "--help"].map(String::from)).map(drop);
     };
     let runtime = tokio::runtime::Runtime::new().map_err(|error| error.to_string())?;
     let outcome = runtime.block_on(unless_interrupted(execute(command)));
