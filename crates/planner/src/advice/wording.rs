@@ -135,7 +135,7 @@ impl Planner {
     }
 
     /// A sentence with a leading blank. `None` unless the backlog is known for all these partitions.
-    fn estimate(&self, broker: i32, partitions: &[usize]) -> Option<String> {
+    pub(crate) fn estimate(&self, broker: i32, partitions: &[usize]) -> Option<String> {
         let (mut records, mut bytes) = (0i64, 0i64);
         for index in partitions {
             match self.pasted(*index).backlog.get(&broker)? {

@@ -45,6 +45,7 @@ impl Planner {
                 let reason = format!("{} {meaning}: {}.", self.list(partitions), self.cause(cluster, partitions));
                 answer.conclude(*tone, format!("{opening}: {counted} {verb}."), reason);
                 self.add_other_explanations(&mut answer, cluster, partitions);
+                self.add_catch_up_time(&mut answer, cluster, partitions);
             }
             None => answer.conclude(Tone::Good, "Yes.", "Every partition has a leader, and none is under-replicated."),
         }
@@ -102,6 +103,14 @@ impl Planner {
             }
             none if none.0.is_empty() => "a replica that is being removed is out of sync".into(),
             lagging => lagging.cause(cluster, &self.layout),
+        }
+    }
+
+    /// For the first late broker whose backlog the text shows. The steps give it for all, but may be a long way down.
+    fn add_catch_up_time(&self, answer: &mut Answer, cluster: &Cluster, partitions: &[usize]) {
+        let mut late = Lagging::of(cluster, partitions).0.into_iter().filter(|(broker, _)| cluster.runs(*broker));
+        if let Some(estimate) = late.find_map(|(broker, partitions)| self.estimate(broker, &partitions)) {
+            answer.add_sentence(estimate.trim_start());
         }
     }
 
