@@ -491,6 +491,8 @@ export class Run {
 
 function free(session: Session): void {
   try {
+    // Every method throws on a session from before a restart, except `free`, which would corrupt the new instance's memory.
+    session.partitionFor('', '');
     session.free();
   } catch {
     // The engine panicked, so the session is gone already.
