@@ -159,7 +159,7 @@ test('an embed opens in full at its moment, where Share gives a frame and rememb
   await openEmbedTab();
   await outcomes(page, await full.locator('.share textarea').inputValue());
   await shown(page.frameLocator('iframe'));
-  assert.equal(await of(page.frameLocator('iframe'), 'position'), position);
+  assert.equal(await of(page.frames()[1], 'position'), position);
 });
 
 test('the gallery has every story, loads only what is looked at, and plays them all without the engine', async (context) => {

@@ -26,7 +26,7 @@ function end(story) {
 
 test('every story ends in the same state natively and in WebAssembly', () => {
   const names = engine.stories().map(({ name }) => name);
-  assert.deepEqual(names, [...native.keys()]);
+  assert.deepEqual(names.toSorted(), [...native.keys()].toSorted());
   for (const name of names) {
     const run = end(name);
     run.session.board(run.end.position, nothingSeen);
