@@ -147,7 +147,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
   });
 }
 
-test('free play moves before the engine is there; a click is answered at once and carried out later', async () => {
+test('free play moves before the engine is there; the first act plays at once, and the second waits', async () => {
   const { page, problems } = await openPage(site, { ...desktop, driven: true });
   const held = new Promise((resolve) => page.route('**/*.wasm*', resolve));
   await page.goto(site.address);
@@ -156,9 +156,11 @@ test('free play moves before the engine is there; a click is answered at once an
   await playFor(page, 2000);
   assert.ok((await of(page, 'position')) > position);
   await page.getByRole('button', { name: 'Crash: broker 1' }).click();
+  await headline(page, 'You crashed the leader.').waitFor();
+  await page.getByRole('button', { name: 'Crash: broker 3' }).click();
   assert.ok(await isInSight(page.getByText('Loading the engine')));
   await (await held).continue();
-  await headline(page, 'You crashed the leader.').waitFor();
+  await page.getByRole('button', { name: 'Start it again: broker 3' }).waitFor();
   assert.deepEqual(problems, []);
   await page.close();
 });
