@@ -23,7 +23,7 @@ test('several brokers are chosen one by one, and one line acts on all of them', 
     await entry(page, /^Crash/).click();
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /\ncrash b1 b3\n/);
-    await page.getByRole('heading', { name: /^You crashed broker 1 and broker 3\./ }).waitFor();
+    await page.getByRole('heading', { name: /^orders\.placed-\d: You crashed broker 1 and broker 3\./ }).waitFor();
     await control(page, 'Act on all of them').click();
     await entry(page, /^Start/).click();
     assert.match(await of(page, 'text'), /\nstart b1 b3\n/);
@@ -104,7 +104,7 @@ test('the form says where the key leads, and sends many with headers at a rate',
     assert.ok((await of(page, 'text')).includes(line));
     assert.equal(await page.getByRole('textbox', { name: 'Key' }).inputValue(), 'ord-10');
     await page
-      .getByRole('heading', { name: 'Your 3 records go to orders.placed with acks=all, 100 a second.' })
+      .getByRole('heading', { name: 'Your 3 records go to orders.placed with acks=all, one every 10 ms.' })
       .waitFor();
     await page.getByRole('textbox', { name: 'How many' }).fill('many');
     await page.keyboard.press('Enter');

@@ -91,7 +91,9 @@ test('a pasted embed shows picture and words without script, and the same moment
     const context = await site.browser.newContext({ javaScriptEnabled: false });
     const still = await context.newPage();
     await still.setContent(`<!doctype html><html lang="en"><title>x</title>${markup}</html>`);
-    assert.ok(await still.locator('highwater-playground svg text').getByText('orders.placed-0').isVisible());
+    assert.ok(
+      await still.locator('highwater-playground svg text').getByText('orders.placed-0', { exact: true }).isVisible(),
+    );
     const { width } = await still.locator('highwater-playground svg').boundingBox();
     assert.ok(width > 600, `${width} px`);
     assert.ok(await still.locator('highwater-playground p').isVisible());

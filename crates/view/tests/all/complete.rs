@@ -2,12 +2,13 @@
 
 #[test]
 fn every_timer_has_words_on_the_page() {
-    let page = include_str!("../../../../web/src/text/time.ts").replace('\'', "");
+    let messages = include_str!("../../../../messages/en/timers.ftl");
     let arms = include_str!("../../src/read_schedule.rs").split("=> (\"").skip(1);
     let timers = Vec::from_iter(arms.filter_map(|arm| arm.split('"').next()));
     assert!(timers.contains(&"broker-heartbeat"));
     for timer in timers {
-        assert!(page.contains(&format!(" {timer}: {{")), "web/src/text/time.ts has no words for {timer}");
+        let variants = messages.matches(&format!("[{timer}]")).count();
+        assert_eq!(variants, 2, "messages/en/timers.ftl must give the name and the effect of {timer}");
     }
 }
 
