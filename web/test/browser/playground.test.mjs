@@ -120,7 +120,7 @@ test('everything is reached and done by keyboard alone', async () => {
     await page.keyboard.press('Shift+ArrowRight');
     const moment = await of(page, 'position');
     assert.ok(moment > begin);
-    assert.match(await page.getByRole('status').textContent(), /\d\.\d{3} s\./);
+    assert.match(await page.locator('.unseen[role=status]').textContent(), /\d\.\d{3} s\./);
     await page.keyboard.press('Home');
     await page.keyboard.press(' ');
     await control(page, 'Pause').waitFor();
