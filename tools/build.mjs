@@ -27,13 +27,13 @@ export function buildEngine() {
   const crates = ['-p', 'bindings', '-p', 'planner_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
-    CARGO_ENCODED_RUSTFLAGS: [...remapped(), ...codeSize].join('\x1f'),
+    CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : remapped()), ...codeSize].join('\x1f'),
   });
   buildWasmTools();
   must(node, ['tools/finish_modules.mjs', profile]);
 }
 
-/** Names that do not depend on where this machine keeps things, so that everybody gets the same bytes. */
+/** Names that do not depend on where this machine keeps things, so that everybody ships the same bytes. */
 function remapped() {
   const cargo = process.env.CARGO_HOME ?? join(homedir(), '.cargo');
   return [`--remap-path-prefix=${join(cargo, 'registry/src')}=/crates`, `--remap-path-prefix=${root}=/highwater/`];
