@@ -93,6 +93,8 @@ pub enum Form {
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct BrokerFacts {
     pub rack: Option<String>,
+    /// The text has a place for this broker's rack. If `rack` is `None` all the same, it has none.
+    pub shows_rack: bool,
     pub alive: Option<bool>,
 }
 

@@ -78,6 +78,8 @@ pub struct OpenQuestions {
     pub brokers: Vec<i32>,
     /// Only a reassignment plan names these, so they may not exist.
     pub planned_brokers: Vec<i32>,
+    /// Brokers that may be in any rack, in ascending order.
+    pub racks: Vec<i32>,
     /// These are taken as running, but may be down.
     pub voters: Vec<i32>,
     /// At least one of `voters` is down.

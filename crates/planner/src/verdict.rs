@@ -23,11 +23,13 @@ pub(crate) struct Draft<'a> {
     /// `None` if there is nothing to do, or no way to do it.
     pub plan: Option<Plan<'a>>,
     pub scenes: Vec<Scene>,
+    /// Why racks that the text does not give could turn a good verdict into a bad one.
+    pub rack_doubt: Option<String>,
 }
 
 impl<'a> Draft<'a> {
     pub fn new(answer: Answer) -> Self {
-        Draft { answer, plan: None, scenes: Vec::new() }
+        Draft { answer, plan: None, scenes: Vec::new(), rack_doubt: None }
     }
 
     /// `None` means that no steps reached what they are for, and the answer says so.
@@ -73,20 +75,24 @@ impl Planner {
         }
     }
 
-    /// Where the text names no controllers, a broker that is down may be a voter, and so may the next one to go. That makes
-    /// one more reading.
+    /// Where the text names no controllers, the brokers may be the voters. That makes one more reading if two voters can be
+    /// away at once: one that is down and one of `brokers`, or two of `brokers`.
     fn readings_without(&self, brokers: &[i32]) -> Result<Readings<'_>, String> {
         let mut readings = Vec::from_iter(self.readings.iter().map(Cow::Borrowed));
+        if !self.layout.quorum.voters.is_empty() || self.layout.uses_zookeeper {
+            return Ok(readings);
+        }
         let ids = self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| broker.id);
-        let with_one_down = self.readings.iter().find_map(|(reading, cluster)| {
-            Some((reading, cluster, ids.clone().find(|id| !cluster.runs(*id) && cluster.status(*id).is_some())?))
-        });
-        let may_be_combined = self.layout.quorum.voters.is_empty() && !self.layout.uses_zookeeper;
-        let Some((reading, cluster, down)) = with_one_down.filter(|_| may_be_combined) else { return Ok(readings) };
-        let next = brokers.iter().copied().find(|id| cluster.runs(*id));
-        let other = ids.clone().find(|id| cluster.runs(*id) && Some(*id) != next);
-        if let Some((next, other)) = next.zip(other) {
-            let voters = vec![other, next, down];
+        let with_one_down = self
+            .readings
+            .iter()
+            .find_map(|of| Some((of, ids.clone().find(|id| !of.1.runs(*id) && of.1.status(*id).is_some())?)));
+        let (reading, cluster) = with_one_down.map_or(&self.readings[0], |(of, _)| of);
+        let mut leaving = brokers.iter().copied().filter(|id| cluster.runs(*id));
+        let Some(first) = leaving.next() else { return Ok(readings) };
+        let Some(second) = with_one_down.map(|(_, down)| down).or_else(|| leaving.next()) else { return Ok(readings) };
+        if let Some(other) = ids.clone().find(|id| cluster.runs(*id) && ![first, second].contains(id)) {
+            let voters = vec![other, first, second];
             let with_quorum = || {
                 let mut cluster = cluster.clone();
                 cluster.set_voters(voters.clone()).map(|()| cluster)
@@ -147,6 +153,13 @@ impl Planner {
         }
         let mut lookups = Vec::from_iter(unknown.iter().map(|fact| self.command_that_settles(*fact)));
         lookups.extend(self.qualify(question, &mut answer, brokers));
+        if let Some(doubt) = &drafts[0].rack_doubt {
+            match answer.outcome {
+                Outcome::Ok => answer.conclude_unknown(format!("{doubt} If not: {} {}", answer.verdict, answer.reason)),
+                _ => answer.add_sentence(doubt),
+            }
+            lookups.extend((answer.outcome == Outcome::Unknown).then(|| self.list_brokers()));
+        }
 
         // Steps that repair something help whatever the verdict. Steps that do what was asked about need a verdict.
         let repairs = match question {
@@ -189,7 +202,7 @@ impl Planner {
                 _ => Scene::say("answer", &likely.verdict, &likely.reason),
             };
         }
-        Ok(Draft { answer, plan: None, scenes })
+        Ok(Draft { scenes, ..Draft::new(answer) })
     }
 
     fn lookup_step(&self, mut commands: Vec<String>) -> Option<Step> {

@@ -18,7 +18,9 @@ impl Reader {
             let broker = self.facts.broker(id);
             broker.rack = rack.map(String::from).or(broker.rack.take());
             // Metadata has no address for a replica whose broker is down. Source: MetadataResponse.convertToNodeArray.
-            let is_down = fenced.trim() == "true" || text[..at].trim_end().ends_with(":-1");
+            let is_placeholder = text[..at].trim_end().ends_with(":-1");
+            broker.shows_rack |= node.contains("rack:") && !is_placeholder;
+            let is_down = fenced.trim() == "true" || is_placeholder;
             if is_down || is_listing {
                 broker.alive = Some(!is_down);
             }

@@ -104,6 +104,7 @@ impl Reader {
                 Some(_) => self.facts.broker(id).alive = Some(true),
                 None => self.live_broker(id),
             }
+            self.facts.broker(id).shows_rack |= broker.get("rack").is_some();
             if let Some(rack) = broker["rack"].as_str() {
                 self.facts.broker(id).rack = Some(rack.into());
             }

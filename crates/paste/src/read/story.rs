@@ -12,7 +12,9 @@ impl Reader {
             let mut racks = value("racks=").split(',');
             for id in ids("ids=") {
                 self.live_broker(id);
-                self.facts.broker(id).rack = racks.next().filter(|rack| !rack.is_empty()).map(String::from);
+                let broker = self.facts.broker(id);
+                broker.rack = racks.next().filter(|rack| !rack.is_empty()).map(String::from);
+                broker.shows_rack = true;
             }
             for (name, value) in settings::pairs(text).into_iter().filter(|(name, _)| name != "process.roles") {
                 self.facts.set_default(Source::Static, name, value);

@@ -54,6 +54,7 @@ impl Reader {
                 broker.alive = Some(!cells.contains(&"fenced"));
                 let rack = cell(&["rack"]).filter(|rack| !matches!(*rack, "" | "-" | "null" | "fenced" | "unfenced"));
                 broker.rack = rack.map(String::from).or(broker.rack.take());
+                broker.shows_rack |= table.column(&["rack"]).is_some();
             }
             Form::Quorum => {
                 let quorum = self.facts.quorums.last_mut()?;

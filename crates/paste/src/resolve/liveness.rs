@@ -55,6 +55,12 @@ impl Resolver<'_> {
                 self.known_brokers.insert(id);
             }
             let rack = self.rack(id);
+            let is_rackless = self.facts.brokers.get(&id).is_some_and(|broker| broker.shows_rack)
+                || self.choices.racks.contains_key(&id)
+                || self.choices.added_brokers.contains(&id);
+            if rack.is_none() && !is_rackless {
+                self.layout.open.racks.push(id);
+            }
             self.layout.brokers.push(Broker { id, rack, down: chosen.unwrap_or(down), guessed, made_up });
         }
         self.apply_liveness();

@@ -47,6 +47,6 @@ impl Planner {
             plan.start(&down)?;
             plan.run(Action::Check(Check::Quorum)).map(drop)
         });
-        Ok(Draft { answer, plan: plan.ok(), scenes })
+        Ok(Draft { plan: plan.ok(), scenes, ..Draft::new(answer) })
     }
 }

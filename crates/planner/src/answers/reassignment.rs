@@ -122,7 +122,8 @@ impl Planner {
                 "A move ends when its new replicas are in the ISR.",
             ));
         }
-        Ok(Draft { answer, plan: Some(plan), scenes })
+        let rack_doubt = self.rack_doubt_after_moves(cluster, plan.cluster(), &moved);
+        Ok(Draft { answer, plan: Some(plan), scenes, rack_doubt })
     }
 
     /// Heals what the moves wait for, and no more, and adds that to `causes`: first the replicas that are being added, and

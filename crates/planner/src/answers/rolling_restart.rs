@@ -77,7 +77,7 @@ impl Planner {
         } else {
             answer.conclude(Tone::Good, "Yes.", format!("{in_order} No partition stops taking writes."));
         }
-        Ok(Draft { answer, plan: Some(plan), scenes })
+        Ok(Draft { plan: Some(plan), scenes, ..Draft::new(answer) })
     }
 
     /// Brokers that need no waiting go first, rack by rack. The active controller goes last, so that it changes only once.

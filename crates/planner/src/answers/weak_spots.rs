@@ -1,6 +1,8 @@
 //! Risks that are in the placement and the settings, before anything fails.
 
-use paste::words::{count, list};
+use std::collections::BTreeSet;
+
+use paste::words::{self, agree, count, list};
 
 use crate::Planner;
 use crate::advice::placer::Placer;
@@ -75,10 +77,8 @@ impl Planner {
             ),
             n => answer.conclude(Tone::Warning, format!("Yes, of {}.", count(n, "kind")), reasons.join(" ")),
         }
-        if self.racks().is_empty() {
-            answer.add_sentence("No racks are known.");
-        }
-        Draft { plan: Some(plan), ..Draft::new(answer) }
+        let rack_doubt = self.rack_doubt(cluster.partitions(), "have");
+        Draft { plan: Some(plan), rack_doubt, ..Draft::new(answer) }
     }
 
     /// The pasted producer's `acks`, if it does not wait for the followers.
@@ -109,9 +109,42 @@ impl Planner {
             answer.add_sentence(format!("{label} in {} afterwards: {consequence}.", self.list(&found)));
             answer.find(Tone::Warning, &format!("{label} afterwards"), self.names(&found));
         }
-        if self.racks().is_empty() {
-            answer.add_sentence("No racks are known, so copies that end up in one rack are not noticed.");
+    }
+
+    /// A move that only adds replicas cannot bring them into one rack.
+    pub(super) fn rack_doubt_after_moves(&self, before: &Cluster, after: &Cluster, moved: &[usize]) -> Option<String> {
+        let drops_a_replica = |index: &&usize| {
+            let (old, kept) = (before.partition(**index), after.partition(**index).target());
+            !self.has(&old, SingleCopy) && !self.has(&old, OneRack) && old.target().iter().any(|id| !kept.contains(id))
+        };
+        self.rack_doubt(moved.iter().filter(drops_a_replica).map(|index| after.partition(*index)), "end with")
+    }
+
+    /// A sentence about the partitions whose copies may share a rack, because the text does not give some racks.
+    fn rack_doubt<'a>(&self, partitions: impl Iterator<Item = Partition<'a>>, verb: &str) -> Option<String> {
+        let is_open = |id: &i32| self.layout.open.racks.binary_search(id).is_ok();
+        let (mut doubtful, mut brokers) = (Vec::new(), BTreeSet::new());
+        for partition in partitions {
+            let (open, known): (Vec<i32>, Vec<i32>) = partition.target().into_iter().partition(is_open);
+            if !open.is_empty() && open.len() + known.len() > 1 && (known.is_empty() || self.share_a_rack(&known)) {
+                doubtful.push(partition.index);
+                brokers.extend(open);
+            }
         }
+        let brokers = Vec::from_iter(brokers);
+        (!doubtful.is_empty()).then(|| {
+            format!(
+                "The text does not say in which rack {} {}, so {} may {verb} all copies in one.",
+                words::brokers(&brokers),
+                agree(brokers.len(), "is", "are"),
+                self.list(&doubtful),
+            )
+        })
+    }
+
+    fn share_a_rack(&self, brokers: &[i32]) -> bool {
+        let mut racks = brokers.iter().map(|id| self.rack_of(*id));
+        racks.next().is_some_and(|first| first.is_some() && racks.all(|rack| rack == first))
     }
 
     /// A partition that is moving is judged by where it ends.
@@ -122,10 +155,7 @@ impl Planner {
             SingleCopy => copies == 1,
             MinIsrAboveCopies => min_isr > copies,
             _ if copies <= 1 => false,
-            OneRack => {
-                let mut racks = partition.target().into_iter().map(|id| self.rack_of(id));
-                racks.next().is_some_and(|first| first.is_some() && racks.all(|rack| rack == first))
-            }
+            OneRack => self.share_a_rack(&partition.target()),
             NoSpareCopy => min_isr == copies,
             NoneToSpareNow => min_isr < copies && state.isr.len() <= min_isr,
             MinIsrOne => min_isr == 1,

@@ -152,6 +152,29 @@ fn a_broker_that_votes_may_not_stop_while_another_voter_is_down() {
 }
 
 #[test]
+fn a_move_is_safe_only_if_the_racks_are_known_or_known_to_be_unset() {
+    let text = r#"Topic: t PartitionCount: 1 Configs: min.insync.replicas=2
+        Topic: t Partition: 0 Leader: 1 Replicas: 1,2,3 Isr: 1,2,3
+        Topic: u PartitionCount: 1 Configs: min.insync.replicas=2
+        Topic: u Partition: 0 Leader: 4 Replicas: 4,2,3 Isr: 4,2,3
+        {"partitions":[{"topic":"t","partition":0,"replicas":[1,2,4]}]}"#;
+    let with_racks = |racks: [&str; 4]| {
+        let listing = (1..).zip(racks).map(|(id, rack)| format!("\nk:9092 (id: {id} rack: {rack}) -> ("));
+        format!("{text}{}", String::from_iter(listing))
+    };
+    for question in [Question::Reassignment, Question::WeakSpots] {
+        let answer = ask(text, question);
+        assert_eq!(answer.verdict, "Unknown.");
+        says(&answer, "The text does not say in which rack brokers 1, 2");
+        says(&answer, "kafka-broker-api-versions");
+    }
+    let verdict = |racks| ask(&with_racks(racks), Question::Reassignment).verdict;
+    assert_eq!(verdict(["null"; 4]), "Yes.");
+    assert_eq!(verdict(["a", "b", "c", "c"]), "Yes.");
+    assert_eq!(verdict(["a", "a", "b", "a"]), "It finishes, but leaves weak spots.");
+}
+
+#[test]
 fn weak_spots_need_no_failure() {
     let topic = |name, min_isr, ids| {
         format!(

@@ -16,21 +16,19 @@ fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
 }
 
-fn questions(cluster: &RandomCluster, complete: &Planner, dice: &mut Dice, without: Omissions) -> Vec<Question> {
+fn questions(cluster: &RandomCluster, complete: &Planner, dice: &mut Dice) -> Vec<Question> {
     let broker = dice.pick(&cluster.brokers);
-    let is_rack = dice.one_in(4) && !without.quorum;
+    let is_rack = dice.one_in(4);
     let target = if is_rack { Target::Rack(format!("r{}", broker % 3)) } else { Target::Broker(broker) };
     let mut questions = complete.questions();
     questions.retain(|question| !matches!(question, Question::WhatIf { target: other, .. } if *other != target));
     questions
 }
 
-/// The paste has no racks, the answer says so, and the complete paste objects only to copies that share a rack.
-fn only_misses_racks(answer: &Answer, truth: &Answer) -> bool {
-    let objections = Vec::from_iter(truth.findings.iter().filter(|finding| finding.tone != Tone::Good));
-    answer.reason.contains("No racks are known")
-        && !objections.is_empty()
-        && objections.iter().all(|finding| finding.label.starts_with("All copies in one rack"))
+/// The verdict is limited to the pasted rows, which are those of partition 1, and the complete paste objects only to others.
+fn holds_for_the_pasted_rows(answer: &Answer, truth: &Answer) -> bool {
+    let objections = truth.findings.iter().filter(|finding| finding.tone != Tone::Good);
+    answer.verdict.ends_with("only.") && !objections.flat_map(|of| &of.partitions).any(|name| name.ends_with("-1"))
 }
 
 /// The cluster as it is just before the first step.
@@ -98,20 +96,15 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
         without.quorum &= cluster.has_visible_voters();
         let text = cluster.print(without);
         let (complete, asked) = (planner(&cluster.print(Omissions::default())), planner(&text));
-        for question in questions(&cluster, &complete, dice, without) {
+        for question in questions(&cluster, &complete, dice) {
             // A paste that lacks a broker, a rack or the quorum cannot be asked about it.
             let Ok(answer) = asked.answer(&question) else { continue };
             let truth = complete.answer(&question).unwrap();
             let mut fail = |problem: String| {
                 failures.push(format!("seed {seed}: {problem}\n{text}{answer:#}complete: {}", truth.verdict))
             };
-            let is_limited =
-                answer.verdict.ends_with("only.") && without.rows || without.quorum && question == Question::Health;
-            if answer.outcome == Outcome::Ok
-                && truth.outcome == Outcome::Harmful
-                && !is_limited
-                && !only_misses_racks(&answer, &truth)
-            {
+            let is_wrong = answer.outcome == Outcome::Ok && truth.outcome == Outcome::Harmful;
+            if is_wrong && !(without.rows && holds_for_the_pasted_rows(&answer, &truth)) {
                 fail("a wrong yes".into());
             }
             let actions = Vec::from_iter(answer.steps.iter().filter_map(|step| step.action.as_ref()));
