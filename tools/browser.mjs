@@ -47,7 +47,14 @@ export const launchOptions = () => ({ executablePath: chromium(), args: [`--disa
  */
 export const testLaunchOptions = () => ({
   executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium(),
-  args: [...launchOptions().args, '--disable-gpu'],
+  args: [
+    ...launchOptions().args,
+    '--disable-gpu',
+    // Fewer processes. Only the last `--enable-features` counts, and the first of these is Playwright's.
+    ...['--process-per-site', '--in-process-gpu', '--enable-features=CDPScreenshotNewSurface,NetworkServiceInProcess2'],
+    // A test's page does not live long enough to repay optimising its WebAssembly.
+    '--js-flags=--liftoff-only --wasm-lazy-validation --min-semi-space-size=16',
+  ],
 });
 
 export const headlessShell = () => onPath(['chromium-headless-shell', 'chrome-headless-shell']);

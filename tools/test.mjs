@@ -41,7 +41,7 @@ const checks = [
   afterBuild('web', 'Web unit tests', 'vitest run --config web/vite.config.mjs'),
   afterBuild('web', 'The installed package', nodeTests('web/test/package')),
   { ...afterBuild('wasm', 'The shipped engine in Node', nodeTests('web/test/engine')), needs: [build, compile] },
-  { ...afterBuild('browser', 'The built page in Chromium', nodeTests('web/test/browser')), lane: 'build' },
+  { ...afterBuild('browser', 'The built page in Chromium', 'node web/test/browser/all.mjs'), lane: 'build' },
 ];
 
 /** @param {string} name @param {string} file @returns {Check} */

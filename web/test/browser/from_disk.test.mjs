@@ -28,7 +28,7 @@ after(() => browser.close());
  * @param {(page: import('playwright-core').Page) => Promise<void>} work
  */
 async function offline(allowed, work) {
-  const { page, problems } = await openPage({ browser }, { ...desktop, offline: true });
+  const { page, problems } = await openPage(browser, { ...desktop, offline: true });
   page.on('request', (request) => {
     const address = request.url().replace(/[?#].*/, '');
     if (!allowed.includes(address) && !/^(blob|data):/.test(address)) problems.push(`requested ${address}`);
@@ -89,7 +89,7 @@ test('the one-file script plays in a plain script tag, in a page without a decla
   }));
 
 test('the same script is a module that exports the element', async () => {
-  const { page, problems } = await openPage({ browser });
+  const { page, problems } = await openPage(browser);
   const isExported = await page.evaluate(async (code) => {
     const exports = await import(URL.createObjectURL(new Blob([code], { type: 'text/javascript' })));
     const element = customElements.get('highwater-playground');

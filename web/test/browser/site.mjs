@@ -1,8 +1,7 @@
 // Serves the built page on loopback under a sub-path, and starts Chromium.
 
 import assert from 'node:assert/strict';
-import { chromium } from 'playwright-core';
-import { testLaunchOptions } from '../../../tools/browser.mjs';
+import { newPage, useChromium } from './chromium.mjs';
 import { driveClock } from './clock.mjs';
 import { serveDist } from './server.mjs';
 
@@ -12,14 +11,23 @@ const PATIENCE_MS = Number(process.env.HIGHWATER_PATIENCE_MS ?? 90_000);
 /** Serves dist and opens a browser; `close` ends both. */
 export async function openSite() {
   const server = await serveDist();
-  const browser = await chromium.launch(testLaunchOptions());
+  const { browser, release } = await useChromium();
+  /** @type {import('playwright-core').Page[]} */
+  const pages = [];
   const { address } = server;
   return {
     address,
     firstStory: `${address}?story=the_life_of_a_batch`,
     browser,
+    /** @param {import('playwright-core').BrowserContextOptions} options */
+    async newPage(options) {
+      const page = await newPage(browser, address, options);
+      pages.push(page);
+      return page;
+    },
     async close() {
-      await browser.close();
+      await Promise.all(pages.map((page) => page.close()));
+      await release();
       server.close();
     },
   };
@@ -28,11 +36,11 @@ export async function openSite() {
 /**
  * A page, and the list of its console errors and failed requests. The options are Playwright's; with `driven`, animations move
  * only by `playFor` and `playUntil`. `prepare` is called before anything is loaded.
- * @param {{ browser: import('playwright-core').Browser }} site
+ * @param {Pick<import('playwright-core').Browser, 'newPage'>} site
  * @param {{ prepare?: (page: import('playwright-core').Page) => Promise<unknown> } & Record<string, unknown>} [options]
  */
-export async function openPage({ browser }, { driven = false, prepare, ...options } = {}) {
-  const page = await browser.newPage(options);
+export async function openPage(site, { driven = false, prepare, ...options } = {}) {
+  const page = await site.newPage(options);
   page.setDefaultTimeout(PATIENCE_MS);
   if (driven) await driveClock(page);
   await prepare?.(page);

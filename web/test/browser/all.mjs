@@ -1,0 +1,63 @@
+// @ts-check
+// Runs every test file of this folder in a few long-lived workers. `node --test` would start Node, Playwright and Chromium anew
+// for each file. A worker takes the next file that no other has claimed, the largest first.
+
+import { execFile } from 'node:child_process';
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs';
+import { availableParallelism, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, describe, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+
+const self = fileURLToPath(import.meta.url);
+/** @param {string} file */
+const size = (file) => statSync(new URL(file, import.meta.url)).size;
+const files = readdirSync(new URL('.', import.meta.url))
+  .filter((file) => file.endsWith('.test.mjs'))
+  .sort((a, b) => size(b) - size(a));
+
+/** The file's own hooks become the suite's. @param {string} file */
+function runAsSuite(file) {
+  return new Promise((resolve) => {
+    describe(file, async () => {
+      await import(`./${file}`).catch((error) => void test('the file loads', () => Promise.reject(error)));
+      after(resolve);
+    });
+  });
+}
+
+/** @param {string} claims A folder. Only one worker can create an entry in it. */
+async function work(claims) {
+  const { release } = await (await import('./chromium.mjs')).useChromium();
+  for (const file of files) {
+    // The result is undefined if the folder was there already.
+    if (mkdirSync(join(claims, file), { recursive: true }) === undefined) continue;
+    await runAsSuite(file);
+  }
+  await release();
+}
+
+async function runWorkers() {
+  const claims = mkdtempSync(join(tmpdir(), 'highwater-browser-tests-'));
+  /** @returns {Promise<{ failed: boolean, output: string }>} */
+  const worker = () =>
+    new Promise((resolve) => {
+      const args = ['--test-reporter=spec', self, claims];
+      execFile(process.execPath, args, { maxBuffer: 1 << 28 }, (error, stdout, stderr) =>
+        resolve({ failed: error !== null, output: stdout + stderr }),
+      );
+    });
+  // A test often waits for the browser, so there is one more worker than cores.
+  const results = await Promise.all(Array.from({ length: Math.min(8, availableParallelism() + 1) }, worker));
+  rmSync(claims, { recursive: true });
+  const output = results.map((result) => result.output).join('\n');
+  /** @param {string} name */
+  const total = (name) =>
+    [...output.matchAll(new RegExp(`^ℹ ${name} (\\d+)`, 'gm'))].reduce((sum, [, n]) => sum + Number(n), 0);
+  const unreported = files.filter((file) => !output.includes(`▶ ${file}`));
+  console.log(`${output}\nIn all: ${total('tests')} tests of ${files.length} files, ${total('pass')} passed`);
+  if (unreported.length > 0) console.log(`No test ran in ${unreported.join(', ')}`);
+  if (unreported.length > 0 || results.some(({ failed }) => failed)) process.exitCode = 1;
+}
+
+await (process.argv[2] === undefined ? runWorkers() : work(process.argv[2]));
