@@ -46,7 +46,7 @@ export const launchOptions = () => ({ executablePath: chromium(), args: [`--disa
  * it paints directly. Together they save a fifth of the processor time.
  */
 export const testLaunchOptions = () => ({
-  executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium(),
+  executablePath: process.env.CHROMIUM ?? headlessShell() ?? chromium() ?? 'chromium',
   args: [
     ...launchOptions().args,
     '--disable-gpu',
