@@ -2,7 +2,7 @@
 
 import MiniSearch from 'minisearch';
 import type { ListedStory } from '../engine/story_card';
-import { fillerWords, synonyms } from '../text/story_finder';
+import { fillerWords, phrases, synonyms } from '../text/story_finder';
 
 /** Where a word stands says how much the story is about it. */
 const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
@@ -42,7 +42,8 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
 }
 
 function termsOf(text: string): string[] {
-  const words = text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  const plain = phrases.reduce((text, [phrase, word]) => text.replace(phrase, word), text.toLowerCase());
+  const words = plain.match(/[\p{L}\p{N}]+/gu) ?? [];
   return words
     .filter((word) => !fillerWords.has(word))
     .map((word) => synonyms.find((alike) => alike.includes(word))?.[0] ?? withoutEnding(word));

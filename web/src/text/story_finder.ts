@@ -18,18 +18,31 @@ export const finderWords = {
 /** Words of a question that say nothing about its subject. */
 export const fillerWords: ReadonlySet<string> = new Set(
   `a an and are at be by can did do does for get gets getting got happen happens has have how i if in is it its kafka me
-  my of on or our s see should so t that the there to was we were what when where which who why will with`.split(/\s+/),
+  my of on or our s see should so t that the there to was we were what when where which who why will with go goes went
+  need use work works`.split(/\s+/),
 );
+
+/** Phrases that mean something other than their words do. */
+export const phrases: readonly (readonly [RegExp, string])[] = [
+  [/data[ -]cent(er|re)s?|availability zones?/g, 'zone'],
+  [/under[ -]?replicat\w+/g, 'urp'],
+  [/two times|more than once/g, 'twice'],
+];
 
 /** Words that find the same stories. */
 export const synonyms: readonly (readonly string[])[] = [
   'lost lose loses losing loss missing disappear disappears disappeared vanish vanishes vanished',
   'duplicate duplicates duplicated duplication dupe dupes twice double',
   'record records message messages event events data',
-  'broker brokers server servers node nodes',
+  'broker brokers server servers node nodes machine machines host hosts pod pods instance',
   'crash crashes crashed crashing die dies died dead kill killed',
   'restart restarts restarted restarting reboot rebooted bounce',
-  'stuck hang hangs hanging blocked',
+  'stuck hang hangs hanging hung block blocks blocked stalls stalled',
+  'setting settings config configs configuration configure',
+  'zone zones az datacenter datacenters datacentre dc region regions',
+  'disk disks drive drives ssd volume device',
+  'full space',
+  'fail fails failed failing failure failures broken',
   'refused refuse refuses refusing reject rejects rejected',
   'retry retries retried retrying',
   'lag lags lagging',

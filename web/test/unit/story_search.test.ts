@@ -48,6 +48,27 @@ it.each([
   expect(names(search(query)).slice(0, 3)).toContain(name);
 });
 
+it.each([
+  ['what happens when a server dies', 'longest_log_does_not_win'],
+  ['producer hangs', 'appended_then_stuck_below_min_isr'],
+  ['safest settings so I never lose data', 'min_isr_equal_to_replication_factor_stops_writes_at_one_failure'],
+  ['under replicated partitions', 'a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time'],
+  ['add a second consumer', 'a_new_leader_does_not_rebalance_a_group'],
+  ['data center goes down', 'more_copies_survive_more_and_cost_more'],
+  ['disk is full', 'a_slow_disk_makes_a_follower_lag'],
+  ['what if a machine fails', 'longest_log_does_not_win'],
+  ['send blocks forever', 'appended_then_stuck_below_min_isr'],
+  ['best configuration for durability', 'min_isr_equal_to_replication_factor_stops_writes_at_one_failure'],
+  ['scale out consumers', 'a_new_leader_does_not_rebalance_a_group'],
+  ['availability zone outage', 'combined_nodes_lose_two_of_three'],
+  ['no space left on device', 'a_slow_disk_makes_a_follower_lag'],
+  ['add a new broker', 'a_partition_moves_by_adding_before_it_removes'],
+  ['which alerts do I need', 'metrics_follow_an_outage'],
+  ['what is the high watermark', 'high_watermark_waits_for_the_slowest_in_sync_replica'],
+])('%j finds %s first', (query, name) => {
+  expect(names(search(query))[0]).toBe(name);
+});
+
 it('a query without a subject searches nothing, and an unknown word finds nothing', () => {
   expect(search(' why is ? ')).toBeNull();
   expect(search('giraffe')).toEqual([]);
