@@ -38,7 +38,7 @@ function pictureAndLength(engine, { name, moment }) {
   const { captions, partitions } = session.timeline(0);
   const caption = captions.find(({ id }) => id === moment);
   if (caption === undefined) throw new Error(`stories.json: the story ${name} has no caption with the id ${moment}`);
-  const picture = thumbnail(session.board(caption.position, wholeBoard(partitions)));
+  const picture = thumbnail(session.board((caption.stop ?? caption).position, wholeBoard(partitions)));
   session.free();
   return { picture, steps: captions.length, minutes: minutesFor(captions) };
 }

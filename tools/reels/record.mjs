@@ -147,7 +147,9 @@ function positions(
   { before, after } = { before: BEFORE, after: AFTER },
 ) {
   const ofMoments = moments.filter((_, i) => i % 4 === 1);
-  const ofMarks = [begin, ...captions, ...acts, end].map(({ time }) => time);
+  const ofMarks = [begin, ...captions, ...captions.flatMap(({ stop }) => stop ?? []), ...acts, end].map(
+    ({ time }) => time,
+  );
   const marks = [...ofMoments, ...ofMarks].filter((time) => time >= begin.time).sort((a, b) => a - b);
   const at = (time) => Math.min(end.position, Math.max(begin.position, session.positionAt(time).position));
   const positions = new Set();

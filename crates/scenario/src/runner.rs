@@ -4,6 +4,7 @@
 //! Before `begin`, requests to the controller wait for their answers. After it they return at once, so that their effects
 //! can be watched. An operation that cannot apply (starting a running broker) is an error of the story, with its line.
 
+mod captions;
 mod checks;
 mod clients;
 mod connections;
@@ -24,6 +25,7 @@ use simulation::act::{Act, Operation};
 use simulation::event::{Happening, Ineffective, Step};
 use simulation::history::{History, Position};
 
+use self::captions::ShowLine;
 use self::waiting::Task;
 use crate::effort::Effort;
 use crate::language::command::{Command, Line, Pace};
@@ -53,6 +55,8 @@ pub struct Caption {
     pub text: String,
     /// What to look at.
     pub focus: Focus,
+    /// Where its step stops, if a `show` line says so; otherwise it stops at `at`.
+    pub stop: Option<Mark>,
 }
 
 /// A line that was carried out.
@@ -82,6 +86,8 @@ pub struct Runner {
     /// The line that was started and is not finished, and what is left to do for it.
     current: Option<Done>,
     tasks: VecDeque<Task>,
+    /// The `show` line of the last caption.
+    show_line: Option<ShowLine>,
 }
 
 type Outcome = Result<(), StoryError>;
@@ -98,6 +104,7 @@ impl Runner {
             effort: Effort::new(None),
             current: None,
             tasks: VecDeque::new(),
+            show_line: None,
         }
     }
 
@@ -152,7 +159,9 @@ impl Runner {
             let expected = "it is more than is played without being asked for";
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
-        Ok(self.history.advance(act))
+        let step = self.history.advance(act);
+        self.watch_for_stop();
+        Ok(step)
     }
 
     fn operate(&mut self, operation: Operation, at: At) -> Outcome {

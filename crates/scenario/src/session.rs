@@ -200,7 +200,7 @@ impl Session {
         let runner = &mut self.runner;
         runner.history.cut_at(position);
         runner.done.retain(|done| done.to.position <= position);
-        runner.captions.retain(|caption| caption.at.position <= position);
+        runner.cut_captions_at(position);
         runner.paces.retain(|(at, _)| at.position <= position);
         self.declared = declared(&self.runner.done);
         let declared = &self.declared;

@@ -243,6 +243,10 @@ pub struct RecordView {
     pub epoch: i32,
     pub key: Option<String>,
     pub value: Option<String>,
+    /// Of an idempotent producer's record.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub sequence: Option<i32>,
     pub headers: Vec<HeaderView>,
     /// ms since the story's begin.
     pub timestamp: i64,

@@ -21,7 +21,7 @@ use replication::client::consumer::Consumer;
 use replication::log::coordinator_record::CoordinatorRecords;
 use replication::log::log::Log;
 use replication::log::metadata_record::PartitionRegistration;
-use replication::log::record_batch::RecordBatch;
+use replication::log::record_batch::{NO_SEQUENCE, RecordBatch, increment_sequence};
 use replication::message::Purpose;
 use replication::message::admin::NamedPartition;
 use replication::node::Node;
@@ -333,6 +333,7 @@ impl Reading<'_> {
             epoch: batch.leader_epoch.0,
             key: record.key().as_ref().map(ToString::to_string),
             value: record.value().as_ref().map(ToString::to_string),
+            sequence: (batch.base_sequence != NO_SEQUENCE).then(|| increment_sequence(batch.base_sequence, n as i32)),
             headers: record
                 .headers()
                 .iter()

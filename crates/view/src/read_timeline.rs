@@ -54,6 +54,7 @@ pub(crate) fn timeline(session: &mut Session, from: u64, clock: Clock, places: &
                 text: caption.text.clone(),
                 focus: caption.focus.things.clone(),
                 subjects: subjects::of_caption(caption, &last),
+                stop: caption.stop.map(|stop| mark(stop, clock)),
             })
             .collect(),
         acts: session

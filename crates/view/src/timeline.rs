@@ -91,9 +91,13 @@ pub struct Caption {
     pub time: i64,
     pub headline: String,
     pub text: String,
-    /// What to look at: partitions, processes.
+    /// What to look at: processes, partitions, and records as `orders-0@42`.
     pub focus: Vec<String>,
     pub subjects: Subjects,
+    /// Where its step stops, if not at its own position.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub stop: Option<Mark>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]

@@ -27,6 +27,13 @@ export interface Timeline {
   findings: readonly FindingMark[];
 }
 
+/** Where a caption's step stops: at the caption, or later, when what it says can be seen. */
+export const stopOf = ({ stop, position, time }: Caption): Mark => stop ?? { position, time };
+
+/** The caption that begins, or whose step stops, at a position. */
+export const captionMarking = ({ captions }: Timeline, position: number): Caption | undefined =>
+  captions.find((caption) => caption.position === position || caption.stop?.position === position);
+
 /** Replaces the time line from position `from` on with the new part. */
 export function joined(
   known: Timeline | null,
@@ -36,13 +43,15 @@ export function joined(
 ): Timeline {
   const before = <T extends { position: number }>(all: readonly T[] | undefined) =>
     all?.filter(({ position }) => position < from) ?? [];
+  const withoutLostStop = ({ stop, ...caption }: Caption) =>
+    stop === undefined || stop.position > from ? caption : { ...caption, stop };
   const { begin, end, partitions } = part;
   return {
     begin,
     end,
     partitions,
     moments: before(known?.moments).concat(momentsOf(part, kinds)),
-    captions: [...before(known?.captions), ...part.captions],
+    captions: [...before(known?.captions).map(withoutLostStop), ...part.captions],
     acts: [...before(known?.acts), ...part.acts],
     findings: [...before(known?.findings), ...part.findings],
   };

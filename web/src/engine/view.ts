@@ -332,7 +332,11 @@ holder?: HolderView, };
 
 export type EpochView = { epoch: number, startOffset: number, };
 
-export type RecordView = { offset: number, epoch: number, key: string | null, value: string | null, headers: Array<HeaderView>, 
+export type RecordView = { offset: number, epoch: number, key: string | null, value: string | null, 
+/**
+ * Of an idempotent producer's record.
+ */
+sequence?: number, headers: Array<HeaderView>, 
 /**
  * ms since the story's begin.
  */
@@ -948,9 +952,13 @@ position: number, time: number, };
 
 export type Caption = { id: string, position: number, time: number, headline: string, text: string, 
 /**
- * What to look at: partitions, processes.
+ * What to look at: processes, partitions, and records as `orders-0@42`.
  */
-focus: Array<string>, subjects: Subjects, };
+focus: Array<string>, subjects: Subjects, 
+/**
+ * Where its step stops, if not at its own position.
+ */
+stop?: Mark, };
 
 export type Subjects = { 
 /**

@@ -1,7 +1,7 @@
 // Chooses the moments worth showing and groups the repeated ones. A cluster does most things once per replica, per partition
 // or per retry; each such series is shown as one moment with a count.
 
-import type { Moment, Timeline } from '../engine/timeline';
+import { type Moment, stopOf, type Timeline } from '../engine/timeline';
 import type { ActMark, Caption, Mark } from '../engine/view';
 import { isInternal } from './partition_name';
 import { firstWhere } from './sorted';
@@ -67,7 +67,7 @@ function grouped(timeline: Timeline, end: Mark, open: string | null): Group[] {
 /** False if no group can lie after this position. */
 export function mayShowAfter({ moments, captions }: Timeline, position: number): boolean {
   const later = moments.slice(firstFrom(moments, position + 1));
-  return later.some(({ weight }) => weight >= LEAST_WEIGHT) || captions.some((caption) => caption.position > position);
+  return later.some(({ weight }) => weight >= LEAST_WEIGHT) || captions.some((one) => stopOf(one).position > position);
 }
 
 export function hasManyRows({ partitions }: Timeline): boolean {
@@ -174,7 +174,7 @@ function withCaptions(groups: Group[], { captions, begin }: Timeline): Group[] {
   const all = groups.sort((a, b) => a.place.position - b.place.position);
   const alone: Group[] = [];
   let i = 0;
-  for (const { position, time } of captions) {
+  for (const { position, time } of captions.map(stopOf)) {
     if (position < begin.position) continue;
     while ((all[i]?.place.position ?? Number.POSITIVE_INFINITY) < position) i += 1;
     const there = all[i];

@@ -15,7 +15,7 @@ export interface LinkedPlace {
   time: number;
   /** How many later positions have the same time. */
   back: number;
-  /** The caption that begins here. It locates the moment if another engine version has different timing. */
+  /** The caption that begins or stops here. It locates the moment if another engine version has different timing. */
   caption: string | null;
 }
 

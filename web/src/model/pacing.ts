@@ -2,7 +2,7 @@
 // fixed speed shows both. Event pace gives each event time to be seen and shortens the waits. Steady pace keeps one ratio of
 // model time to wall time. Both produce a course, so both can run backwards.
 
-import type { Timeline } from '../engine/timeline';
+import { stopOf, type Timeline } from '../engine/timeline';
 import type { Caption, Mark } from '../engine/view';
 import { type Course, CourseBuilder } from './course';
 import { ALWAYS_SEEN, type Group } from './grouping';
@@ -52,7 +52,7 @@ const FLIGHT_WALL = 2200;
 
 export function eventCourse(timeline: Timeline, end: Mark, groups: readonly Group[]): Course {
   const dense = denseGroups(groups);
-  const captions = new Map(timeline.captions.map((caption) => [caption.position, caption]));
+  const captions = new Map(timeline.captions.map((caption) => [stopOf(caption).position, caption]));
   const course = new CourseBuilder(timeline.begin);
   groups.forEach((group, i) => {
     if (!dense[i]) {

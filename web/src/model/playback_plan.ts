@@ -1,7 +1,7 @@
 // The plan for playing a run at a pace: its end, its course, and the moments to stop at. It is rebuilt when the run or the
 // pace changes, and only read during playback.
 
-import type { Timeline } from '../engine/timeline';
+import { stopOf, type Timeline } from '../engine/timeline';
 import type { ActMark, Mark } from '../engine/view';
 import type { Course } from './course';
 import { isFreePlay, liveCourse } from './free_play';
@@ -55,7 +55,7 @@ function planFreePlay(run: Run, open: string | null, visited: Mark | null): Play
 
 /** Trims an idle tail from the run, unless the user went there. */
 function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timeline, visited: Mark | null): Mark {
-  const marks = [moments.at(-1), captions.at(-1), acts.at(-1), begin];
+  const marks = [moments.at(-1), captions.map(stopOf).at(-1), acts.at(-1), begin];
   const last = Math.max(...marks.map((mark) => mark?.time ?? begin.time)) + TAIL;
   if (visited !== null && visited.time > last) return visited.position > end.position ? end : visited;
   if (end.time <= last) return end;
@@ -64,8 +64,8 @@ function worthShowing(run: Run, { begin, end, moments, captions, acts }: Timelin
 
 /** Where "next" leads from a position: to the next caption, or where there is none to the next moment. */
 export function nextStop({ timeline, groups }: PlaybackPlan, position: number): Mark | null {
-  const caption = timeline.captions.find((caption) => caption.position > position);
-  if (caption !== undefined) return { position: caption.position, time: caption.time };
+  const stop = timeline.captions.map(stopOf).find((stop) => stop.position > position);
+  if (stop !== undefined) return stop;
   return groups[firstWhere(groups, ({ place }) => place.position > position)]?.place ?? null;
 }
 
@@ -103,5 +103,6 @@ export function stopBefore(plan: PlaybackPlan, place: Mark): Mark {
   const isOwn = captions.length === 0 || acts.some(({ byHand, position }) => byHand && position <= place.position);
   return isOwn
     ? momentBeside(plan, place, -1)
-    : (captions.findLast(({ position }) => position < place.position && position >= begin.position) ?? begin);
+    : (captions.map(stopOf).findLast(({ position }) => position < place.position && position >= begin.position) ??
+        begin);
 }

@@ -3,6 +3,7 @@
 import type { EngineHost, Seen } from '../engine/engine';
 import type { ExplainedLedger, ExplainedMetric } from '../engine/explain';
 import { nothingSeen } from '../engine/sight';
+import { captionMarking } from '../engine/timeline';
 import type { Board, Mark, Printed, StoryListing } from '../engine/view';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
@@ -175,7 +176,7 @@ export class Presenter {
     const { shown } = this.state;
     if (shown === null || this.run === null) return;
     const lines = this.run.log(shown.position, 1).filter(({ lastPosition }) => lastPosition === shown.position);
-    const caption = shown.timeline.captions.find(({ position }) => position === shown.position) ?? null;
+    const caption = captionMarking(shown.timeline, shown.position) ?? null;
     this.set({ spoken: spokenMoment(shown.time, caption, lines) });
   }
 

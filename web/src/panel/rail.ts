@@ -2,6 +2,7 @@
 
 import { guard } from 'lit/directives/guard.js';
 import { html, svg, type TemplateResult } from 'lit/html.js';
+import { stopOf } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import type { Shown } from '../model/state';
 import { styled } from '../render/styled';
@@ -16,7 +17,7 @@ export function spanOf({ live, reached, course }: Shown): number {
 const LEAST_SPAN = 12_000;
 
 export function pointsOf({ timeline }: Shown, { at }: Drawing): (Mark & { x: number })[] {
-  return [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)].map((mark) => ({
+  return [...timeline.captions.map(stopOf), ...timeline.acts.filter(({ byHand }) => byHand)].map((mark) => ({
     ...mark,
     x: at(mark),
   }));

@@ -1,6 +1,7 @@
 // Makes the link to what is on screen.
 
 import type { Engine } from '../engine/engine';
+import { captionMarking } from '../engine/timeline';
 import type { Linked, LinkedStory } from '../model/linked';
 import type { Run } from '../model/run';
 import type { State } from '../model/state';
@@ -50,7 +51,7 @@ export function linkedOf(run: Run, state: State, engine: Engine): Linked | null 
     at: {
       time: Math.floor(shown.time) - timeline.begin.time,
       back,
-      caption: timeline.captions.find((caption) => caption.position === position)?.id ?? null,
+      caption: captionMarking(timeline, position)?.id ?? null,
     },
     selected,
     openPartition,

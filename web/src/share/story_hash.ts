@@ -4,7 +4,7 @@ import { hash } from './hash';
 import released from './released_hashes.json';
 
 /** Commands that describe or check a run without changing it. */
-const NARRATION = new Set(['say', 'focus', 'pace', 'expect']);
+const NARRATION = new Set(['say', 'focus', 'show', 'pace', 'expect']);
 
 /** A word of a story line. Double quotes hold blanks together. */
 const WORD = /(?:"(?:\\.|[^"\\])*"|[^\s"])+/g;

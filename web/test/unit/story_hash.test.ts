@@ -12,6 +12,7 @@ it.each([
   ['a comment', '# About.', '# About "this.\n\n# More.'],
   ['a comment after a command', 'run 1s', 'run   1s  # wait'],
   ['a caption', 'say a "One."', 'say b "Two." "More."\nfocus b1'],
+  ['where a step stops', 'say a "One."', 'say a "One."\nshow until t-0 hw=1'],
   ['an expectation', 'run 1s', 'run 1s\nexpect t-0 hw=1'],
   ['line ends', '\n', '\r\n'],
 ])('editing %s keeps the hash', (_, before, after) => {

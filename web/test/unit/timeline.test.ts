@@ -1,7 +1,7 @@
 // Joining time line parts: earlier content stays, and each part replaces everything from its start.
 
 import { describe, expect, it } from 'vitest';
-import { joined } from '../../src/engine/timeline';
+import { joined, stopOf } from '../../src/engine/timeline';
 import type { TimelinePart } from '../../src/engine/view';
 import { drawn, IN_SIGHT, rowsOf } from '../../src/model/lanes';
 import { byHand, caption } from '../fixtures/moments';
@@ -22,6 +22,13 @@ describe('a time line', () => {
       { position: 3, time: 100, kind: 'appended', weight: 6, partition: 't-1' },
       { position: 5, time: 200, kind: 'acted', weight: 10, partition: null },
     ]);
+  });
+
+  it('forgets where a step stopped if the run was cut before that', () => {
+    const stop = { position: 7, time: 250 };
+    const known = joined(null, part([], { captions: [{ ...caption(2, 50), stop }] }), 0, kinds);
+    expect(joined(known, part([]), 7, kinds).captions.map(stopOf)).toEqual([stop]);
+    expect(joined(known, part([]), 6, kinds).captions.map(stopOf)).toEqual([{ position: 2, time: 50 }]);
   });
 
   it('keeps what lies before a part, and has the rest from it', () => {

@@ -69,7 +69,9 @@ impl Driver<'_> {
             return Ok(());
         }
         let command = &line.command;
-        if !matches!(command, Command::Produce(_) | Command::Say { .. } | Command::Focus(_) | Command::Label(_)) {
+        let is_caption =
+            matches!(command, Command::Say { .. } | Command::Focus(_) | Command::ShowUntil(_) | Command::ShowFor(_));
+        if !is_caption && !matches!(command, Command::Produce(_) | Command::Label(_)) {
             self.send_batches().await?;
         }
         match command {
@@ -159,6 +161,8 @@ impl Driver<'_> {
             Command::Begin
             | Command::Say { .. }
             | Command::Focus(_)
+            | Command::ShowUntil(_)
+            | Command::ShowFor(_)
             | Command::Pace(_)
             | Command::Label(_)
             | Command::Expect(_) => Ok(()),

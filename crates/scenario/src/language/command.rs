@@ -202,6 +202,10 @@ pub enum Command {
         text: String,
     },
     Focus(Focus),
+    /// The step of the preceding caption stops where this first holds.
+    ShowUntil(Condition),
+    /// The step of the preceding caption stops so many µs after this line.
+    ShowFor(u64),
     Pace(Pace),
     Label(String),
     Expect(Condition),

@@ -136,7 +136,8 @@ fn settings(out: &mut String) {
 fn signs(out: &mut String) {
     out.push_str(
         "\n## Signs\n\n\
-         Besides processes and partitions, `focus` names signs of the stage. A name of the story wins over a sign of the same \
+         A record in `focus` is highlighted in every log, and kept in sight.\n\
+         Besides processes, partitions and records, `focus` names signs of the stage. A name of the story wins over a sign of the same \
          name.\nIf a caption's `focus` names no sign, its English words choose them: \"rack\" shows the racks, and \"broker 2\" \
          in the headline\nhighlights that broker. Once it names a sign, the words choose nothing.\n\n\
          | sign | effect |\n| --- | --- |\n",
@@ -157,6 +158,7 @@ fn signs(out: &mut String) {
             Sign::SavedOffsets => "shows the offsets that consumers have saved",
             Sign::Quorum => "shows the controllers' cards throughout the story",
             Sign::Generation => "shows each group's generation or epoch throughout the story",
+            Sign::Sequences => "shows the sequence number of each record of an idempotent producer",
             Sign::Keys => {
                 "with groups, transactions or a quorum, shows keys such as `o1` in their records throughout the story"
             }

@@ -1,4 +1,4 @@
-//! The parts of the picture that `focus` can name besides processes, topics and partitions.
+//! The parts of the picture that `focus` can name besides processes, topics, partitions and records.
 
 /// The first six are always drawn, and a caption highlights them. The others are drawn only on request.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -18,11 +18,12 @@ pub enum Sign {
     Quorum,
     Generation,
     Keys,
+    Sequences,
 }
 
 impl Sign {
     /// Each sign with its name, in the order of the enum.
-    pub const ALL: [(Sign, &str); 15] = [
+    pub const ALL: [(Sign, &str); 16] = [
         (Sign::Fetches, "fetches"),
         (Sign::HighWatermark, "high-watermark"),
         (Sign::Isr, "isr"),
@@ -38,6 +39,7 @@ impl Sign {
         (Sign::Quorum, "quorum"),
         (Sign::Generation, "generation"),
         (Sign::Keys, "keys"),
+        (Sign::Sequences, "sequences"),
     ];
 
     pub fn named(name: &str) -> Option<Sign> {
@@ -52,7 +54,19 @@ impl Sign {
 /// What a `focus` line names.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]
 pub struct Focus {
-    /// Processes, topics, partitions and groups.
+    /// Processes, topics, partitions, groups, and records as `orders-0@42`.
     pub things: Vec<String>,
     pub signs: Vec<Sign>,
+}
+
+impl Focus {
+    /// A record brings its partition along.
+    pub fn add(&mut self, thing: String) {
+        if let Some((partition, _)) = thing.split_once('@') {
+            self.add(partition.into());
+        }
+        if !self.things.contains(&thing) {
+            self.things.push(thing);
+        }
+    }
 }

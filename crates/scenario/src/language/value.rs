@@ -164,7 +164,7 @@ impl Kind {
             Kind::Thing => "a process, a topic or a partition".into(),
             Kind::Focus => {
                 let signs = Sign::ALL.map(|(_, name)| name).join(", ");
-                format!("a process, a topic, a partition, or one of the signs {signs}")
+                format!("a process, a topic, a partition, a record such as orders-0@42, or one of the signs {signs}")
             }
             Kind::Duration => "a time such as 60ms, 1.5s or 2min".into(),
             Kind::Count { least, most: i64::MAX } => format!("an integer ≥ {least}"),
@@ -233,6 +233,7 @@ impl Kind {
             }
             Kind::Links => links(text, at, declared).map(Value::Links),
             Kind::Thing => thing(text, at, declared),
+            Kind::Focus if text.contains('@') => record(text, at, declared),
             Kind::Focus => thing(text, at, declared).or_else(|error| {
                 let expected = || format!("expected {}", self.describe());
                 Sign::named(text).map(Value::Sign).ok_or_else(|| StoryError { expected: expected(), ..error })
@@ -412,6 +413,14 @@ fn thing(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
     }
     let expected = format!("expected {}", Kind::Thing.describe());
     Err(StoryError::new(Code::UnknownSubject, at, quoted(text), expected))
+}
+
+/// A partition and an offset, such as `orders-0@42`.
+fn record(text: &str, at: At, declared: &Declared) -> Result<Value, StoryError> {
+    let Some((name, offset)) = text.split_once('@').and_then(|(name, offset)| Some((name, whole(offset)?))) else {
+        return Err(StoryError::new(Code::BadValue, at, quoted(text), "expected a record such as orders-0@42"));
+    };
+    Ok(Value::Text(format!("{}@{offset}", partition(name, at, declared)?)))
 }
 
 fn links(text: &str, at: At, declared: &Declared) -> Result<LinksName, StoryError> {

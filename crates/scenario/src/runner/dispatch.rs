@@ -7,8 +7,9 @@ use replication::message::application::Command as ClientCommand;
 use simulation::act::{ClientKind, Operation};
 use simulation::raft::DiskFault;
 
+use super::Runner;
+use super::captions::StopWhen;
 use super::waiting::Goal;
-use super::{Caption, Runner};
 use crate::language::command::{Command, Line};
 use crate::language::error::StoryError;
 
@@ -68,16 +69,9 @@ impl Runner {
                 self.history.set_begin(self.mark().position);
                 Ok(())
             }
-            Command::Say { id, headline, text } => {
-                self.captions.push(Caption {
-                    at: self.mark(),
-                    id: id.clone(),
-                    headline: headline.clone(),
-                    text: text.clone(),
-                    focus: Default::default(),
-                });
-                Ok(())
-            }
+            Command::Say { id, headline, text } => self.say(id, headline, text),
+            Command::ShowUntil(condition) => self.stop_step(StopWhen::Holds(condition.clone().into()), line),
+            Command::ShowFor(time) => self.stop_step(StopWhen::At(self.mark().time.saturating_add(*time)), line),
             Command::Focus(focus) => {
                 if let Some(caption) = self.captions.last_mut() {
                     caption.focus.clone_from(focus);

@@ -3,6 +3,7 @@
 mod acting;
 mod as_typed;
 mod by_hand;
+mod captions;
 mod cases;
 mod describe;
 mod gaps;

@@ -1,13 +1,13 @@
-//! How the page presents a story: its beginning, captions and pace.
+//! How the page presents a story: its beginning, captions, where their steps stop, and pace.
 
-use super::arguments::given;
+use super::arguments::{given, run_duration};
 use crate::language::command::{Command, Group, Lab, Pace};
 use crate::language::error::{Code, StoryError};
 use crate::language::sign::Focus;
 use crate::language::spec::{Args, Built, Extra, Spec, optional, repeated, required};
 use crate::language::value::{Kind, Value};
 
-pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, PACE, LABEL];
+pub static COMMANDS: &[Spec] = &[BEGIN, SAY, FOCUS, SHOW_UNTIL, SHOW_FOR, PACE, LABEL];
 
 const BEGIN: Spec = Spec {
     name: "begin",
@@ -63,27 +63,64 @@ const FOCUS: Spec = Spec {
     keys: &[],
     extra: Extra::Nothing,
     help: "Highlights or shows things while the preceding caption is shown.",
-    example: "focus b2 orders-0 isr epochs",
+    example: "focus b2 orders-0@1 isr epochs",
     menu: &[],
     lab: Lab::Runs,
     build: focus,
 };
 
-fn focus(args: &mut Args<'_>) -> Built {
+fn require_caption(args: &Args<'_>, command: &str) -> Result<(), StoryError> {
     if args.declared.captions.is_empty() {
-        let expected = "it belongs to the `say` before it";
-        return Err(StoryError::new(Code::NotPossible, args.at, "focus", expected));
+        return Err(StoryError::new(Code::NotPossible, args.at, command, "it belongs to the `say` before it"));
     }
+    Ok(())
+}
+
+fn focus(args: &mut Args<'_>) -> Built {
+    require_caption(args, "focus")?;
     let mut focus = Focus::default();
     while let Some((value, _)) = args.take("thing") {
         match value {
-            Value::Text(thing) => focus.things.push(thing),
+            Value::Text(thing) => focus.add(thing),
             Value::Sign(sign) => focus.signs.push(sign),
             _ => unreachable!("it was read as a thing or a sign"),
         }
     }
     Ok(Command::Focus(focus))
 }
+
+const SHOW_UNTIL: Spec = Spec {
+    name: "show until",
+    group: Group::Narration,
+    words: &[required("subject", Kind::Subject, "")],
+    keys: &[],
+    extra: Extra::Facts,
+    help: "Lets the step of the preceding caption play on until the facts hold, so that the picture shows what it says. \
+           It only watches the lines that follow, and fails if the next caption comes first.",
+    example: "show until b2.orders-0 role=leader",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| {
+        require_caption(args, "show until")?;
+        Ok(Command::ShowUntil(args.condition()?))
+    },
+};
+
+const SHOW_FOR: Spec = Spec {
+    name: "show for",
+    group: Group::Narration,
+    words: &[required("time", Kind::Duration, "")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Like `show until`, for a length of model time. The step can stop while a message is on its way.",
+    example: "show for 150us",
+    menu: &[],
+    lab: Lab::Runs,
+    build: |args| {
+        require_caption(args, "show for")?;
+        Ok(Command::ShowFor(run_duration(args, "time")?))
+    },
+};
 
 const PACE: Spec = Spec {
     name: "pace",

@@ -1,0 +1,80 @@
+//! Captions, and where their steps stop.
+//!
+//! A `show` line takes no step of its own. It watches the steps of the lines after it, so adding one never changes a run.
+
+use simulation::history::Position;
+
+use super::{Caption, Mark, Outcome, Runner};
+use crate::language::command::Line;
+use crate::language::condition::Condition;
+use crate::language::error::{Code, StoryError};
+use crate::language::value::At;
+use crate::reading::unmet;
+
+#[derive(Clone, Debug)]
+pub(super) enum StopWhen {
+    Holds(Box<Condition>),
+    /// In µs since the run began.
+    At(u64),
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct ShowLine {
+    when: StopWhen,
+    /// The place and text of the `show` line.
+    at: At,
+    text: String,
+}
+
+impl Runner {
+    pub(super) fn say(&mut self, id: &str, headline: &str, text: &str) -> Outcome {
+        let now = self.mark();
+        if let Some(ShowLine { at, text, .. }) = self.show_line.take() {
+            // Reaching the stop only here is too late as well: this caption replaces the one that it belongs to.
+            let is_in_time =
+                self.captions.last().and_then(|caption| caption.stop).is_some_and(|stop| stop.position < now.position);
+            if !is_in_time {
+                let expected = format!("the step has to stop before the next caption, {id}");
+                return Err(StoryError::new(Code::NeverHappened, at, text, expected));
+            }
+        }
+        let (id, headline, text) = (id.into(), headline.into(), text.into());
+        self.captions.push(Caption { at: now, id, headline, text, focus: Default::default(), stop: None });
+        Ok(())
+    }
+
+    pub(super) fn stop_step(&mut self, when: StopWhen, line: &Line) -> Outcome {
+        if self.show_line.is_some() {
+            return Err(StoryError::new(
+                Code::NotPossible,
+                line.at,
+                line.text.clone(),
+                "a caption has one `show` line",
+            ));
+        }
+        self.show_line = Some(ShowLine { when, at: line.at, text: line.text.clone() });
+        self.watch_for_stop();
+        Ok(())
+    }
+
+    /// Called after every step.
+    pub(super) fn watch_for_stop(&mut self) {
+        let Some(show) = &self.show_line else { return };
+        let now = self.mark();
+        let Some(caption) = self.captions.last_mut().filter(|caption| caption.stop.is_none()) else { return };
+        caption.stop = match &show.when {
+            StopWhen::Holds(condition) => unmet(condition, &self.history, &self.memory).is_empty().then_some(now),
+            StopWhen::At(time) if now.time > *time => Some(Mark { position: now.position - 1, time: *time }),
+            StopWhen::At(time) => (now.time == *time).then_some(now),
+        };
+    }
+
+    /// Forgets the captions and stops after a position.
+    pub(crate) fn cut_captions_at(&mut self, position: Position) {
+        self.show_line = None;
+        self.captions.retain(|caption| caption.at.position <= position);
+        if let Some(caption) = self.captions.last_mut() {
+            caption.stop.take_if(|stop| stop.position > position);
+        }
+    }
+}
