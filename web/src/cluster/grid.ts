@@ -56,8 +56,13 @@ function topicHeads(columns: Marked[]): TemplateResult[] {
   const starts = columns.flatMap(({ topic }, at) => (topic === columns[at - 1]?.topic ? [] : { topic, at }));
   return starts.map(
     ({ topic, at }, n) =>
-      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span .style=${`--characters:${topic.length}`}>${topic}</span></th>`,
+      html`<th class="topic" scope="col" colspan=${(starts[n + 1]?.at ?? columns.length) - at} title=${topic}><span .style=${`--characters:${topic.length}`}>${breakable(topic)}</span></th>`,
   );
+}
+
+/** A long name wraps after its dots, dashes and underscores. */
+function breakable(name: string): TemplateResult[] {
+  return name.split(/(?<=[._-])/).map((part) => html`${part}<wbr>`);
 }
 
 function numberHead({ name, number, description, finding }: Marked): TemplateResult {

@@ -53,12 +53,31 @@ impl<'a> Plan<'a> {
         let mut impact = Impact::between(&self.cluster, &after);
         impact.loses_quorum = matches!(action, Action::Stop(_)) && !after.has_controller();
         impact.lost.extend(action.unclean_leaders(&self.cluster));
+        if !self.cluster.has_controller() && after.has_controller() {
+            impact.lost.extend(self.raced_elections(&action, &after));
+        }
         impact.lost.sort_unstable();
         impact.lost.dedup();
         let joined = action.started().filter(|id| self.layout.broker(*id).is_some() && after.has_controller());
         self.cluster = after;
         self.steps.push(Rc::new(Executed { action, impact, joined }));
         Ok(&self.steps[self.steps.len() - 1].impact)
+    }
+
+    /// When a controller returns, the brokers that have waited for it register in any order. These are the partitions in which
+    /// an unclean election takes a stale replica if that one is first.
+    fn raced_elections(&self, action: &Action, after: &Cluster) -> Vec<usize> {
+        let actions = self.steps.iter().map(|step| &step.action).chain([action]);
+        let waiting = Vec::from_iter(actions.filter_map(Action::started));
+        let mut raced = self.cluster.select(&|state| state.settings.unclean_election);
+        raced.retain(|index| {
+            let partition = self.cluster.partition(*index);
+            let complete = [partition.ids(&partition.state.isr), partition.ids(&partition.state.elr)].concat();
+            let is_registered = |id: &i32| after.runs(*id) && !waiting.contains(id);
+            let has_stale = partition.replicas().iter().any(|id| after.runs(*id) && !complete.contains(id));
+            has_stale && !complete.iter().any(is_registered)
+        });
+        raced
     }
 
     /// A clone with more steps, if they all succeed.

@@ -144,8 +144,11 @@ impl Plan<'_> {
         self.start(&lagging.nodes())?;
         for (&id, partitions) in &lagging.0 {
             // Where a start ends an outage, it is a race which replica an unclean election takes. So one that was late is
-            // waited for even if the model has elected it.
-            let may_be_behind = |index| before.runs(id) && before.partition(index).leader().is_none();
+            // waited for even if the model has elected it, unless a move removes it and it may never join.
+            let may_be_behind = |index| {
+                let partition = before.partition(index);
+                before.runs(id) && partition.leader().is_none() && !partition.has(&partition.state.removing, id)
+            };
             self.await_isr_where(id, partitions, &may_be_behind)?;
         }
         for (id, partitions) in &lagging.0 {

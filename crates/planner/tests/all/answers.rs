@@ -174,6 +174,36 @@ fn a_move_is_safe_only_if_the_racks_are_known_or_known_to_be_unset() {
     assert_eq!(verdict(["a", "a", "b", "a"]), "It finishes, but leaves weak spots.");
 }
 
+/// The move ends when broker 3 is in sync (PartitionReassignmentReplicas.maybeCompleteReassignment), and removes broker 2.
+#[test]
+fn nobody_waits_for_a_replica_that_a_move_removes() {
+    let text = "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2
+        Topic: t Partition: 0 Leader: 1 Replicas: 1,3,2 Isr: 1 Adding Replicas: 3 Removing Replicas: 2 Elr: 2
+        k:9092 (id: 2 rack: null isFenced: false)\nk:9092 (id: 3 rack: null isFenced: true)
+        k:9092 (id: 4 rack: null isFenced: false)\nLeaderId: 1\nCurrentVoters: [1,3,4]";
+    let answer = what_if(&planner(text), 1, Fault::Crash).to_string();
+    assert!(
+        answer.contains("Wait until broker 3 is in the ISR") && !answer.contains("Wait until broker 2"),
+        "{answer}"
+    );
+}
+
+/// Brokers 1 and 2 would register in any order once they are a majority, and an unclean election takes the first.
+#[test]
+fn a_stale_replica_is_not_started_to_regain_the_majority() {
+    let text = "Topic: t PartitionCount: 1 Configs: unclean.leader.election.enable=true
+        Topic: t Partition: 0 Leader: 1 Replicas: 2,1 Isr: 1
+        k:9092 (id: 1 rack: a isFenced: false)\nk:9092 (id: 2 rack: b isFenced: true)
+        k:9092 (id: 3 rack: a isFenced: false)\nk:9092 (id: 4 rack: c isFenced: false)
+        LeaderId: 1\nCurrentVoters: [1,2,3]";
+    let answer = ask(text, Question::WhatIf { target: Target::Rack("a".into()), fault: Fault::Crash });
+    let started = answer.steps.iter().filter_map(|step| match step.action {
+        Some(Action::Start(id)) => Some(id),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(started), [1, 3, 2]);
+}
+
 #[test]
 fn weak_spots_need_no_failure() {
     let topic = |name, min_isr, ids| {
