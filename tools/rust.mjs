@@ -12,8 +12,6 @@ const env = {
   RUSTC_WORKSPACE_WRAPPER: join(root, 'tools/rustc_for_tests.sh'),
   // Cargo locks its folder. With a folder of their own, these steps run beside the WebAssembly build.
   CARGO_TARGET_DIR: join(root, 'target/tests'),
-  // A build machine compiles once, so it would never read the incremental cache.
-  ...(process.env.CI ? { CARGO_INCREMENTAL: '0' } : {}),
 };
 // Without `--tests`, rustdoc would parse every crate once more to find that it has no doc tests.
 const cargoTest = ['test', '--locked', '--workspace', '--features', 'cli/lab', '--tests', '--no-fail-fast'];

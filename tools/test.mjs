@@ -22,6 +22,14 @@ const compile = {
   quick: true,
 };
 
+/** @type {Check} */
+const bindings = {
+  part: 'wasm',
+  name: 'Bindings in Chromium',
+  lane: 'cargo',
+  command: 'node tools/wasm_pack.mjs --chrome',
+};
+
 /** @type {Check[]} */
 const checks = [
   { part: 'rust', name: 'Rust is formatted', lane: 'node', command: 'cargo fmt --all --check', quick: true },
@@ -33,7 +41,7 @@ const checks = [
   repository('The seven base packages are in use', 'packages'),
   compile,
   { part: 'rust', name: 'Rust tests', lane: 'cargo', command: 'node tools/rust.mjs test' },
-  { part: 'wasm', name: 'Bindings in Chromium', lane: 'cargo', command: 'node tools/wasm_pack.mjs --chrome' },
+  bindings,
   types('Web types', 'web'),
   types('Browser test types', 'web/test/browser'),
   types('Package types', 'web/cli'),
@@ -83,6 +91,9 @@ await script(async () => {
   setup({ tests: true });
   const env = {
     PATH: [join(root, 'node_modules/.bin'), process.env.PATH].join(delimiter),
+    HIGHWATER_TEST_TOOLS: steps.includes(bindings) ? '1' : undefined,
+    // A build machine compiles once, so it would never read the incremental cache.
+    ...(process.env.CI ? { CARGO_INCREMENTAL: '0' } : {}),
   };
 
   const outcomes = await runSteps(steps, env);

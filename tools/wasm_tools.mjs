@@ -16,27 +16,24 @@ const cargoBuild = [
   ...['build', '--release', '--locked', '--quiet'],
   ...['--manifest-path', 'tools/wasm/Cargo.toml', '--target-dir', 'tools/wasm/target'],
 ];
-const bindgenStamp = 'tools/wasm/target/.bindgen-built';
+const bindgen = { stamp: 'tools/wasm/target/.bindgen-built', args: cargoBuild };
+const allTools = { stamp: 'tools/wasm/target/.test-tools-built', args: [...cargoBuild, '--features', 'test-tools'] };
+/** `npm test` sets this. The test tools change the features of wasm-bindgen's dependencies, which would be compiled twice. */
+const testsFollow = process.env.HIGHWATER_TEST_TOOLS === '1';
 
 /** Returns when the programs are there. If `startWasmBindgenBuild` is still running, Cargo's lock makes this wait for it. */
-export function buildWasmTools({ tests = false } = {}) {
-  once(bindgenStamp, inputs, () => must('cargo', cargoBuild));
-  if (!tests) return;
-  once('tools/wasm/target/.test-tools-built', inputs, () => {
-    console.log('setup: building wasm-pack (once, about a minute)');
-    must('cargo', [
-      ...cargoBuild,
-      '--features',
-      'test-tools',
-      '--bin',
-      'wasm-pack',
-      '--bin',
-      'wasm-bindgen-test-runner',
-    ]);
+export function buildWasmTools({ tests = testsFollow } = {}) {
+  if (isUpToDate(allTools.stamp, inputs)) return;
+  const { stamp, args } = tests ? allTools : bindgen;
+  once(stamp, inputs, () => {
+    if (tests) console.log('setup: building wasm-pack (once, about a minute)');
+    must('cargo', args);
   });
 }
 
 /** Builds wasm-bindgen in the background: it is needed only after the engine is compiled. `buildWasmTools` reports errors. */
 export function startWasmBindgenBuild() {
-  if (!isUpToDate(bindgenStamp, inputs)) spawn('cargo', cargoBuild, { cwd: root, stdio: 'ignore' }).unref();
+  const { stamp, args } = testsFollow ? allTools : bindgen;
+  if (isUpToDate(allTools.stamp, inputs) || isUpToDate(stamp, inputs)) return;
+  spawn('cargo', args, { cwd: root, stdio: 'ignore' }).unref();
 }
