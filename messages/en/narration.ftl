@@ -75,13 +75,8 @@ narration-tail-gone = { $alone ->
    *[false] It has cut off what the leader lacks.
 }
 
-## The user's record. It has an $offset once a leader has appended it.
+## The user's record. Its $name is its key, or a letter.
 
-narration-awaited-by-acks = { $acks ->
-    [0] nobody
-    [1] the leader
-   *[all] all in sync
-}
 narration-sets-out = Your record sets out for the leader.
 narration-waits-for = { $acks ->
     [0] With acks=0 the producer waits for nobody.
@@ -96,8 +91,8 @@ narration-leader-obstacle = { $obstacle ->
    *[slow-disk] The leader, broker { $broker }, has a slow disk.
 }
 narration-holders = { COUNT($brokers) ->
-    [1] Only broker { $brokers } has record { $offset }.
-   *[other] Brokers { AND($brokers) } have record { $offset }.
+    [1] Only broker { $brokers } has record { $name }.
+   *[other] Brokers { AND($brokers) } have record { $name }.
 }
 narration-waits-for-followers = With acks=all the producer waits until the followers have fetched it.
 narration-answers-at-once = With acks=1 the leader answers at once, without waiting for a copy.
@@ -115,11 +110,22 @@ narration-follower-obstacle = { $obstacle ->
    *[late] The leader waits for broker { $broker }, which is late.
 } A follower that has not caught up for { DURATION($limit) } (replica.lag.time.max.ms) is taken out of the ISR.
 narration-not-at-leader = The leader that the controller has named does not have it.
-narration-safe = Record { $offset } is safe.
+narration-safe = Record { $name } is safe.
 narration-safe-why = { $everywhere ->
     [true] Every copy in sync has it, so the high watermark has moved past it and consumers may read it.
    *[false] The high watermark has moved past it, so consumers may read it.
 }
+narration-resent = Record { $name } is safe, but the producer does not know.
+narration-resent-why = No answer came, so it sends the record again.
+narration-written-once = Record { $name } was sent again, and written once.
+narration-written-once-why = The producer is idempotent: the leader knew the record by its sequence number. With acks=1 it
+    would not be.
+narration-duplicate = { $count ->
+    [2] Record { $name } is in the log twice.
+   *[other] Record { $name } is in the log { $count } times.
+}
+narration-duplicate-why = The producer got no success and sent it again. It is not idempotent, so the leader cannot tell a
+    retry from a new record.
 narration-refused = Refused: too few copies are in sync.
 narration-refused-why = acks=all needs { $needed } (min.insync.replicas). Nothing was written; the producer keeps trying.
 narration-send-failed = Your record was refused.
@@ -128,30 +134,15 @@ narration-gave-up-why = It got no success in time, and tells its application so.
 narration-no-leader-for-record = No leader is there to take your record.
 narration-keeps-trying = The producer keeps it, and tries again until a leader answers.
 narration-sent-once = With acks={ $acks } the producer does not send it again.
-narration-undecided = What becomes of record { $offset } is not decided yet.
+narration-undecided = What becomes of record { $name } is not decided yet.
 narration-undecided-why = It stays only if the next leader has it.
-narration-safe-now = Record { $offset }, which was under way, is safe now.
-narration-not-safe-yet = Record { $offset } is not safe yet.
+narration-safe-now = Record { $name }, which was under way, is safe now.
+narration-not-safe-yet = Record { $name } is not safe yet.
 narration-still-has-it = The producer still has your record, and tries again.
-
-narration-outcome-waiting = { $acks ->
-    [0] acks=0: not sent yet.
-   *[other] acks={ $acks }: waiting for { narration-awaited-by-acks } …
-}
-narration-outcome-refused = acks={ $acks }: refused, tries again.
-narration-outcome-failed = acks={ $acks }: the send failed.
-narration-outcome-done = acks={ $acks }: done, waited for { narration-awaited-by-acks }.
-narration-outcome-believes = { $offset ->
-    [none] acks={ $acks }: believes your record is stored.
-   *[other] acks={ $acks }: believes record { $offset } is stored.
-}
 
 ## Losses. Unless $exact, only the newest records were counted.
 
-narration-record-lost = { $offset ->
-    [none] A record is lost.
-   *[other] Record { $offset } is lost.
-}
+narration-record-lost = Record { $name } is lost.
 narration-lost-count = { $exact ->
     [true] { $records }
    *[false] At least { $records }
@@ -180,10 +171,7 @@ narration-departure = { $why ->
    *[lagged] it had not caught up for { DURATION($limit) } (replica.lag.time.max.ms)
 }
 narration-change-lost = { $records ->
-    [1] { $offset ->
-        [none] A record for { $partition } is lost.
-       *[other] Record { $offset } of { $partition } is lost.
-    }
+    [1] Record { $name } of { $partition } is lost.
    *[other] { narration-lost-count } records of { $partition } are lost, all in the same way.
 } { $cause }
 narration-change-leaderless = Broker { $other } ceased to lead { $partitions }: { narration-departure }. No other replica
@@ -228,6 +216,7 @@ narration-change-more = { $count ->
 ## Suggestions, which follow "Try:". $name is a partition, if there are several.
 
 narration-try-send = send a record
+narration-try-send-to-copy = send a record to be copied
 narration-try-crash = { $name ->
     [none] crash the leader
    *[other] crash the leader of { $name }

@@ -54,7 +54,7 @@ function markPaints(/** @type {boolean} */ sends) {
   const afterPaint = (then) => requestAnimationFrame(() => setTimeout(then));
   /** @param {Playground & { text?: string }} playground */
   const send = (playground) => {
-    const markIfSent = () => playground.text?.includes('ord-1045') && afterPaint(() => performance.mark('act'));
+    const markIfSent = () => playground.text?.includes('OrderPlaced') && afterPaint(() => performance.mark('act'));
     playground.addEventListener('highwater-position', () => queueMicrotask(markIfSent));
     /** @type {HTMLElement} */ (playground.shadowRoot.querySelector('.st-send')).click();
   };

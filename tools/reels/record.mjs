@@ -34,7 +34,7 @@ const times = [
 /** The lines that the stage's buttons make as the first act of free play. web/test/unit/first_acts.test.ts checks them. */
 const FIRST_ACTS = [
   ...Object.entries({ all: 'producer', 1: 'producer-acks-1', 0: 'producer-acks-0' }).map(
-    ([acks, from]) => `produce orders key=ord-1045 value=OrderPlaced partition=0 acks=${acks} from=${from}`,
+    ([acks, from]) => `produce orders value=OrderPlaced partition=0 acks=${acks} from=${from}`,
   ),
   ...[1, 2, 3].map((id) => `crash b${id}`),
 ];

@@ -44,8 +44,7 @@ fn declarations() -> String {
     declare!(
         crate::Subject,
         crate::narration::Narration,
-        crate::narration::Outcome,
-        crate::narration::LostRecords,
+        crate::narration::SentId,
         crate::narration::Suggestion,
         crate::narration::Action,
         crate::event::LogLine,

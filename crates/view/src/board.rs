@@ -2,12 +2,16 @@
 
 mod group;
 mod raft;
+mod record;
 mod txn;
 
+use replication::base::id::RecordId;
+use replication::log::record::Record;
 use serde::Serialize;
 
 pub use group::*;
 pub use raft::*;
+pub use record::*;
 pub use txn::*;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -38,6 +42,10 @@ pub struct Board {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub groups: Option<Vec<GroupView>>,
+    /// Clients that have sent raw Produce requests.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub raw_clients: Option<Vec<RawClientView>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -135,6 +143,13 @@ pub struct PartitionView {
     pub under_replicated: bool,
     /// In the order of the assignment.
     pub replicas: Vec<ReplicaView>,
+    /// Of an open partition: the last few records that it has lost, by offset.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub lost: Option<Vec<LostRecordView>>,
+    #[serde(skip)]
+    #[cfg_attr(test, ts(skip))]
+    pub(crate) is_open: bool,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]
@@ -267,6 +282,16 @@ pub struct RecordView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub gist: Option<String>,
+    /// Its key, or a letter. Absent for markers and coordinators' records.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub name: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub mark: Option<RecordMark>,
+    #[serde(skip)]
+    #[cfg_attr(test, ts(skip))]
+    pub(crate) id: RecordId,
 }
 
 /// What a record has to do with a transaction, as far as this replica's log tells.
@@ -311,6 +336,10 @@ pub struct ProducerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub transaction: Option<TransactionView>,
+    /// Its newest records and older ones that are marked, oldest first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub told: Option<Vec<ToldView>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -320,6 +349,10 @@ pub struct ConsumerView {
     pub node: String,
     pub isolation: String,
     pub partitions: Vec<ConsumerPositionView>,
+    /// For each open partition, in the order read: its newest records and older ones that are marked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub read: Option<Vec<ReadView>>,
     /// Absent while it runs.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
@@ -408,6 +441,13 @@ pub struct MessagePartView {
     pub high_watermark: Option<i64>,
     /// Of an answer with an error: Kafka's name of it.
     pub error: Option<String>,
+    /// Of the first three records. A marker has an empty name.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub names: Option<Vec<String>>,
+    #[serde(skip)]
+    #[cfg_attr(test, ts(skip))]
+    pub(crate) first_records: Vec<Record>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -459,6 +499,10 @@ pub struct LinkView {
     /// `fetch`, `client`, …; all purposes when none.
     pub purpose: Option<String>,
     pub state: LinkState,
+    /// Of a slowed connection: the µs that it adds to each message.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub delay: Option<i64>,
 }
 
 #[derive(Serialize, Clone, Copy, PartialEq, Eq, Debug)]

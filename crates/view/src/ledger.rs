@@ -45,6 +45,8 @@ pub struct LedgerRow {
     pub producer: String,
     /// Which of its records; counted from 0.
     pub n: u32,
+    /// As on the stage: its key, or a letter.
+    pub name: String,
     pub key: Option<String>,
     pub value: Option<String>,
     /// None as long as it is not known.

@@ -33,6 +33,8 @@ pub mod read_message;
 pub mod read_schedule;
 pub mod read_timeline;
 pub mod read_why;
+pub mod record_name;
+mod record_status;
 pub mod rule;
 pub mod seen;
 pub mod session_view;

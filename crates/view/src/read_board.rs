@@ -64,6 +64,7 @@ pub fn board(cluster: &Cluster, ghosts: &Ghosts, clock: Clock, seen: &Seen) -> B
         rules_off: cluster.rules.off().map(|rule| rule.name().to_string()).collect(),
         quorum: cluster.quorum.as_ref().map(|quorum| raft::quorum(cluster, quorum)),
         groups: None,
+        raw_clients: None,
     };
     if cluster.has_groups() {
         group::add_groups(cluster, &mut board);
@@ -161,6 +162,8 @@ impl Reading<'_> {
             PartitionView {
                 name: name::partition(self.image, *id),
                 row: *row,
+                lost: None,
+                is_open: *open,
                 topic: image.topic_name(id.topic).map(ToString::to_string).unwrap_or_default(),
                 partition: id.partition,
                 leader: record.leader.map(|leader| leader.0),
@@ -325,6 +328,9 @@ impl Reading<'_> {
             committed: None,
             flushed: false,
             diverges: false,
+            name: None,
+            mark: None,
+            id: record.id,
             nature: (batch.is_transactional || batch.control.is_some()).then(|| txn::nature(log, batch)).flatten(),
             gist: batch.coordinator.as_deref().map(|content| match content {
                 CoordinatorRecords::Group(records) => group::gist(&records[n]),
@@ -364,6 +370,7 @@ impl Reading<'_> {
                 acknowledged: 0,
                 failed: 0,
                 waiting: 0,
+                told: None,
                 state: client_state(slot),
                 transaction: config.transactional_id.as_deref().map(|id| txn::transaction(self.cluster, client, id)),
                 in_flight: producer
@@ -408,6 +415,7 @@ impl Reading<'_> {
                     Isolation::ReadCommitted => "read_committed".into(),
                 },
                 partitions: partitions.collect(),
+                read: None,
                 state: client_state(slot),
             });
         }
@@ -488,6 +496,7 @@ impl Reading<'_> {
                 to: name::node(self.cluster, path.to),
                 purpose: path.purpose.map(|purpose| name::purpose(purpose).to_string()),
                 state,
+                delay: condition.slow.map(|by| by.0 as i64),
             })
         };
         self.cluster.network.conditions().iter().filter_map(view).collect()

@@ -26,9 +26,10 @@ use simulation::txn;
 
 use crate::board::ProcessState;
 use crate::ledger::*;
-use crate::name;
 use crate::read_board::{acks, process_state};
+use crate::record_name::Names;
 use crate::time::Clock;
+use crate::{consequence, name};
 
 /// Older records that are lost or there twice and get a row, at most.
 const HARMED: usize = 200;
@@ -46,6 +47,7 @@ pub fn ledger(history: &History, clock: Clock, newest: usize, before: &Carried) 
         facts: Facts::new(world, history.track()),
         cluster: &world.cluster,
         image: world.cluster.metadata(),
+        names: Names::new(history),
         clock,
     };
     let batches = Vec::from_iter(world.ghosts.senders.values().map(|sender| Vec::from_iter(sender.batches.iter())));
@@ -93,6 +95,7 @@ struct Reading<'a> {
     facts: Facts<'a>,
     cluster: &'a Cluster,
     image: Option<&'a MetadataImage>,
+    names: Names<'a>,
     clock: Clock,
 }
 
@@ -128,7 +131,7 @@ impl<'a> Reading<'a> {
     ) -> impl Iterator<Item = Entry<'a>> {
         let of_batch = |batch: &'a BatchGhost| {
             let again = !batch.copies.is_empty() && self.facts.places_at_leader(batch).count() > 1;
-            (batch, self.facts.fate(batch), again)
+            (batch, consequence::fate(&self.facts, batch), again)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
         let outside = self.facts.fate_outside_a_batch(client);
@@ -155,6 +158,7 @@ impl<'a> Reading<'a> {
         LedgerRow {
             producer: name::node(self.cluster, NodeId::Client(id.producer)),
             n: id.n,
+            name: self.names.of(id),
             key: written(&text.key),
             value: written(&text.value),
             topic: written(&text.topic),

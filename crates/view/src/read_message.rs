@@ -25,6 +25,9 @@ use crate::read_board::held;
 use crate::seen::{Seen, Shown};
 use crate::time::Clock;
 
+/// The records of a message that are named.
+const NAMED: usize = 3;
+
 /// The requested messages in flight, by link; requests before responses, oldest first.
 pub fn messages(cluster: &Cluster, clock: Clock, seen: &Seen, shown: &Shown<'_>) -> Vec<MessageView> {
     let links = cluster.network.links();
@@ -176,6 +179,8 @@ impl Gathered<'_> {
             leader_epoch: None,
             high_watermark: None,
             error: None,
+            names: None,
+            first_records: Vec::new(),
         };
         fill(&mut part);
         self.list.push(part);
@@ -186,7 +191,10 @@ impl Gathered<'_> {
         match &envelope.body {
             Body::Request(Request::Produce(produce)) => {
                 for (partition, batch) in &produce.batches {
-                    self.add(*partition, |part| part.records = batch.records.len() as u32);
+                    self.add(*partition, |part| {
+                        part.records = batch.records.len() as u32;
+                        part.first_records = batch.records.iter().take(NAMED).cloned().collect();
+                    });
                 }
             }
             Body::Response(Response::Produce(produce)) => {
@@ -210,6 +218,8 @@ impl Gathered<'_> {
                     self.add(answer.partition, |part| {
                         part.base_offset = answer.records.first().map(|batch| batch.base_offset.0);
                         part.records = answer.records.iter().map(|batch| batch.records.len() as u32).sum();
+                        let carried = answer.records.iter().flat_map(|batch| batch.records.iter());
+                        part.first_records = carried.take(NAMED).cloned().collect();
                         part.leader_epoch = answer.records.last().map(|batch| batch.leader_epoch.0);
                         part.high_watermark = known(answer.high_watermark);
                         part.error = error_name(answer.error);

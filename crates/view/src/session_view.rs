@@ -36,6 +36,7 @@ use crate::read_ledger::{Carried, ledger};
 use crate::read_schedule::scheduled;
 use crate::read_timeline::{mark, timeline};
 use crate::read_why::{Past, why};
+use crate::record_status::annotate;
 use crate::seen::Seen;
 use crate::story::{StoryError, StoryListing};
 use crate::time::Clock;
@@ -163,6 +164,9 @@ impl SessionView {
         let world = self.session.history().world();
         let mut board = board(&world.cluster, &world.ghosts, self.clock, seen);
         remove_closed_clients(&mut board, self.session.history());
+        if seen.records > 0 {
+            annotate(&mut board, self.session.history(), self.clock);
+        }
         board
     }
 

@@ -19,21 +19,15 @@ partition: string | null,
  */
 changes: Array<Sentence>, 
 /**
- * Of the last record that the user sent.
+ * The last record that the user sent.
  */
-outcome: Outcome | null, lost: Array<LostRecords>, 
+record: SentId | null, 
 /**
  * A suggestion that cannot wait until the cluster is at rest.
  */
 urgent: Suggestion | null, };
 
-export type Outcome = { words: Sentence, warns: boolean, lost: boolean, producer: string, 
-/**
- * Which of the producer's records it is.
- */
-n: number, };
-
-export type LostRecords = { producer: string, first: number, count: number, };
+export type SentId = { producer: string, n: number, };
 
 export type Suggestion = { words: Sentence, action: SuggestedAction, 
 /**

@@ -251,10 +251,23 @@ export class RecordedSession implements Session {
 
 /** Trims a reel's full board to what the engine would return for this request. */
 export function asSeen(board: Board, { records, open, idle, fields, message: opened }: Seen): Board {
+  // What the ledger adds comes only with records, and for logs and reads only with open partitions.
+  const without = <T>(field: keyof T, one: T, isKept = records > 0): T =>
+    isKept ? one : { ...one, [field]: undefined };
+  const isAnnotated = (name: string) => records > 0 && open.includes(name);
   return {
-    ...board,
+    ...without('rawClients', board),
+    producers: board.producers.map((producer) => without('told', producer)),
+    consumers: board.consumers.map((consumer) => {
+      const read = (consumer.read ?? []).filter(({ partition }) => isAnnotated(partition));
+      return without(
+        'read',
+        { ...consumer, read },
+        board.partitions.some(({ name }) => isAnnotated(name)),
+      );
+    }),
     partitions: board.partitions.map((partition) => ({
-      ...partition,
+      ...without('lost', partition, isAnnotated(partition.name)),
       replicas: partition.replicas.map((replica) => ({
         ...replica,
         records: open.includes(partition.name)
@@ -264,6 +277,7 @@ export function asSeen(board: Board, { records, open, idle, fields, message: ope
     })),
     messages: board.messages
       .filter((message) => idle || !message.idle || message.key === opened)
+      .map((message) => ({ ...message, parts: message.parts.map((part) => without('names', part)) }))
       .map((message) => (message.key === opened ? message : { ...message, fields: message.fields.slice(0, fields) })),
   };
 }

@@ -20,7 +20,11 @@ rulesOff: Array<string>,
 /**
  * Absent with the lone controller.
  */
-quorum?: QuorumView, groups?: Array<GroupView>, };
+quorum?: QuorumView, groups?: Array<GroupView>, 
+/**
+ * Clients that have sent raw Produce requests.
+ */
+rawClients?: Array<RawClientView>, };
 
 export type ControllerView = { node: string, state: ProcessState, active: boolean, 
 /**
@@ -252,7 +256,11 @@ underReplicated: boolean,
 /**
  * In the order of the assignment.
  */
-replicas: Array<ReplicaView>, };
+replicas: Array<ReplicaView>, 
+/**
+ * Of an open partition: the last few records that it has lost, by offset.
+ */
+lost?: Array<LostRecordView>, };
 
 export type ReplicaRole = "leader" | "follower" | "offline";
 
@@ -364,7 +372,47 @@ nature?: RecordNature,
 /**
  * Of a coordinator's record: the offset or the state that it stores, in one word.
  */
-gist?: string, };
+gist?: string, 
+/**
+ * Its key, or a letter. Absent for markers and coordinators' records.
+ */
+name?: string, mark?: RecordMark, };
+
+export type RecordMark = "lost" | "duplicate" | "reordered" | "stored" | "missed";
+
+export type SendResult = "waiting" | "retrying" | "written" | "sent" | "failed" | "unknown";
+
+export type ToldView = { name: string, 
+/**
+ * Which of the producer's records it is.
+ */
+n: number, sentAt: number, 
+/**
+ * The position of the act that sent it.
+ */
+act: number, 
+/**
+ * Of the leader that appended it last.
+ */
+epoch: number | null, result: SendResult, 
+/**
+ * Of a written record: the offset that the producer was told.
+ */
+offset: number | null, 
+/**
+ * Of a failed one: Kafka's name of the error.
+ */
+error: string | null, mark: RecordMark | null, };
+
+export type RawClientView = { node: string, told: Array<ToldView>, };
+
+export type ReadView = { name: string, partition: string, offset: number, epoch: number, mark: RecordMark | null, };
+
+export type LostRecordView = { name: string, 
+/**
+ * Where it was. Another record may have that offset now.
+ */
+offset: number, };
 
 export type HeaderView = { key: string, value: string, };
 
@@ -388,9 +436,17 @@ inFlight: number,
 /**
  * Absent while it runs.
  */
-state?: ProcessState, transaction?: TransactionView, };
+state?: ProcessState, transaction?: TransactionView, 
+/**
+ * Its newest records and older ones that are marked, oldest first.
+ */
+told?: Array<ToldView>, };
 
 export type ConsumerView = { node: string, isolation: string, partitions: Array<ConsumerPositionView>, 
+/**
+ * For each open partition, in the order read: its newest records and older ones that are marked.
+ */
+read?: Array<ReadView>, 
 /**
  * Absent while it runs.
  */
@@ -459,7 +515,11 @@ highWatermark: number | null,
 /**
  * Of an answer with an error: Kafka's name of it.
  */
-error: string | null, };
+error: string | null, 
+/**
+ * Of the first three records. A marker has an empty name.
+ */
+names?: Array<string>, };
 
 export type Travelled = { message: MessageView, 
 /**
@@ -487,7 +547,11 @@ export type LinkView = { from: string, to: string,
 /**
  * `fetch`, `client`, …; all purposes when none.
  */
-purpose: string | null, state: LinkState, };
+purpose: string | null, state: LinkState, 
+/**
+ * Of a slowed connection: the µs that it adds to each message.
+ */
+delay?: number, };
 
 export type LinkState = "cut" | "held" | "slow";
 
@@ -537,7 +601,11 @@ export type LedgerRow = { producer: string,
 /**
  * Which of its records; counted from 0.
  */
-n: number, key: string | null, value: string | null, 
+n: number, 
+/**
+ * As on the stage: its key, or a letter.
+ */
+name: string, key: string | null, value: string | null, 
 /**
  * None as long as it is not known.
  */

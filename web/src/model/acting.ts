@@ -38,9 +38,13 @@ export class Acting {
   }
 
   /** One record, with the form's key, value and acks. */
-  sendRecord(name: string): void {
+  sendRecord(name: string, losesAnswer = false): void {
+    const { shown, draft } = this.#presenter.state;
     const single = this.#singleRecordTo(name);
-    if (single !== null) this.produce(single);
+    if (single === null || shown === null) return;
+    const leader = shown.board.partitions.find((partition) => partition.name === name)?.leader ?? null;
+    const from = sender(shown.board, draft.acks);
+    this.produce(single, losesAnswer && leader !== null && from !== null ? `lose b${leader}>${from}\n` : '');
   }
 
   /** The line that `sendRecord` would run. */
@@ -61,12 +65,13 @@ export class Acting {
       : produceLine({ ...draft, from: sender(shown.board, draft.acks) });
   }
 
-  produce(instead: Partial<Draft> = {}): void {
+  /** `before` is story text that runs first. */
+  produce(instead: Partial<Draft> = {}, before = ''): void {
     const { draft: entered } = this.#presenter.state;
     const draft = { ...entered, ...instead };
     const line = this.#produceLine(draft);
     if (line === null) return;
-    const error = this.act(line);
+    const error = this.act(before + line);
     if (error !== null) {
       this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
       this.#presenter.ask();

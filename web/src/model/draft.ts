@@ -1,6 +1,7 @@
 // The record that the produce form is about to send.
 
-import type { Draft } from './intent';
+import type { Board } from '../engine/view';
+import type { Acks, Draft } from './intent';
 import { isInternal, topicsOf } from './partition_name';
 
 /** The draft, aimed at the run's first topic if the run does not have the draft's. */
@@ -16,4 +17,11 @@ export function nextDraft(draft: Draft): Draft {
   const sent = BigInt(Number.parseInt(draft.count, 10) || 1);
   const key = draft.key.replace(/\d+$/, (digits) => String(BigInt(digits) + sent).padStart(digits.length, '0'));
   return { ...draft, key };
+}
+
+/** The acks of the producer that sent last, or else of the first. */
+export function acksInUse(board: Board | undefined): Acks | undefined {
+  const lastAct = ({ told = [] }: Board['producers'][number]) => told.at(-1)?.act ?? 0;
+  const acks = board?.producers.toSorted((a, b) => lastAct(b) - lastAct(a))[0]?.acks;
+  return (['0', '1', 'all'] as const).find((one) => one === acks);
 }

@@ -14,6 +14,10 @@ export const FREE_PLAY_REEL = 'free_play';
 /** On the stage they are one producer with a choice of acks. */
 export const FREE_PLAY_PRODUCERS: readonly string[] = ['producer', 'producer-acks-1', 'producer-acks-0'];
 
+/** µs by which a connection between brokers is slowed. A follower counts as slow only beyond `USUAL_DELAY`. */
+export const LINK_DELAY = 180_000;
+export const USUAL_DELAY = 200_000;
+
 /** Known by its caption, which survives links and changed settings. */
 export const isFreePlay = ({ captions }: Timeline): boolean => captions[0]?.id === 'free-play';
 

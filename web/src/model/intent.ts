@@ -96,9 +96,9 @@ export type Intent =
   | { want: 'lane-rows'; first: number }
   | { want: 'details'; open: boolean }
   | { want: 'picture'; picture: Picture }
-  /** Starts free play from its beginning. */
-  | { want: 'free-play' }
-  | { want: 'send-record'; partition: string }
+  /** Starts free play from its beginning, or a variant of it. */
+  | { want: 'free-play'; text?: string }
+  | { want: 'send-record'; partition: string; losesAnswer?: boolean }
   | { want: 'draft'; change: Partial<Draft> }
   | { want: 'produce' }
   | { want: 'produce-to'; partition: string }

@@ -6,6 +6,7 @@ import type { Mark } from '../engine/view';
 import { frameWords } from '../text/frame';
 import type { Trouble } from '../text/trouble';
 import type { Branches } from './branches';
+import { acksInUse } from './draft';
 import { firstPlace } from './first_place';
 import { FREE_PLAY } from './free_play';
 import type { Playing } from './playing';
@@ -144,7 +145,10 @@ export class Opening {
   }
 
   prefill(): void {
-    this.#presenter.set({ draft: { ...this.#presenter.state.draft, key: 'ord-1045', value: 'OrderPlaced' } });
+    const { draft, shown } = this.#presenter.state;
+    // Without a key, the records of free play are called by letters.
+    const [key, acks] = shown?.live ? ['', 'all' as const] : ['ord-1045', acksInUse(shown?.board) ?? 'all'];
+    this.#presenter.set({ draft: { ...draft, key, value: 'OrderPlaced', acks } });
   }
 
   /** Gives up the run that is being computed. What is on screen stays. */

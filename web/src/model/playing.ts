@@ -36,6 +36,9 @@ export class Playing {
   #mustMove = false;
   #showsRoutine = false;
 
+  /** Playback pauses for a suggestion that would pass too quickly: the first time, and when the page has invited it. */
+  waitsForReader = true;
+
   readonly #beyond: () => void;
 
   /**
@@ -199,8 +202,10 @@ export class Playing {
     }
     // Pause once, when the suggestion appears. Play then lets the chance pass.
     const { shown: after, playing } = this.#presenter.state;
-    if (playing === 'forwards' && after?.suggestion?.pauses && !shown?.suggestion?.pauses) this.pause();
-    else if (!ended) this.#frames.ask();
+    if (playing === 'forwards' && this.waitsForReader && after?.suggestion?.pauses && !shown?.suggestion?.pauses) {
+      this.waitsForReader = false;
+      this.pause();
+    } else if (!ended) this.#frames.ask();
     else this.#arrived();
   }
 

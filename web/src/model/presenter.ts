@@ -8,7 +8,7 @@ import type { Board, Mark, Printed, StoryListing } from '../engine/view';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { wallOf } from './course';
-import { aimedAt } from './draft';
+import { acksInUse, aimedAt } from './draft';
 import { actSince, captionAt, focusAt, hasManyRows } from './grouping';
 import { lanesOf, rowsOf } from './lanes';
 import { type OpenLedger, ROWS } from './ledger';
@@ -86,6 +86,10 @@ export class Presenter {
     this.seen = Math.max(this.seen, position);
     const before = this.state.shown;
     const isNew = before === null || before.board !== board;
+    // In a story the acks selector follows the story's producer.
+    const acks = isNew && before !== null && !plan.live ? acksInUse(board) : undefined;
+    if (acks !== undefined && acks !== acksInUse(before?.board))
+      this.state = { ...this.state, draft: { ...this.state.draft, acks } };
     const seenAt = Math.max(run.within(position, time), board.time);
     const isTold = actSince(plan.timeline, position) !== null;
     const narration = !isNew ? before.narration : isTold ? run.narration(position) : null;

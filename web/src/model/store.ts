@@ -363,10 +363,11 @@ export class Store {
         presenter.set({ picture: intent.picture });
         return;
       case 'free-play':
-        this.#opening.open({ text: FREE_PLAY });
+        this.#playing.waitsForReader = true;
+        this.#opening.open({ text: intent.text ?? FREE_PLAY });
         return;
       case 'send-record':
-        this.#acting.sendRecord(intent.partition);
+        this.#acting.sendRecord(intent.partition, intent.losesAnswer);
         return;
       case 'open-partition':
         presenter.set({ openPartition: intent.partition });
@@ -439,6 +440,7 @@ export class Store {
     if (action.kind === 'stories') this.send({ want: 'find-story', open: true });
     else if (action.kind === 'line') this.send({ want: 'act', line: action.line });
     else {
+      this.#playing.waitsForReader = true;
       this.send({ want: 'draft', change: { acks: action.acks } });
       this.send({ want: 'send-record', partition: action.partition });
     }
@@ -462,7 +464,8 @@ export class Store {
   #placeOfRecorded(intent: Intent): Mark | null {
     if (this.#presenter.room.recorded === undefined) return null;
     if (intent.want === 'act') return this.#handover.placeOfRecorded(intent.line);
-    const line = intent.want === 'send-record' ? this.#acting.lineToSend(intent.partition) : null;
+    const line =
+      intent.want === 'send-record' && !intent.losesAnswer ? this.#acting.lineToSend(intent.partition) : null;
     return line === null ? null : this.#handover.placeOfRecorded(line);
   }
 

@@ -15,6 +15,7 @@ const shapes: Record<string, SVGTemplateResult> = {
   compare: svg`<path d="M8 4v3.2h10v2.4H8v3.2L3 8.4zM16 11.2v3.2H6v2.4h10V20l5-4.4z" />`,
   full: svg`<path d="M13 4h7v7h-2.4V6.4H13zM4 13h2.4v4.6H11V20H4z" />`,
   restart: svg`<path d="M12 2 6.5 6.2l5.5 4.2v-3a5.6 5.6 0 1 1-5.6 5.6H4a8 8 0 1 0 8-8z" />`,
+  question: svg`<path d="M10.8 17h2.4v2.4h-2.4zM12 4.5a4.4 4.4 0 0 1 2.6 8c-1 .7-1.4 1.1-1.4 2.7h-2.4c0-2.6 1-3.7 2.4-4.7A2 2 0 1 0 10 8.9H7.6A4.4 4.4 0 0 1 12 4.5z" />`,
   close: svg`<path d="M6.4 5 12 10.6 17.6 5 19 6.4 13.4 12l5.6 5.6-1.4 1.4-5.6-5.6L6.4 19 5 17.6l5.6-5.6L5 6.4z" />`,
 };
 
@@ -26,6 +27,7 @@ export type Icon =
   | 'backwards'
   | 'pause'
   | 'close'
+  | 'question'
   | 'full'
   | 'restart'
   | 'undo'

@@ -14,6 +14,7 @@ import { paceName, timeWords } from '../text/page';
 import { clock } from '../text/quantity';
 import { primaryButton } from './caption';
 import { type Icon, icon } from './icon';
+import { legend } from './legend';
 import { passing } from './passing';
 import { timeLine } from './time_line';
 
@@ -31,6 +32,7 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
       ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
       ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       <button type="button" class="way roomy" title=${frameWords.pictureHints[picture]} @click=${() => send({ want: 'picture', picture })}>${frameWords.pictures[picture]}</button>
+      ${guard([], legend)}
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
         @click=${() => send({ want: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${frameWords.details}</span></button>
       ${openInFull === null ? nothing : html`<button type="button" class="way" aria-label=${embeddedWords.openInFull} title=${embeddedWords.openInFull} @click=${openInFull}>${icon('full')}<span>${embeddedWords.openInFull}</span></button>`}

@@ -1,7 +1,6 @@
 // The input of rendering: a board, a time, and the user's selection and options.
 
 import type { Seen } from '../engine/engine';
-import type { Narration } from '../engine/explain';
 import type { Board, Happened } from '../engine/view';
 import type { Acks } from '../model/intent';
 import type { Shown, State } from '../model/state';
@@ -39,8 +38,6 @@ export interface Frame {
   /** False with `controls="minimal"`. */
   canAct: boolean;
   acks: Acks;
-  outcome: Narration['outcome'];
-  lost: Narration['lost'];
   /** Signs glide to their new places: only while playing, never while scrubbing. */
   glides: boolean;
   /** A wait is being passed over. */
@@ -67,8 +64,6 @@ export function frameOf(state: State, shown: Shown, canAct = true): Frame {
     live: shown.live,
     canAct,
     acks: state.draft.acks,
-    outcome: shown.narration?.outcome ?? null,
-    lost: shown.narration?.lost ?? [],
     glides: playing !== null && !reducedMotion,
     rushes: state.passing?.fold != null,
   };

@@ -183,9 +183,13 @@ export const boardText = {
     value: string | null;
     committed: boolean | null;
     nature?: keyof typeof nature;
+    name?: string;
+    mark?: string;
   }) =>
     [
       `Offset ${of.offset}, epoch ${of.epoch}`,
+      of.name && `record ${of.name}`,
+      of.mark,
       of.nature && nature[of.nature],
       of.key === null ? 'no key' : `key ${of.key}`,
       of.value === null ? 'no value' : `value ${of.value}`,

@@ -18,7 +18,7 @@ export const frameWords = {
   slowed: 'slowed network in slow motion',
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
   tryThis: (what: string) => `Try: ${what}`,
-  letItPass: 'or let the followers copy it',
+  letItPass: 'Let it copy',
   changes: (count: number) => `What changed (${count})`,
   changesTitle: 'What changed since your action, the most important first',
   settled: 'The cluster has come to rest. Play shows its routine going on.',

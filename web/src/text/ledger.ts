@@ -68,9 +68,9 @@ export function fateWord(row: LedgerRow): string {
   return row.onceWith === null ? fates[row.fate] : `${fates[row.fate]}, twice`;
 }
 
-/** Its key, or else its value, or else its number. */
-export function recordName({ key, value, n }: LedgerRow): string {
-  return key ?? value ?? `record ${n}`;
+/** Its whole key, or else the letter that it has on the stage. */
+export function recordName({ key, name }: LedgerRow): string {
+  return key || name;
 }
 
 /** orders.placed-0 @ 4, 5 */

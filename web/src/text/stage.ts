@@ -2,16 +2,41 @@
 
 import { nodeName, plural } from './quantity';
 
+const brokers = (ids: readonly number[]) =>
+  ids.length === 0 ? 'nobody' : `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
+const some = (names: readonly string[]) => (names.length > 3 ? `${names[0]} … ${names.at(-1)}` : names.join(', '));
+
 export const stageText = {
   stage: 'The cluster: a row for each broker, a column for each partition',
   noTopic: 'no topic',
   morePartitions: (count: number) => `+${count}`,
   showPartition: (name: string) => `Show ${name}`,
-  isr: (ids: readonly number[]) => `in sync (ISR): ${ids.length === 0 ? 'nobody' : ids.join(', ')}`,
-  needed: (count: number) => `${count} needed`,
+  /** From the longest to the shortest. */
+  isr: (ids: readonly number[]) => [
+    `in sync (ISR): ${brokers(ids)}`,
+    `ISR: ${brokers(ids)}`,
+    `ISR: b${ids.join(' b')}`,
+  ],
+  tooFew: (needed: number) => [`too few, needs ${needed} copies`, 'too few', 'too few'],
 
   verbs: { crash: 'Crash', start: 'Start it again', resume: 'Resume' },
   verbOn: (verb: string, node: string) => `${verb}: ${nodeName(node)}`,
+  others: (node: string) => `Stop, pause, power loss and more: ${nodeName(node)}`,
+  linkVerbOn: (verb: string, from: number, to: number) => `${verb}: broker ${from} to broker ${to}`,
+  topic: (name: string) => `Topic ${name}`,
+  steppers: {
+    partitions: {
+      unit: (count: number) => (count === 1 ? 'partition' : 'partitions'),
+      less: 'Fewer partitions (starts again)',
+      more: 'More partitions',
+    },
+    copies: {
+      unit: (count: number) => (count === 1 ? 'copy' : 'copies'),
+      less: 'Fewer copies',
+      more: 'More copies',
+    },
+    minIsr: { unit: () => 'must be in sync', less: 'Lower min.insync.replicas', more: 'Raise min.insync.replicas' },
+  },
   links: { cut: 'cut off from', held: 'held to', slow: 'slow to' },
 
   leader: '★ leader',
@@ -32,6 +57,13 @@ export const stageText = {
   lost: 'lost',
   diverges: 'will be cut',
   truncated: 'cut',
+  span: {
+    lost: (names: readonly string[]) => `${some(names)} lost`,
+    duplicate: (names: readonly string[]) => `${some(names)} twice`,
+    reordered: (names: readonly string[]) => `${some(names)} out of order`,
+  },
+  lag: (node: string, records: number) => `${node} lag ${records}`,
+  behind: (records: number) => `${plural(records, 'record')} behind`,
 
   fetch: (offset: number) => `fetch ${offset}`,
   fetchesWait: (count: number) => (count === 1 ? '1 fetch waits' : `${count} fetches wait`),
@@ -43,13 +75,23 @@ export const stageText = {
   controller: 'controller',
   producer: 'producer',
   consumer: 'consumer',
-  readsNext: (positions: readonly number[]) => (positions.length === 0 ? '' : `reads ${positions.join(', ')} next`),
-  waits: (count: number) => `${plural(count, 'record')} waiting`,
-  acknowledged: (count: number) => `${count} acknowledged`,
-  unconfirmed: (count: number) => `${count} sent, unconfirmed`,
-  failed: (count: number) => `${count} failed`,
+  readsNext: (positions: readonly number[]) => (positions.length === 0 ? '' : `next offset ${positions.join(', ')}`),
+  wasTold: 'was told',
+  hasRead: 'has read',
+  told: {
+    waiting: 'waiting',
+    retrying: 'tries again',
+    written: '✓ written',
+    sent: 'sent',
+    failed: '✕ failed',
+    unknown: 'no answer',
+  },
+  toldMark: { lost: 'but lost', duplicate: 'twice', reordered: 'out of order', stored: 'but stored', missed: '' },
+  readMark: { lost: 'since lost', duplicate: 'again', reordered: 'out of order', missed: 'never seen', stored: '' },
 
   send: 'Send a record',
+  loseAnswer: 'Lose the answer',
+  loseAnswerHint: 'Sends a record, and loses the leader’s answer on its way back',
   waitFor: 'and wait for',
   acks: { '0': 'nobody', '1': 'the leader', all: 'all in sync' },
   why: 'Why?',

@@ -4,7 +4,7 @@ import { momentLabels } from '../engine/view';
 import { duration } from './quantity';
 
 export function folded(micros: number, backwards: boolean): string {
-  return `${duration(micros)} ${backwards ? 'earlier' : 'later'}`;
+  return `wait shortened: ${duration(micros)} ${backwards ? 'earlier' : 'later'}`;
 }
 
 /** 24 × connection lost, within 12.6 s */

@@ -24,7 +24,7 @@ const site = await openSite();
 after(() => site.close());
 
 const STORY = 'replication_factor_one';
-const ACTS = /key=ord-1045.*crash b3/s;
+const ACTS = /value=OrderPlaced.*crash b3/s;
 
 /** @param {(page: Page) => Locator} locate @returns {Step['isDone']} */
 const sees = (locate) => (page) => locate(page).first().isVisible();
@@ -47,7 +47,7 @@ const ownStory = (text, drawn) => ({
 /** @type {Step[]} */
 const acting = [
   { start: (page) => page.goto(site.address, { waitUntil: 'commit' }), isDone: sees((page) => broker(page, 1)) },
-  { start: (page) => control(page, 'Send a record').click(), isDone: runHas(/key=ord-1045/) },
+  { start: (page) => control(page, 'Send a record').click(), isDone: runHas(/value=OrderPlaced/) },
   { start: (page) => page.locator('[data-broker="3"] [data-verb="crash"]').click(), isDone: runHas(ACTS) },
 ];
 

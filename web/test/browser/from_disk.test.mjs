@@ -44,7 +44,7 @@ test('highwater.html: free play, the console, and a link that opens the same run
   offline([files.page], async (page) => {
     await engineThere(page);
     await control(page, 'Send a record').click();
-    await playUntil(page, headline(page, 'Record 6 is safe.'));
+    await playUntil(page, headline(page, 'Record G is safe.'));
 
     await openTool(page, 'Console');
     await page.getByLabel('Kafka command').fill('kafka-topics --describe');

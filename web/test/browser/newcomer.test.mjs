@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor } from './clock.mjs';
+import { click, tap, type } from './input_devices.mjs';
 import { headline, isInSight, recordOn, rowOf, textsInSight } from './sight.mjs';
 import { engineThere, of, openPage, openSite } from './site.mjs';
 
@@ -15,23 +16,6 @@ after(() => site.close());
 
 const desktop = { viewport: { width: 1280, height: 800 } };
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true };
-
-const click = (target) => target.click();
-const tap = (target) => target.tap();
-
-/** Tab to the control and Enter; among radio buttons the arrow keys choose. */
-async function type(target) {
-  const { keyboard } = target.page();
-  for (let presses = 0; presses < 60; presses++) {
-    const key = await target.evaluate((wanted) => {
-      if (wanted.matches(':focus')) return 'Enter';
-      return wanted.closest('[role=radiogroup]:focus-within') ? 'ArrowDown' : 'Tab';
-    });
-    await keyboard.press(key);
-    if (key === 'Enter') return;
-  }
-  assert.fail(`the keyboard never reaches ${target}`);
-}
 
 const newcomers = {
   'with a mouse': { options: desktop, use: click },
@@ -61,13 +45,16 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
         await playFor(page, 200);
       }
     };
+    const told = (words) => page.locator('.st-told .st-list', { hasText: words });
     const committed = (broker, offset) => recordOn(page, broker, offset).and(page.locator('[data-state="below"]'));
 
     await t.test('the first screen has few words, all of them readable, and it moves', async () => {
       const texts = await page.locator('.playground').evaluate(textsInSight);
-      const words = texts.flatMap(({ words }) => words.split(/\s+/)).filter((word) => /\p{L}/u.test(word));
+      // A record's letter is a sign, like its offset.
+      const isWord = (word) => /\p{L}/u.test(word) && !/^[A-F]$/.test(word);
+      const words = texts.flatMap(({ words }) => words.split(/\s+/)).filter(isWord);
       t.diagnostic(`${words.length} words, the smallest ${Math.min(...texts.map(({ size }) => size))} px`);
-      assert.ok(words.length > 40 && words.length <= 90, words.join(' '));
+      assert.ok(words.length > 40 && words.length <= 100, words.join(' '));
       assert.deepEqual(
         texts.filter(({ size }) => size < 14),
         [],
@@ -90,9 +77,9 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       for (const follower of [2, 3]) await within(6, recordOn(page, follower, 6));
       assert.equal(await committed(1, 6).count(), 0, 'the leader has not heard of the copies yet');
       await within(3, committed(1, 6));
-      await within(0, headline(page, 'Record 6 is safe.'));
+      await within(0, headline(page, 'Record G is safe.'));
       assert.match(await rowOf(page, 1).getByRole('gridcell').ariaSnapshot(), /high watermark 7, log end offset 7/);
-      await within(2, page.getByText('acks=all: done, waited for all in sync.'));
+      await within(2, told(/G\s+✓ written/));
     });
 
     await t.test('five quick clicks are five committed records within 10 s', async () => {
@@ -107,7 +94,7 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
     await t.test('with acks=0 the producer waits for nobody', async () => {
       await press('nobody acks=0', 'radio');
       await press('Send a record');
-      await within(1, page.getByText('acks=0: done, waited for nobody.'));
+      await within(1, told(/M\s+sent/));
       await within(10, committed(1, 12));
     });
 
@@ -116,11 +103,11 @@ for (const [how, { options, use, hasLargeText }] of Object.entries(newcomers)) {
       async () => {
         await press('the leader acks=1', 'radio');
         await press('Send a record');
-        await within(3, page.getByText('acks=1: done, waited for the leader.'));
+        await within(3, told(/N\s+✓ written/));
         await playFor(page, 2000);
         await press('Crash: broker 1');
         await within(0, headline(page, 'You crashed the leader. No new one is named yet.'));
-        await within(8, headline(page, 'Broker 2 leads now. Record 13 is lost.'));
+        await within(8, headline(page, 'Broker 2 leads now. Record N is lost.'));
         assert.ok(await isInSight(page.locator('.st-panel')), 'every log is in sight');
       },
     );

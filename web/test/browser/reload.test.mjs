@@ -35,7 +35,7 @@ async function reload(page) {
 }
 
 /** @param {Page} page */
-const actsOf = async (page) => (await of(page, 'text')).match(/ord-\d+|crash b\d/g) ?? [];
+const actsOf = async (page) => (await of(page, 'text')).match(/OrderPlaced|crash b\d/g) ?? [];
 /** @param {Page} page @param {number} id */
 const crash = (page, id) => page.locator(`[data-broker="${id}"] [data-verb="crash"]`).click();
 const STORY = 'cluster brokers=2\ntopic mine assignment=1,2\n';
@@ -118,14 +118,14 @@ test('acts made before the engine has loaded are kept, also through a reload tha
   await page.route('**/*.wasm*', () => {});
   await page.goto(site.address);
   await control(page, 'Send a record').click();
-  await page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('ord-1045'));
+  await page.waitForFunction(() => document.querySelector('highwater-playground')?.text?.includes('OrderPlaced'));
   await crash(page, 2);
   await page.getByText('Your action waits for it.').waitFor();
   await page.reload();
   await page.getByText('Loading the engine').waitFor();
   await page.unrouteAll({ behavior: 'ignoreErrors' });
   await reload(page);
-  assert.deepEqual(await actsOf(page), ['ord-1045', 'crash b2']);
+  assert.deepEqual(await actsOf(page), ['OrderPlaced', 'crash b2']);
   await page.close();
 });
 

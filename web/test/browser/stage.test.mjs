@@ -56,8 +56,8 @@ test('following the suggestions of free play shows a failover, a loss and a refu
   for (const [suggestion, told] of [
     ['crash the leader', 'Broker 2 leads now.'],
     ['start broker 1 again', 'Broker 1 is in sync again.'],
-    ['risk a record with acks=1', 'Only broker 2 has record 7.'],
-    ['crash the leader now', 'Broker 1 leads now. Record 7 is lost.'],
+    ['risk a record with acks=1', 'Only broker 2 has record H.'],
+    ['crash the leader now', 'Broker 1 leads now. Record H is lost.'],
     ['start broker 2 again', 'Broker 2 cuts off what only it had.'],
     ['crash the followers', 'Brokers 2 and 3 are not in sync any more.'],
     ['send with acks=all', 'Refused: too few copies are in sync.'],
@@ -101,7 +101,7 @@ test('the headline says that a record is refused, and in the end that the produc
 test('with acks=0 nothing is called acknowledged, on the stage or on the board', async (t) => {
   const page = await embed(t, { story: `${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle` });
   const sensor = page.getByRole('button', { name: /^sensor/ });
-  assert.match(await wordsOf(sensor), /acks=0\s+1 sent, unconfirmed$/);
+  assert.match(await wordsOf(sensor), /acks=0\s+k\s+sent$/);
   await button(page, 'Board').click();
   await page.locator('.hw-board').waitFor();
   assert.match(await wordsOf(sensor), /acks=0\s+sent 1$/);

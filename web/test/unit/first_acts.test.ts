@@ -124,10 +124,10 @@ test('later acts wait, also through a failed download, and each record keeps its
   expect(store.state).toMatchObject({ waiting: false, trouble: { kind: 'engine-did-not-load' } });
   store.send({ want: 'way-on' });
   store.engineIsThere(host);
-  expect(actsOf(store).map(({ line }) => line.match(/ord-\d+|acks=\w+|crash b2/g)?.join(' '))).toEqual([
-    'ord-1045 acks=all',
-    'ord-1046 acks=1',
-    'ord-1047 acks=0',
+  expect(actsOf(store).map(({ line }) => line.match(/acks=\w+|crash b2/g)?.join(' '))).toEqual([
+    'acks=all',
+    'acks=1',
+    'acks=0',
     'crash b2',
   ]);
 });

@@ -82,7 +82,7 @@ it.each(['cut b3-b1', 'slow-disk b3 by=60s', 'slow b1-b3 by=60s', 'hold-replica 
     const { store, shown } = opened();
     store.send({ want: 'act', line });
     store.send({ want: 'send-record', partition: 'orders-0' });
-    expect(secondsUntil(shown, /Record 6 is safe/)).toBeLessThan(20);
+    expect(secondsUntil(shown, /Record G is safe/)).toBeLessThan(20);
     expect(shown().caption?.text).toMatch(/^The leader took broker 3 out of the ISR/);
   },
 );

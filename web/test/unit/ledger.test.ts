@@ -16,6 +16,7 @@ const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> =
 const onOneBroker: LedgerRow = {
   producer: 'order-service',
   n: 1,
+  name: 'm1',
   key: 'm1',
   value: 'm1',
   topic: 'orders.placed',

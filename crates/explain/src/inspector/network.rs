@@ -80,7 +80,7 @@ pub(super) fn connection(board: &Board, selection: &Selection, from: &str, to: O
     });
     let faults = Vec::from_iter(board.links.iter().filter(|link| selection.connects(&link.from, &link.to)));
     out.note(message!("inspect-connection", faults = faults.len()));
-    for LinkView { from, to, purpose, state } in faults {
+    for LinkView { from, to, purpose, state, .. } in faults {
         let name = match purpose {
             Some(purpose) => format!("{from} → {to}, {purpose}"),
             None => format!("{from} → {to}"),

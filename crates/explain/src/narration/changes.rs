@@ -7,7 +7,7 @@ use simulation::ledger::Ledger;
 use view::consequence::{Consequence, Kind, Reason};
 use view::{name, read_ledger};
 
-use super::record::offset_of;
+use super::record::last_name;
 use super::situation::Situation;
 use crate::Message;
 
@@ -39,7 +39,7 @@ pub fn list(situation: &Situation<'_>) -> Vec<Message> {
 
 /// One sentence for each partition and cause.
 fn losses(situation: &Situation<'_>) -> Vec<Message> {
-    let mut groups: Vec<(_, Option<i64>, u32)> = Vec::new();
+    let mut groups: Vec<(_, String, u32)> = Vec::new();
     let new = Vec::from_iter(situation.losses.batches.iter().filter(|(_, is_new)| *is_new));
     if new.is_empty() {
         return Vec::new();
@@ -49,13 +49,13 @@ fn losses(situation: &Situation<'_>) -> Vec<Message> {
         let key = (batch.partition, ledger.lost(batch).cause);
         match groups.iter_mut().find(|(known, ..)| *known == key) {
             Some((_, _, records)) => *records += batch.records,
-            None => groups.push((key, offset_of(batch, batch.first.n + batch.records - 1), batch.records)),
+            None => groups.push((key, last_name(situation, batch), batch.records)),
         }
     }
-    let sentences = groups.into_iter().map(|((partition, cause), offset, records)| {
+    let sentences = groups.into_iter().map(|((partition, cause), name, records)| {
         let (partition, exact) = (partition.map(|id| situation.partition_name(id)), situation.losses.is_complete);
         let cause = crate::loss::cause(&read_ledger::cause(cause));
-        message!("narration-change-lost", partition, records, exact, offset, cause)
+        message!("narration-change-lost", partition, records, exact, name, cause)
     });
     sentences.collect()
 }

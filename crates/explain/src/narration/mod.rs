@@ -15,21 +15,15 @@ mod situation;
 mod suggestion;
 mod txn;
 
-use replication::base::id::NodeId;
 use serde::Serialize;
-use view::name;
 use view::session_view::SessionView;
 use view::subjects::Subjects;
 
 use self::caption::Caption;
-pub use self::record::Outcome;
 pub use self::situation::Audience;
 use self::situation::Situation;
 pub use self::suggestion::{Action, Suggestion};
 use crate::Message;
-
-/// The stage marks no more lost batches than this.
-const MOST_LOST: usize = 200;
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
@@ -42,20 +36,18 @@ pub struct Narration {
     pub partition: Option<String>,
     /// Every election, ISR change, refusal, loss and truncation since the act, the most important first.
     pub changes: Vec<Message>,
-    /// Of the last record that the user sent.
-    pub outcome: Option<Outcome>,
-    pub lost: Vec<LostRecords>,
+    /// The last record that the user sent.
+    pub record: Option<SentId>,
     /// A suggestion that cannot wait until the cluster is at rest.
     pub urgent: Option<Suggestion>,
 }
 
-/// A producer's records from number `first` on.
+/// A producer's record number `n`.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct LostRecords {
+pub struct SentId {
     pub producer: String,
-    pub first: u32,
-    pub count: u32,
+    pub n: u32,
 }
 
 /// The narration at the session's current position. `None` while there is no act to tell of.
@@ -63,11 +55,6 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
     let situation = &Situation::read(view, audience)?;
     let urgent = suggestion::urgent(situation);
     let caption = choose(situation, urgent.is_some());
-    let lost = situation.losses.batches.iter().rev().take(MOST_LOST).map(|(batch, _)| LostRecords {
-        producer: name::node(situation.cluster(), NodeId::Client(batch.first.producer)),
-        first: batch.first.n,
-        count: batch.records,
-    });
     let mut headline = caption.headline;
     if let Some(partition) = caption.partition.as_ref().filter(|name| situation.needs_naming(name)) {
         headline[0] = message!("narration-in-partition", partition, headline = headline[0]);
@@ -82,8 +69,7 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
         subjects: caption.subjects,
         partition: caption.partition,
         changes: changes::list(situation),
-        outcome: situation.record.as_ref().map(|record| record::outcome(situation, record)),
-        lost: lost.collect(),
+        record: situation.record.as_ref().map(|it| SentId { producer: it.producer.clone(), n: it.id.n }),
         urgent,
     })
 }

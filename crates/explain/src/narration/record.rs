@@ -6,8 +6,8 @@ use replication::base::id::{BrokerId, NodeId, RecordId};
 use replication::message::application::{Command as ClientCommand, SendError};
 use scenario::language::command::Command;
 use scenario::language::sign::Sign::{HighWatermark, Isr, Producer};
+use scenario::language::value::LinksName;
 use scenario::runner::Done;
-use serde::Serialize;
 use simulation::act::Operation;
 use simulation::ghost::{BatchGhost, Outcome as Told};
 use simulation::ledger::loss::Cause;
@@ -15,6 +15,7 @@ use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
 use view::board::{LinkState, PartitionView, ProcessState};
 use view::consequence::{self, Kind, Reason};
+use view::record_name::Names;
 use view::session_view::SessionView;
 use view::{name, read_board, read_ledger};
 
@@ -31,6 +32,7 @@ const SLOW_DISK: i64 = 500_000;
 
 pub struct SentRecord {
     pub id: RecordId,
+    pub name: String,
     pub producer: String,
     pub acks: Acks,
     pub fate: Fate,
@@ -42,20 +44,12 @@ pub struct SentRecord {
     pub offset: Option<i64>,
     /// The brokers that have it on disk.
     pub holders: Vec<i32>,
+    /// How often the leader's log has it.
+    pub copies_at_leader: usize,
+    /// It was sent with *Lose the answer*, and then sent again without being appended again.
+    pub is_resent: bool,
     /// It is the newest of a stream of records.
     pub is_streamed: bool,
-}
-
-/// What the producer knows, which may be less than the truth.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Outcome {
-    pub words: Message,
-    pub warns: bool,
-    pub lost: bool,
-    pub producer: String,
-    /// Which of the producer's records it is.
-    pub n: u32,
 }
 
 impl SentRecord {
@@ -82,6 +76,12 @@ impl SentRecord {
         }
         let batch = batch.map(std::borrow::Cow::into_owned);
         let ledger = Ledger::new(world, history.track());
+        let producer = name::node(cluster, NodeId::Client(id.producer));
+        let is_answer_lost = acts.iter().rev().take(2).any(|other| {
+            matches!(&other.line.command, Command::Lose(LinksName::One(link)) if !link.both_ways)
+                && other.from.time == act.from.time
+                && view::act::processes(other, history).last() == Some(&producer)
+        });
         let topic = &produce.topic;
         let foreseen = || {
             let is_only = cluster.partition_named(topic, 1).is_none();
@@ -92,7 +92,8 @@ impl SentRecord {
         let partition = batch.as_ref().and_then(|batch| batch.partition).or_else(foreseen);
         Some(SentRecord {
             id,
-            producer: name::node(cluster, NodeId::Client(id.producer)),
+            name: Names::new(history).of(id),
+            producer,
             acks: ledger::acks(world, id.producer, batch.as_ref())?,
             fate: batch
                 .as_ref()
@@ -100,6 +101,9 @@ impl SentRecord {
             partition: partition.map(|id| name::partition(cluster.metadata(), id)),
             offset: batch.as_ref().and_then(|batch| offset_of(batch, id.n)),
             holders: batch.iter().flat_map(|batch| ledger.holders(batch)).map(|(broker, ..)| broker.0).collect(),
+            copies_at_leader: batch.as_ref().map_or(0, |batch| ledger.places_at_leader(batch).count()),
+            is_resent: batch.as_ref().is_some_and(|batch| batch.attempts > 1 && batch.copies.is_empty())
+                && is_answer_lost,
             is_streamed: produce.every.is_some(),
             batch,
         })
@@ -136,22 +140,13 @@ impl SentRecord {
 }
 
 /// Where a leader last appended the producer's record number `n`.
-pub fn offset_of(batch: &BatchGhost, n: u32) -> Option<i64> {
+fn offset_of(batch: &BatchGhost, n: u32) -> Option<i64> {
     ledger::places(batch).next_back().map(|place| place.base_offset.0 + i64::from(n - batch.first.n))
 }
 
-pub fn outcome(situation: &Situation<'_>, record: &SentRecord) -> Outcome {
-    let (acks, lost) = (record.acks(), record.fate == Fate::Lost);
-    let (words, warns) = match record.told() {
-        None if record.is_refused(situation) => (message!("narration-outcome-refused", acks), true),
-        None => (message!("narration-outcome-waiting", acks), false),
-        Some(Told::Acknowledged { .. }) if lost => {
-            (message!("narration-outcome-believes", acks, offset = record.offset), true)
-        }
-        Some(Told::Acknowledged { .. }) => (message!("narration-outcome-done", acks), false),
-        Some(_) => (message!("narration-outcome-failed", acks), true),
-    };
-    Outcome { words, warns, lost, producer: record.producer.clone(), n: record.id.n }
+/// The name of a batch's last record.
+pub fn last_name(situation: &Situation<'_>, batch: &BatchGhost) -> String {
+    Names::new(situation.session.history()).of(RecordId { n: batch.first.n + batch.records - 1, ..batch.first })
 }
 
 /// The records lost since the act in the partition of the latest loss. Deleting a topic is told as what it is.
@@ -175,9 +170,8 @@ pub fn loss_caption(situation: &Situation<'_>) -> Option<Caption> {
         }
         cause => crate::loss::cause(&read_ledger::cause(cause)),
     };
-    let offset = offset_of(batch, batch.first.n + batch.records - 1);
     let headline = match records {
-        1 => message!("narration-record-lost", offset),
+        1 => message!("narration-record-lost", name = last_name(situation, batch)),
         _ => message!("narration-records-lost", records, exact = situation.losses.is_complete),
     };
     let name = batch.partition.map(|id| situation.partition_name(id));
@@ -229,12 +223,24 @@ fn of_fate(
     is_at_risk: bool,
 ) -> Caption {
     let say = |headline, text, signs: &[_]| Caption::new(Rank::Client, headline, text, signs);
-    let (acks, offset) = (record.acks(), record.offset);
+    let (acks, name) = (record.acks(), &record.name);
     let leader = partition.and_then(|partition| partition.leader);
     match (record.fate, record.told(), partition) {
+        (Fate::Committed | Fate::Uncommitted, ..) if record.copies_at_leader > 1 => {
+            let headline = message!("narration-duplicate", name, count = record.copies_at_leader);
+            say(headline, message!("narration-duplicate-why"), &[])
+        }
+        (Fate::Committed, Some(Told::Acknowledged { .. }), _)
+            if record.is_resent && record.refusals(situation).is_empty() =>
+        {
+            say(message!("narration-written-once", name), message!("narration-written-once-why"), &[])
+        }
+        (Fate::Committed, None, _) if record.is_resent => {
+            say(message!("narration-resent", name), message!("narration-resent-why"), &[Producer])
+        }
         (Fate::Committed, _, Some(partition)) => {
             let everywhere = partition.isr.iter().all(|broker| record.holders.contains(broker));
-            say(message!("narration-safe", offset), message!("narration-safe-why", everywhere), &[HighWatermark])
+            say(message!("narration-safe", name), message!("narration-safe-why", everywhere), &[HighWatermark])
         }
         (_, Some(Told::Failed(SendError::Timeout { .. })), _) => {
             say(message!("narration-gave-up"), message!("narration-gave-up-why"), &[Producer])
@@ -242,7 +248,7 @@ fn of_fate(
         (_, Some(Told::Failed(error)), _) => {
             say(message!("narration-send-failed"), message!("narration-error", error = send_error(error)), &[])
         }
-        (Fate::Undecided, ..) => say(message!("narration-undecided", offset), message!("narration-undecided-why"), &[]),
+        (Fate::Undecided, ..) => say(message!("narration-undecided", name), message!("narration-undecided-why"), &[]),
         (_, told, Some(_)) if leader.is_none_or(|leader| situation.is_down(leader)) => {
             let text =
                 if told.is_none() { message!("narration-keeps-trying") } else { message!("narration-sent-once", acks) };
@@ -254,7 +260,7 @@ fn of_fate(
         }
         (Fate::Uncommitted, _, Some(partition)) => spreading(situation, record, partition, is_at_risk),
         _ if !record.holders.is_empty() => {
-            let headline = message!("narration-holders", brokers = record.holders, offset);
+            let headline = message!("narration-holders", brokers = record.holders, name);
             say(headline, message!("narration-not-at-leader"), &[])
         }
         _ => {
@@ -272,7 +278,7 @@ fn of_fate(
 
 /// The leader has the record, and has not committed it.
 fn spreading(situation: &Situation<'_>, record: &SentRecord, partition: &PartitionView, is_at_risk: bool) -> Caption {
-    let headline = message!("narration-holders", brokers = record.holders, offset = record.offset);
+    let headline = message!("narration-holders", brokers = record.holders, name = record.name);
     let say = |text| Caption::new(Rank::Client, headline.clone(), text, &[]);
     if partition.under_min_isr {
         return say(message!("narration-stands-still"));
@@ -329,12 +335,12 @@ fn obstacle(situation: &Situation<'_>, peer: &str, broker: i32, purpose: &str) -
 pub fn news(situation: &Situation<'_>, partition: &PartitionView) -> Option<Message> {
     let record = situation.record.as_ref().filter(|record| record.partition.as_ref() == Some(&partition.name))?;
     let committed_at = record.batch.as_ref().and_then(|batch| batch.committed).map(|(_, step)| step);
-    let offset = record.offset;
+    let name = &record.name;
     Some(match record.fate {
         _ if record.is_streamed || committed_at.is_some_and(|step| step <= situation.act.from.position) => return None,
-        Fate::Undecided => message!("narration-undecided", offset),
-        Fate::Committed => message!("narration-safe-now", offset),
-        Fate::Uncommitted => message!("narration-not-safe-yet", offset),
+        Fate::Undecided => message!("narration-undecided", name),
+        Fate::Committed => message!("narration-safe-now", name),
+        Fate::Uncommitted => message!("narration-not-safe-yet", name),
         Fate::Waiting if record.told().is_none() => message!("narration-still-has-it"),
         Fate::Waiting | Fate::Lost | Fate::NotStored => return None,
     })

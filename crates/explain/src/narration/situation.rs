@@ -139,7 +139,15 @@ fn told_acts(session: &Session, audience: Audience) -> Vec<&Done> {
     let shown = session.begin().position..session.history().position();
     let is_told =
         |act: &&Done| (act.by_hand || audience == Audience::CommandLine) && shown.contains(&act.from.position);
-    session.acts().filter(is_told).collect()
+    let mut acts: Vec<&Done> = session.acts().filter(is_told).collect();
+    // Free play's Heal button slows the connection again to the pace of the others. Only the healing is news.
+    acts.dedup_by(|next, before| match (&before.line.command, &next.line.command) {
+        (Command::Heal(healed), Command::Slow { .. }) => {
+            view::act::links(&next.line.command) == Some(healed) && next.from.time == before.from.time
+        }
+        _ => false,
+    });
+    acts
 }
 
 /// The partitions with the most important changes, those that the named brokers lead, and those that they hold.

@@ -78,9 +78,17 @@ pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
         let is_due = leads && partition.under_min_isr && matches!(situation.command(), Command::Crash(_));
         is_due.then(|| send(situation, message!("narration-try-send-all"), partition, "all", &is_refused))?
     };
+    // A follower that is cut off or slow falls behind only when there is something to copy.
+    let lag = || {
+        let is_appended =
+            |world: &World, _: &Step, record| batch_of(world, record).is_some_and(|it| it.append.is_some());
+        let is_due = leads && matches!(situation.command(), Command::Cut(_) | Command::Slow { .. });
+        is_due.then(|| send(situation, message!("narration-try-send-to-copy"), partition, "all", &is_appended))?
+    };
     restore_majority(situation)
         .or_else(|| commit_transaction(situation, partition))
         .or_else(refusal)
+        .or_else(lag)
         .or_else(|| restart(situation, partition, id))
         .or_else(|| leads.then(|| lesson(situation, partition, id))?)
 }

@@ -6,6 +6,7 @@ mod complete;
 mod editing;
 mod ledger;
 mod producers;
+mod record_status;
 mod subjects;
 mod time_line;
 mod travelled;

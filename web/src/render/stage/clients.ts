@@ -6,18 +6,17 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Acks } from '../../model/intent';
 import { isInternal } from '../../model/partition_name';
-import type { Rect } from '../../scene/geometry';
 import type { ClientScene } from '../../scene/stage/clients';
+import type { ListedRecord, RecordLine } from '../../scene/stage/record_list';
 import type { StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
-import { say } from '../../text/messages';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
 import { box, type Drawing, means } from './parts';
 
 export function clients(scene: StageScene, drawing: Drawing): TemplateResult {
   return html`${sender(scene, drawing)}
-    ${scene.outcome === null ? nothing : outcome(scene.outcome, drawing)}
+    ${scene.told === null ? nothing : told(scene.told, drawing)}
     ${repeat(
       scene.clients,
       ({ node }) => node,
@@ -25,10 +24,13 @@ export function clients(scene: StageScene, drawing: Drawing): TemplateResult {
     )}`;
 }
 
-function client({ kind, node, name, lines, rect, lit, look }: ClientScene, { stops }: Drawing): TemplateResult {
+function client(
+  { kind, node, name, lines, list = [], rect, lit, look }: ClientScene,
+  { stops }: Drawing,
+): TemplateResult {
   return html`<div class="st-client" data-kind=${kind} data-look=${look ?? nothing} ${styled(box(rect))}>
     <div role="button" tabindex="-1" title=${[name, ...lines].join(', ')} ?data-lit=${lit} ${means({ thing: { kind, node } }, stops, `${kind}|${node}`)}>
-      <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}
+      <b>${name}</b> ${lines.map((line) => html`<span>${line}</span> `)}${list.map(recordLine)}
     </div>
   </div>`;
 }
@@ -47,22 +49,32 @@ function sendForm(place: NonNullable<StageScene['send']>, partition: string, { f
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
   </label>`;
+  // With acks=0 there is no answer.
+  const lose = () => frame.acks !== '0' && send({ want: 'send-record', partition, losesAnswer: true });
   return html`<div class="st-sender" ?data-live=${frame.live} ${styled(box(place.rect))}>
     <span class="st-sender-name">${text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ want: 'send-record', partition })}>${text.send}</button>
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!place.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
     </div>
+    ${frame.live ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${frame.acks === '0'} @click=${lose}>${text.loseAnswer}</button>` : nothing}
   </div>`;
 }
 
-function outcome(rect: Rect, { frame: { outcome }, send }: Drawing): TemplateResult | typeof nothing {
-  if (outcome === null) return nothing;
-  const question = {
-    kind: outcome.lost ? 'loss' : 'acknowledgement',
-    producer: outcome.producer,
-    n: outcome.n,
-  } as const;
-  return html`<p class="st-outcome" ?data-warns=${outcome.warns} ${styled(box(rect))}>${say(outcome.words)}
-    <button type="button" class="plain" @click=${() => send({ want: 'ask', question })}>${text.why}</button></p>`;
+/** *Why?* asks about the newest record. */
+function told({ rect, list }: NonNullable<StageScene['told']>, { frame, send }: Drawing): unknown {
+  const all = frame.board.producers.flatMap(({ node, told = [] }) => told.map((one) => ({ ...one, node })));
+  const last = all.sort((a, b) => a.act - b.act).at(-1);
+  if (list.length === 0 || last === undefined) return nothing;
+  const question = { kind: last.mark === 'lost' ? 'loss' : 'acknowledgement', producer: last.node, n: last.n } as const;
+  return html`<div class="st-told" ${styled(box(rect))}>
+    <b>${text.wasTold}</b> <button type="button" class="plain" @click=${() => send({ want: 'ask', question })}>${text.why}</button>
+    ${list.map(recordLine)}
+  </div>`;
+}
+
+function recordLine({ records, words, warns }: RecordLine): TemplateResult {
+  const chip = ({ name, shown, tone, mark, isDone }: ListedRecord) =>
+    html`<i class="st-chip epoch-${tone ?? 'none'}" data-record-mark=${mark ?? nothing} data-name=${name} ?data-done=${isDone}>${shown}</i> `;
+  return html`<p class="st-list" ?data-warns=${warns}>${records.map(chip)}${words} </p>`;
 }

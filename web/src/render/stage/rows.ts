@@ -5,8 +5,9 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Thing } from '../../model/thing';
 import type { Rect } from '../../scene/geometry';
 import { round } from '../../scene/route';
-import type { PanelScene } from '../../scene/stage/replica';
+import type { CellName, PanelScene } from '../../scene/stage/replica';
 import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
+import type { SpanScene } from '../../scene/stage/spans';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
@@ -52,6 +53,7 @@ function row(
 ): TemplateResult {
   const { stops } = drawing;
   const thing: Thing = { kind: 'broker', id: broker.id };
+  const others = html`<button type="button" class="st-others" aria-haspopup="dialog" aria-label=${text.others(broker.node)} title=${text.others(broker.node)} ${means({ thing })}>…</button>`;
   const empty = (column: number, words: string) =>
     html`<div class="st-empty" role="gridcell" ${styled(box(panels[column] as Rect, card))}>${words}</div>`;
   return html`<div class="st-row" role="row" data-broker=${broker.id} data-state=${broker.state} ?data-lit=${lit} ${styled(box(card))}>
@@ -60,7 +62,7 @@ function row(
         <span class="st-name">${boardText.broker(broker.id)}</span>
         <span class="st-state" title=${state}><span class="quiet">${rack}</span> ${state}</span>
       </span>
-      ${verbButton(verb, broker.node, drawing)}
+      <span class="st-verbs">${verbButton(verb, broker.node, drawing)}${verb === 'crash' ? others : nothing}</span>
     </div>
     ${repeat(
       replicas,
@@ -76,6 +78,9 @@ export function verbButton(verb: RowScene['verb'], node: string, { send }: Drawi
   return html`<button type="button" class="st-verb" data-verb=${verb} aria-label=${text.verbOn(text.verbs[verb], node)} @click=${() => send({ want: 'act', line: `${verb} ${node}` })}>${text.verbs[verb]}</button>`;
 }
 
+const cellText = ({ name, size, offset }: CellName & { offset: number }) =>
+  html`<b ${styled(`font-size:${round(size)}px`)}>${name}</b> <small>${offset}</small>`;
+
 function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResult {
   const { partition, replica, grid, panel } = scene;
   const of = { partition: partition.name, broker: replica.broker };
@@ -84,18 +89,24 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   // The width changes with the number of digits. Set on the panel, it would restyle everything in there.
   const cellAt = (x: number) => `${at(x)};width:${grid.cellWidth - 2 * CELL_MARGIN}px`;
   const sizes = `--h:${grid.cellHeight}px;--top:${round(grid.top)}px;--digits:${round(grid.text)}px`;
-  const record = ({ offset, tone, state, doomed, said, nature, word }: PanelScene['records'][number]) => {
+  const record = (one: PanelScene['records'][number]) => {
+    const { offset, tone, state, doomed, mark, said, nature, word } = one;
     const thing: Thing = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} ${styled(cellAt(grid.x(offset)))} ${means({ thing })}>${offset}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} data-name=${one.fullName ?? nothing} ?data-lit=${one.lit} data-record-mark=${mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} ${styled(cellAt(grid.x(offset)))} ${means({ thing })}>${cellText(one)}</span>`;
   };
+  const span = ({ kind, words, x, width, labelX }: SpanScene) =>
+    html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${at(x)};width:${Math.max(0, width - 2 * CELL_MARGIN)}px`)}></span>
+      ${labelX === null ? nothing : html`<span class="st-span-label" data-span=${kind} ${styled(at(labelX))}>${words}</span>`}`;
   return html`<div class="st-panel epoch-${scene.tone}" role="gridcell" tabindex="-1" aria-selected=${stops.isSelected(thing) || nothing}
-    data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit}
+    data-partition=${partition.name} data-standing=${replica.standing} ?data-moving=${replica.adding || replica.removing} ?data-lit=${scene.lit} ?data-inline=${grid.isInline}
     ${styled(`${box(panel, card)};${sizes}`)} ${means({ thing }, stops, `replica|${partition.name}|${replica.broker}`)}>
     <span class="st-said" role="img" aria-label=${scene.said}></span>
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns} ${styled(`--indent:${scene.indent}px`)}><b>${scene.role}</b>${scene.marks}</span>
-      ${scene.cut.map((offset, index) => html`<span class="st-record" data-state="truncated" ${styled(cellAt(grid.x(scene.cut[0] ?? 0) + index * grid.cellWidth))}>${offset}</span>`)}
+      ${scene.cut.map((one, index) => html`<span class="st-record" data-state="truncated" ${styled(cellAt(grid.x(scene.cut[0]?.offset ?? 0) + index * grid.cellWidth))}>${cellText(one)}</span>`)}
+      ${scene.hasEarlier ? html`<span class="st-earlier" ${styled(at(grid.x(grid.first)))}>…</span>` : nothing}
+      ${scene.spans.map(span)}
       ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellAt(grid.x(replica.logEndOffset)))}></span>` : nothing}
       ${scene.stable === null ? nothing : html`<span class="st-stable" ${styled(at(scene.stable))}></span>`}
       ${scene.flag === null ? nothing : html`<span class="st-flag" ${styled(at(scene.flag))}></span>`}

@@ -14,6 +14,7 @@ import { adopt, attribute, custom, flag, html } from '../nodes';
 import { Stops } from '../stops';
 import { tipFields } from '../tip';
 import { clients } from './clients';
+import { linkControls, topicControls } from './controls';
 import type { Drawing } from './parts';
 import { rows } from './rows';
 import { arrows, motion } from './traffic';
@@ -157,7 +158,7 @@ export class StageView {
     flag(this.#root, 'data-flat', layout.flat);
     this.#input.redraw(frame, () => {
       render(
-        template`${clients(scene, drawing)}${rows(scene, drawing)}${this.#staging(frame).more?.(scene, drawing)}${arrows(scene, drawing)}`,
+        template`${clients(scene, drawing)}${topicControls(scene, drawing)}${rows(scene, drawing)}${this.#staging(frame).more?.(scene, drawing)}${arrows(scene, drawing)}${linkControls(scene, drawing)}`,
         this.#still,
       );
       render(motion(scene, drawing), this.#moving);

@@ -52,7 +52,7 @@ function mover(scene: MoverScene, layout: StageLayout, { frame, stops }: Drawing
   const left = Math.min(x, scene.edge - Math.max(0, cargo.length - 0.5) * cell.width);
   const thing = { kind: 'message', key: scene.message } as const;
   const records = () =>
-    html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`)}>${cargo.map((words) => html`<span class="st-record" data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;
+    html`<span class="st-cargo" ${styled(`--w:${cell.width}px;--h:${cell.height}px;--digits:${round(cell.text)}px`)}>${cargo.map((words, index) => html`<span class="st-record" data-name=${scene.names[index] ?? nothing} data-state=${scene.committed ? 'below' : 'above'}>${words}</span>`)}</span>`;
   const sign = () =>
     html`<svg viewBox="-10 -10 20 20" ${styled(glyph === 'request' ? `rotate:${Math.round(turn)}deg` : '')}>${guard([glyph], () => glyphShapes(glyph, 0).map(shapeNode))}</svg>`;
   return html`<span class="st-mover epoch-${scene.tone}" role="button" tabindex="-1" aria-label=${[scene.said, ...cargo, label].join(' ')} data-glyph=${glyph} ?data-held=${scene.held} ?data-selected=${stops.isSelected(thing)}

@@ -1,12 +1,15 @@
 // Each follower's fetch arrow. It stays while the fetch travels, waits and is answered, so a still picture shows who asks whom.
 
 import type { Board, LinkState } from '../../engine/view';
+import { USUAL_DELAY } from '../../model/free_play';
 import type { Thing } from '../../model/thing';
 import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import { bottom, middle, type Rect, right } from '../geometry';
+import { lengthOf } from '../length';
 import { linkState } from '../message';
 import { type Route, route } from '../route';
+import { smallText } from './layout';
 import type { PanelScene } from './replica';
 import { cellOf, panelOf, type Setting } from './setting';
 
@@ -20,6 +23,8 @@ export interface ArrowScene {
   cargoWay: Route;
   label: string;
   labelRect: Rect;
+  /** In free play: slow, cut and heal, if there is room for them. */
+  controlsRect: Rect | null;
   phase: 'asking' | 'waiting' | 'answered' | 'resting';
   link: LinkState | null;
   thing: Thing;
@@ -34,19 +39,49 @@ export function arrowsOf({ frame, layout, panels }: Setting): ArrowScene[] {
     if (fetch === null || to === undefined || to === from || to.replica.role === 'offline') return [];
     const link = linkState(board, { hub: to.broker.node, asker: from.broker.node, partition: from.partition.name });
     const label = text.fetch(fetch.offset);
+    const way = arrowWay(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em);
+    const ends = [from.broker.node, to.broker.node];
+    const isSlowed = board.links.some(
+      (one) => ends.includes(one.from) && ends.includes(one.to) && (one.delay ?? 0) > USUAL_DELAY,
+    );
     return {
       key: `${from.partition.name}|${from.broker.node}`,
       from,
       to,
-      ...arrowWay(from, to, fetch.offset, Math.max(...panels.map(({ cut }) => cut.length)), layout.em),
+      ...way,
+      controlsRect:
+        frame.live && frame.canAct ? controlsAt(from, way.labelRect, to.row === from.row + 1, layout.em) : null,
       label,
       phase: fetch.phase,
-      // Every connection of free play is slow.
-      link: frame.live && link === 'slow' ? null : link,
+      // Every connection of free play is slowed a little.
+      link: frame.live && link === 'slow' && !isSlowed ? null : link,
       thing: { kind: 'connection', from: from.broker.node, to: to.broker.node },
       said: `${label}: ${boardText.between(boardText.broker(from.broker.id), boardText.broker(to.broker.id))}`,
     };
   });
+}
+
+/** On the side of the label from which no arrow leaves, and outside the cells' line where the panel is high enough. */
+function controlsAt(
+  { panel, grid, role, marks, indent, notes }: PanelScene,
+  label: Rect,
+  isAbove: boolean,
+  em: number,
+): Rect | null {
+  const size = smallText(em);
+  const [width, height] = [
+    Math.min(label.width + 1.5 * em, 6.4 * size),
+    Math.max(24, Math.min(1.9 * size, grid.cellHeight / 2)),
+  ];
+  const x = Math.min(label.x, right(panel) - width - 0.7 * em);
+  const cells = panel.y + grid.top;
+  const y = isAbove
+    ? Math.max(panel.y, cells - height - 2)
+    : Math.min(cells + grid.cellHeight + 0.5 * em, bottom(panel) - height);
+  const isClear = isAbove
+    ? y + height <= label.y && (y > panel.y + 1.8 * size || x > panel.x + em + indent + lengthOf(role + marks, size))
+    : y >= bottom(label) && notes.every(({ ends }) => ends);
+  return isClear ? { x, y, width, height } : null;
 }
 
 /** Whom a follower fetches from, at which offset, and how far that fetch has come. */

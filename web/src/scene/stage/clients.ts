@@ -6,14 +6,18 @@ import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
-import { CLIENTS_HEIGHT, type StageLayout } from './layout';
+import { CLIENTS_HEIGHT, type StageLayout, smallText } from './layout';
+import { type ListedRecord, RECORD_LINE, type RecordLine, readRecords, recordLines, toldRecords } from './record_list';
 import { hasSign, isLit } from './subjects';
 
-interface Client {
+export interface Client {
   kind: 'producer' | 'consumer' | 'controller';
   node: string;
   name: string;
   lines: string[];
+  /** What it was told or has read. */
+  records?: ListedRecord[];
+  look?: 'member' | 'member down' | 'down';
   /** Of a consumer: the broker that it asks. */
   source?: string;
 }
@@ -21,14 +25,15 @@ interface Client {
 export interface ClientScene extends Client {
   rect: Rect;
   lit: boolean;
-  look?: 'member' | 'member down' | 'down';
+  /** Those of its records that have room. */
+  list?: RecordLine[];
 }
 
 export interface ClientsScene {
   clients: ClientScene[];
   send: { rect: Rect; hasAcks: boolean } | null;
-  /** In free play: where it is said what came of the last record. */
-  outcome: Rect | null;
+  /** In free play: what the producer behind the send button was told. */
+  told: { rect: Rect; list: RecordLine[] } | null;
   /** Where the messages of a process that is no broker begin and end. */
   door(node: string): Point;
 }
@@ -37,20 +42,38 @@ export interface ClientsScene {
 export const CLIENT = 5.8;
 const BUTTON = 3.4;
 const SEND = 14.6;
+const LOSE_ANSWER = 2.7;
+/** Of a client's records. */
+const MOST_LINES = 8;
 
-/** On a wide stage, consumers stand below `taken`. */
+/** In em of the small text: a line of words, and what a client needs besides its lines. */
+const [TEXT_LINE, PADDING] = [1.3, 1.2];
+
+/** What a stage with groups or transactions changes. */
+interface Extension {
+  /** On a wide stage, consumers stand below this, and producers leave so many px for their buttons. */
+  taken: number;
+  buttons: number;
+  reword(client: Client): Client;
+}
+
 export function clientsScene(
   frame: Frame,
   layout: StageLayout,
   cards: ReadonlyMap<string, Rect>,
-  taken = 0,
+  partitions: readonly string[],
+  { taken, buttons, reword }: Extension = { taken: 0, buttons: 0, reword: (client) => client },
 ): ClientsScene {
   const { board, live, canAct } = frame;
   const hasButton = live && canAct;
-  const producers = board.producers
-    .filter(({ node }) => !hasButton || !FREE_PLAY_PRODUCERS.includes(node))
-    .map(producerOf);
-  const consumers = board.consumers.map((consumer) => consumerOf(consumer, frame));
+  const own = board.producers.filter(({ node }) => hasButton && FREE_PLAY_PRODUCERS.includes(node));
+  const producers = board.producers.filter((one) => !own.includes(one)).map((one) => reword(producerOf(one)));
+  for (const raw of board.rawClients ?? []) {
+    // Those of a story's set-up only prepare the log.
+    const records = toldRecords([raw], 0);
+    if (records.length > 0) producers.push({ kind: 'producer', node: raw.node, name: raw.node, lines: [], records });
+  }
+  const consumers = board.consumers.map((consumer) => reword(consumerOf(consumer, frame, partitions)));
   const isWanted =
     frame.idleMessages ||
     hasSign(frame, 'controller') ||
@@ -67,9 +90,9 @@ export function clientsScene(
         lines: [boardText.state[state]],
       }),
     );
-  const { placed, send, outcome, door } =
+  const { placed, send, toldRect, door } =
     layout.shape === 'wide'
-      ? beside(frame, layout, producers, consumers, cards, taken)
+      ? beside(frame, layout, producers, consumers, cards, taken, buttons)
       : below(hasButton, layout, [...producers, ...(layout.shape === 'narrow' ? controllers : []), ...consumers]);
   const { body, em } = layout;
   if (layout.shape !== 'narrow')
@@ -77,15 +100,25 @@ export function clientsScene(
       ...controllers.map((one) => ({ ...one, rect: { x: body.x, y: 0, width: 9 * em, height: body.y - 0.3 * em } })),
     );
 
+  const size = smallText(em);
+  const listIn = ({ width, height }: Rect, records: ListedRecord[] = [], textLines: number, padding: number) => {
+    const count = Math.floor((height / size - textLines * TEXT_LINE - padding) / RECORD_LINE + 0.01);
+    return recordLines(records, width - 0.6 * size, count, size);
+  };
   const clients = placed.map((client) => {
     const isOnlyOne = placed.filter(({ kind }) => kind === client.kind).length === 1;
     const lit = isLit(frame, client.node) || (isOnlyOne && client.kind !== 'controller' && hasSign(frame, client.kind));
-    return { ...client, lines: client.lines.filter(Boolean), lit };
+    const lines = client.lines.filter(Boolean);
+    if (layout.shape === 'wide')
+      return { ...client, lines, lit, list: listIn(client.rect, client.records, 1 + lines.length, 0.7) };
+    // Below the brokers there is room for the name and little more, and records say the most.
+    const list = listIn(client.rect, client.records, 1, 0);
+    return { ...client, lines: list.length > 0 && layout.shape === 'narrow' ? [] : lines, lit, list };
   });
   return {
     clients,
     send,
-    outcome,
+    told: toldRect && { rect: toldRect, list: listIn(toldRect, toldRecords(own, 0), 1, 0) },
     door(node) {
       const client = clients.find((one) => one.node === node);
       return client === undefined ? door : doorOf(client, layout);
@@ -99,7 +132,8 @@ export function doorOf({ rect, kind }: ClientScene, { shape, em }: StageLayout):
   return { x: kind === 'consumer' ? rect.x : right(rect), y: rect.y + 1.4 * em };
 }
 
-interface Arranged extends Pick<ClientsScene, 'send' | 'outcome'> {
+interface Arranged extends Pick<ClientsScene, 'send'> {
+  toldRect: Rect | null;
   placed: (Client & { rect: Rect })[];
   /** For clients that are not drawn. */
   door: Point;
@@ -113,16 +147,24 @@ function beside(
   consumers: Client[],
   cards: ReadonlyMap<string, Rect>,
   taken: number,
+  buttons: number,
 ): Arranged {
   const column = (y: number, height: number) => ({ x: 0, y, width: body.x - 1.1 * em, height });
+  const size = smallText(em);
+  const textHeight = ({ lines }: Client) => ((1 + lines.filter(Boolean).length) * TEXT_LINE + PADDING) * size;
+  // Each gets the height of its words, and an equal share of the rest for its records.
   const stack = (clients: Client[], within: Rect) => {
-    const each = Math.max(2 * em, Math.min(CLIENT * em, within.height / clients.length));
-    return clients.slice(0, Math.max(0, Math.floor(within.height / each + 0.01))).map((client, index) => ({
-      ...client,
-      rect: { ...within, y: within.y + index * each, height: each - 0.3 * em },
-    }));
+    const spare = (within.height - clients.reduce((sum, one) => sum + textHeight(one), 0)) / clients.length;
+    let y = within.y;
+    return clients.flatMap((client) => {
+      const list = recordLines(client.records ?? [], within.width - 0.6 * size, MOST_LINES, size);
+      const wanted = Math.max(list.length, 2) * RECORD_LINE * size;
+      const height = Math.max(2 * em, textHeight(client) + Math.min(spare, wanted));
+      y += height;
+      return y > bottom(within) + 1 ? [] : { ...client, rect: { ...within, y: y - height, height: height - 0.3 * em } };
+    });
   };
-  const levelOf = ({ source = '' }: Client) => middle(cards.get(source) ?? body).y - 1.4 * em;
+  const levelOf = ({ source = '' }: Client) => (cards.get(source) ?? body).y;
   let free = Math.max(body.y, taken);
   const x = right(body) + aside + 0.4 * em;
   const side = { x, y: free, width: width - x, height: bottom(body) - free };
@@ -131,28 +173,32 @@ function beside(
     side,
   ).map((client, index, all) => {
     const step = client.rect.height + 0.3 * em;
-    const y = Math.max(free, Math.min(levelOf(client), bottom(body) - (all.length - index) * step));
+    const rest = all.slice(index).reduce((sum, { rect }) => sum + rect.height + 0.3 * em, 0);
+    const y = Math.max(free, Math.min(levelOf(client), bottom(body) - rest));
     free = y + step;
     return { ...client, rect: { ...client.rect, y } };
   });
   const door = { x: body.x - 1.1 * em, y: body.y + (BUTTON / 2) * em };
   if (live && canAct) {
-    const rect = column(body.y, SEND * em);
-    const outcome = column(bottom(rect) + 0.6 * em, Math.min(8 * em, body.height - (SEND + 0.6) * em));
-    const others = stack(producers, column(bottom(outcome), bottom(body) - bottom(outcome)));
-    return { placed: [...others, ...readers], send: { rect, hasAcks: true }, outcome, door };
+    const rect = column(body.y, Math.max(13 * em, Math.min((SEND + LOSE_ANSWER) * em, body.height - 5.5 * em)));
+    const free = bottom(body) - bottom(rect) - 0.8 * em;
+    const toldRect = column(bottom(rect) + 0.8 * em, producers.length === 0 ? free : Math.min(5 * em, free));
+    const others = stack(producers, column(bottom(toldRect), bottom(body) - bottom(toldRect) - buttons));
+    return { placed: [...others, ...readers], send: { rect, hasAcks: true }, toldRect, door };
   }
-  const hasAcks = body.height >= (producers.length * CLIENT + SEND) * em;
+  const needed = producers.reduce((sum, one) => sum + textHeight(one) + 3 * RECORD_LINE * size, buttons);
+  const hasAcks = body.height >= needed + SEND * em;
   const height = canAct ? (hasAcks ? SEND : BUTTON) * em : 0;
   const send = canAct ? { rect: column(bottom(body) - height, height), hasAcks } : null;
-  return { placed: [...stack(producers, column(body.y, body.height - height)), ...readers], send, outcome: null, door };
+  const room = body.height - height - (needed + height > body.height ? 0 : buttons);
+  return { placed: [...stack(producers, column(body.y, room)), ...readers], send, toldRect: null, door };
 }
 
 /** One line of clients under the brokers; in free play the send button follows, where a thumb reaches it. */
 function below(hasButton: boolean, { body, em, width, height }: StageLayout, clients: Client[]): Arranged {
   const y = bottom(body) + 0.2 * em;
-  const line = hasButton ? (CLIENTS_HEIGHT - 0.3) * em : height - y;
-  const room = hasButton ? 8.2 * em : width;
+  const line = hasButton ? (CLIENTS_HEIGHT - 0.1) * em : height - y;
+  const room = hasButton ? 9.5 * em : width;
   const shown = clients.slice(-Math.max(1, Math.floor(room / (5 * em))));
   const each = room / shown.length;
   const buttons = bottom(body) + CLIENTS_HEIGHT * em;
@@ -162,23 +208,19 @@ function below(hasButton: boolean, { body, em, width, height }: StageLayout, cli
       rect: { x: width - room + index * each, y, width: each, height: line },
     })),
     send: hasButton ? { rect: { x: 0, y: buttons, width, height: height - buttons }, hasAcks: true } : null,
-    outcome: hasButton ? { x: 0, y, width: width - room, height: line } : null,
+    toldRect: hasButton ? { x: 0, y, width: width - room, height: line } : null,
     door: { x: 6 * em, y: hasButton ? buttons : y },
   };
 }
 
-function producerOf({ node, acks, waiting, inFlight, acknowledged, failed }: ProducerView): Client {
-  const count = (number: number, words: (count: number) => string) => (number > 0 ? words(number) : '');
-  const lines = [
-    boardText.acks(acks),
-    count(waiting + inFlight, text.waits),
-    count(failed, text.failed),
-    count(acknowledged, acks === '0' ? text.unconfirmed : text.acknowledged),
-  ];
-  return { kind: 'producer', node, name: node, lines };
+function producerOf(producer: ProducerView): Client {
+  const { node, acks } = producer;
+  return { kind: 'producer', node, name: node, lines: [boardText.acks(acks)], records: toldRecords([producer]) };
 }
 
-function consumerOf({ node, partitions }: ConsumerView, frame: Frame): Client {
+function consumerOf(consumer: ConsumerView, frame: Frame, onStage: readonly string[]): Client {
+  const { node, partitions } = consumer;
+  const records = readRecords(consumer, onStage);
   const saved = hasSign(frame, 'saved-offsets')
     ? partitions.flatMap(({ saved }) => saved ?? []).map(boardText.saved)
     : [];
@@ -188,6 +230,12 @@ function consumerOf({ node, partitions }: ConsumerView, frame: Frame): Client {
     node,
     source: `b${partitions[0]?.readsFrom}`,
     name: node,
-    lines: [node === text.consumer ? '' : text.consumer, next, ...saved],
+    lines: [
+      records.length > 0 || node === text.consumer ? '' : text.consumer,
+      frame.live ? '' : next,
+      ...saved,
+      records.length > 0 ? text.hasRead : '',
+    ],
+    records,
   };
 }

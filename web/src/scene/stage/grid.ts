@@ -7,6 +7,19 @@ import { lengthOf } from '../length';
 import { extentOf } from '../window';
 import { type StageLayout, smallText } from './layout';
 
+/** Width of a character of the monospaced font, in em. */
+export const MONO = 0.61;
+/** px: what a cell's margins, borders and padding take of its width, and the least height for two lines of text. */
+export const CELL_EDGES = 12;
+const TWO_LINES = 37;
+
+/** Keeps the end of a name that ends in a number, because that tells neighbours apart. */
+export function shortName(name: string, letters: number): string {
+  const all = [...name];
+  if (all.length <= letters) return name;
+  return /\d$/.test(name) ? `…${all.slice(1 - letters).join('')}` : `${all.slice(0, letters - 1).join('')}…`;
+}
+
 /** px. */
 export interface Grid {
   /** The first offset in sight. */
@@ -15,6 +28,10 @@ export interface Grid {
   cellHeight: number;
   /** Size of the offsets' text. */
   text: number;
+  /** The cells are too low for a name above the offset, so the two stand side by side. */
+  isInline: boolean;
+  /** Characters of a name that fit into a cell. */
+  letters: number;
   /** From the top of a panel to its cells. */
   top: number;
   /** There is room for a line of words below the cells. */
@@ -27,7 +44,12 @@ export interface Grid {
   x(offset: number): number;
 }
 
-export function gridOf(partition: PartitionView, panel: Rect, { em, shape, markLines }: StageLayout): Grid {
+export function gridOf(
+  partition: PartitionView,
+  panel: Rect,
+  { em, shape, markLines }: StageLayout,
+  focus: readonly string[],
+): Grid {
   const { start, end } = extentOf(partition);
   const hasNotes = panel.height >= 5.7 * em;
   // Marks take one or two lines below the cells, and one above them if there is room.
@@ -39,36 +61,52 @@ export function gridOf(partition: PartitionView, panel: Rect, { em, shape, markL
   const widest =
     shape === 'narrow'
       ? Math.max(1.9 * em, Math.min(3.6 * em, (panel.width - 8.2 * em) / 4))
-      : Math.max(3.25 * em, panel.width / 10);
-  const cellHeight = Math.floor(Math.min(free, 4.4 * em, widest));
+      : Math.max((panel.width < 17 * em ? 2.4 : 3.25) * em, panel.width / 10);
+  const cellHeight = Math.floor(Math.min(free, 4.4 * em, Math.max(widest, TWO_LINES)));
   const text = Math.max(smallText(em), cellHeight * 0.34);
   // Cells widen for a coordinator's words, and for a marker's where that costs no record its place.
   const isRoomy = panel.width > 28 * em;
   const hasWords = partition.replicas.some(({ records }) =>
     records.some(({ nature, gist }) => gist ?? (isRoomy && nature)),
   );
-  const cellWidth = Math.round(
-    Math.max(
-      cellHeight,
-      hasWords ? (isRoomy ? 4.9 : 3.9) * smallText(em) : 0,
-      lengthOf(String(end), text, { mono: true }) + 0.7 * em,
-    ),
-  );
+  const isInline = cellHeight < TWO_LINES;
+  const letter = MONO * smallText(em);
+  const edges = CELL_EDGES + (isInline ? (String(end).length + 0.5) * letter : 0);
   const labelWidth =
     lengthOf(stageText.fetch(end), smallText(em), { bold: true }) + (shape === 'narrow' ? 1 : 1.5) * em;
-
-  const left = panel.x + 0.65 * em;
-  const reserved = labelWidth + (panel.width > 34 * em ? 6 : 0.9) * em;
-  const count = Math.max(1, Math.floor((right(panel) - left - reserved) / cellWidth));
+  const space = panel.width - labelWidth - (panel.width > 34 * em ? 6.65 : 1.55) * em;
+  // Cells widen for names of one or two letters, and for longer ones as long as four cells fit.
+  const names = partition.replicas.flatMap(({ records }) => records.map(({ name = '' }) => name.length));
+  const cellWidth = Math.ceil(
+    Math.max(
+      Math.min(cellHeight, widest),
+      ...names.map((length) =>
+        Math.min(Math.min(length, isRoomy ? 10 : 5) * letter + edges, length > 2 ? Math.floor(space / 4) : space),
+      ),
+      hasWords ? (isRoomy ? 4.9 : 3.9) * smallText(em) : 0,
+      lengthOf(String(end), smallText(em), { mono: true }) + 0.7 * em,
+    ),
+  );
+  const count = Math.max(1, Math.floor(space / cellWidth));
+  // Where records are hidden, an ellipsis stands before the first cell.
+  const left =
+    panel.x +
+    0.65 * em +
+    (end - start > count ? Math.min(0.6 * em, Math.max(0, space - count * cellWidth) + 0.2 * em) : 0);
   // A long row moves on by several cells at once, so that most records land in a picture that stands still.
   const stride = Math.max(1, Math.floor(count / 3));
-  const first = start + Math.max(0, Math.ceil((end - start - count) / stride) * stride);
+  const strided = start + Math.max(0, Math.ceil((end - start - count) / stride) * stride);
+  // A record that the caption names stays in sight as long as the end of the log does.
+  const named = focus.flatMap((one) => (one.startsWith(`${partition.name}@`) ? Number(one.split('@')[1]) : []));
+  const first = Math.max(start, end - count, Math.min(strided, ...named));
   const x = (column: number) => left + Math.min(count, Math.max(0, column - first)) * cellWidth;
   return {
     first,
     cellWidth,
     cellHeight,
     text,
+    isInline,
+    letters: Math.floor((cellWidth - edges) / letter),
     top: above + (free - cellHeight) * 0.6,
     hasNotes,
     labelWidth,

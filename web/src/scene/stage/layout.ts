@@ -56,6 +56,8 @@ export interface StageLayout {
   height: number;
   /** Rows are so low that a broker's button stands beside its name. */
   flat: boolean;
+  /** In free play: the topic's controls, if there is room for them. */
+  topicBar: Rect | null;
   headings: Rect[];
   rows: RowPlace[];
   /** Around all rows. */
@@ -72,19 +74,22 @@ export const LEAST_TEXT = 14;
 const USUAL_WIDTH = 76;
 const LEAST_WIDTH = 21;
 const LEAST_PANEL = 17.5;
+/** Three partitions may be narrower, if that shows them all. */
+const LEAST_OF_THREE = 15;
 export const HEADING = 2.1;
+const TOPIC_BAR = 3.2;
 export const CLIENTS_HEIGHT = 3.2;
 
 const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
 
 function reservedOf(cast: Cast, width: number): Reserved {
-  const readers = cast.hasConsumers ? 8.7 : 0;
+  const readers = cast.hasConsumers ? 9.2 : 0;
   return { head: 0, foot: 0, aside: 0, body: 0, readers, ...cast.reserve?.(shapeOf(width), width) };
 }
 
 function footOf(shape: Shape, { live, canAct }: Cast): number {
   if (shape === 'wide') return 0;
-  if (!live || !canAct) return CLIENTS_HEIGHT + 1.2;
+  if (!live || !canAct) return CLIENTS_HEIGHT + 1.9;
   return CLIENTS_HEIGHT + (shape === 'narrow' ? 6.9 : 3.4);
 }
 
@@ -108,19 +113,23 @@ function heightFor(width: number, em: number, cast: Cast, row: number): number {
 
 const LEAST_ROW = 4.5;
 
+const topicBarOf = ({ live, canAct }: Cast): number => (live && canAct ? TOPIC_BAR : 0);
+
 /** The heights (px) that the stage needs and that it likes. They depend on the width alone, so they cannot feed back. */
 export function heightsFor({ width, text }: Room, cast: Cast): { least: number; liked: number } {
   const em = Math.max(LEAST_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / LEAST_WIDTH));
   return {
     least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW)),
-    liked: Math.ceil(heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.markLines ? 11 : 8.4)),
+    liked: Math.ceil(
+      heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.markLines ? 11 : 8.4) + topicBarOf(cast) * em,
+    ),
   };
 }
 
 /** As large as the reader wants or the room invites, but never so large that a log leaves the room. */
 function emFor({ width, height, text }: Room, cast: Cast): number {
   let em = Math.floor(Math.min(Math.max(text, Math.min(width / USUAL_WIDTH, height / 32)), width / LEAST_WIDTH));
-  while (em > LEAST_TEXT && heightFor(width, em, cast, LEAST_ROW + 1.5) > height) em -= 1;
+  while (em > LEAST_TEXT && heightFor(width, em, cast, LEAST_ROW + 1.5) + topicBarOf(cast) * em > height) em -= 1;
   return Math.max(LEAST_TEXT, em);
 }
 
@@ -130,7 +139,9 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const em = emFor(room, cast);
   const shape = shapeOf(width / em);
   const left = shape === 'wide' ? 14 * smallText(em) : 0;
-  const { head, foot, aside, readers } = reservedOf(cast, width / em);
+  const { foot, aside, readers, ...reserved } = reservedOf(cast, width / em);
+  const bar = heightFor(width, em, cast, LEAST_ROW) + topicBarOf(cast) * em <= height ? topicBarOf(cast) : 0;
+  const head = reserved.head + bar;
   const right = shape === 'wide' ? aside * em + readers * smallText(em) : 0;
   const body = {
     x: left,
@@ -149,7 +160,8 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const nameHeight = Math.max(inset, nameLineOf(shape, cast) * em);
 
   const logs = body.width - nameWidth;
-  const count = Math.max(1, Math.min(cast.partitions, MOST_PARTITIONS, Math.floor(logs / (LEAST_PANEL * em))));
+  const fitting = logs >= 3 * LEAST_OF_THREE * em ? 3 : Math.floor(logs / (LEAST_PANEL * em));
+  const count = Math.max(1, Math.min(cast.partitions, MOST_PARTITIONS, fitting));
   const headings = Array.from({ length: count }, (_, column) => ({
     x: left + nameWidth + (column * logs) / count,
     y: head * em,
@@ -168,12 +180,22 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
       })),
     };
   });
+  const barLeft = shape === 'narrow' ? 0 : left + Math.min(nameWidth, 10.2 * em);
   return {
     shape,
     em,
     width,
     height,
     flat,
+    topicBar:
+      bar === 0
+        ? null
+        : {
+            x: barLeft,
+            y: reserved.head * em,
+            width: width - barLeft,
+            height: (bar - (shape === 'narrow' ? 0 : 0.5)) * em,
+          },
     headings: shape === 'narrow' ? [{ x: 0, y: head * em, width, height: HEADING * em }] : headings,
     aside: aside * em,
     markLines: cast.markLines ?? 0,

@@ -7,7 +7,7 @@ import { endsOf, type Flight, type Glyph, glyphOf, isAnswer, messageLabel, messa
 import { type Route, route, trimmed } from '../route';
 import type { ArrowScene } from './arrows';
 import { LEAST_TEXT } from './layout';
-import type { PanelScene } from './replica';
+import { cellName, type PanelScene } from './replica';
 import { cellOf, panelOf, type Setting } from './setting';
 
 export interface MoverScene extends Flight {
@@ -16,6 +16,7 @@ export interface MoverScene extends Flight {
   glyph: Glyph;
   /** What stands on each record that it carries. */
   cargo: string[];
+  names: string[];
   cell: { width: number; height: number; text: number };
   /** Its records stay left of this. */
   edge: number;
@@ -153,17 +154,21 @@ export function moverOf(
   const base = message.kind === 'produce' ? null : (part?.baseOffset ?? null);
   const cargo = Array.from({ length: Math.min(count, MOST_CARGO) }, (_, index) => {
     if (index === MOST_CARGO - 1 && count > MOST_CARGO) return `+${count - index}`;
-    return base === null ? '•' : String(base + index);
+    const { name } = at === null ? { name: '' } : cellName(part?.names?.[index] ?? '', at.grid, layout.em);
+    return name || (base === null ? '•' : String(base + index));
   });
+  const longest = cargo.reduce((one, other) => (other.length > one.length ? other : one), '');
+  const size = at === null ? 0 : cellName(longest, at.grid, layout.em).size;
   return {
     key: `${message.key}|${at?.partition.name}`,
     message: message.key,
     glyph,
     cargo,
+    names: part?.names ?? [],
     cell: {
-      width: (at?.grid.cellWidth ?? 0) * scale,
+      width: (at?.grid.cellWidth ?? 0) * (longest.length > 2 ? 1 : scale),
       height: (at?.grid.cellHeight ?? 0) * scale,
-      text: Math.max(LEAST_TEXT, (at?.grid.text ?? 0) * scale),
+      text: Math.max(LEAST_TEXT, size * scale),
     },
     tone: at?.records.find(({ offset }) => offset === base)?.tone ?? at?.tone ?? 0,
     edge: at !== null && message.kind === 'fetch-answer' ? right(at.panel) : layout.width,

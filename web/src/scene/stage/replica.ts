@@ -9,8 +9,9 @@ import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import { lengthOf } from '../length';
 import { type RecordState, recordState, replicaSaid, roleOf } from '../replica';
-import type { Grid } from './grid';
+import { CELL_EDGES, type Grid, MONO, shortName } from './grid';
 import { smallText } from './layout';
+import { type SpanScene, spansOf } from './spans';
 import { hasSign } from './subjects';
 
 /** A replica and where it stands. */
@@ -23,8 +24,24 @@ export interface Placed {
   grid: Grid;
 }
 
-export interface RecordScene {
+/** Empty where a record has no name, or the cell no room for it. */
+export interface CellName {
+  name: string;
+  /** px. */
+  size: number;
+}
+
+export function cellName(full: string, { letters, text, cellWidth, isInline }: Grid, em: number): CellName {
+  const name = letters < Math.min(3, full.length) ? '' : shortName(full, letters);
+  const fitting = isInline ? 0 : Math.floor((cellWidth - CELL_EDGES) / (MONO * name.length));
+  return { name, size: Math.max(smallText(em), Math.min(text, fitting)) };
+}
+
+export interface RecordScene extends CellName {
   offset: number;
+  fullName: string | undefined;
+  mark: RecordView['mark'];
+  lit: boolean;
   tone: number;
   state: RecordState;
   doomed: boolean;
@@ -51,8 +68,11 @@ export interface PanelScene extends Placed {
   warns: boolean;
   lit: boolean;
   records: RecordScene[];
-  /** Offsets that were truncated a moment ago. */
-  cut: number[];
+  /** Earlier records are out of sight. */
+  hasEarlier: boolean;
+  /** Records that were truncated a moment ago. */
+  cut: (CellName & { offset: number })[];
+  spans: SpanScene[];
   /** Where the high watermark and the last stable offset stand, if they are in sight. */
   flag: number | null;
   stable: number | null;
@@ -68,16 +88,18 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
   const flag = inSight(highWatermark);
   const stable = inSight(lastStableOffset) === flag ? null : inSight(lastStableOffset);
   const cut = cutOffsets(frame, placed).filter((offset) => offset >= window.first);
-  const tail = tailNote(frame, placed, records, cut);
+  const tail = tailNote(placed, records, cut);
   const note = stable === null ? logNote(frame, placed, flag, em) : noteAt(placed, [text.lastStable], stable, em);
   // Two notes share the line only where the first ends before the second begins.
   const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
+  const spans = spansOf(frame, placed, notes.length === 0, em);
   const role = roleWords(replica, broker);
   // Arrows run up and down right after the end of the log.
   const free = window.x(replica.logEndOffset) - window.x(window.first);
   const isCrossed = free < lengthOf(`${role} · ${text.membership.in}`, smallText(em));
   const isUnlabelled = replica.role === 'leader' && highWatermark !== null && note === null;
   const marks = [
+    ...spans.flatMap(({ words, labelX }) => (labelX === null ? words : [])),
     ...marksOf(frame, replica).filter((mark) => !isCrossed || mark !== text.membership.in),
     ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
     ...(window.hasNotes ? [] : notes.map(({ words }) => words)),
@@ -91,17 +113,26 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
     warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
     lit: replica.role === 'follower' && hasSign(frame, 'followers'),
     records: records.map((record) => ({
+      ...cellName(record.name ?? '', window, em),
       offset: record.offset,
+      fullName: record.name,
+      mark: record.mark,
+      lit: frame.focus.includes(`${partition.name}@${record.offset}`),
       tone: record.epoch % epochTones,
       state: recordState(record),
-      doomed: record.diverges,
+      doomed: record.diverges || record.mark === 'lost',
       said: boardText.recordSaid(record),
     })),
-    cut,
+    hasEarlier: replica.logStartOffset < Math.min(window.first, replica.logEndOffset),
+    cut: cut.map((offset) => ({
+      offset,
+      ...cellName(partition.lost?.findLast((lost) => lost.offset === offset)?.name ?? '', window, em),
+    })),
+    spans,
     flag,
     stable,
     notes: window.hasNotes ? notes : [],
-    said: replicaSaid(frame, partition, replica, broker),
+    said: [replicaSaid(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(' '),
   };
 }
 
@@ -149,23 +180,22 @@ function logNote({ live }: Frame, placed: Placed, flag: number | null, em: numbe
 
 /** What is in danger at the end of a log. */
 function tailNote(
-  { lost }: Frame,
   { partition, replica, grid }: Placed,
   records: readonly RecordView[],
   cut: readonly number[],
 ): Note | null {
   const note = (words: string, offset: number) => ({
-    words: grid.hasNotes ? words : `${offset} ${words}`,
+    words: grid.hasNotes
+      ? words
+      : `${records.find((one) => one.offset === offset)?.name ?? `offset ${offset}`} ${words}`,
     x: grid.x(offset),
     ends: false,
     warns: true,
   });
   const isRecord = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
-  const holds = (one: RecordView) => (batch: Frame['lost'][number]) =>
-    one.producer === batch.producer && one.n >= batch.first && one.n < batch.first + batch.count;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
-  const doomed = records.find(({ diverges }) => diverges);
-  if (doomed !== undefined) return note(lost.some(holds(doomed)) ? text.lost : text.diverges, doomed.offset);
+  const doomed = records.find(({ diverges, mark }) => diverges || mark === 'lost');
+  if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : text.diverges, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
   const alone = records.find((record) => !elsewhere.some(isRecord(record)));

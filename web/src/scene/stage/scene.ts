@@ -120,7 +120,7 @@ export function composeStage<Clients extends ClientsScene>(
       if (replica === undefined) return null;
       return panelScene(
         frame,
-        { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout) },
+        { partition, replica, broker, row, panel, grid: gridOf(partition, panel, layout, frame.focus) },
         layout.em,
       );
     });
@@ -128,7 +128,7 @@ export function composeStage<Clients extends ClientsScene>(
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
-  const clients = placeClients(frame, layout, cards);
+  const clients = placeClients(frame, layout, cards, names);
   const setting = { frame, layout, panels, clients, cards };
   const arrows = arrowsOf(setting);
   const all = allPartitions(frame);
@@ -151,17 +151,14 @@ export function composeStage<Clients extends ClientsScene>(
 
 function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: boolean): HeadingScene {
   const members = partition.isr.toSorted((a, b) => a - b);
-  const warning =
-    partition.leader === null
-      ? boardText.noLeader
-      : partition.underMinIsr
-        ? text.needed(partition.effectiveMinInsyncReplicas)
-        : '';
-  const [long = '', short = ''] = [text.isr(members), boardText.isr(members)].map((words) =>
-    warning === '' ? words : `${words} · ${warning}`,
-  );
+  const { leader, underMinIsr, effectiveMinInsyncReplicas: needed } = partition;
+  const wordings = text.isr(members).map((words, index) => {
+    const warning = leader === null ? boardText.noLeader : underMinIsr && text.tooFew(needed)[index];
+    return [members.length === 0 ? text.isr([])[1] : words, warning].filter(Boolean).join(' · ');
+  });
   const room = rect.width - (hasMore ? 5.5 : 2) * em - lengthOf(partition.name, smallText(em), { mono: true });
-  return { partition, rect, facts: lengthOf(long, smallText(em)) < room ? long : short, warns: warning !== '' };
+  const facts = wordings.find((words) => lengthOf(words, smallText(em)) < room) ?? wordings.at(-1) ?? '';
+  return { partition, rect, facts, warns: leader === null || underMinIsr };
 }
 
 export const verbFor = (state: ProcessState): RowScene['verb'] =>

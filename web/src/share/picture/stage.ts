@@ -94,17 +94,32 @@ class StagePen {
     const [ink, warning] = [this.colour('ink'), this.colour('warning')];
     return [
       this.#box(panel, 11, groundOf(scene), replica.standing === 'leads' ? `epoch-${scene.tone}` : 'raised'),
-      ...records.flatMap(({ offset, tone, state, doomed, nature, word }) =>
+      ...records.flatMap(({ name, offset, tone, state, doomed, nature, word }) =>
         this.#record(
-          [String(offset), word ?? (nature === 'aborted' ? nature : '')],
+          [name, String(offset), word ?? (nature === 'aborted' ? nature : '')],
           cell(grid.x(offset)),
           doomed ? 'error' : state === 'unknown' ? 'quiet' : `epoch-${tone}`,
           state === 'below' && !doomed,
         ),
       ),
-      ...scene.cut.flatMap((offset, i) =>
-        this.#record(String(offset), cell(grid.x(scene.cut[0] ?? 0) + i * grid.cellWidth), 'error', false),
+      ...scene.cut.flatMap(({ name, offset }, i) =>
+        this.#record(
+          [name, String(offset)],
+          cell(grid.x(scene.cut[0]?.offset ?? 0) + i * grid.cellWidth),
+          'error',
+          false,
+        ),
       ),
+      ...(scene.hasEarlier ? [this.#text('…', { x: panel.x + 4, y: top + grid.cellHeight / 2 }, {})] : []),
+      ...scene.spans.flatMap(({ kind, words, x, width, labelX }) => {
+        const [y, side] = kind === 'behind' ? [top + grid.cellHeight, 1] : [top, -1];
+        const fill = kind === 'lag' ? 'ink' : kind === 'behind' ? 'warning' : 'error';
+        const d = `M${round(x + 2)} ${round(y)}v${4 * side}h${round(width - 4)}v${-4 * side}`;
+        return [
+          ...(width === 0 ? [] : [element('path', { d, fill: 'none', stroke: this.colour(fill), 'stroke-width': 2 })]),
+          ...(labelX === null ? [] : [this.#text(words, { x: labelX, y: y + 13 * side }, { fill })]),
+        ];
+      }),
       ...(stable === null ? [] : [element('path', { d: pole(stable), stroke: warning, 'stroke-width': 3, ...DASHED })]),
       ...(flag === null
         ? []
@@ -183,9 +198,15 @@ class StagePen {
     ];
   }
 
-  client({ kind, name, lines, rect }: StageScene['clients'][number]): Markup[] {
+  client({ kind, name, lines, list = [], rect }: StageScene['clients'][number]): Markup[] {
     const [x, anchor] = kind === 'consumer' ? [right(rect) - 8, 'end' as const] : [rect.x + 8, 'start' as const];
-    const rows = kind === 'controller' ? [[name, ...lines].join(' ')] : [name, lines.join(' · ')];
+    const rows =
+      kind === 'controller'
+        ? [[name, ...lines].join(' ')]
+        : [
+            [name, ...lines].join(' · '),
+            ...list.map(({ records, words }) => [...records.map((one) => one.name), words].join(' ')),
+          ];
     return rows.map((words, i) => {
       const look = i === 0 ? { fill: 'ink', bold: true } : {};
       return this.#text(
@@ -250,7 +271,11 @@ class StagePen {
       ...rows.map((row, i) =>
         rows.length === 1
           ? this.#text(row, { x, y }, { fill, size: TEXT, bold: true, anchor: 'middle' })
-          : this.#text(cut(row, cell.width, SMALL), { x, y: y + (i - 0.5) * TEXT }, { fill, anchor: 'middle' }),
+          : this.#text(
+              cut(row, cell.width, SMALL),
+              { x, y: y + (i - (rows.length - 1) / 2) * TEXT },
+              { fill, bold: i === 0, anchor: 'middle' },
+            ),
       ),
     ];
   }

@@ -93,8 +93,7 @@ impl Scene<'_> {
     /// Everything that is wrong or missing.
     pub fn problems(&self) -> Vec<String> {
         let mut problems = Vec::new();
-        let outcome = self.narration.outcome.iter().map(|outcome| &outcome.words);
-        for message in headline(self.narration).into_iter().chain(&self.narration.text).chain(outcome) {
+        for message in headline(self.narration).into_iter().chain(&self.narration.text) {
             if self.holds(message) != Some(true) {
                 problems.push(format!("false: {message:?}"));
             }
@@ -265,11 +264,13 @@ impl Scene<'_> {
             "elected-last-known" => elected_as("last-known-leader"),
             "elected-preferred" => elected_as("preferred"),
             "nothing-lost" => {
+                let start = |(_, log): (_, &replication::log::log::Log)| log.log_start_offset().0;
+                let start = self.cluster().logs(self.partition()?.0).into_iter().map(start).max()?;
+                let is_deleted = |offset| offset < start;
                 let is_kept = |row: &LedgerRow| {
                     row.partition != self.narration.partition
                         || row.committed_at.is_none()
-                        || row.fate == Fate::Lost
-                        || row.places.iter().any(|it| it.holds)
+                        || row.places.iter().any(|it| it.holds || is_deleted(it.offset))
                 };
                 self.lost.iter().all(|row| row.partition != self.narration.partition)
                     && self.ledger.rows.iter().all(is_kept)
@@ -331,8 +332,8 @@ impl Scene<'_> {
 
     /// The ledger's row of the user's record.
     fn row(&self) -> Option<&LedgerRow> {
-        let outcome = self.narration.outcome.as_ref()?;
-        self.ledger.rows.iter().find(|row| (&row.producer, row.n) == (&outcome.producer, outcome.n))
+        let record = self.narration.record.as_ref()?;
+        self.ledger.rows.iter().find(|row| (&row.producer, row.n) == (&record.producer, record.n))
     }
 
     /// Where the logs of a partition hold the user's record, found by reading them.
@@ -351,7 +352,7 @@ impl Scene<'_> {
 
     fn of_record(&self, message: &Message) -> Option<Verdict> {
         let cluster = self.cluster();
-        let (offset, told) = (number(message, "offset"), || Some(&self.row()?.told));
+        let told = || Some(&self.row()?.told);
         if word(message, "acks").is_some()
             && !matches!(short_id(message), "never-finds-out" | "produce" | "produce-text" | "add-producer")
             && word(message, "acks")? != self.row()?.acks
@@ -366,22 +367,28 @@ impl Scene<'_> {
         };
         let is_told_success = || Some(matches!(told()?, Told::Acknowledged { .. } | Told::Unasked { .. }));
         let is_untold = || Some(*told()? == Told::Nothing);
-        let is_at_offset = || Some(self.row()?.places.iter().any(|place| Some(place.offset) == offset));
+        let is_named = || Some(self.row()?.name == word(message, "name")?);
+        let at_leader = || Some(self.copies()?.iter().filter(|(broker, _)| Some(*broker) == leader()).count());
+        let is_idempotent = || match &cluster.slot(self.process(&self.row()?.producer)?)?.config.process {
+            replication::base::config::ProcessConfig::Producer(config) => {
+                Some(config.enable_idempotence && self.row()?.acks == "all")
+            }
+            _ => None,
+        };
         let refused = |error: Option<&str>| {
             let producer = self.row().map(|row| row.producer.clone());
             let own = |fact: &&Fact| fact.kind == "produce-refused" && fact.node == producer;
             self.facts.iter().copied().filter(own).any(|fact| error.is_none_or(|error| fact.reasons == [error]))
         };
         Some(Verdict::Is(match short_id(message) {
-            "safe" | "safe-now" => is_committed()? && is_at_offset()?,
+            "safe" | "safe-now" => is_committed()? && is_named()?,
             "safe-why" => {
                 word(message, "everywhere")? == "false"
                     || self.partition()?.1.isr.iter().all(|it| holders().unwrap().contains(it))
             }
-            "not-safe-yet" => is_committed() == Some(false) && is_at_offset()?,
+            "not-safe-yet" => is_committed() == Some(false) && is_named()?,
             "holders" => {
-                Vec::from_iter(holders()?.iter().map(|it| it.0.to_string())) == words(message, "brokers")
-                    && is_at_offset()?
+                Vec::from_iter(holders()?.iter().map(|it| it.0.to_string())) == words(message, "brokers") && is_named()?
             }
             "not-at-leader" => leader().is_none_or(|leader| !holders().unwrap().contains(&leader)),
             "undecided" => {
@@ -391,21 +398,22 @@ impl Scene<'_> {
                     && !holders()?.is_empty()
             }
             "no-leader-for-record" => self.partition()?.1.leader.is_none_or(|leader| self.is_down(leader)),
-            "refused" | "outcome-refused" => {
-                refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && is_untold()?
-            }
+            "refused" => refused(Some("NOT_ENOUGH_REPLICAS")) && self.row()?.places.is_empty() && is_untold()?,
             "turned-away" => refused(None),
             "send-failed" => matches!(told()?, Told::Failed { .. }),
             "gave-up" => matches!(told()?, Told::TimedOut { .. }),
-            "outcome-failed" => !is_told_success()? && !is_untold()?,
-            "keeps-trying" | "outcome-waiting" => is_untold()?,
+            "keeps-trying" => is_untold()?,
             "still-has-it" => is_untold()? && cluster.node(self.process(&self.row()?.producer)?).is_some(),
             "waits-for" => self.row()?.places.iter().all(|place| !place.holds),
             "waits-for-followers" => is_untold()? && self.row()?.acks == "all",
             "answers-at-once" => is_untold()? && self.row()?.acks == "1",
             "sent-once" => is_told_success()?,
-            "outcome-done" => is_told_success()? && !self.lost.contains(&self.row()?),
-            "outcome-believes" => is_told_success()? && self.row()?.fate == Fate::Lost,
+            "duplicate" => at_leader()? as i64 == number(message, "count")? && is_named()?,
+            "duplicate-why" => self.row()?.attempts > 1 && !is_idempotent()?,
+            "resent" => is_committed()? && is_untold()? && is_named()?,
+            "resent-why" => self.row()?.attempts > 1,
+            "written-once" => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
+            "written-once-why" => is_idempotent()?,
             "at-risk" | "done-without-copy" => is_told_success()? && holders()? == [leader()?].into(),
             "leader-obstacle" | "follower-obstacle" => {
                 let broker = BrokerId(number(message, "broker")? as i32);
@@ -445,9 +453,7 @@ impl Scene<'_> {
     fn of_loss(&self, message: &Message) -> Option<Verdict> {
         let here = Vec::from_iter(self.lost.iter().filter(|row| row.partition == self.narration.partition));
         Some(Verdict::Is(match short_id(message) {
-            "record-lost" => {
-                here.len() == 1 && here[0].places.last().map(|place| place.offset) == number(message, "offset")
-            }
+            "record-lost" => here.len() == 1 && Some(&here[0].name) == word(message, "name").as_ref(),
             "records-lost" => here.len() as i64 == number(message, "records")?,
             "only-it-had" => here.iter().any(|row| had_it(row) == [number(message, "broker").unwrap() as i32].into()),
             "never-finds-out" => here.iter().any(|row| {

@@ -83,10 +83,10 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
     assert_eq!(narrate(&mut user.view, Audience::Page), None);
     user.does("produce orders value=v", 3).saw(&[
         "Your record sets out for the leader. | With acks=all the producer waits for every copy in sync.",
-        "Only broker 1 has record 6. | With acks=all the producer waits until the followers have fetched it.",
-        "Brokers 1 and 2 have record 6. | A follower tells the leader that it has a record by fetching the next one.",
-        "Brokers 1, 2 and 3 have record 6. | A follower tells the leader that it has a record by fetching the next one.",
-        "Record 6 is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
+        "Only broker 1 has record G. | With acks=all the producer waits until the followers have fetched it.",
+        "Brokers 1 and 2 have record G. | A follower tells the leader that it has a record by fetching the next one.",
+        "Brokers 1, 2 and 3 have record G. | A follower tells the leader that it has a record by fetching the next one.",
+        "Record G is safe. | Every copy in sync has it, so the high watermark has moved past it and consumers may read it.",
     ]);
     user.follows("crash the leader", 12).saw(&[
         CRASHED_LEADER,
@@ -99,12 +99,11 @@ fn the_suggestions_lead_through_a_failover_a_loss_and_a_refusal() {
         "Broker 1 is in sync again. | Broker 2 keeps leading.",
     ]);
     user.follows("risk a record with acks=1", 5).ends_with(
-        "Only broker 2 has record 7. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
+        "Only broker 2 has record H. | With acks=1 the producer is done. If this broker crashes now, the record is lost.",
     );
     user.follows("crash the leader now", 12).ends_with(
-        "Broker 1 leads now. Record 7 is lost. | Only broker 2 had it. The producer was told success (acks=1), and never finds out.",
+        "Broker 1 leads now. Record H is lost. | Only broker 2 had it. The producer was told success (acks=1), and never finds out.",
     );
-    assert_eq!(english(&[user.narration().outcome.unwrap().words]), "acks=1: believes record 7 is stored.");
     user.follows("start broker 2 again", 5)
         .ends_with("Broker 2 is in sync again. | What only it had is gone for good.");
     assert!(user.captions.iter().any(|caption| caption.starts_with("Broker 2 cuts off what only it had.")));
@@ -155,7 +154,7 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
     {
         let mut user = User::new();
         user.does(fault, 0).does("produce orders value=v", 50).ends_with(
-            "Record 6 is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
+            "Record G is safe. | The leader took broker 3 out of the ISR, after 30 s without catching up (replica.lag.time.max.ms).",
         );
         let wait = format!("The leader waits for broker 3, {obstacle}. A follower that has not caught up for 30 s");
         assert!(user.captions.iter().any(|caption| caption.contains(&wait)), "{:#?}", user.captions);
@@ -167,7 +166,7 @@ fn time_waits_for_the_reader_only_until_a_record_has_been_lost() {
     let mut user = User::new();
     assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
     user.follows("crash the leader now", 12).does("produce orders value=v from=producer-acks-1", 3);
-    user.ends_with("Record 6 is safe.");
+    user.ends_with("Record H is safe.");
 }
 
 #[test]
@@ -188,12 +187,29 @@ fn a_command_of_kafka_is_told_like_the_story_command_that_does_the_same() {
 }
 
 #[test]
+fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
+    User::new()
+        .does("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5)
+        .ends_with("Record G is in the log twice.");
+    User::new()
+        .does("lose b1>producer\nproduce orders value=v", 5)
+        .ends_with("Record G was sent again, and written once.");
+}
+
+#[test]
+fn healing_is_told_as_healing_although_the_connection_is_slowed_again() {
+    let mut user = User::new();
+    user.does("cut b3-b1", 1).does("heal b3-b1\nslow b3-b1 by=180ms", 1);
+    assert!(user.captions[0].contains("heal"), "{:#?}", user.captions);
+}
+
+#[test]
 fn neither_retention_nor_a_move_is_told_as_a_loss() {
     let mut user = User::new();
     for line in ["retention b1 orders-0 below=2", "reassign orders-0 replicas=2,3", "reassign orders-0 replicas=3"] {
         user.does(line, 3);
         assert!(user.captions.iter().all(|caption| !caption.contains("lost. |")), "{:#?}", user.captions);
-        assert_eq!(user.narration().lost, []);
+        assert_eq!(user.view.ledger(0).counts.lost, 0);
     }
 }
 

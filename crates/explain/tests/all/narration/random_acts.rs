@@ -204,6 +204,7 @@ fn works(mut view: SessionView, position: u64, suggestion: &Suggestion) -> bool 
         "try-crash" => saw(MomentKind::LeaderChanged),
         "try-crash-followers" => saw(MomentKind::IsrChanged),
         "try-send" => saw(MomentKind::HighWatermarkMoved),
+        "try-send-to-copy" => saw(MomentKind::Appended),
         "try-risk" => saw(MomentKind::Acknowledged),
         "try-send-all" => saw(MomentKind::ProduceRefused),
         "try-commit" => {

@@ -6,9 +6,8 @@ import { boardText } from '../../../text/board';
 import { transactionText as text } from '../../../text/group_stage';
 import type { Frame } from '../../frame';
 import { bottom, type Rect } from '../../geometry';
-import { lengthOf } from '../../length';
-import { CLIENT, type ClientScene, type ClientsScene, clientsScene, doorOf } from '../clients';
-import { type StageLayout, smallText } from '../layout';
+import { CLIENT, type Client, type ClientScene, type ClientsScene, clientsScene, doorOf } from '../clients';
+import type { StageLayout } from '../layout';
 import { type GroupScene, groupScenes, groupsOnStage } from './groups';
 
 type Verb = keyof typeof text.verbs;
@@ -26,7 +25,12 @@ const verbsIn: Partial<Record<NonNullable<TransactionView['state']>, readonly Ve
 /** In em. */
 const BUTTONS = 3.4;
 
-export function extendedClients(frame: Frame, layout: StageLayout, cards: ReadonlyMap<string, Rect>): ExtendedClients {
+export function extendedClients(
+  frame: Frame,
+  layout: StageLayout,
+  cards: ReadonlyMap<string, Rect>,
+  partitions: readonly string[],
+): ExtendedClients {
   const { board } = frame;
   const { body, em, shape } = layout;
   const members = groupsOnStage(board).flatMap((group) => group.members.map(({ node }) => node));
@@ -37,11 +41,20 @@ export function extendedClients(frame: Frame, layout: StageLayout, cards: Readon
     { ...frame, board: { ...board, consumers } },
     shape === 'wide' ? layout : { ...layout, body: { ...body, height: Math.max(body.height, taken - body.y) } },
     cards,
-    taken,
+    partitions,
+    {
+      taken,
+      reword: (client) => withState(board, client),
+      buttons:
+        shape === 'wide' && frame.canAct
+          ? BUTTONS * em * board.producers.filter(({ transaction }) => transaction).length
+          : 0,
+    },
   );
-  const worded = plain.clients.map((client) => withState(board, client, em));
   const { placed, buttons } =
-    shape === 'wide' && frame.canAct ? withButtons(frame, layout, worded, plain.send) : { placed: worded, buttons: [] };
+    shape === 'wide' && frame.canAct
+      ? withButtons(frame, layout, plain.clients, plain.send)
+      : { placed: plain.clients, buttons: [] };
   const clients = [...placed, ...groups.flatMap((group) => group.members)];
   const door = (node: string) => {
     const client = clients.find((one) => one.node === node);
@@ -50,12 +63,12 @@ export function extendedClients(frame: Frame, layout: StageLayout, cards: Readon
   return { ...plain, clients, door, groups, buttons };
 }
 
-function withState({ producers, consumers }: Board, client: ClientScene, em: number): ClientScene {
+function withState({ producers, consumers }: Board, client: Client): Client {
   const producer = producers.find(({ node }) => node === client.node);
   const consumer = consumers.find(({ node }) => node === client.node);
   const state = (producer ?? consumer)?.state;
   if (state !== undefined) return { ...client, lines: [boardText.state[state]], look: 'down' };
-  if (consumer?.isolation === 'read_committed' && client.rect.width > lengthOf(consumer.isolation, smallText(em)) + em)
+  if (consumer?.isolation === 'read_committed')
     return { ...client, lines: [consumer.isolation, ...client.lines.filter((line) => line !== client.kind)] };
   const transaction = producer?.transaction;
   if (transaction?.state == null) return client;

@@ -68,9 +68,7 @@ export function extendedScene(frame: Frame, room: Room): ExtendedScene {
   const quorum = board.quorum === undefined ? null : quorumScene(frame, board.quorum, plain.layout, plain.rows);
   const marks: MarkScene[] = [];
   const rows = plain.rows.map((row) => {
-    const replicas = row.replicas.map((panel) =>
-      panel === null ? null : marked(board, withWords(frame, panel, em), em),
-    );
+    const replicas = row.replicas.map((panel) => (panel === null ? null : marked(board, withWords(panel, em), em)));
     marks.push(...replicas.flatMap((one) => one?.marks ?? []));
     // One process is one card.
     const half =

@@ -1,0 +1,168 @@
+//! What a record is called on the stage and in captions: its key, or a letter if it has none.
+//!
+//! Letters are given in the order of the acts that send, so a record keeps its name whatever happens later.
+
+use replication::base::id::{ClientId, RecordId};
+use replication::log::record::Record;
+use replication::message::Request;
+use replication::message::application::{Command, RecordToSend};
+use simulation::act::{Act, Operation};
+use simulation::feed::Feed;
+use simulation::history::History;
+use simulation::ledger::places;
+use simulation::world::World;
+
+use crate::record_status::record_at;
+
+/// Characters of a key that make a name.
+const LONGEST: usize = 24;
+
+/// The records of one act.
+#[derive(Debug)]
+struct Series<'a> {
+    producer: ClientId,
+    source: Source<'a>,
+    /// The position of the act.
+    position: u64,
+    /// The number of records without a key in earlier acts.
+    first_letter: u64,
+}
+
+#[derive(Debug)]
+enum Source<'a> {
+    Send(&'a [RecordToSend]),
+    Raw(&'a [Record]),
+    Feed(&'a Feed),
+}
+
+#[derive(Debug)]
+pub struct Names<'a> {
+    world: &'a World,
+    series: Vec<Series<'a>>,
+}
+
+impl Source<'_> {
+    /// The first `RecordId::n`. A feed's records get theirs only when they are due.
+    fn first(&self) -> Option<u64> {
+        match self {
+            Source::Send(records) => records.first().map(|record| record.id.n.into()),
+            Source::Raw(records) => records.first().map(|record| record.id.n.into()),
+            Source::Feed(_) => None,
+        }
+    }
+
+    fn count(&self) -> u64 {
+        match self {
+            Source::Send(records) => records.len() as u64,
+            Source::Raw(records) => records.len() as u64,
+            Source::Feed(feed) => feed.left,
+        }
+    }
+
+    fn key(&self, id: RecordId, index: u64) -> Option<String> {
+        let key = match self {
+            Source::Send(records) => records.get(index as usize).and_then(|it| it.payload.key_of(it.id)),
+            Source::Raw(records) => records.get(index as usize).and_then(Record::key),
+            Source::Feed(feed) => {
+                let mut payload = feed.payload.clone();
+                payload.renumber(id, feed.next.saturating_add_unsigned(index));
+                payload.key_of(id)
+            }
+        };
+        key.as_deref().and_then(from_key)
+    }
+}
+
+impl<'a> Names<'a> {
+    /// Of the records sent up to the history's position.
+    pub fn new(history: &'a History) -> Self {
+        let (mut series, mut letters) = (Vec::new(), 0);
+        for (position, choice) in history.choices().range(..history.position()) {
+            let mut add = |producer, source: Source<'a>| {
+                let has_keys = source.key(RecordId { producer, n: 0 }, 0).is_some();
+                let first_letter = letters;
+                letters += if has_keys { 0 } else { source.count() };
+                series.push(Series { producer, source, position: *position, first_letter });
+            };
+            match &choice.act {
+                Act::Operate(Operation::Feed { client, feed }) => add(*client, Source::Feed(feed)),
+                Act::Operate(Operation::Command { client, command: Command::Send { records, .. } }) => {
+                    add(*client, Source::Send(records));
+                }
+                Act::Operate(Operation::Command { client, command: Command::Request { request, .. } }) => {
+                    if let Request::Produce(produce) = &**request {
+                        produce.batches.iter().for_each(|(_, batch)| add(*client, Source::Raw(&batch.records)));
+                    }
+                }
+                _ => {}
+            }
+        }
+        Names { world: history.world(), series }
+    }
+
+    /// The series of a record and its index in there. Feeds share the numbers that the other series leave, one feed
+    /// after the other.
+    fn find(&self, id: RecordId) -> Option<(&Series<'a>, u64)> {
+        let own = self.series.iter().filter(|series| series.producer == id.producer);
+        let mut index = u64::from(id.n);
+        for series in own.clone().rev() {
+            match series.source.first().and_then(|first| u64::from(id.n).checked_sub(first)) {
+                Some(within) if within < series.source.count() => return Some((series, within)),
+                Some(_) => index = index.saturating_sub(series.source.count()),
+                None => {}
+            }
+        }
+        own.filter(|series| series.source.first().is_none()).find_map(|series| {
+            let found = (index < series.source.count()).then_some((series, index));
+            index = index.saturating_sub(series.source.count());
+            found
+        })
+    }
+
+    /// The position of the act that sent a record.
+    pub fn sent_by_act(&self, id: RecordId) -> u64 {
+        self.find(id).map_or(0, |(series, _)| series.position)
+    }
+
+    /// `None` for markers and coordinators' records.
+    pub fn of_record(&self, record: &Record) -> Option<String> {
+        self.with_key(record.id, record.key().as_deref())
+    }
+
+    pub fn with_key(&self, id: RecordId, key: Option<&str>) -> Option<String> {
+        if id == RecordId::CONTROL {
+            return None;
+        }
+        key.and_then(from_key).or_else(|| self.find(id).map(|(series, index)| letters(series.first_letter + index)))
+    }
+
+    /// Also of a record that no log holds.
+    pub fn of(&self, id: RecordId) -> String {
+        let Some((series, index)) = self.find(id) else { return String::new() };
+        // Two feeds of one producer can interleave. Then only the record itself has the right key.
+        let stored = || {
+            let batch = self.world.ghosts.record(id)?.1.filter(|_| series.source.first().is_none())?;
+            let (partition, after_first) = (batch.partition?, i64::from(id.n - batch.first.n));
+            places(&batch).find_map(|at| record_at(self.world, partition, at.base_offset + after_first, at.epoch))
+        };
+        stored()
+            .and_then(|(_, record)| self.of_record(record))
+            .or_else(|| series.source.key(id, index))
+            .unwrap_or_else(|| letters(series.first_letter + index))
+    }
+}
+
+fn from_key(key: &str) -> Option<String> {
+    match key.char_indices().nth(LONGEST) {
+        _ if key.trim().is_empty() => None,
+        Some((end, _)) => Some(format!("{}…", &key[..end])),
+        None => Some(key.into()),
+    }
+}
+
+/// A to Z, then AA, AB and so on, like the columns of a spreadsheet.
+fn letters(number: u64) -> String {
+    let mut name = if number < 26 { String::new() } else { letters(number / 26 - 1) };
+    name.push(char::from(b'A' + (number % 26) as u8));
+    name
+}

@@ -1,0 +1,257 @@
+//! Adds the ledger's facts to a board: the names of records, what producers were told, what consumers have read, and which
+//! records are lost, duplicated or reordered.
+
+use std::borrow::Cow;
+
+use replication::base::config::ProcessConfig;
+use replication::base::epoch::LeaderEpoch;
+use replication::base::id::{BrokerId, ClientId, NodeId, RecordId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::base::sort::sort_by_key;
+use replication::log::log::Log;
+use replication::log::record::Record;
+use replication::log::record_batch::RecordBatch;
+use simulation::ghost::{Append, BatchGhost, Outcome, Sender};
+use simulation::history::History;
+use simulation::ledger::{Fate, Ledger, places};
+use simulation::names::send_error;
+use simulation::world::World;
+
+use crate::board::*;
+use crate::consequence::fate;
+use crate::name;
+use crate::record_name::Names;
+use crate::time::Clock;
+
+/// A client lists so many of its newest records, and at most so many older ones that are marked.
+const LISTED: usize = 8;
+/// These limits keep the cost of a board independent of the length of the run: the batches of each producer and the
+/// records of each consumer that are searched for marks, and the batches that may have overtaken a retried one.
+const SEARCHED_BATCHES: usize = 256;
+const SEARCHED_READS: usize = 64;
+const OVERTAKING: usize = 16;
+
+/// Logs and reads are annotated only for the partitions that have records on the board.
+pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
+    let world = history.world();
+    let cluster = &world.cluster;
+    let reading = Reading { world, ledger: Ledger::new(world, history.track()), names: Names::new(history), clock };
+    let mut lost = Vec::new();
+    for (client, sender) in &world.ghosts.senders {
+        let marked = reading.marked_batches(sender);
+        if let Some(view) = board.producers.iter_mut().find(|it| cluster.client_named(&it.node) == Some(*client)) {
+            view.told = Some(reading.told(*client, sender, &marked));
+        } else if cluster
+            .slot(NodeId::Client(*client))
+            .is_some_and(|it| !matches!(it.config.process, ProcessConfig::Producer(_)))
+        {
+            let node = name::node(cluster, NodeId::Client(*client));
+            board
+                .raw_clients
+                .get_or_insert_default()
+                .push(RawClientView { node, told: reading.told(*client, sender, &marked) });
+        }
+        lost.extend(marked.into_iter().filter(|(_, mark)| *mark == RecordMark::Lost).map(|(batch, _)| batch));
+    }
+    for partition in &mut board.partitions {
+        let id = cluster.partition_named(&partition.topic, partition.partition);
+        let Some(id) = id.filter(|_| partition.is_open) else { continue };
+        for replica in &mut partition.replicas {
+            let Some(log) = cluster.log(BrokerId(replica.broker), id) else { continue };
+            for record in &mut replica.records {
+                record.name = reading.names.with_key(record.id, record.key.as_deref());
+                record.mark = reading.mark_in(log, record.id, record.diverges || partition.leader.is_none());
+            }
+        }
+        let lost = lost_records(&lost, id);
+        let view =
+            |(record, offset, _): &LostRecord| LostRecordView { name: reading.names.of(*record), offset: offset.0 };
+        partition.lost = Some(lost.iter().map(view).collect());
+        for consumer in &mut board.consumers {
+            let Some(client) = cluster.client_named(&consumer.node) else { continue };
+            consumer.read.get_or_insert_default().extend(reading.read(client, id, &partition.name, &lost));
+        }
+    }
+    for part in board.messages.iter_mut().flat_map(|message| &mut message.parts).filter(|part| part.records > 0) {
+        part.names =
+            Some(part.first_records.iter().map(|it| reading.names.of_record(it).unwrap_or_default()).collect());
+    }
+}
+
+/// A record that a log holds or once held, with its batch.
+pub fn record_at(
+    world: &World,
+    partition: TopicPartition,
+    offset: Offset,
+    epoch: LeaderEpoch,
+) -> Option<(&RecordBatch, &Record)> {
+    let held = world.cluster.brokers().filter_map(|(_, slot)| slot.disk.log(partition)?.batch_at(offset));
+    let losses = world.ghosts.losses.iter().filter(|loss| loss.partition == partition);
+    let removed =
+        losses.filter_map(|loss| loss.batches.get(loss.batches.partition_point(|it| it.next_offset() <= offset)));
+    held.chain(removed).filter(|batch| batch.leader_epoch == epoch).find_map(|batch| {
+        let index = usize::try_from(offset.0 - batch.base_offset.0).ok()?;
+        Some((&**batch, batch.records.get(index)?))
+    })
+}
+
+/// With the offset and the epoch at which a leader appended it last.
+type LostRecord = (RecordId, Offset, LeaderEpoch);
+
+/// The last few by offset. A record that no leader ever appended has no place in a log.
+fn lost_records(lost: &[Cow<'_, BatchGhost>], partition: TopicPartition) -> Vec<LostRecord> {
+    let mut all = Vec::new();
+    for batch in lost.iter().filter(|batch| batch.partition == Some(partition)) {
+        let Some(place) = places(batch).next_back() else { continue };
+        for index in batch.records.saturating_sub(LISTED as u32)..batch.records {
+            let id = RecordId { n: batch.first.n + index, ..batch.first };
+            all.push((id, place.base_offset + i64::from(index), place.epoch));
+        }
+    }
+    sort_by_key(&mut all, |(_, offset, _)| *offset);
+    all.split_off(all.len().saturating_sub(LISTED))
+}
+
+fn places_in<'a>(log: &'a Log, batch: &'a BatchGhost) -> impl Iterator<Item = &'a Append> {
+    places(batch).filter(|place| {
+        let there = log.batch_at(place.base_offset);
+        there.is_some_and(|there| there.records[0].id == batch.first && there.leader_epoch == place.epoch)
+    })
+}
+
+struct Reading<'a> {
+    world: &'a World,
+    ledger: Ledger<'a>,
+    names: Names<'a>,
+    clock: Clock,
+}
+
+impl<'a> Reading<'a> {
+    /// Only a retry can duplicate a batch or let another one overtake it.
+    fn disorder(&self, log: &Log, batch: &BatchGhost) -> Option<RecordMark> {
+        if batch.attempts < 2 {
+            return None;
+        }
+        let mut here = places_in(log, batch);
+        let first = here.next()?.base_offset;
+        if here.next().is_some() {
+            return Some(RecordMark::Duplicate);
+        }
+        let sender = self.world.ghosts.senders.get(&batch.first.producer)?;
+        let index = sender.records.get(batch.first.n as usize)?.batch? as usize;
+        let mut later = sender.batches.range(index + 1..sender.batches.len().min(index + 1 + OVERTAKING));
+        later
+            .any(|other| other.first.n > batch.first.n && places_in(log, &other).any(|it| it.base_offset < first))
+            .then_some(RecordMark::Reordered)
+    }
+
+    fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {
+        let batch = self.world.ghosts.record(id)?.1?;
+        let is_lost = may_be_lost && fate(&self.ledger, &batch) == Fate::Lost;
+        if is_lost { Some(RecordMark::Lost) } else { self.disorder(log, &batch) }
+    }
+
+    fn mark(&self, batch: &BatchGhost) -> Option<RecordMark> {
+        match fate(&self.ledger, batch) {
+            Fate::Lost => Some(RecordMark::Lost),
+            Fate::Waiting | Fate::NotStored => None,
+            _ if batch.told.is_some() && !self.ledger.is_acknowledged(batch) => Some(RecordMark::Stored),
+            _ if batch.attempts < 2 => None,
+            _ => self.ledger.holders(batch).find_map(|(_, log, _)| self.disorder(log, batch)),
+        }
+    }
+
+    fn marked_batches(&self, sender: &'a Sender) -> Vec<(Cow<'a, BatchGhost>, RecordMark)> {
+        let count = sender.batches.len();
+        let searched = sender.batches.range(count.saturating_sub(SEARCHED_BATCHES)..count);
+        searched.filter_map(|batch| self.mark(&batch).map(|mark| (batch, mark))).collect()
+    }
+
+    fn told(&self, producer: ClientId, sender: &Sender, marked: &[(Cow<'_, BatchGhost>, RecordMark)]) -> Vec<ToldView> {
+        let count = sender.records.len() as u32;
+        let first = count.saturating_sub(LISTED as u32);
+        let older = marked.iter().rev().flat_map(|(it, _)| (it.first.n..first.min(it.first.n + it.records)).rev());
+        let view = |n| {
+            let id = RecordId { producer, n };
+            let (record, batch) = self.world.ghosts.record(id)?;
+            let batch = batch.as_deref();
+            let outcome = batch.and_then(|batch| batch.told).map(|told| told.outcome);
+            Some(ToldView {
+                name: self.names.of(id),
+                n,
+                sent_at: self.clock.time(record.sent_at),
+                act: self.names.sent_by_act(id),
+                epoch: batch.and_then(|batch| places(batch).next_back()).map(|place| place.epoch.0),
+                offset: match (outcome, batch) {
+                    (Some(Outcome::Acknowledged { base_offset: Some(base) }), Some(batch)) => {
+                        Some(base.0 + i64::from(n - batch.first.n))
+                    }
+                    _ => None,
+                },
+                error: match outcome {
+                    Some(Outcome::Failed(error)) => Some(send_error(error).into()),
+                    Some(Outcome::Refused(error)) => Some(error.name().into()),
+                    _ => None,
+                },
+                result: match outcome {
+                    Some(Outcome::Acknowledged { base_offset: Some(_) }) => SendResult::Written,
+                    Some(Outcome::Acknowledged { base_offset: None }) => SendResult::Sent,
+                    Some(Outcome::Failed(_) | Outcome::Refused(_)) => SendResult::Failed,
+                    Some(Outcome::Unknown) => SendResult::Unknown,
+                    None if self.world.cluster.node(NodeId::Client(producer)).is_none() => SendResult::Unknown,
+                    None if batch.is_some_and(|batch| batch.attempts > 1) => SendResult::Retrying,
+                    None => SendResult::Waiting,
+                },
+                mark: batch.and_then(|batch| self.mark(batch)),
+            })
+        };
+        let mut all = Vec::from_iter((first..count).rev().chain(older.take(LISTED)).filter_map(view));
+        all.reverse();
+        all
+    }
+
+    /// What a consumer was given of one partition, in that order, and the lost records that it has read past.
+    fn read(&self, consumer: ClientId, partition: TopicPartition, name: &str, lost: &[LostRecord]) -> Vec<ReadView> {
+        let Some(runs) = self.world.ghosts.reads.get(&(consumer, partition)) else { return Vec::new() };
+        let newest = runs.iter().rev().flat_map(|run| (run.from.0..run.next.0).rev().map(|at| (Offset(at), run.epoch)));
+        let mut given = Vec::from_iter(newest.take(SEARCHED_READS).filter_map(|(offset, epoch)| {
+            let (batch, record) = record_at(self.world, partition, offset, epoch)?;
+            let is_skipped = self.world.ghosts.has_skipped(consumer, partition, batch.base_offset);
+            (record.id != RecordId::CONTROL && !is_skipped).then_some((record.id, offset, epoch))
+        }));
+        given.reverse();
+        let view = |(id, offset, epoch): LostRecord, mark| ReadView {
+            name: self.names.of(id),
+            partition: name.into(),
+            offset: offset.0,
+            epoch: epoch.0,
+            mark,
+        };
+        let mut all = Vec::new();
+        for (index, one) in given.iter().enumerate() {
+            let (id, earlier) = (one.0, &given[..index]);
+            let mark = if lost.iter().any(|lost| lost.0 == id) {
+                Some(RecordMark::Lost)
+            } else if earlier.iter().any(|other| other.0 == id) {
+                Some(RecordMark::Duplicate)
+            } else {
+                let is_overtaken =
+                    |other: &LostRecord| other.0.producer == id.producer && other.0.n > id.n && other.1 < one.1;
+                earlier.iter().any(is_overtaken).then_some(RecordMark::Reordered)
+            };
+            if mark.is_some() || index + LISTED >= given.len() {
+                all.push(view(*one, mark));
+            }
+        }
+        for one @ (id, offset, epoch) in lost.iter().copied().filter(|lost| given.iter().all(|it| it.0 != lost.0)) {
+            let mut covering = runs.iter().filter(|run| (run.from..run.next).contains(&offset));
+            let mark = match covering.clone().any(|run| run.epoch == epoch) {
+                true => RecordMark::Lost,
+                false if covering.next().is_some() && id != RecordId::CONTROL => RecordMark::Missed,
+                false => continue,
+            };
+            all.insert(all.iter().position(|it| it.offset >= offset.0).unwrap_or(all.len()), view(one, Some(mark)));
+        }
+        all.split_off(all.len().saturating_sub(2 * LISTED))
+    }
+}

@@ -1,0 +1,105 @@
+// The records at a client: what a producer was told, or what a consumer has read. Neighbours with the same result share a line.
+
+import type { ConsumerView, ProducerView, RecordMark } from '../../engine/view';
+import { stageText as text } from '../../text/stage';
+import { epochTones } from '../../tokens/tokens';
+import { lengthOf } from '../length';
+import { shortName } from './grid';
+
+export interface ListedRecord {
+  name: string;
+  /** Shortened to fit. */
+  shown?: string;
+  /** Null until a leader has appended it. */
+  tone: number | null;
+  mark: RecordMark | null;
+  words: string;
+  error?: string | null;
+  warns: boolean;
+  /** Drawn filled: the client is done with it. */
+  isDone: boolean;
+}
+
+export interface RecordLine extends Pick<ListedRecord, 'words' | 'error' | 'warns'> {
+  records: ListedRecord[];
+}
+
+/** In em of the small text: the height of a line, as in clients.css. */
+export const RECORD_LINE = 1.75;
+const LONGEST_NAME = 10;
+
+/** `since` is a time: earlier records are left out unless they are marked. */
+export function toldRecords(
+  producers: readonly Pick<ProducerView, 'told'>[],
+  since = Number.NEGATIVE_INFINITY,
+): ListedRecord[] {
+  return producers
+    .flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= since || mark !== null))
+    .sort((a, b) => a.sentAt - b.sentAt || a.act - b.act)
+    .map(({ name, epoch, result, error, mark }) => ({
+      name,
+      tone: epoch === null ? null : epoch % epochTones,
+      mark,
+      words: text.told[result] + (mark === null ? '' : `, ${text.toldMark[mark]}`),
+      error,
+      warns: mark !== null || result === 'failed',
+      isDone: result === 'written',
+    }));
+}
+
+export function readRecords({ read = [] }: ConsumerView, partitions: readonly string[]): ListedRecord[] {
+  return read
+    .filter(({ partition }) => partitions.includes(partition))
+    .map(({ name, epoch, mark }) => ({
+      name,
+      tone: epoch % epochTones,
+      mark,
+      words: mark === null ? '' : text.readMark[mark],
+      warns: mark !== null,
+      isDone: true,
+    }));
+}
+
+const chipWidth = (name: string, size: number): number =>
+  Math.max(1.5 * size, lengthOf(name, size, { mono: true }) + 0.6 * size) + 0.2 * size;
+
+/** At most `count` lines: those that warn or wait, then the newest. A line without records continues the one before. */
+export function recordLines(all: readonly ListedRecord[], width: number, count: number, size: number): RecordLine[] {
+  const lengthWith = (records: ListedRecord[], words: string) =>
+    records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), lengthOf(words, size));
+  // A single line is filled from the newest record, several from the oldest.
+  const groups: RecordLine[] = [];
+  const add = <Item>(list: Item[], item: Item) => (count > 1 ? list.push(item) : list.unshift(item));
+  for (const one of count > 1 ? all : all.toReversed()) {
+    const [{ words, error = null, warns }, last] = [one, groups.at(count > 1 ? -1 : 0)];
+    const record = { ...one, shown: shortName(one.name, LONGEST_NAME) };
+    if (last?.words === words && last.error === error && lengthWith([record, ...last.records], words) <= width)
+      add(last.records, record);
+    else add(groups, { records: [record], words, error, warns });
+  }
+  const linesOf = (group: RecordLine): RecordLine[] => {
+    const isWrapped = group.words !== '' && lengthWith(group.records, group.words) > width;
+    const more = [...(isWrapped ? [group.words] : []), ...wrapped(group.error ?? '', width, size)];
+    const first = isWrapped ? { ...group, words: '' } : group;
+    return [first, ...more.map((words) => ({ ...group, records: [], words }))].slice(0, count);
+  };
+  let free = count;
+  const isUrgent = (group: RecordLine) => group.warns || (group === groups.at(-1) && !group.records[0]?.isDone);
+  const byImportance = groups.toReversed().sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
+  const kept = byImportance.filter((group) => {
+    free -= linesOf(group).length;
+    return free >= 0;
+  });
+  return groups.filter((group) => kept.includes(group)).flatMap(linesOf);
+}
+
+/** Breaks the name of an error after an underscore or before a capital. */
+function wrapped(error: string, width: number, size: number): string[] {
+  const lines: string[] = [];
+  for (const part of error.match(/[A-Z][a-z]+|[^_]+_?/g) ?? []) {
+    const joined = `${lines.at(-1)}${part}`;
+    if (lines.length > 0 && lengthOf(joined, size) <= width) lines[lines.length - 1] = joined;
+    else lines.push(part);
+  }
+  return lines;
+}

@@ -1,0 +1,16 @@
+// What the signs of the stage mean.
+
+export const legendWords = {
+  title: 'Legend',
+  signs: {
+    safe: 'Record C at offset 2. Its name is its key, or a letter. Filled: this broker knows that it is safe.',
+    unsafe: 'Outlined: stored here, but not known to be safe.',
+    epoch: 'Each leader epoch has its own colour.',
+    lost: 'Dashed: lost, or about to be cut off.',
+    flag: 'The high watermark, as this broker knows it. Consumers stop here.',
+    fetch: 'A follower asks the leader for the next offset.',
+    ring: 'A request that waits, or a timer.',
+    distance: 'How far a follower or a consumer is behind.',
+    earlier: 'Earlier records are out of sight.',
+  },
+} as const;

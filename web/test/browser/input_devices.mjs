@@ -1,0 +1,31 @@
+// @ts-check
+// Three ways to press a control.
+
+import assert from 'node:assert/strict';
+
+/** @import { Locator } from 'playwright-core' */
+
+/** @param {Locator} target */
+export const click = (target) => target.click();
+/** @param {Locator} target */
+export const tap = (target) => target.tap();
+
+/**
+ * Tab to the control and Enter; among radio buttons the arrow keys choose.
+ * @param {Locator} target
+ */
+export async function type(target) {
+  const { keyboard } = target.page();
+  for (let presses = 0; presses < 60; presses++) {
+    const key = await target.evaluate((wanted) => {
+      if (wanted.matches(':focus')) return 'Enter';
+      if (wanted.closest('[role=radiogroup]:focus-within')) return 'ArrowDown';
+      const focused = /** @type {ShadowRoot} */ (wanted.getRootNode()).activeElement;
+      const isPast = focused !== null && focused.compareDocumentPosition(wanted) & Node.DOCUMENT_POSITION_PRECEDING;
+      return isPast ? 'Shift+Tab' : 'Tab';
+    });
+    await keyboard.press(key);
+    if (key === 'Enter') return;
+  }
+  assert.fail(`the keyboard never reaches ${target}`);
+}

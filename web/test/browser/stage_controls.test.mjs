@@ -1,0 +1,141 @@
+// The lessons of free play, each with at most five presses on controls that are in sight, and with its consequence drawn.
+
+import assert from 'node:assert/strict';
+import { after, before, test } from 'node:test';
+import { playFor, playUntil } from './clock.mjs';
+import { click, tap, type } from './input_devices.mjs';
+import { collisions, headline, isInSight, recordOn, rowOf } from './sight.mjs';
+import { engineThere, of, openPage, openSite } from './site.mjs';
+
+let site;
+
+before(async () => {
+  site = await openSite();
+});
+after(() => site.close());
+
+const desktop = { viewport: { width: 1280, height: 800 } };
+const devices = {
+  mouse: { options: desktop, use: click },
+  touch: { options: { viewport: { width: 390, height: 844 }, hasTouch: true }, use: tap },
+  keyboard: { options: desktop, use: type },
+};
+
+for (const [device, { options, use }] of Object.entries(devices)) {
+  test(`the controls on the stage, by ${device}`, async (t) => {
+    const { page, problems } = await openPage(site, { ...options, driven: true, reducedMotion: 'reduce' });
+    t.after(() => page.close());
+    await page.goto(site.address);
+    await engineThere(page);
+
+    let presses = 0;
+    const press = async (name, role = 'button') => {
+      const target = page.getByRole(role, { name, exact: true });
+      assert.ok(await isInSight(target), `${name} is in sight`);
+      presses += 1;
+      await use(target);
+    };
+    const see = async (locator) => {
+      await playUntil(page, locator);
+      assert.ok(await isInSight(locator), `${locator} is in sight`);
+    };
+    const lesson = (name, work) =>
+      t.test(name, async () => {
+        await page.getByRole('button', { name: 'Start over' }).click();
+        presses = 0;
+        await work();
+        assert.ok(presses <= 5, `${presses} presses`);
+        assert.deepEqual(await collisions(page), []);
+      });
+    const told = (words) => page.locator('.st-told .st-list', { hasText: words });
+    const role = (broker, words) => rowOf(page, broker).locator('.st-role', { hasText: words });
+
+    await lesson('an acks=1 record is lost although the user hesitates for 20 s', async () => {
+      await press('the leader acks=1', 'radio');
+      await press('Send a record');
+      await see(told(/G\s+✓ written/));
+      await playFor(page, 20_000);
+      assert.ok(await isInSight(page.getByRole('button', { name: 'Let it copy' })));
+      await press('Crash: broker 1');
+      await see(told(/G\s+✓ written, but lost/));
+      assert.equal(await recordOn(page, 1, 6).getAttribute('data-record-mark'), 'lost');
+      await see(rowOf(page, 2).getByText('G lost'));
+    });
+
+    await lesson('the leader of the second of three partitions crashes', async () => {
+      for (const count of [2, 3]) {
+        await press('More partitions');
+        await see(page.locator('.st-stepper', { hasText: `${count} partitions` }));
+      }
+      await playFor(page, 1000);
+      await press('Crash: broker 2');
+      await see(rowOf(page, 3).locator('[data-partition="orders-1"][data-standing="leads"]'));
+      await see(headline(page, 'orders-1: Broker 3 leads now.'));
+    });
+
+    await lesson('with min.insync.replicas=3 one crash is enough for a refusal', async () => {
+      await press('Raise min.insync.replicas');
+      await see(page.locator('.st-stepper', { hasText: '3 must be in sync' }));
+      await press('Crash: broker 3');
+      await see(page.locator('.st-isr', { hasText: 'too few' }));
+      await press('Send a record');
+      await see(headline(page, 'Refused: too few copies are in sync.'));
+      await see(told(/G\s+tries again/));
+      assert.equal(await recordOn(page, 1, 6).count(), 0);
+    });
+
+    await lesson('a follower that is cut off leaves the ISR, and returns when healed', async () => {
+      await press('cut: broker 3 to broker 1');
+      await press('Send a record');
+      await see(page.locator('.fold-note', { hasText: 'wait shortened' }).or(role(3, 'not in sync')));
+      await see(role(3, 'not in sync'));
+      await see(rowOf(page, 3).getByText('1 record behind'));
+      await press('heal: broker 3 to broker 1');
+      await see(page.locator('.st-isr', { hasText: '1, 2, 3' }));
+    });
+
+    await lesson('a lost answer makes a duplicate', async () => {
+      await press('the leader acks=1', 'radio');
+      await press('Lose the answer');
+      await see(told(/G\s+✓ written, twice/));
+      await see(rowOf(page, 1).getByText('G twice'));
+      await see(page.locator('[data-kind="consumer"] .st-list', { hasText: /G\s+again/ }));
+    });
+
+    if (device === 'mouse') {
+      await lesson('time waits the first time only', async () => {
+        await press('the leader acks=1', 'radio');
+        await press('Send a record');
+        await see(page.getByRole('button', { name: 'Let it copy' }));
+        await press('Let it copy');
+        await see(headline(page, 'Record G is safe.'));
+        await press('Send a record');
+        await see(headline(page, 'Record H is safe.'));
+        assert.equal(await of(page, 'playing'), 'forwards');
+      });
+
+      await lesson('a fourth copy adds a broker, and fewer partitions start the run again', async () => {
+        await press('More copies');
+        await see(page.locator('.st-isr', { hasText: '1, 2, 3, 4' }));
+        await press('More partitions');
+        await see(page.locator('.st-stepper', { hasText: '2 partitions' }));
+        await press('Fewer partitions (starts again)');
+        await see(headline(page, /^Kafka cannot remove a partition/));
+        await see(page.locator('.st-stepper', { hasText: '4 copies' }));
+        await press('Fewer copies');
+        await see(rowOf(page, 4).locator('.st-empty'));
+      });
+
+      await lesson('the legend and the other ways to fail are one click away', async () => {
+        await press('Legend');
+        assert.ok(await isInSight(page.getByText('Earlier records are out of sight.')));
+        await page.keyboard.press('Escape');
+        await press('Stop, pause, power loss and more: broker 2');
+        for (const name of [/^Stop/, /^Pause/, /power/i])
+          await page.locator('dialog.menu').getByRole('button', { name }).first().waitFor();
+        await page.keyboard.press('Escape');
+      });
+    }
+    assert.deepEqual(problems, []);
+  });
+}
