@@ -11,7 +11,7 @@ const PACE = 'steady 0.001';
 
 const loads = [
   { name: '32 partitions', story: busyCluster(1, 32), target: '≤ 16 ms' },
-  { name: '32 partitions, a row open', story: busyCluster(1, 32), target: '≤ 16 ms', opensRow: true },
+  { name: '32 partitions, one picked', story: busyCluster(1, 32), target: '≤ 16 ms', picksOne: true },
   { name: '10 partitions', story: busyCluster(1, 10), isForGrowth: true },
   { name: '100 partitions', story: busyCluster(1, 100), isForGrowth: true, grown: true },
   { name: '1,000 partitions', story: busyCluster(4, 250), isForGrowth: true, grown: true },
@@ -21,25 +21,26 @@ const loads = [
 export const figures = (build) =>
   withSite(build, [], async (site) => {
     const all = [];
-    for (const { name, story, opensRow = false, isForGrowth, ...rest } of loads) {
+    for (const { name, story, picksOne = false, isForGrowth, ...rest } of loads) {
       if (isForGrowth && !build.allSizes) continue;
-      const value = quantile(await frameTimes(site, story, opensRow), 0.95);
+      const value = quantile(await frameTimes(site, story, picksOne), 0.95);
       all.push({ what: `frame p95, 32 brokers × ${name}`, value, unit: 'ms', ...rest });
     }
     return all;
   });
 
-/** @param {import('./site.mjs').Site} site @param {string} story @param {boolean} opensRow */
-async function frameTimes(site, story, opensRow) {
+/** @param {import('./site.mjs').Site} site @param {string} story @param {boolean} picksOne */
+async function frameTimes(site, story, picksOne) {
   const tab = await site.newTab();
   await tab.goto(site.hosting(element(story, 'at="5ms"')));
-  await tab.locator('.hw-tile-row').first().waitFor();
+  // The second of each pair of selectors is that of earlier releases.
+  await tab.locator('.ov-grid, .hw-tile-row').first().waitFor();
   await toggleDetails(tab);
   await tab.locator('.time-bar select').selectOption(PACE);
   await toggleDetails(tab);
-  if (opensRow) {
-    await tab.locator('.hw-tile-row .hw-tile-name').nth(5).click();
-    await tab.locator('.hw-strip').first().waitFor();
+  if (picksOne) {
+    await tab.locator('.ov-partition, .hw-tile-row .hw-tile-name').nth(5).click();
+    await tab.locator('.st-panel, .hw-strip').first().waitFor();
   }
   await tab.locator('.time-bar button[aria-label="Play"]').click();
   await tab.waitForTimeout(500);

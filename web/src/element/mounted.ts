@@ -386,11 +386,7 @@ export class Mounted {
     if (opensFinder) void this.#bringStoryList();
     if (this.#isReadyDue && state.opening === null) queueMicrotask(() => this.#isReadyDue && this.#ready());
     if (shown === null || this.#store === null) return;
-    this.#pictureHost ??= new PictureHost(
-      this.#root.querySelector('.board') as HTMLElement,
-      this.#store,
-      () => !this.#isBare,
-    );
+    this.#pictureHost ??= new PictureHost(this.#root, this.#store, () => !this.#isBare);
     this.#pictureHost.draw();
   }
 

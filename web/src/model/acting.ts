@@ -9,7 +9,6 @@ import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
 import type { Draft } from './intent';
 import { listsOf } from './opening';
-import { pictureOf } from './picture';
 import type { Playing } from './playing';
 import type { Presenter } from './presenter';
 import type { PlayedAct, Run, Written } from './run';
@@ -138,12 +137,11 @@ export class Acting {
     // The user has looked elsewhere meanwhile.
     if (this.#presenter.state.shown !== at) this.#playing.go(at);
     const end = this.#branches.parting((run) => run.adopt(played));
-    // A new topic comes into sight on the stage that the person is looking at.
+    // A new topic comes into sight on the stage.
     const topic = this.#presenter.run?.timeline.acts.find(
       (act) => act.position > at.position && act.newTopic,
     )?.newTopic;
-    if (topic !== undefined && pictureOf(this.#presenter.state) === 'stage')
-      this.#presenter.set({ picture: 'stage', openPartition: `${topic}-0` });
+    if (topic !== undefined) this.#presenter.set({ openPartition: `${topic}-0` });
     this.#presenter.seen = end.position;
     this.#presenter.replan();
     this.#presenter.place(end);

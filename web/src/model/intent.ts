@@ -5,7 +5,6 @@ import type { StoryListing } from '../engine/view';
 import type { OpenConsole } from './console';
 import type { OpenLedger } from './ledger';
 import type { Pace } from './pacing';
-import type { Picture } from './picture';
 import type { Direction } from './playback';
 import type { Editing } from './state';
 import type { Target } from './target';
@@ -95,7 +94,7 @@ export type Intent =
   /** The first lane of the other partitions that is in sight. */
   | { want: 'lane-rows'; first: number }
   | { want: 'details'; open: boolean }
-  | { want: 'picture'; picture: Picture }
+  | { want: 'overview' | 'internals'; shown: boolean }
   /** Starts free play from its beginning, or a variant of it. */
   | { want: 'free-play'; text?: string }
   | { want: 'send-record'; partition: string; losesAnswer?: boolean }

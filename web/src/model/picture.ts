@@ -1,22 +1,22 @@
-// Which picture shows the cluster: the stage while it has room for everything, otherwise the board, unless the person has chosen.
+// Which parts the picture of the cluster has: the stage always, and the overview above it when the stage cannot show everything.
 
 import type { Board } from '../engine/view';
 import { isInternal } from './partition_name';
 import type { State } from './state';
 
-export type Picture = 'stage' | 'board';
-
 export const MOST_PARTITIONS = 3;
 export const MOST_BROKERS = 8;
 
-export function pictureOf({ picture, shown }: State): Picture {
-  if (picture !== null || shown === null) return picture ?? 'stage';
+export function hasOverview({ overview, shown }: State): boolean {
+  if (shown === null) return false;
   // The time line knows the partitions that a story creates later, so the picture does not change midway.
   const fits = hasFewPartitions(shown.timeline.partitions) && shown.board.brokers.length <= MOST_BROKERS;
-  return fits || shown.live ? 'stage' : 'board';
+  return overview ?? !fits;
 }
 
-export const otherPicture = (state: State): Picture => (pictureOf(state) === 'stage' ? 'board' : 'stage');
+/** Whether the overview could show more than the stage does. */
+export const offersOverview = (state: State): boolean =>
+  state.overview !== null || hasOverview(state) || (state.shown?.timeline.partitions.length ?? 0) > MOST_PARTITIONS;
 
 /** The partitions that groups and transactions use do not count, unless they are many, as in a pasted internal topic. */
 function hasFewPartitions(names: readonly string[]): boolean {

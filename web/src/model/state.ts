@@ -33,7 +33,6 @@ import type { Rows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { Entered } from './menu';
 import type { Pace } from './pacing';
-import type { Picture } from './picture';
 import type { Direction } from './playback';
 import type { PlaybackPlan } from './playback_plan';
 import type { Target } from './target';
@@ -126,7 +125,7 @@ export interface State {
   selected: Thing | null;
   /** Brokers and controllers selected together with it, to act on all. */
   also: readonly Thing[];
-  /** The next process that is chosen on the board is selected as well, instead of opening its menu. */
+  /** The next process that is chosen on the stage is selected as well, instead of opening its menu. */
   adding: boolean;
   /** The user's question, which replaces the default one. */
   asked: Question | null;
@@ -136,8 +135,10 @@ export interface State {
   /** The details: lanes in the time bar, and the panels beside the picture. */
   lanesOpen: boolean;
   sideOpen: boolean;
-  /** The one that the person chose. */
-  picture: Picture | null;
+  /** Whether the overview of all partitions is shown; null until the person chooses. */
+  overview: boolean | null;
+  /** The stage's layer of offsets, metadata and single messages. */
+  internals: boolean;
   menu: OpenMenu | null;
   /** What was put into menus' forms; it stays when a menu closes. */
   entered: Entered;
@@ -167,7 +168,7 @@ export interface State {
   /** The dialog that changes the run as a whole is open. */
   editing: Editing | null;
   idleMessages: boolean;
-  /** How far each log is flushed is marked on the board. */
+  /** How far each log is flushed is marked on the stage. */
   diskLayer: boolean;
   reducedMotion: boolean;
   /** Something that was asked for waits for the engine. */
@@ -206,7 +207,8 @@ export const initialState: State = {
   firstLane: 0,
   lanesOpen: false,
   sideOpen: false,
-  picture: null,
+  overview: null,
+  internals: false,
   menu: null,
   entered: {},
   console: null,
@@ -236,7 +238,7 @@ export const initialState: State = {
   spoken: '',
 };
 
-/** What a person has opened stays open in the next story. The stage is not kept: a large cluster needs the board. */
-export function openedViews({ lanesOpen, sideOpen, picture }: State): Partial<State> {
-  return { lanesOpen, sideOpen, picture: picture === 'board' ? picture : null };
+/** What a person has opened stays open in the next story. Whether that needs the overview depends on its size. */
+export function openedViews({ lanesOpen, sideOpen, internals }: State): Partial<State> {
+  return { lanesOpen, sideOpen, internals, overview: null };
 }

@@ -359,8 +359,9 @@ export class Store {
         presenter.set({ lanesOpen: intent.open, sideOpen: intent.open });
         presenter.ask();
         return;
-      case 'picture':
-        presenter.set({ picture: intent.picture });
+      case 'overview':
+      case 'internals':
+        presenter.set({ [intent.want]: intent.shown });
         return;
       case 'free-play':
         this.#playing.waitsForReader = true;

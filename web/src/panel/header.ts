@@ -5,17 +5,18 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { closedBefore } from '../model/console';
 import type { Intent, Send } from '../model/intent';
-import { otherPicture } from '../model/picture';
+import { hasOverview, offersOverview } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page } from '../text/page';
+import { pictureSwitches } from './picture_switches';
 import { toolsButtonOf } from './tools_button';
 
 /** Moving in time changes nothing in it, so it is drawn only when one of its inputs has changed. */
 export function header(state: State, send: Send): unknown {
   const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer } = state;
-  const inputs = [clusterOpen, story, shown?.live, console, ledger, idleMessages, diskLayer, otherPicture(state)];
-  return guard(inputs, () => content(state, send));
+  const inputs = [clusterOpen, story, shown?.live, console, ledger, idleMessages, diskLayer];
+  return guard([...inputs, state.internals, hasOverview(state), offersOverview(state)], () => content(state, send));
 }
 
 function content(state: State, send: Send): TemplateResult {
@@ -50,10 +51,9 @@ function tools(state: State, send: Send): TemplateResult {
     const { left, top, right, bottom } = toolsButton(event).getBoundingClientRect();
     send({ want: 'menu', target: { kind: 'cluster' }, at: { left, top, right, bottom } });
   };
-  const other = otherPicture(state);
   const [hasConsole, hasLedger] = [state.console !== null, state.ledger !== null];
   return html`${tool(page.share, { want: 'share', open: true }, 'narrow-only')}
-    ${tool(frameWords.pictures[other], { want: 'picture', picture: other }, 'narrow-only')}
+    ${pictureSwitches(state, 'narrow-only', send)}
     ${tool(page.produce, { want: 'tab', tab: 'produce' })}
     <button type="button" class="cluster-button" aria-haspopup="dialog" title=${page.openCluster} @click=${openClusterMenu}>${page.cluster}</button>
     ${tool(frameWords.settings, { want: 'edit', editing: { tab: 'settings', of: null } })}

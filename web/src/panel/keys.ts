@@ -26,7 +26,7 @@ export function clickerKey(event: KeyboardEvent, { clusterOpen }: State, send: S
     event.shiftKey
   )
     return;
-  const keepsKey = `select, .side, .console, .ledger, .hw-board, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
+  const keepsKey = `select, .side, .console, .ledger, .ov, .st-internals, [popover]${event.key.startsWith('Arrow') ? ', input' : ''}`;
   if ((event.target as Element).closest(keepsKey) !== null) return;
   event.preventDefault();
   send({ want });

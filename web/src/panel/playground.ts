@@ -5,7 +5,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastAct } from '../model/branch';
 import type { Send, Tab } from '../model/intent';
-import { pictureOf } from '../model/picture';
+import { hasOverview, MOST_BROKERS } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page, storyTitle } from '../text/page';
@@ -55,7 +55,9 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
         ${shown === null || shown.board.rulesOff.length === 0 ? nothing : notKafkaNote(shown.board.rulesOff, bare, send)}
         ${shown === null ? nothing : caption(state, send)}
         ${bare ? nothing : selection(state.also.length > 0 || state.adding, state, send)}
-        <div class="board" data-picture=${pictureOf(state)} ?hidden=${shown === null}></div>
+        <div class="overview" ?hidden=${!hasOverview(state)}></div>
+        ${foldedBrokers(state, send)}
+        <div class="board" ?data-internals=${state.internals} ?hidden=${shown === null}></div>
         ${bare ? nothing : consolePanel(state.console !== null, state, send)}
       </div>
       ${bare || !state.sideOpen ? nothing : side(state, send)}
@@ -67,6 +69,13 @@ export function playground(state: State, bare: boolean, send: Send, openInFull: 
     ${bare ? nothing : rulePopover(state.rule !== null, state, send)}
     ${bare ? nothing : menu(state.menu !== null, state, send)}
     ${help(state.helpOpen, state.helpOpen, send)}`;
+}
+
+/** The stage leaves out the brokers of a large cluster that hold nothing of what it shows. Without the overview, this says so. */
+function foldedBrokers(state: State, send: Send): TemplateResult | typeof nothing {
+  const count = state.shown?.board.brokers.length ?? 0;
+  if (count <= MOST_BROKERS || hasOverview(state)) return nothing;
+  return html`<p><button type="button" class="plain" @click=${() => send({ want: 'overview', shown: true })}>${frameWords.allBrokers(count)}</button></p>`;
 }
 
 /** Says what the user waits for. */

@@ -5,7 +5,6 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastAct } from '../model/branch';
 import type { Intent, Send } from '../model/intent';
 import { eventSpeeds, steadyRates } from '../model/pacing';
-import { otherPicture } from '../model/picture';
 import type { Direction } from '../model/playback';
 import type { Shown, State } from '../model/state';
 import { embeddedWords } from '../text/embedded';
@@ -16,12 +15,12 @@ import { primaryButton } from './caption';
 import { type Icon, icon } from './icon';
 import { legend } from './legend';
 import { passing } from './passing';
+import { pictureSwitches } from './picture_switches';
 import { timeLine } from './time_line';
 
 export function timeBar(state: State, bare: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
   const { shown, lanesOpen } = state;
   if (shown === null) return html``;
-  const picture = otherPicture(state);
   const isOpen = lanesOpen || (state.sideOpen && !bare);
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
     <div class="controls">${guard([state.playing, shown.live, lanesOpen && state], () => controls(state, shown, send))}</div>
@@ -31,7 +30,7 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
     <div class="views">
       ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
       ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
-      <button type="button" class="way roomy" title=${frameWords.pictureHints[picture]} @click=${() => send({ want: 'picture', picture })}>${frameWords.pictures[picture]}</button>
+      ${pictureSwitches(state, 'way roomy', send)}
       ${guard([], legend)}
       <button type="button" class="way details-button" aria-expanded=${lanesOpen} aria-label=${frameWords.details}
         @click=${() => send({ want: 'details', open: !lanesOpen })}>${icon('lanes')}<span>${frameWords.details}</span></button>

@@ -1,7 +1,7 @@
 // Dragging a connection sideways adds latency: the further, the more. Keyboard users have the connection's menu.
 
 import type { Thing } from '../model/thing';
-import { html, write } from './nodes';
+import { html } from './nodes';
 import { meaningOf } from './things';
 
 type Connection = Thing & { kind: 'connection' };
@@ -48,7 +48,7 @@ export function onLinkDragged(
     note.hidden = drag.by === 0;
     note.style.setProperty('--x', `${clientX}px`);
     note.style.setProperty('--y', `${clientY}px`);
-    write(note, said(drag.link, drag.by));
+    note.textContent = said(drag.link, drag.by);
   });
   root.addEventListener('pointerup', () => {
     if (drag !== null && drag.by > 0) {

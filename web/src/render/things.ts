@@ -1,14 +1,13 @@
-// Maps DOM nodes to the things they represent, so that one listener serves the whole board.
+// Maps DOM nodes to the things they represent, so that one listener serves the whole picture.
 
 import type { Thing } from '../model/thing';
 
 /** What a node does on click, Enter or hover. */
 export interface Meaning {
   thing?: Thing;
-  /** Clicking it opens the partition's row, or asks to produce to it, instead of selecting. */
+  /** Clicking it brings this partition onto the stage, instead of selecting. */
   opens?: string;
-  produces?: string;
-  /** An action on the board itself, such as folding a topic. */
+  /** An action on the picture itself, such as listing a topic. */
   acts?: () => void;
   /** Overrides the tooltip. */
   said?: string;

@@ -1,10 +1,10 @@
-// The board's tooltip. Screen readers get the same text from the table.
+// The tooltip of the stage and the overview. Screen readers get the same text from labels.
 
 import type { Board, MessageView, ParkedView } from '../engine/view';
 import type { Thing } from '../model/thing';
-import { nameOf } from '../scene/name';
 import { boardText as text } from '../text/board';
-import { html, scaleOf, write } from './nodes';
+import { nodeName } from '../text/quantity';
+import { html, scaleOf } from './nodes';
 import type { Meaning } from './things';
 
 /** Fields of a message that fit a tip; the inspector has all. */
@@ -31,7 +31,7 @@ export class Tip {
     const lines = said !== undefined ? [said] : thing ? linesOf(board, thing) : [];
     this.element.hidden = lines.length === 0;
     if (lines.length === 0) return;
-    write(this.element, lines.join('\n'));
+    this.element.textContent = lines.join('\n');
     const { offsetWidth: width, offsetHeight: height } = this.element;
     const [within, scale] = [root.getBoundingClientRect(), scaleOf(root)];
     const x = Math.max(0, Math.min((near.left - within.left) / scale, root.offsetWidth - width));
@@ -51,7 +51,7 @@ function linesOf(board: Board, thing: Thing): string[] {
       return recordLines(board, thing);
     case 'message': {
       const message = board.messages.find(({ key }) => key === thing.key);
-      return message ? messageLines(board, message) : [];
+      return message ? messageLines(message) : [];
     }
     case 'parked': {
       const parked = board.parked.find(({ key }) => key === thing.key);
@@ -69,17 +69,14 @@ function recordLines(board: Board, thing: Thing & { kind: 'record' }): string[] 
   return record ? text.recordLines(record) : [];
 }
 
-function messageLines(board: Board, { api, from, to, fields: decoded }: MessageView): string[] {
+function messageLines({ api, from, to, fields: decoded }: MessageView): string[] {
   return [
-    `${api}: ${text.from(nameOf(board, from), nameOf(board, to))}`,
+    `${api}: ${text.from(nodeName(from), nodeName(to))}`,
     ...decoded.slice(0, tipFields).map(({ name, value }) => `${name} ${value}`),
   ];
 }
 
 function parkedLines(board: Board, { kind, from, parts, until }: ParkedView): string[] {
-  const waits = parts.map(
-    ({ partition, offset }) =>
-      `${partition}: ${kind === 'produce' ? text.waitsForHighWatermark(offset) : text.waitsForRecord(offset)}`,
-  );
-  return [text.parkedFrom(nameOf(board, from)), ...waits, text.endsIn(Math.max(0, until - board.time))];
+  const waits = parts.map(({ partition, offset }) => `${partition}: ${text.waitsFor(kind, offset)}`);
+  return [text.parkedFrom(nodeName(from)), ...waits, text.endsIn(Math.max(0, until - board.time))];
 }

@@ -1,7 +1,7 @@
-// Keyboard navigation. The board is one tab stop: arrows move between things, Enter selects, and Enter on a selected
-// replica moves into its records. Drawn shapes have invisible focus targets.
+// Keyboard navigation. The stage or the overview is one tab stop: arrows move between things, Enter selects, and Enter on a selected
+// replica moves into its records.
 
-import { type Direction, inRows, nearest } from '../scene/navigate';
+import { type Direction, nearest } from '../scene/navigate';
 
 const arrows: Record<string, Direction> = {
   ArrowLeft: 'left',
@@ -10,34 +10,24 @@ const arrows: Record<string, Direction> = {
   ArrowDown: 'down',
 };
 
-/** Whether it is a cell of the overview. */
-const isCell = (key: string): boolean => /^(row|tile|topic)\|/.test(key);
-
 export class Walk {
   readonly #root: HTMLElement;
   readonly #stops: ReadonlyMap<string, HTMLElement>;
-  readonly #signOf: (stop: HTMLElement) => Element | null;
   readonly #act: (event: Event) => void;
   /** Key of the stop that Tab reaches. */
   #current: string | null = null;
   /** Its element, which may have been recycled for another stop since. */
   #tabStop: HTMLElement | null = null;
 
-  constructor(
-    root: HTMLElement,
-    stops: ReadonlyMap<string, HTMLElement>,
-    signOf: (stop: HTMLElement) => Element | null,
-    act: (event: Event) => void,
-  ) {
+  constructor(root: HTMLElement, stops: ReadonlyMap<string, HTMLElement>, act: (event: Event) => void) {
     this.#root = root;
     this.#stops = stops;
-    this.#signOf = signOf;
     this.#act = act;
     root.addEventListener('keydown', (event) => this.#key(event));
     root.addEventListener('focusin', (event) => this.#arrived(event.target));
   }
 
-  /** What on the board has the focus. */
+  /** What in the picture has the focus. */
   get focused(): HTMLElement | null {
     const owner = this.#root.getRootNode() as Document | ShadowRoot;
     const active = owner.activeElement;
@@ -73,8 +63,8 @@ export class Walk {
   #key(event: KeyboardEvent): void {
     const { focused } = this;
     if (!focused || event.altKey || event.ctrlKey || event.metaKey) return;
-    // The stage's own controls keep their keys.
-    if (focused.matches('.st-stage :is(button, input)')) return;
+    // Controls and lists that scroll keep their keys.
+    if (focused.matches('button, input, summary, ul, section')) return;
     if (!this.#handles(event, focused)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -114,23 +104,14 @@ export class Walk {
     const direction = arrows[key];
     if (direction && this.#current !== null) {
       const seen = [...this.#stops].filter(([, element]) => element.isConnected);
-      const rects = new Map(seen.map(([name, element]) => [name, this.#rectOf(element)]));
-      const cells = new Map([...rects].filter(([name]) => isCell(name)));
-      const within = isCell(this.#current) ? inRows(cells, this.#current, direction) : null;
-      const next = within ?? nearest(rects, this.#current, direction);
+      const rects = new Map(seen.map(([name, element]) => [name, element.getBoundingClientRect()]));
+      const next = nearest(rects, this.#current, direction);
       if (next !== null) this.#stops.get(next)?.focus();
       return true;
     }
     if (key !== 'Home' && key !== 'End') return false;
-    const all = [...this.#stops.values()].filter((element) =>
-      element.closest('.hw-replicas, .hw-heads, .hw-list, .st-row'),
-    );
+    const all = [...this.#stops.values()].filter((element) => element.closest('.st-row, .ov-row'));
     all.at(key === 'Home' ? 0 : -1)?.focus();
     return true;
-  }
-
-  #rectOf(stop: HTMLElement): DOMRect {
-    const seen = this.#signOf(stop) ?? stop.querySelector('.hw-replica') ?? stop;
-    return seen.getBoundingClientRect();
   }
 }

@@ -16,14 +16,12 @@ export interface Frame {
   selected: Thing | null;
   /** The rest of a multiple selection. */
   also: readonly Thing[];
-  /** The partition whose row is open where only one can be; the first one if none. */
+  /** The partition that the person has picked for the stage. */
   openPartition: string | null;
   /** Draw messages at rest, halfway along their route. */
   reducedMotion: boolean;
-  /** The events of the last step, to be highlighted. */
-  highlight: Happened[];
-  /** Label every message, as when paused or slow. Otherwise labels appear on hover. */
-  labels: boolean;
+  /** The layer of internals is shown. */
+  internals: boolean;
   /** Idle fetches and heartbeats are drawn too. */
   idleMessages: boolean;
   /** How far each log is flushed to disk is shown. */
@@ -45,7 +43,7 @@ export interface Frame {
 }
 
 export function frameOf(state: State, shown: Shown, canAct = true): Frame {
-  const { selected, also, openPartition, reducedMotion, idleMessages, diskLayer, playing, pace } = state;
+  const { selected, also, openPartition, reducedMotion, idleMessages, diskLayer, playing, internals } = state;
   return {
     board: state.openedAtSetUp && !state.touched ? withoutSetUpTraffic(shown.board) : shown.board,
     time: shown.time,
@@ -54,8 +52,7 @@ export function frameOf(state: State, shown: Shown, canAct = true): Frame {
     also,
     openPartition,
     reducedMotion,
-    highlight: shown.happened.filter(({ position }) => position === shown.position),
-    labels: playing === null || (pace.kind === 'event' && pace.speed <= 1),
+    internals,
     idleMessages,
     diskLayer,
     timeline: shown.timeline,
@@ -90,7 +87,7 @@ const inputs = [
   'selected',
   'also',
   'openPartition',
-  'labels',
+  'internals',
   'idleMessages',
   'diskLayer',
   'reducedMotion',
@@ -102,15 +99,13 @@ const inputs = [
 
 /** Whether only time has passed from one frame to the other. */
 export function isSamePicture(a: Frame, b: Frame): boolean {
-  const equal = (one: readonly unknown[], other: readonly unknown[]) =>
-    one.length === other.length && one.every((item, index) => item === other[index]);
-  return inputs.every((name) => a[name] === b[name]) && equal(a.focus, b.focus) && equal(a.highlight, b.highlight);
+  return inputs.every((name) => a[name] === b[name]) && a.focus.join() === b.focus.join();
 }
 
 /** Up to this many partitions, the whole board is requested. */
 const WHOLE_BOARD = 40;
 
-/** What any picture asks of the engine: the logs that it draws, and whatever is selected. */
+/** What the stage asks of the engine: the logs that it draws, and whatever is selected. */
 export function sightOf({ selected }: Frame, drawn: readonly string[]): Pick<Seen, 'whole' | 'open' | 'message'> {
   const named = partitionOf(selected);
   return {

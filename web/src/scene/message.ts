@@ -1,9 +1,8 @@
-// A message in any picture: its sign, its words, and how far it has come. Pure in the time, so that seeking is exact.
+// A message: its sign, its words, and how far it has come. Pure in the time, so that seeking is exact.
 
 import type { Board, LinkState, MessageKind, MessagePartView, MessageView } from '../engine/view';
 import { boardText as text } from '../text/board';
-import type { Layout } from './geometry';
-import { nameOf } from './name';
+import { nodeName } from '../text/quantity';
 import { along, type Route, round } from './route';
 
 export interface Flight {
@@ -78,40 +77,28 @@ export function glyphOf(kind: MessageKind, part: MessagePartView | null): Glyph 
   }
 }
 
-/** A message's label. On a narrow board it omits what the token's shape already shows. */
-export function messageLabel(message: MessageView, part: MessagePartView | null, layout: Layout): string {
+/** What a message says about one partition, or else its API. */
+export function messageLabel(message: MessageView, part: MessagePartView | null): string {
   if (part?.error) return part.error;
   switch (message.kind) {
     case 'produce':
       return text.records(null, part?.records ?? 0);
     case 'produce-answer':
-      return layout === 'narrow'
-        ? text.offsets(part?.baseOffset ?? null, part?.records ?? 0)
-        : text.writtenAt(part?.baseOffset ?? null, part?.records ?? 0);
+      return text.writtenAt(part?.baseOffset ?? null, part?.records ?? 0);
     case 'fetch':
     case 'consumer-fetch':
-      return layout === 'narrow' ? text.at(part?.fetchOffset ?? null) : text.fetchAt(part?.fetchOffset ?? null);
+      return text.fetchAt(part?.fetchOffset ?? null);
     case 'fetch-answer':
     case 'consumer-fetch-answer':
-      if (part && part.records > 0) {
-        return layout === 'narrow'
-          ? text.offsets(part.baseOffset, part.records)
-          : text.records(part.baseOffset, part.records);
-      }
+      if (part && part.records > 0) return text.records(part.baseOffset, part.records);
       return part?.highWatermark == null ? text.nothingNew : text.highWatermark(part.highWatermark);
     default:
       return message.api;
   }
 }
 
-/** For a screen reader. */
-export function messageSaid(board: Board, message: MessageView, part: MessagePartView | null): string {
-  return text.messageSaid(
-    message.api,
-    nameOf(board, message.from),
-    nameOf(board, message.to),
-    messageLabel(message, part, 'wide'),
-  );
+export function messageSaid(message: MessageView, part: MessagePartView | null): string {
+  return text.messageSaid(message.api, nodeName(message.from), nodeName(message.to), messageLabel(message, part));
 }
 
 /** A connection as the person sees it: between two processes, in one partition's row or above all rows. */

@@ -1,160 +1,97 @@
-// Layout of the overview, a virtualised list of partitions grouped by topic. A topic can be folded and has a map with
-// one cell per partition. All heights are fixed, so positions are computed and never measured.
+// The overview of many partitions, with the axes of the stage: brokers are rows, partitions are columns, and a replica is a tile.
+// It shows as many columns as fit, one page at a time.
 
-import type { Board, PartitionView } from '../engine/view';
-import { sizes } from '../tokens/tokens';
-import { layoutFor } from './detail';
+import type { Board, BrokerView, PartitionView, TopicView } from '../engine/view';
+import { boardText } from '../text/board';
+import { overviewText as text } from '../text/overview';
+import { brokerState } from './replica';
+import { brokersInOrder } from './stage/selection';
+import { type TileScene, tileOf } from './tile';
 
-/** The user's settings of the overview. */
-export interface OverviewState {
-  /** Topics whose partitions have rows. */
-  unfolded: readonly string[];
+/** Which partitions are wanted. `first` and `count` number them as the engine's `row` does. */
+export interface Page {
+  first: number;
+  count: number;
+  /** Of a cluster that is too large to be given whole: the topic whose partitions are listed, unless there is a search. */
+  topic: string | null;
   find: string;
   troubled: boolean;
 }
 
-/** The room there is, in px. */
-export interface OverviewRoom {
-  width: number;
-  em: number;
-  brokers: number;
-  /** A finger needs more room than a pointer. */
-  coarse: boolean;
+export interface OverviewRow {
+  broker: BrokerView;
+  /** What is wrong with it, in words. */
+  state: string;
+  tiles: { column: number; tile: TileScene }[];
 }
 
-/** Columns: a tile stands in its broker's column. Chips: a row has one tile for each of its replicas, with the broker's number. */
-export interface TileGrid {
-  kind: 'columns' | 'chips';
-  /** Room for the names of partitions, left of the tiles. */
-  side: number;
-  column: number;
-  /** Room for words, right of the tiles. */
-  end: number;
+export interface OverviewScene {
+  columns: { partition: PartitionView; warning: string }[];
+  /** Runs of columns of one topic. */
+  topics: { name: string; column: number; span: number }[];
+  rows: OverviewRow[];
+  /** Of all pages. */
+  total: number;
 }
 
-export interface TopicBlock {
-  topic: string;
-  folded: boolean;
-  /** px from the list's top: of its heading, its map and its first row. */
-  y: number;
-  mapY: number;
-  rowsY: number;
-  mapColumns: number;
-  /** Number of its first row, and how many rows it has. */
-  first: number;
-  rows: number;
+export const isSearch = ({ find, troubled }: Page): boolean => find !== '' || troubled;
+
+export function overviewScene(board: Board, page: Page): OverviewScene {
+  const { first, count } = page;
+  const partitions = board.partitions.filter(({ row }) => row !== null && row >= first && row < first + count);
+  const rows = new Map(
+    brokersInOrder(board).map((broker): [number, OverviewRow] => [
+      broker.id,
+      { broker, state: brokerState(broker), tiles: [] },
+    ]),
+  );
+  const topics: OverviewScene['topics'] = [];
+  partitions.forEach((partition, column) => {
+    const last = topics.at(-1);
+    if (last?.name === partition.topic) last.span += 1;
+    else topics.push({ name: partition.topic, column, span: 1 });
+    for (const replica of partition.replicas)
+      rows.get(replica.broker)?.tiles.push({ column, tile: tileOf(partition, replica) });
+  });
+  const listed = board.topics.filter(({ name }) => isSearch(page) || name === page.topic);
+  return {
+    columns: partitions.map((partition) => ({ partition, warning: warningOf(partition) })),
+    topics,
+    rows: [...rows.values()],
+    total: board.topics.length === 0 ? board.partitionCount : listed.reduce((sum, { matching }) => sum + matching, 0),
+  };
 }
 
-export interface OverviewLayout {
-  grid: TileGrid;
-  rowHeight: number;
-  /** A board that was fetched whole has one block, without a heading. */
-  blocks: TopicBlock[];
-  rows: number;
-  height: number;
-  /** A cell of a topic's map. */
-  cell: number;
+function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: PartitionView): string {
+  if (leader === null) return boardText.noLeader;
+  if (underMinIsr) return boardText.underMinIsr;
+  return underReplicated ? text.inSync(isr.length, assigned.length) : '';
 }
 
-/** From this many partitions on, a board that was fetched whole uses compact rows. */
-const denseFrom = 16;
-
-export function tileGrid({ width, em, brokers, coarse }: OverviewRoom): TileGrid {
-  const abreast = layoutFor(width, em, brokers) === 'wide';
-  const side = Math.min(sizes.tileSide * em, width * 0.36);
-  // Align with the table's columns, if it has any.
-  const end = abreast ? sizes.side * em : Math.min(sizes.tileEnd * em, width * 0.25);
-  const column = (width - side - end) / brokers;
-  if (column >= (coarse ? sizes.chip : sizes.tileColumn) * em) return { kind: 'columns', side, column, end };
-  return { kind: 'chips', side, column: sizes.chip * em, end };
+/** A tile's text, for a column so many em wide. */
+export function tileWords({ sign, end, behind }: TileScene, ems: number): string {
+  const lag = behind > 0 ? text.behind(behind) : '';
+  const wordings = [[sign, end, lag && `(${lag})`], [sign, lag || end], [sign || lag]];
+  const written = wordings.map((words) => words.join(' ').trim());
+  return written.find((words) => 0.6 * words.length + 0.5 <= ems) ?? sign;
 }
 
-export function overviewLayout(
-  board: Board,
-  { unfolded, find, troubled }: OverviewState,
-  room: OverviewRoom,
-): OverviewLayout {
-  const { em, coarse, width } = room;
-  const whole = board.topics.length === 0;
-  const dense = !coarse && (!whole || board.partitionCount > denseFrom);
-  const rowHeight = Math.round((coarse ? sizes.tileRowTouch : dense ? sizes.tileRowDense : sizes.tileRow) * em);
-  const cell = Math.round((coarse ? sizes.mapCellTouch : sizes.mapCell) * em);
-  const grid = tileGrid(room);
-  const layout = { grid, rowHeight, cell };
-  if (whole) {
-    const rows = board.partitionCount;
-    const block = { topic: '', folded: false, y: 0, mapY: 0, rowsY: 0, mapColumns: 0, first: 0, rows };
-    return { ...layout, blocks: [block], rows, height: rows * rowHeight };
-  }
-  const head = Math.round(sizes.topicRow * em);
-  const mapColumns = Math.max(1, Math.floor((width - em) / cell));
-  const seeking = find !== '' || troubled;
-  const blocks: TopicBlock[] = [];
-  let [y, first] = [0, 0];
-  for (const { name, health, matching } of board.topics) {
-    if (seeking && matching === 0) continue;
-    const folded = !seeking && !unfolded.includes(name);
-    const rows = folded ? 0 : matching;
-    const mapY = y + head;
-    const mapHeight = seeking ? 0 : Math.ceil(health.length / mapColumns) * cell + Math.round(0.5 * em);
-    const rowsY = mapY + mapHeight;
-    blocks.push({ topic: name, folded, y, mapY, rowsY, mapColumns: seeking ? 0 : mapColumns, first, rows });
-    y = rowsY + rows * rowHeight;
-    first += rows;
-  }
-  return { ...layout, blocks, rows: first, height: y };
+export type Health = keyof typeof text.health;
+
+/** How a cell of a topic's map is drawn. Well: pale. Under-replicated: half full. Under min ISR: full. No leader: a cross. */
+const cellPaths: Record<Health, (size: number) => string> = {
+  w: (size) => `h${size}v${size}h${-size}z`,
+  u: (size) => `h${size}v${size}h${-size}zl${size} ${size}v${-size}z`,
+  m: (size) => `h${size}v${size}h${-size}z`,
+  n: (size) => `l${size} ${size}m0 ${-size}l${-size} ${size}`,
+};
+
+/** A topic's map, with `across` cells of `cell` px in a line: one SVG path for each state of health. */
+export function mapPaths({ health }: TopicView, across: number, cell: number): Record<Health, string> {
+  const paths = { w: '', u: '', m: '', n: '' };
+  ([...health] as Health[]).forEach((letter, index) => {
+    paths[letter] +=
+      `M${(index % across) * cell + 1} ${Math.floor(index / across) * cell + 1}${cellPaths[letter](cell - 3)}`;
+  });
+  return paths;
 }
-
-/** The visible rows plus a margin, rounded so that the range seldom changes while scrolling. */
-export function rowsInSight(layout: OverviewLayout, scroll: number, height: number): { first: number; count: number } {
-  const before = rowAt(layout, scroll - overscan * layout.rowHeight);
-  const after = rowAt(layout, scroll + height + overscan * layout.rowHeight);
-  const first = Math.floor(before / step) * step;
-  const last = Math.min(layout.rows, Math.ceil((after + 1) / step) * step);
-  return { first, count: Math.max(0, last - first) };
-}
-
-const step = 8;
-/** Extra rows rendered above and below the viewport. */
-const overscan = 6;
-
-/** The row at a height, or the nearest one below it. */
-function rowAt({ blocks, rowHeight, rows }: OverviewLayout, y: number): number {
-  for (const { first, rows: count, rowsY } of blocks) {
-    if (y < rowsY + count * rowHeight) return first + Math.max(0, Math.floor((y - rowsY) / rowHeight));
-  }
-  return Math.max(0, rows - 1);
-}
-
-/** px from the list's top. */
-export function rowY({ blocks, rowHeight }: OverviewLayout, row: number): number {
-  const block = blocks.find(({ first, rows }) => row >= first && row < first + rows);
-  return block === undefined ? 0 : block.rowsY + (row - block.first) * rowHeight;
-}
-
-/** Which partition of its topic a cell of its map stands for. */
-export function mapCellAt(
-  layout: OverviewLayout,
-  board: Board,
-  x: number,
-  y: number,
-): { topic: string; partition: number } | null {
-  for (const { topic, mapY, mapColumns } of layout.blocks) {
-    const [column, line] = [Math.floor(x / layout.cell), Math.floor((y - mapY) / layout.cell)];
-    if (mapColumns === 0 || column < 0 || column >= mapColumns || line < 0) continue;
-    const partition = line * mapColumns + column;
-    const count = board.topics.find(({ name }) => name === topic)?.health.length ?? 0;
-    if (partition < count && y < mapY + Math.ceil(count / mapColumns) * layout.cell) return { topic, partition };
-  }
-  return null;
-}
-
-/** The scroll offset that reveals a row; unchanged if it is visible. */
-export function scrollTo(layout: OverviewLayout, row: number, scroll: number, height: number): number {
-  const y = rowY(layout, row);
-  return Math.max(Math.min(scroll, y), y + layout.rowHeight - height);
-}
-
-/** Partitions of a board that have a row, in its order. */
-export const withRow = ({ partitions }: Board): (PartitionView & { row: number })[] =>
-  partitions.filter((partition): partition is PartitionView & { row: number } => partition.row !== null);

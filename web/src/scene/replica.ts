@@ -1,4 +1,4 @@
-// A replica and its broker in any picture: role, marks and state in words, and all of it as one text for a screen reader.
+// A replica and its broker: role, marks and state in words, and all of it as one text for a screen reader.
 
 import type { Board, BrokerView, PartitionView, RecordView, ReplicaView } from '../engine/view';
 import { boardText as text } from '../text/board';
@@ -7,24 +7,16 @@ import type { Frame } from './frame';
 /** Below or above the high watermark as this replica knows it; unknown while its process is down. */
 export type RecordState = 'below' | 'above' | 'unknown';
 
-export type Star = 'leads' | 'believes' | 'none';
-
 /** The replica's own view of its role, compared with the controller's metadata. */
-export function roleOf({ standing, leaderEpoch }: ReplicaView, broker: BrokerView): { star: Star; role: string } {
-  switch (standing) {
-    case 'leads':
-      return { star: 'leads', role: text.leader };
-    case 'believes-to-lead':
-      return { star: 'believes', role: text.believesToLead(leaderEpoch) };
-    case 'unaware':
-      return { star: 'none', role: text.notYetLeader };
-    case 'follows':
-      return { star: 'none', role: text.follower };
-    case 'follows-in-other-epoch':
-      return { star: 'none', role: text.followerInEpoch(leaderEpoch) };
-    case 'offline':
-      return { star: 'none', role: broker.state === 'down' ? text.logOnDisk : text.offline };
-  }
+export function roleOf({ standing, leaderEpoch }: ReplicaView, broker: BrokerView): string {
+  return {
+    leads: text.leader,
+    'believes-to-lead': text.believesToLead(leaderEpoch),
+    unaware: text.notYetLeader,
+    follows: text.follower,
+    'follows-in-other-epoch': text.followerInEpoch(leaderEpoch),
+    offline: broker.state === 'down' ? text.logOnDisk : text.offline,
+  }[standing];
 }
 
 function knownBy(partition: PartitionView): { broker: number; offset: number }[] {
@@ -75,7 +67,7 @@ export function replicaSaid(
   return text.replicaSaid({
     partition: partition.name,
     broker: replica.broker,
-    role: roleOf(replica, broker).role,
+    role: roleOf(replica, broker),
     epoch: replica.leaderEpoch,
     marks: [...marksOf(replica), text.membership[replica.membership]],
     logStart: replica.logStartOffset,

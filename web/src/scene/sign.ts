@@ -1,9 +1,7 @@
-// The board's symbols as shapes around an origin, shared by the DOM renderer and the SVG export.
+// The symbols of messages and connections as shapes around an origin, shared by the DOM renderer and the SVG export.
 
-import type { LinkState, ParkedView } from '../engine/view';
+import type { LinkState } from '../engine/view';
 import { drawnRecords, type Glyph } from './message';
-import { round } from './route';
-import type { Whisker } from './whisker';
 
 /** How a shape is filled and stroked. */
 export type Look = 'solid' | 'stroke' | 'paper' | 'little';
@@ -52,47 +50,8 @@ export function glyphShapes(glyph: Glyph, records: number): Shape[] {
   }
 }
 
-/** Inside the arc of what waits. */
-export const dockSigns: Record<ParkedView['kind'] | 'session' | 'lag', string | null> = {
-  produce: 'M-2.5-2.5h5v5h-5z',
-  fetch: 'M-3 0l5-3v6z',
-  'consumer-fetch': 'M-3 0l3-3l3 3l-3 3z',
-  session: null,
-  lag: null,
-};
-
 export const linkSigns: Record<LinkState, string> = {
   cut: 'M-5-5L5 5M-5 5L5-5',
   held: 'M-3-5V5M3-5V5',
   slow: 'M-6 0H-2M0 0H2M4 0H5',
 };
-
-/** The flag of the high watermark, from the top of its line. */
-export function pennant(top: number, cellHeight: number): string {
-  const [long, half] = [round(cellHeight * 0.27), round(cellHeight * 0.155)];
-  return `M0 ${round(top)}l${long} ${half}l${-long} ${half}z`;
-}
-
-/** Two strokes before the first visible cell, meaning that earlier records exist. */
-export function earlierSign(x: number, y: number, cellHeight: number): string {
-  const stroke = (right: number): string =>
-    `M${round(x - right - 3)} ${round(y + cellHeight * 0.8)}L${round(x - right + 1)} ${round(y + cellHeight * 0.2)}`;
-  return stroke(3) + stroke(6.5);
-}
-
-/** A consumer's saved offset: a tick, or an arrow if it is left of the visible range. */
-export function savedSign({ saved, savedBeyond, from, em }: Whisker, y: number): string | null {
-  if (saved === null) return null;
-  const tall = round(em * 0.3);
-  if (savedBeyond) return `M${round(from + tall)} ${y - tall}l${-tall} ${tall}l${tall} ${tall}`;
-  return `M${round(saved)} ${y - tall}v${2 * tall}`;
-}
-
-/** A disc for a follower, a diamond for a consumer, a square for the disk; an arrow if left of the visible range. */
-export function whiskerDot({ beyond, kind, em }: Whisker, x: number, y: number): string {
-  const size = round(em * (kind === 'consumer' ? 0.35 : 0.27));
-  if (kind === 'disk') return beyond ? '' : `M${x - size} ${y - size}h${2 * size}v${2 * size}h${-2 * size}z`;
-  if (beyond) return `M${x + size / 2} ${y - size}l${-size} ${size}l${size} ${size}`;
-  if (kind === 'consumer') return `M${x - size} ${y}l${size}${-size}l${size} ${size}l${-size} ${size}z`;
-  return `M${x - size} ${y}a${size} ${size} 0 1 0 ${2 * size} 0a${size} ${size} 0 1 0${-2 * size} 0z`;
-}

@@ -62,7 +62,7 @@ function arrow({ message, ended, lost }: Travelled, to: number): Row {
 /** With the partition where it serves only one; several say how many. */
 function labelOf(message: MessageView): string {
   const [part = null] = message.parts;
-  const words = messageLabel(message, part, 'wide');
+  const words = messageLabel(message, part);
   if (part === null) return words;
   return message.parts.length === 1
     ? `${words}, ${part.partition}`

@@ -1,7 +1,7 @@
 // What is shared: read once when the dialog opens, for time stands as long as it is open.
 
 import type { Mark } from '../engine/view';
-import { pictureOf } from '../model/picture';
+import { hasOverview } from '../model/picture';
 import type { Run } from '../model/run';
 import type { Shown, State } from '../model/state';
 import type { Store } from '../model/store';
@@ -36,7 +36,7 @@ export class Subject {
     this.#store = store;
     this.#shown = shown;
     this.title = state.story?.name == null ? shareWords.ownStory : storyTitle(state.story.title);
-    this.#moment = { frame: { ...frameOf(state, shown), labels: true }, caption, story: this.title };
+    this.#moment = { frame: frameOf(state, shown), caption, story: this.title };
     this.link = makeLink(store);
     this.story = store.storyText ?? '';
     this.begin = timeline.begin.time;
@@ -57,7 +57,7 @@ export class Subject {
   }
 
   picture(theme: Theme): string {
-    return picture(this.#moment, theme, pictureOf(this.#store.state));
+    return picture(this.#moment, theme, hasOverview(this.#store.state));
   }
 
   /** A sentence or two on this moment: its caption, else what happened last. */

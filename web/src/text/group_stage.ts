@@ -1,11 +1,10 @@
-// Words for consumer groups and transactions, on the stage and the board.
+// Words for consumer groups and transactions on the stage.
 
 import type { ConsumerView, GroupView, HolderView, MemberView, RecordNature, TransactionView } from '../engine/view';
 import { boardText } from './board';
 import { plural } from './quantity';
 
 export const groupText = {
-  groups: 'groups',
   members: (count: number) => plural(count, 'member'),
   name: (name: string) => `group ${name}`,
   lag: ({ lag, offsets }: GroupView) =>

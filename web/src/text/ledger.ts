@@ -23,7 +23,7 @@ export const ledgerWords = {
   onDisk: 'forced to disk',
   onNone: 'not there',
   down: 'process down',
-  alsoOnBoard: 'mark it on the board',
+  alsoOnBoard: 'mark it on the stage',
   waited: 'From send() to the answer',
   waitedNote: 'Since the story began. With acks=0 the record is called done when it is sent.',
   nobodyWaited: 'No record has been acknowledged since the story began.',

@@ -19,7 +19,7 @@ export const menuWords = {
   only: (nodes: readonly string[]) => `${listed(nodes.map(titleOrName))} only`,
   selectMore: 'Select others as well',
   selectMoreHelp: 'What is done next is done to all of them, in one line.',
-  chooseMore: 'Choose the others on the board.',
+  chooseMore: 'Choose the others on the stage.',
   actOnAll: 'Act on all of them',
   giveUp: 'Give up the selection',
   nothingToDo: 'Nothing can be done to this one.',

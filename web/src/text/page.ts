@@ -14,7 +14,7 @@ export const page = {
   storyText: 'Story text',
   idleMessages: 'heartbeats and idle fetches',
   diskLayer: 'what is flushed to disk',
-  layers: 'Also on the board',
+  layers: 'Also on the stage',
   help: 'Help',
   share: 'Share',
   cluster: 'Cluster',
@@ -120,10 +120,10 @@ export interface HelpRow {
 export const helpWords = {
   title: 'Help',
   intro:
-    "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. On the board rows are partitions, and the thin lines under the leader's log say how far it knows each follower and consumer to be.",
+    "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. Internals adds a line under each follower's log that says how far the leader knows it to be.",
   conformance: 'How far this is Kafka: compared with a real cluster, story by story',
   everywhere: 'Anywhere in the playground',
-  onBoard: 'On the stage and the board',
+  onBoard: 'On the stage and the overview',
   inTimeBar: 'In the time bar',
   terms: 'Terms',
 } as const;
@@ -177,6 +177,6 @@ export const whyWords = {
 export const inspectorWords = {
   actions: 'Actions',
   close: 'Clear selection',
-  gone: 'This is not on the board at this moment. Step to a moment when it is.',
+  gone: 'This is not on the stage at this moment. Step to a moment when it is.',
   needsEngine: 'The details appear when the engine has loaded.',
 };

@@ -1,4 +1,4 @@
-// Words for the controller quorum, on the stage and the board.
+// Words for the controller quorum, on the stage.
 
 import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberView, QuorumView } from '../engine/view';
 import { boardText } from './board';

@@ -106,7 +106,7 @@ export function readout(
 
 /** Each with the kind of sign that stands beside it. */
 export const legend: readonly { sign: string; says: string }[] = [
-  { sign: 'leader', says: 'who leads, in the color of its leader epoch, as on the board' },
+  { sign: 'leader', says: 'who leads, in the color of its leader epoch, as on the stage' },
   { sign: 'nobody', says: 'no leader' },
   { sign: 'isr', says: 'the in-sync replicas' },
   { sign: 'offsets', says: 'high watermark, and log end offset (dotted) where it is ahead' },

@@ -1,51 +1,7 @@
-// Colours, sizes and durations of the whole page, in one place. Sizes of the board are in em of its own text, because the
-// scene computes with them and the style sheet reserves the room for them: both read them here.
-
-/** In em of the board's text. */
-export const sizes = {
-  /** A record cell: at least this wide (24 px at 13 px text, which a finger can hit). */
-  cellWidth: 1.85,
-  cellHeight: 2,
-  /** Text inside a cell and at its flags. */
-  offsetText: 0.846,
-  /** Above the cells: the flag of the high watermark, the log end offset. */
-  flagLane: 1.5,
-  /** Below the leader's cells: one line for each follower and each consumer. */
-  whisker: 1.08,
-  whiskerTop: 0.5,
-  /** Between the cells of a row and its first rail, and from rail to rail. */
-  railTop: 0.85,
-  rail: 1.35,
-  /** In a narrow board the rails stand beside the cells. */
-  sideRailTop: 1,
-  sideRail: 1.6,
-  /** The sides, where the clients stand. */
-  side: 8.75,
-  /** Brokers' columns narrower than this cannot show a log: the open row stacks its replicas. */
-  column: 8.6,
-  /** In the overview: rows of tiles, those for fingers, and those of long lists. */
-  tileRow: 1.85,
-  tileRowTouch: 2.2,
-  tileRowDense: 1.1,
-  /** Names of partitions, words after the tiles, and the narrowest column of tiles that can be told apart. */
-  tileSide: 8.75,
-  tileEnd: 6.5,
-  tileColumn: 1.2,
-  /** A tile with the number of its broker, where brokers have no columns. */
-  chip: 3.2,
-  /** A topic's heading, and one cell for each of its partitions. */
-  topicRow: 1.9,
-  mapCell: 0.7,
-  mapCellTouch: 1.85,
-} as const;
+// Colours and fonts of the whole page, in one place.
 
 /** How many epochs have a colour of their own before the sequence begins again. */
 export const epochTones = 6;
-
-export const durations = {
-  /** A sign glides to where it now stands (ms). */
-  glide: 160,
-} as const;
 
 /** Custom properties for the style sheet of any root of the page. */
 export const tokens = `

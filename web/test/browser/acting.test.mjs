@@ -101,8 +101,8 @@ test('a connection is cut one way, from its own menu', async () => {
     await entry(page, /^Cut/).click();
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /cut b2>b1/);
-    await control(page, 'Board').click();
-    await page.locator('.hw-wire-label').getByText('cut').first().waitFor();
+    await control(page, 'Internals').click();
+    await page.locator('.st-internals').getByText('broker 2 → broker 1 cut').waitFor();
   });
 });
 
@@ -234,10 +234,10 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
       .waitFor();
     await page.locator('.st-record').last().click();
     await inspector.getByText('partitionLeaderEpoch').waitFor();
-    await control(page, 'Board').click();
-    await page.locator('.hw-controller').first().click();
+    await control(page, 'Internals').click();
+    await control(page.locator('.st-internals'), /^controller 1/).click();
     await page.keyboard.press('Escape');
-    await control(page, 'Stage').click();
+    await control(page, 'Internals').click();
     await inspector.getByText(/does not make it a partition leader/).waitFor();
     await broker(page, 1).click();
     await page.keyboard.press('Escape');

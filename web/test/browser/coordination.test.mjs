@@ -107,8 +107,8 @@ test('the keyboard reaches a group, whose member can crash and return', () =>
     await member.press('Enter');
     await entry(page, /^Start/).click();
     await playUntil(page, member.getByText('reads orders-0'));
-    await control(page, 'Board').click();
-    await control(page, /billing.*lag 1/).waitFor();
+    await control(page, 'Internals').click();
+    await control(page.locator('.st-internals'), /billing.*lag 1/).waitFor();
   }));
 
 test('at their key moments, stories show every log and nothing covers anything', async () => {

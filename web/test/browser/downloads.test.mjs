@@ -35,7 +35,6 @@ const tool = (name, result) => ({ start: (page) => openTool(page, name), isDone:
 /** @param {string} text @param {string} drawn @returns {Step} */
 const ownStory = (text, drawn) => ({
   async start(page) {
-    if (await control(page, 'Stage').isVisible()) await control(page, 'Stage').click();
     await openTool(page, 'Story text');
     await editor(page).fill(text);
     await control(page, 'Run it').click();
@@ -69,7 +68,7 @@ const onDemand = [
   tool('Story text', editor),
   tool('Console', (page) => page.getByLabel('Kafka command')),
   tool('Metrics', (page) => page.getByRole('dialog', { name: /Metrics/i })),
-  { start: (page) => control(page, 'Board').click(), isDone: sees((page) => page.locator('.hw-board')) },
+  { start: (page) => control(page, 'Internals').click(), isDone: sees((page) => page.locator('.st-internals')) },
   {
     async start(page) {
       await control(page, 'Your cluster').click();
@@ -86,7 +85,7 @@ const onDemand = [
       page.locator('highwater-playground').evaluate((one, name) => one.setAttribute('link', name), '#v1.x'),
     isDone: sees((page) => page.getByText(/link is damaged/)),
   },
-  ownStory('cluster brokers=3\ntopic many partitions=60', '.hw-overview'),
+  ownStory('cluster brokers=3\ntopic many partitions=60', '.ov-grid'),
   ownStory('cluster brokers=1 controllers=3', '.st-quorum b'),
 ];
 

@@ -42,9 +42,9 @@ test('a setting of a topic is changed at the moment one sees, and goes back to i
     assert.equal(await min.inputValue(), '2');
     await page.keyboard.press('Escape');
     await control(page, 'Play').click();
-    await control(page, 'Board').click();
-    await playUntil(page, page.locator('.hw-heading').getByText('min.insync.replicas 2'));
-    await control(page, 'Stage').click();
+    await control(page, 'Internals').click();
+    await playUntil(page, page.locator('.st-internals').getByText('min.insync.replicas 2'));
+    await control(page, 'Internals').click();
     await page.locator('.st-partition').first().click();
     await entry(page, /^Change a setting/).click();
     await button(page, 'Back to its default').click();

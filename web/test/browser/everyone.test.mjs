@@ -164,7 +164,7 @@ test('in forced colours every control has a frame or is seen by its text, and no
         const isFramed = borderTopStyle !== 'none' && borderTopWidth !== '0px' && borderTopColor !== 'rgba(0, 0, 0, 0)';
         if (!isFramed && backgroundColor === 'rgba(0, 0, 0, 0)') faults.push(`${framed.className}: no frame`);
       }
-      for (const cell of root.querySelectorAll('.hw-record rect, .band rect')) {
+      for (const cell of root.querySelectorAll('.band rect')) {
         const { fill, stroke, fillOpacity } = getComputedStyle(cell);
         if (fill === 'none' && stroke === 'none' && fillOpacity !== '0') faults.push('a box without fill and outline');
       }

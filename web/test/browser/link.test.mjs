@@ -174,7 +174,7 @@ test('a run that takes long is played when one has agreed to it', async () => {
   await at(link, async (page) => {
     await trouble(page).getByText('This link takes long to play.').waitFor();
     await page.getByRole('button', { name: 'Play it anyway' }).click();
-    await page.locator('.hw-board').waitFor();
+    await page.locator('.ov-grid').waitFor();
     assert.equal(new URL(page.url()).hash, link);
   });
 });

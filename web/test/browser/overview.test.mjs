@@ -1,276 +1,126 @@
-// The overview of many partitions in a browser: what of it is there, keys, finding, what a frame may touch, sizes, axe.
+// The overview of many partitions in a browser: pages, keys, finding, picking, sizes, axe.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, test } from 'node:test';
-import { openBoards } from './board_page.mjs';
+import { seriousViolations } from './accessibility.mjs';
+import { control, desktop, menu, phone } from './controls.mjs';
+import { isInSight } from './sight.mjs';
+import { openEmbed, openSite } from './site.mjs';
 
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-const wide = { width: 1000, height: 700 };
-let boards;
+let site;
 
 before(async () => {
-  boards = await openBoards();
+  site = await openSite();
 });
+after(() => site.close());
 
-after(() => boards.close());
+/** Broker 12 holds one replica of each of the two partitions of `small`, and nothing else. */
+const MANY = `cluster brokers=11
+topic audit partitions=120 replication-factor=3
+topic payments partitions=130 replication-factor=2
+add-broker b12
+topic small assignment=1,12/2,12
+settle
+crash b12
+run 12s
+begin
+run 1ms`;
 
-async function openMany(options, brokers = 32, partitions = 1024) {
-  const { page, errors } = await boards.open(options);
-  await page.evaluate(([brokers, partitions]) => look.showMany(brokers, partitions), [brokers, partitions]);
-  await page.locator('.hw-tile-row').first().waitFor();
-  return { page, errors };
+async function openMany(t, options) {
+  const element = `<highwater-playground style="height:100vh"><script type="text/x-highwater">${MANY}</script></highwater-playground>`;
+  const { page, problems } = await openEmbed(site, `<body style="margin:0">${element}`, options);
+  t.after(async () => {
+    await page.close();
+    assert.deepEqual(problems, []);
+  });
+  await column(page, 'audit-1').waitFor();
+  return page;
 }
 
-const focused = (page) =>
-  page.evaluate(() => {
-    const active = look.place.shadowRoot.activeElement;
-    return active?.getAttribute('aria-label') ?? active?.dataset.said ?? active?.textContent;
-  });
-const rows = (page) =>
-  page.locator('.hw-tile-row .hw-tile-name').evaluateAll((names) => names.map(({ ariaLabel }) => ariaLabel));
+const column = (page, name) => page.locator(`.ov-partition[data-partition="${name}"]`);
+const columns = (page) => page.locator('.ov-partition').evaluateAll((all) => all.map((one) => one.dataset.partition));
+const logsOf = (page, name) => page.locator(`.st-panel[data-partition="${name}"]`);
+const focused = (page) => page.locator('.ov :focus').getAttribute('aria-label');
 
-test('of 1,024 partitions only the rows in sight are there, and the table says how many there are', async () => {
-  const { page, errors } = await openMany(wide);
-  const grid = page.locator('.hw-tiles');
-  // Its heads, four topics, and the 256 partitions of the one that is unfolded.
-  assert.equal(await grid.getAttribute('aria-rowcount'), '261');
-  assert.equal(await grid.getAttribute('aria-colcount'), '34');
-  assert.ok((await page.locator('.hw-tile-row').count()) < 80);
-  assert.ok((await page.evaluate(() => look.place.shadowRoot.querySelectorAll('*').length)) < 1500);
-  assert.equal(await page.locator('.hw-tile-row').first().getAttribute('aria-rowindex'), '3');
-  await page.evaluate(() => {
-    look.place.shadowRoot.querySelector('.hw-list').scrollTop = 2000;
-  });
-  await page.locator('[aria-label="audit-150"]').waitFor();
-  const there = (await rows(page)).map((name) => Number(name.split('-')[1]));
-  assert.deepEqual(
-    there,
-    there.toSorted((a, b) => a - b),
-    'in their order',
-  );
-  const index = await page.locator('.hw-tile-row:has([aria-label="audit-150"])').getAttribute('aria-rowindex');
-  assert.equal(index, '153');
-  assert.ok(there.length < 80 && !there.includes(0));
-  assert.deepEqual(errors, []);
-  await page.close();
+test('brokers are rows, partitions come in pages, and a pick puts one on the stage', async (t) => {
+  const page = await openMany(t, desktop);
+  assert.equal(await page.locator('[data-ov-broker]').count(), 12);
+  const { length } = await columns(page);
+  assert.ok(length > 20 && length < 60);
+  assert.equal(await page.locator('.ov .st-tile').count(), 3 * length);
+  await control(page, 'Next partitions').click();
+  assert.equal((await columns(page))[0], `audit-${length}`);
+
+  const tile = page.locator('.ov .st-tile[data-partition="audit-50"][data-role="leader"]');
+  const [, leader] = (await tile.getAttribute('aria-label')).match(/^audit-50 on broker (\d+): leader, .*offset 0$/);
+  const boxes = [tile, column(page, 'audit-50'), page.locator(`[data-ov-broker="${leader}"] .ov-broker`)];
+  const [at, above, beside] = await Promise.all(boxes.map((one) => one.boundingBox()));
+  assert.deepEqual([at.x, at.y], [above.x, beside.y]);
+  await tile.hover();
+  assert.match(await page.locator('.ov .hw-tip').textContent(), /^audit-50 on broker/);
+  await tile.click();
+  assert.equal(await logsOf(page, 'audit-50').count(), 3);
+  assert.equal(await page.locator('.st-row').count(), 3);
+  assert.ok(await isInSight(logsOf(page, 'audit-50')));
+  assert.equal(await column(page, 'audit-50').getAttribute('aria-selected'), 'true');
+
+  await page.keyboard.press('Home');
+  assert.match(await focused(page), /^broker 1|^audit-\d+$/);
+  await column(page, 'audit-50').press('ArrowRight');
+  assert.equal(await focused(page), 'audit-51');
+  await page.keyboard.press('ArrowDown');
+  assert.match(await focused(page), /^audit-\d+ on broker/);
+  await column(page, 'audit-51').press('Enter');
+  assert.equal(await logsOf(page, 'audit-51').count(), 3);
+
+  await page.locator('[data-ov-broker="12"] .ov-broker').click();
+  await menu(page).getByText('broker 12').first().waitFor();
+  await page.keyboard.press('Escape');
+  assert.equal(await seriousViolations(page), '');
+
+  await control(page, 'All partitions').click();
+  assert.equal(await page.locator('.ov').count(), 0);
+  await page.getByRole('button', { name: /Show audit-52$/ }).click();
+  assert.equal(await logsOf(page, 'audit-52').count(), 3);
+  await control(page, /Show all 12$/).click();
+  await column(page, 'audit-52').waitFor();
 });
 
-test('every replica in sight is a cell that says role and offset, in its column', async () => {
-  const { page } = await openMany(wide);
-  const cell = page.locator('.hw-tile-cell[aria-label^="audit-3 on broker 5"]');
-  await cell.waitFor({ state: 'attached' });
-  assert.equal(
-    await cell.getAttribute('aria-label'),
-    'audit-3 on broker 5: follower, in ISR, log end offset 1000, 3 behind',
-  );
-  const column = await cell.getAttribute('aria-colindex');
-  const head = await page
-    .locator('.hw-tile-head')
-    .nth(Number(column) - 2)
-    .locator('.hw-name')
-    .textContent();
-  assert.equal(head, '5');
-  await cell.hover();
-  assert.match(await page.locator('.hw-tip').textContent(), /3 behind/);
-  await page.close();
-});
-
-test('arrows go from row to row, also beyond what is in sight; Enter opens a row and closes it', async () => {
-  const { page } = await openMany(wide);
-  await page.locator('[aria-label="audit-0"]').focus();
-  for (let step = 0; step < 45; step += 1) await page.keyboard.press('ArrowDown');
-  assert.equal(await focused(page), 'audit-45');
-  const inSight = await page.evaluate(() => {
-    const list = look.place.shadowRoot.querySelector('.hw-list').getBoundingClientRect();
-    const { top, bottom } = look.place.shadowRoot.activeElement.getBoundingClientRect();
-    return top >= list.top - 1 && bottom <= list.bottom + 1;
-  });
-  assert.ok(inSight, 'what has the focus is seen');
-  await page.keyboard.press('PageDown');
-  const after = await focused(page);
-  assert.match(after, /^audit-\d+$/);
-  assert.ok(Number(after.split('-')[1]) > 50, after);
-  await page.keyboard.press('ArrowRight');
-  assert.match(await focused(page), new RegExp(`^${after} on broker \\d+: `));
-  await page.keyboard.press('ArrowLeft');
-  await page.keyboard.press('Enter');
-  await page.locator('.hw-open').waitFor();
-  assert.match(await page.locator('.hw-open').textContent(), new RegExp(`^${after}`));
-  assert.ok((await page.locator('.hw-strip').count()) === 3);
-  await page.locator(`.hw-tile-name[aria-label="${after}"]`).focus();
-  await page.keyboard.press('Enter');
-  await page.locator('.hw-open').waitFor({ state: 'detached' });
-  await page.close();
-});
-
-test('a partition is found by its name, and those in trouble by a switch', async () => {
-  const { page } = await openMany(wide);
-  await page.getByRole('searchbox', { name: 'find a partition' }).fill('payments-25');
-  await page.locator('[aria-label="payments-255"]').waitFor();
-  assert.deepEqual(await rows(page), [
-    'payments-25',
-    'payments-250',
-    'payments-251',
-    'payments-252',
-    'payments-253',
-    'payments-254',
-    'payments-255',
-  ]);
-  assert.match(await page.locator('.hw-counts').textContent(), /^7 of 1024 partitions · 20 under-replicated$/);
+test('a partition is found by its name, its trouble, its topic or its cell of the map', async (t) => {
+  const page = await openMany(t, desktop);
+  await page.getByRole('searchbox', { name: 'find a partition' }).fill('payments-12');
+  assert.deepEqual(await columns(page), ['payments-12', ...[...'0123456789'].map((digit) => `payments-12${digit}`)]);
+  assert.equal(await page.locator('.ov-counts').textContent(), '11 of 252 partitions · 2 under-replicated');
   await page.getByRole('searchbox').fill('');
   await page.getByRole('checkbox', { name: 'only those in trouble' }).check();
-  await page.locator('[aria-label="shipments-7"]').waitFor();
-  assert.equal((await rows(page)).length, 20);
-  await page.close();
+  assert.deepEqual(await columns(page), ['small-0', 'small-1']);
+  assert.equal(await column(page, 'small-0').getAttribute('aria-label'), 'small-0: 1 of 2 in sync');
+  await page.getByRole('checkbox', { name: 'only those in trouble' }).uncheck();
+
+  await control(page, /^payments 130 partitions/).click();
+  assert.equal((await columns(page))[0], 'payments-0');
+  const map = page.locator('.ov-map').first();
+  await map.click({ position: { x: 995, y: 5 } });
+  assert.equal(await map.getAttribute('title'), 'audit-99: all replicas in sync');
+  assert.equal(await logsOf(page, 'audit-99').count(), 3);
+  await column(page, 'audit-99').waitFor();
 });
 
-test('a topic unfolds by a click, and a cell of its map opens its partition', async () => {
-  const { page } = await openMany(wide);
-  const audit = page.getByRole('button', { name: /^audit/ });
-  assert.equal(await audit.getAttribute('aria-expanded'), 'true');
-  await audit.click();
-  assert.equal(await page.locator('.hw-tile-row').count(), 0);
-  await page.getByRole('button', { name: /^orders/ }).click();
-  await page.locator('[aria-label="orders-0"]').waitFor();
-  const heading = await page.getByRole('button', { name: /^orders/ }).boundingBox();
-  await page.mouse.move(heading.x + 40, heading.y + heading.height + 5);
-  assert.match(await page.locator('.hw-tip').textContent(), /^orders-\d+: all replicas in sync$/);
-  await page.mouse.click(heading.x + 40, heading.y + heading.height + 5);
-  await page.locator('.hw-open').waitFor();
-  await page.close();
-});
-
-test('between two positions nothing but the canvas changes', async () => {
-  const { page } = await boards.open(wide);
-  await page.evaluate(() => look.show({ board: look.large(32, 32, 32), time: 0 }));
-  await page.locator('.hw-tile-row').first().waitFor();
-  await page.waitForTimeout(400);
-  const { touched, drawn } = await page.evaluate(async () => {
-    const root = look.place.shadowRoot;
-    const canvas = root.querySelector('canvas:last-of-type');
-    const seen = new Set();
-    const observer = new MutationObserver((records) => {
-      for (const { type, attributeName, target } of records) seen.add(`${target.className} ${type} ${attributeName}`);
-    });
-    observer.observe(root, { subtree: true, childList: true, attributes: true, characterData: true });
-    const before = canvas.toDataURL();
-    for (let step = 1; step <= 20; step += 1) look.show({ time: step * 30 });
-    const after = canvas.toDataURL();
-    await Promise.resolve();
-    observer.disconnect();
-    return { touched: [...seen], drawn: before !== after };
-  });
-  assert.deepEqual(touched, []);
-  assert.ok(drawn, 'messages have moved');
-  await page.close();
-});
-
-test('a message of the overview is pointed at and selected where it is', async () => {
-  const { page } = await boards.open(wide);
-  await page.evaluate(() => look.show({ board: look.large(5, 12, 1), time: 500 }));
-  await page.locator('.hw-tile-row').first().waitFor();
-  const places = await page.evaluate(() => {
-    const rect = look.place.shadowRoot.querySelector('.hw-tile-row').getBoundingClientRect();
-    const [one, two] = [...look.place.shadowRoot.querySelectorAll('.hw-tile-cell')]
-      .slice(0, 2)
-      .map((cell) => cell.getBoundingClientRect());
-    return { x: (one.left + one.right + two.left + two.right) / 4, y: rect.top + rect.height * 0.7 };
-  });
-  await page.mouse.click(places.x, places.y);
-  const [selected] = await page.evaluate('look.selections');
-  assert.equal(selected?.kind, 'message');
-  await page.close();
-});
-
-test('messages of the overview are on a list for those who hear it, each once, where it is seen', async () => {
-  const { page } = await boards.open(wide);
-  await page.evaluate(() => look.show({ board: look.large(5, 12, 3), time: 500 }));
-  const stops = page.locator('.hw-mark-stop');
-  await stops.first().waitFor({ state: 'attached' });
-  assert.deepEqual(await stops.allTextContents(), [
-    'Fetch from broker 2 to broker 1: fetch at 1000',
-    'Fetch from broker 3 to broker 2: fetch at 1000',
-    'Fetch from broker 4 to broker 3: fetch at 1000',
-  ]);
-  const [stop, row] = await Promise.all([
-    stops.first().boundingBox(),
-    page.locator('.hw-tile-row').first().boundingBox(),
-  ]);
-  assert.ok(stop.y + 12 > row.y && stop.y + 12 < row.y + row.height);
-  await stops.first().focus();
-  await page.keyboard.press('Enter');
-  assert.equal((await page.evaluate('look.selections'))[0]?.kind, 'message');
-  await page.close();
-});
-
-for (const [width, brokers] of [
-  [320, 32],
-  [390, 32],
-  [390, 5],
-  [768, 32],
-  [1000, 32],
-]) {
-  test(`nothing scrolls sideways at ${width} px with ${brokers} brokers, and an open row is whole`, async () => {
-    const { page, errors } = await openMany({ width, height: 800 }, brokers, 1024);
-    await page.evaluate(() => look.show({ openPartition: 'audit-3' }));
-    await page.locator('.hw-strip').first().waitFor();
+test('on a phone nothing scrolls sideways, and fingers hit tiles, brokers and controls', async (t) => {
+  const page = await openMany(t, { ...phone, isMobile: false, colorScheme: 'dark' });
+  const least = (selector) =>
+    page.locator(selector).evaluateAll((all) => Math.min(...all.flatMap((one) => [one.offsetWidth, one.offsetHeight])));
+  assert.ok((await least('.ov .st-tile, .ov-broker, .ov-partition')) >= 24);
+  assert.ok((await least('.ov-finder > :is(input, label), .ov-pager > button')) >= 44);
+  assert.equal(await seriousViolations(page), '');
+  for (const width of [320, 768, 390]) {
+    await page.setViewportSize({ width, height: 844 });
+    const fits = () => {
+      const root = document.querySelector('highwater-playground').shadowRoot;
+      const last = [...root.querySelectorAll('.ov-partition')].at(-1).getBoundingClientRect();
+      return Math.abs(last.right - root.querySelector('.ov').getBoundingClientRect().right) < 3;
+    };
+    await page.waitForFunction(fits, null, { polling: 50 });
     assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width);
-    const list = await page.locator('.hw-list').evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
-    assert.ok(list <= 0, `${list} px too wide`);
-    assert.deepEqual(errors, []);
-    await page.close();
-  });
-}
-
-test('fingers hit rows, brokers and controls', async () => {
-  const { page } = await openMany({ width: 390, height: 844, hasTouch: true, isMobile: true }, 32, 1024);
-  const least = (selector, what) =>
-    page
-      .locator(selector)
-      .evaluateAll((all, what) => Math.min(...all.map((one) => one.getBoundingClientRect()[what])), what);
-  assert.ok((await least('.hw-tile-row', 'height')) >= 24);
-  assert.ok((await least('.hw-tile-cell', 'width')) >= 24);
-  assert.ok((await least('.hw-tile-head', 'width')) >= 24);
-  assert.ok((await least('.hw-tile-head', 'height')) >= 24);
-  assert.ok((await least('.hw-finder input[type="search"], .hw-finder label', 'height')) >= 44);
-  await page.close();
+  }
 });
-
-test('tiles are drawn in the colours of the theme, and again when it changes', async () => {
-  const { page } = await openMany({ ...wide, colorScheme: 'light' }, 5, 1024);
-  const paint = () => page.evaluate(() => look.place.shadowRoot.querySelector('canvas').toDataURL());
-  const light = await paint();
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await page.waitForFunction((light) => look.place.shadowRoot.querySelector('canvas').toDataURL() !== light, light, {
-    timeout: 5000,
-  });
-  const dark = await paint();
-  await page.emulateMedia({ colorScheme: 'dark', forcedColors: 'active' });
-  await page.waitForFunction((dark) => look.place.shadowRoot.querySelector('canvas').toDataURL() !== dark, dark, {
-    timeout: 5000,
-  });
-  await page.close();
-});
-
-for (const [colorScheme, width] of [
-  ['light', 1000],
-  ['dark', 390],
-]) {
-  test(`axe finds nothing in the overview, ${colorScheme}, ${width} px`, async () => {
-    const { page } = await openMany({ width, height: 800, colorScheme }, 32, 1024);
-    await page.evaluate(axe);
-    await page.waitForTimeout(400);
-    const found = await page.evaluate(async () => {
-      const off = ['page-has-heading-one', 'region', 'landmark-one-main'];
-      const rules = Object.fromEntries(off.map((id) => [id, { enabled: false }]));
-      const { violations } = await axe.run(document, { rules });
-      return violations.map(
-        ({ id, nodes }) => `${id}: ${nodes.map((node) => `${node.html} ${node.failureSummary}`).join(' | ')}`,
-      );
-    });
-    assert.deepEqual(found, []);
-    await page.close();
-  });
-}

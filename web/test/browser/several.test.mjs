@@ -140,10 +140,9 @@ test('undo goes to just before the last act and gives the story back; redo does 
 
 test('a connection is dragged aside, and its messages take longer', async () => {
   await withDetails(site, desktop, async (page) => {
-    await control(page, 'Board').click();
-    const wire = page.locator('.hw-wire-hit').first();
+    const wire = page.locator('.st-arrow-hit').first();
     const from = await wire.evaluate((path) => {
-      const at = path.getPointAtLength(path.getTotalLength() * 0.1).matrixTransform(path.getScreenCTM());
+      const at = path.getPointAtLength(path.getTotalLength() * 0.3).matrixTransform(path.getScreenCTM());
       return { x: at.x, y: at.y };
     });
     await page.mouse.move(from.x, from.y);

@@ -98,14 +98,12 @@ test('the headline says that a record is refused, and in the end that the produc
   await playUntil(page, headline(page, /given up|was refused/));
 });
 
-test('with acks=0 nothing is called acknowledged, on the stage or on the board', async (t) => {
+test('with acks=0 nothing is called acknowledged, on the stage or in its internals', async (t) => {
   const page = await embed(t, { story: `${THREE}\nproducer sensor acks=0\nproduce orders k from=sensor\nsettle` });
   const sensor = page.getByRole('button', { name: /^sensor/ });
   assert.match(await wordsOf(sensor), /acks=0\s+k\s+sent$/);
-  await button(page, 'Board').click();
-  await page.locator('.hw-board').waitFor();
-  assert.match(await wordsOf(sensor), /acks=0\s+sent 1$/);
-  await button(page, 'Stage').click();
+  await button(page, 'Internals').click();
+  await page.locator('.st-internals').getByRole('button', { name: 'sensor acks=0 · sent 1', exact: true }).waitFor();
   await recordOn(page, 1, 3).waitFor();
 });
 
@@ -145,18 +143,17 @@ for (const scaled of ['transform:scale(0.6);transform-origin:0 0', 'zoom:0.6']) 
     for (const part of [recordOn(page, 3, 2), page.locator('.st-fetch').last()])
       await assertWithin(part, rowOf(page, 3));
     assert.ok((await rowOf(page, 3).boundingBox()).width > 0.6 * 950, 'the stage fills its place');
-    await button(page, 'Board').click();
-    await assertWithin(page.locator('.hw-record').last(), page.locator('.hw-replica').last());
+    await button(page, 'Internals').click();
+    await assertWithin(page.locator('.st-band > span').last(), rowOf(page, 3));
   });
 }
 
-for (const picture of ['stage', 'board']) {
-  test(`a new topic comes into sight on the ${picture}`, async (t) => {
+for (const partitions of [3, 6]) {
+  test(`a new topic comes into sight beside ${partitions} partitions`, async (t) => {
     const page = await embed(t, {
-      story: `cluster brokers=3\ntopic orders partitions=${picture === 'stage' ? 3 : 2} replication-factor=3`,
+      story: `cluster brokers=3\ntopic orders partitions=${partitions} replication-factor=3`,
       height: 600,
     });
-    if (picture === 'board') await button(page, 'Board').click();
     await button(page, 'Tools').click();
     await button(page, 'Cluster').click();
     await page.getByRole('button', { name: /^Create a topic/ }).click();
@@ -198,15 +195,6 @@ for (const width of [1280, 390]) {
     assert.deepEqual(await collisions(page), []);
   });
 }
-
-test('a large cluster opens on the board, and one click puts a partition of it on the stage', async (t) => {
-  const page = await embed(t, { story: 'cluster brokers=12\ntopic events partitions=60 replication-factor=3' });
-  await page.locator('.hw-board').waitFor();
-  await button(page, 'Stage').click();
-  await page.getByRole('button', { name: /Show events-1$/ }).click();
-  assert.equal(await page.locator('.st-panel[data-partition="events-1"]').count(), 3);
-  assert.equal(await page.locator('.st-row').count(), 3);
-});
 
 test('the details are closed at first, and stay open for who has opened them', async () => {
   await withPage(site, desktop, async (page) => {

@@ -32,7 +32,7 @@ async function walk(name) {
     await new Promise((resolve) => element.addEventListener('highwater-ready', resolve, { once: true }));
   }
   // The board, and the stage for quorums and groups, are loaded when they are first needed.
-  while (find('.st-stage, .hw-board') === null) await painted();
+  while (find('.st-stage') === null) await painted();
   const faults = [];
   let steps = 0;
   for (let before = null; find('.st-stage') !== null; steps++) {

@@ -79,7 +79,7 @@ run 1s`;
     { viewport: { width: 1280, height: 800 }, reducedMotion: 'reduce', prepare: useBundledFonts },
   );
   await shown(page);
-  await page.locator('.hw-tile-row').first().waitFor();
+  await page.locator('.ov-grid').first().waitFor();
   await settled(page);
   const picture = await page.screenshot();
   await page.close();

@@ -58,9 +58,8 @@ describe('a picture of a moment', () => {
   });
 
   it('draws the stage with a row for each broker, and copies below their originals', () => {
-    for (const board of told)
-      expect(picture(moment(board), 'dark', 'stage')).not.toMatch(/NaN|undefined| (style|class|id)=/);
-    const all = everything(parse(picture(moment(boards.oneOfTwo), 'light', 'stage')));
+    for (const board of told) expect(picture(moment(board), 'dark')).not.toMatch(/NaN|undefined| (style|class|id)=/);
+    const all = everything(parse(picture(moment(boards.oneOfTwo), 'light')));
     const places = (words: RegExp, axis: string) =>
       new Set(
         all
@@ -71,7 +70,7 @@ describe('a picture of a moment', () => {
     expect([places(/^41$/, 'x'), places(/^41$/, 'y')]).toEqual([1, 3]);
   });
 
-  it('says what the table says', () => {
+  it('says what the stage says', () => {
     const said = textsOf(parse(picture(moment(boards.oneOfTwo), 'light')));
     for (const words of [
       'broker 1',
@@ -82,13 +81,11 @@ describe('a picture of a moment', () => {
       'order-service',
       'reporting',
     ]) {
-      expect(said).toContain(words);
+      expect(said.map((line) => line.split(' · ')[0])).toContain(words);
     }
-    expect(said).toContain('epoch 0 · ISR 1, 2, 3 · min.insync.replicas 2');
-    expect(said.filter((words) => words === 'leader')).toHaveLength(2);
-    expect(said.filter((words) => words === '★')).toHaveLength(2);
+    expect(said.filter((words) => words.startsWith('★ leader'))).toHaveLength(2);
     expect(said).toContain('One follower is not enough.');
-    for (const offset of ['42', '43', '44', 'HW 42', 'LEO 45']) expect(said).toContain(offset);
+    for (const offset of ['42', '43', '44']) expect(said).toContain(offset);
   });
 
   it('is told in words to who cannot see it', () => {
@@ -102,7 +99,7 @@ describe('a picture of a moment', () => {
 
   it('keeps everything inside', () => {
     for (const board of [...told, boards.large(5, 9, 6), boards.large(12, 3, 0)]) {
-      const root = parse(picture(moment(board), 'light'));
+      const root = parse(picture(moment(numbered(board)), 'light', board.partitionCount > 2));
       const [, , width, height] = (root.attributes.get('viewBox') ?? '').split(' ').map(Number) as [
         0,
         0,
@@ -118,39 +115,27 @@ describe('a picture of a moment', () => {
     }
   });
 
-  it('has the racks over their brokers, and what is flushed where that is shown', () => {
-    const racked = {
-      ...boards.oneOfTwo,
-      brokers: boards.oneOfTwo.brokers.map((broker) => ({ ...broker, rack: broker.id === 3 ? 'b' : 'a' })),
-    };
-    const said = textsOf(parse(picture(moment(racked), 'light')));
-    expect(said.filter((words) => words.startsWith('rack '))).toEqual(['rack a', 'rack b']);
-    expect(said).not.toContain('nothing flushed');
-    expect(textsOf(parse(picture(moment(racked, { diskLayer: true }), 'light')))).toContain('nothing flushed');
+  it('has what is flushed where that is shown', () => {
+    const said = (diskLayer: boolean) => textsOf(parse(picture(moment(boards.oneOfTwo, { diskLayer }), 'light')));
+    expect([false, true].map((diskLayer) => said(diskLayer).join().includes('0 flushed'))).toEqual([false, true]);
   });
 
-  it('shows many partitions as tiles in the columns of their brokers', () => {
-    const svg = picture(moment(numbered(boards.large(32, 32, 8))), 'light');
+  it('shows many partitions as tiles in the rows of their brokers, and the picked one on the stage', () => {
+    const svg = picture(moment(numbered(boards.large(32, 32, 8)), { openPartition: 'big-4' }), 'light', true);
     const said = textsOf(parse(svg));
-    for (const words of ['big-0', 'big-31', '1', '32']) expect(said).toContain(words);
+    for (const words of ['big', '31', 'broker 32', 'big-4']) expect(said).toContain(words);
     // Each partition has one leader; two followers, of which one is a record behind and one two.
     expect(said.filter((words) => words === '★')).toHaveLength(32);
     const bars = everything(parse(svg)).filter(({ attributes }) => attributes.get('fill-opacity') === '0.35');
     expect(bars).toHaveLength(64);
+    expect(said.filter((words) => words.startsWith('broker ')).slice(32)).toEqual(['broker 5', 'broker 6', 'broker 7']);
     expect(svg.length).toBeLessThan(100_000);
     expect(parse(svg).children[1]?.text).toContain('32 partitions on 32 brokers.');
   });
 
-  it('shows the open row of many in full, with the brokers that hold it', () => {
-    const board = numbered(boards.large(32, 32, 8));
-    const said = textsOf(parse(picture(moment(board, { openPartition: 'big-4' }), 'light')));
-    expect(said.filter((words) => words.startsWith('broker '))).toEqual(['broker 5', 'broker 6', 'broker 7']);
-    expect(said).toContain('LEO 1004');
-  });
-
   it('shows of more than a list can have the map of each topic', () => {
     const board = many(12, 1024);
-    const root = parse(picture(moment(board), 'dark'));
+    const root = parse(picture(moment(board), 'dark', true));
     const said = textsOf(root);
     for (const topic of ['audit', 'orders', 'payments', 'shipments']) expect(said).toContain(topic);
     // Every fiftieth lacks a member of its ISR, from the eighth on: 7, 57, 107, 157, 207.
@@ -188,7 +173,7 @@ const hostile = [
 describe('hostile words', () => {
   it.each(hostile)('%j stays text wherever it stands', (words) => {
     const board = renamed(boards.oneOfTwo, words);
-    const svg = picture(moment(board, {}, { caption: { headline: words, text: words }, story: words }), 'light');
+    const svg = picture(moment(board, {}, { caption: { headline: words, text: words }, story: words }), 'light', true);
     const root = parse(svg);
     const names = new Set(everything(root).map(({ name }) => name));
     expect(

@@ -13,6 +13,7 @@ import { stageText as text } from '../../text/stage';
 import { styled } from '../styled';
 import { box, type Drawing, means } from './parts';
 import { recordNodes } from './record_nodes';
+import { foldedTile } from './tile';
 
 /** px, as in rows.css. */
 const CELL_MARGIN = 2;
@@ -48,7 +49,7 @@ function heading(
 }
 
 function row(
-  { broker, card, name, panels, replicas, state, rack, verb, lit }: RowScene,
+  { broker, card, name, panels, replicas, tiles, state, rack, verb, lit }: RowScene,
   drawing: Drawing,
 ): TemplateResult {
   const { stops } = drawing;
@@ -69,6 +70,7 @@ function row(
       (one, column) => one?.partition.name ?? column,
       (one, column) => (one === null ? empty(column, boardText.noReplica) : panel(one, card, drawing)),
     )}
+    ${tiles.map((one) => foldedTile(one, card, stops))}
     ${replicas.length === 0 ? empty(0, text.noTopic) : nothing}
   </div>`;
 }

@@ -8,7 +8,8 @@ import type { Send } from '../../model/intent';
 import { needsExtension } from '../../model/picture';
 import { type Frame, isSamePicture, sightOf } from '../../scene/frame';
 import { type Cast, heightsFor, type Room, smallText } from '../../scene/stage/layout';
-import { castOf, partitionsOnStage, type StageScene, stageScene } from '../../scene/stage/scene';
+import { castOf, type StageScene, stageScene } from '../../scene/stage/scene';
+import { partitionsOnStage } from '../../scene/stage/selection';
 import { Input, type PictureIntents } from '../input';
 import { adopt, attribute, custom, flag, html } from '../nodes';
 import { Stops } from '../stops';
@@ -52,12 +53,13 @@ export class StageView {
   #sight = '';
   #records = 1;
   #extended: Staging | null = null;
+  #layered: ((staging: Staging) => Staging) | null = null;
 
   constructor(host: HTMLElement, intents: PictureIntents, send: Send) {
     this.#intents = intents;
     this.#send = send;
     host.append(this.#root);
-    this.#input = new Input(this.#root, this.#stops, intents, { board: () => this.#frame?.board });
+    this.#input = new Input(this.#root, this.#stops, intents, () => this.#frame?.board);
     for (const element of [this.#root, this.#ruler]) this.#resized.observe(element);
   }
 
@@ -76,25 +78,48 @@ export class StageView {
     flag(this.#root, 'data-rushes', frame.rushes);
   }
 
+  /** The partitions whose logs are drawn. */
+  get partitions(): string[] {
+    return this.#scene?.headings.map(({ partition }) => partition.name) ?? [];
+  }
+
   destroy(): void {
     this.#resized.disconnect();
     this.#root.remove();
     this.#frame = null;
   }
 
-  /** A quorum, groups and transactions are drawn by a script of their own. Until it is there, the brokers stand alone. */
-  #staging({ board }: Frame): Staging {
-    if (!needsExtension(board)) return plain;
-    if (this.#extended === null) void this.#extend();
-    this.#extended ??= plain;
-    return this.#extended;
+  /**
+   * A quorum, groups and transactions are drawn by a script of their own, and so is the layer of internals. Until these are there,
+   * the brokers stand alone.
+   */
+  #staging({ board, internals }: Frame): Staging {
+    const isExtended = needsExtension(board);
+    if (isExtended && this.#extended === null) void this.#extend();
+    if (internals && this.#layered === null) void this.#fetchLayer();
+    const staging = (isExtended && this.#extended) || plain;
+    return (internals && this.#layered?.(staging)) || staging;
   }
 
   async #extend(): Promise<void> {
+    this.#extended = plain;
     const loaded = await this.#intents.download('extension', import('./extended/staging'), () => void this.#extend());
-    if (loaded === null || this.#frame === null || !this.#root.isConnected) return;
-    adopt(this.#root, loaded.style);
+    if (loaded === null) return;
     this.#extended = loaded.staging;
+    this.#restage(loaded.style);
+  }
+
+  async #fetchLayer(): Promise<void> {
+    this.#layered = (staging) => staging;
+    const loaded = await this.#intents.download('internals', import('./internals'), () => void this.#fetchLayer());
+    if (loaded === null) return;
+    this.#layered = loaded.layered;
+    this.#restage(loaded.style);
+  }
+
+  #restage(style: string): void {
+    if (this.#frame === null || !this.#root.isConnected) return;
+    adopt(this.#root, style);
     this.#scene = null;
     this.update(this.#frame);
   }

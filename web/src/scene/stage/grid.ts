@@ -4,7 +4,6 @@ import type { PartitionView } from '../../engine/view';
 import { stageText } from '../../text/stage';
 import { type Rect, right } from '../geometry';
 import { lengthOf } from '../length';
-import { extentOf } from '../window';
 import { type StageLayout, smallText } from './layout';
 
 /** Width of a character of the monospaced font, in em. */
@@ -50,7 +49,8 @@ export function gridOf(
   { em, shape, markLines }: StageLayout,
   focus: readonly string[],
 ): Grid {
-  const { start, end } = extentOf(partition);
+  const end = Math.max(0, ...partition.replicas.map(({ logEndOffset }) => logEndOffset));
+  const start = Math.min(end, ...partition.replicas.map(({ logStartOffset }) => logStartOffset));
   const hasNotes = panel.height >= 5.7 * em;
   // Marks take one or two lines below the cells, and one above them if there is room.
   const under = markLines > 0 ? (markLines > 1 && panel.height >= 8.4 * em ? 3.8 : 2) * smallText(em) : 1.55 * em;

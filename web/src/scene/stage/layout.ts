@@ -21,6 +21,8 @@ export interface Cast {
   canAct: boolean;
   /** Free play: the send button needs a place at every width. */
   live: boolean;
+  /** The layer of internals has a band below each log. */
+  hasBands: boolean;
   /** Lines of marks below a leader's log. */
   markLines?: number;
   /** Room for a quorum and for groups, on a stage so many em wide. */
@@ -46,6 +48,8 @@ export interface RowPlace {
   name: Rect;
   /** One for each partition on the stage. */
   panels: Rect[];
+  /** Slim columns for the partitions that have no room for a log. */
+  folded: Rect[];
 }
 
 export interface StageLayout {
@@ -76,6 +80,9 @@ const LEAST_WIDTH = 21;
 const LEAST_PANEL = 17.5;
 /** Three partitions may be narrower, if that shows them all. */
 const LEAST_OF_THREE = 15;
+/** A folded column, and what a log keeps at least beside such columns. */
+const [FOLDED, LEAST_BESIDE_FOLDED] = [2.4, 13.5];
+const BAND = 2.6;
 export const HEADING = 2.1;
 const TOPIC_BAR = 3.2;
 export const CLIENTS_HEIGHT = 3.2;
@@ -106,7 +113,7 @@ function nameWidthOf(shape: Shape, { canAct }: Cast, flat: boolean): number {
 function heightFor(width: number, em: number, cast: Cast, row: number): number {
   const shape = shapeOf(width / em);
   // On a narrow stage a button stands below the broker's name.
-  const each = Math.max(row + nameLineOf(shape, cast), shape === 'narrow' ? 5.6 : 0);
+  const each = Math.max(row + nameLineOf(shape, cast), shape === 'narrow' ? 5.6 : 0) + (cast.hasBands ? BAND : 0);
   const { head, body, foot } = reservedOf(cast, width / em);
   return (head + HEADING + Math.max(body, cast.brokers * each) + foot + footOf(shape, cast)) * em;
 }
@@ -159,9 +166,14 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   const nameWidth = Math.max(inset, nameWidthOf(shape, cast, flat) * em);
   const nameHeight = Math.max(inset, nameLineOf(shape, cast) * em);
 
-  const logs = body.width - nameWidth;
-  const fitting = logs >= 3 * LEAST_OF_THREE * em ? 3 : Math.floor(logs / (LEAST_PANEL * em));
+  const free = (body.width - nameWidth) / em;
+  const fitting = free >= 3 * LEAST_OF_THREE ? 3 : Math.floor(free / LEAST_PANEL);
   const count = Math.max(1, Math.min(cast.partitions, MOST_PARTITIONS, fitting));
+  const folded = Math.max(
+    0,
+    Math.min(cast.partitions - count, Math.floor((free - count * LEAST_BESIDE_FOLDED) / FOLDED)),
+  );
+  const logs = (free - folded * FOLDED) * em;
   const headings = Array.from({ length: count }, (_, column) => ({
     x: left + nameWidth + (column * logs) / count,
     y: head * em,
@@ -170,13 +182,15 @@ export function stageLayout(room: Room, cast: Cast): StageLayout {
   }));
   const rows = Array.from({ length: cast.brokers }, (_, index): RowPlace => {
     const card = { ...body, y: body.y + index * (rowHeight + gap), height: rowHeight };
+    const level = { y: card.y + nameHeight, height: rowHeight - nameHeight - (cast.hasBands ? BAND * em : inset) };
     return {
       card,
       name: nameWidth === inset ? { ...card, height: nameHeight } : { ...card, width: nameWidth },
-      panels: headings.map((heading) => ({
-        ...heading,
-        y: card.y + nameHeight,
-        height: rowHeight - nameHeight - inset,
+      panels: headings.map((heading) => ({ ...heading, ...level })),
+      folded: Array.from({ length: folded }, (_, column) => ({
+        x: left + nameWidth + logs + column * FOLDED * em,
+        width: FOLDED * em - inset,
+        ...level,
       })),
     };
   });

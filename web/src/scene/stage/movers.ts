@@ -134,13 +134,11 @@ function otherMover(setting: Setting, message: MessageView): MoverScene[] {
     null,
     route([from, { x, y: from.y }, { x, y: to.y }, to], layout.em),
   );
-  return [
-    { ...mover, hasTrail: true, label: message.idle ? '' : messageLabel(message, message.parts[0] ?? null, 'wide') },
-  ];
+  return [{ ...mover, hasTrail: true, label: message.idle ? '' : messageLabel(message, message.parts[0] ?? null) }];
 }
 
 export function moverOf(
-  { frame, layout }: Pick<Setting, 'frame' | 'layout'>,
+  { layout }: Pick<Setting, 'layout'>,
   message: MessageView,
   part: MessagePartView | null,
   at: PanelScene | null,
@@ -175,7 +173,7 @@ export function moverOf(
     committed: message.kind === 'consumer-fetch-answer',
     label: part?.error ?? (message.held ? boardText.held : ''),
     hasTrail: false,
-    said: messageSaid(frame.board, message, part),
+    said: messageSaid(message, part),
     way,
     back: isAnswer(message),
     held: message.held,

@@ -139,7 +139,7 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
 function roleWords(replica: ReplicaView, broker: BrokerView): string {
   if (replica.standing === 'leads') return text.leader;
   if (replica.standing === 'offline' && replica.named) return text.stillNamed;
-  return roleOf(replica, broker).role;
+  return roleOf(replica, broker);
 }
 
 function marksOf(frame: Frame, replica: ReplicaView): string[] {
@@ -164,7 +164,7 @@ function noteAt({ panel }: Placed, wordings: readonly string[], x: number, em: n
   return { words: fitting ?? wordings.at(-1) ?? '', x, ends: fitting !== undefined, warns: false };
 }
 
-function logNote({ live }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
+function logNote({ live, internals }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
   const { replica, grid: window } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
   const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
@@ -174,7 +174,7 @@ function logNote({ live }: Frame, placed: Placed, flag: number | null, em: numbe
     const note = flag === null || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);
     return note?.ends ? note : null;
   }
-  if (live || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
+  if (live || internals || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
   return noteAt(placed, [text.leaderKnows(leaderKnows)], window.x(leaderKnows), em);
 }
 

@@ -1,22 +1,21 @@
 // The stage as data: brokers are rows, partitions are columns, offsets run to the right.
 
 import type { BrokerView, PartitionView, ProcessState } from '../../engine/view';
-import { isInternal } from '../../model/partition_name';
-import { MOST_BROKERS, MOST_PARTITIONS } from '../../model/picture';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
-import { columnsOf } from '../columns';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
 import { lengthOf } from '../length';
 import { brokerState } from '../replica';
 import { type ArrowScene, arrowsOf } from './arrows';
 import { type ClientsScene, clientsScene } from './clients';
+import { type FoldedScene, foldedIn } from './folded';
 import { gridOf } from './grid';
 import { type Cast, type Room, type RowPlace, type StageLayout, smallText, stageLayout } from './layout';
 import { type MoverScene, moversOf } from './movers';
 import { type PanelScene, panelScene } from './replica';
+import { allPartitions, brokersOnStage, foldedPartitions, partitionsOnStage, viewsOf } from './selection';
 import { hasSign, isLit } from './subjects';
 import { type WaitScene, waitsOf } from './waits';
 
@@ -36,6 +35,7 @@ export interface RowScene extends RowPlace {
   lit: boolean;
   /** One for each column; null where the broker has no replica of that partition. */
   replicas: (PanelScene | null)[];
+  tiles: FoldedScene[];
 }
 
 export interface StageScene extends ClientsScene {
@@ -51,43 +51,6 @@ export interface StageScene extends ClientsScene {
   lit: string[];
 }
 
-/** A large cluster's board has only the partitions that were asked for; the time line names all. */
-function allPartitions({ board, timeline: { partitions } }: Frame): readonly string[] {
-  const all = board.topics.length === 0 ? board.partitions.map(({ name }) => name) : partitions;
-  return [...all.filter((name) => !isInternal(name)), ...all.filter(isInternal)];
-}
-
-/**
- * Up to `count` neighbouring partitions, among them the one that the person or the caption has turned to. A partition of an
- * internal topic comes only when it is turned to, and takes the last column.
- */
-export function partitionsOnStage(frame: Frame, count = MOST_PARTITIONS): string[] {
-  const all = allPartitions(frame);
-  const wanted = (all.includes(frame.openPartition ?? '') ? [frame.openPartition ?? ''] : frame.focus).filter((name) =>
-    all.includes(name),
-  );
-  const own = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
-  const internal = wanted.filter((name) => !own.includes(name)).slice(0, 1);
-  const columns = count - internal.length;
-  if (columns === 0) return internal;
-  const index = wanted.map((name) => own.indexOf(name)).find((found) => found >= 0) ?? 0;
-  const first = Math.max(0, Math.min(index - (index % columns), own.length - columns));
-  return [...own.slice(first, first + columns), ...internal];
-}
-
-const viewsOf = ({ board }: Frame, names: readonly string[]) =>
-  names.flatMap((wanted) => board.partitions.find(({ name }) => name === wanted) ?? []);
-
-/** All brokers; of a large cluster those that hold what is on the stage. */
-function brokersOnStage(frame: Frame): { brokers: BrokerView[]; partitions: number } {
-  const all = columnsOf(frame.board);
-  if (all.length <= MOST_BROKERS) return { brokers: all, partitions: partitionsOnStage(frame).length };
-  const holders = viewsOf(frame, partitionsOnStage(frame, 1)).flatMap(({ replicas }) =>
-    replicas.map(({ broker }) => broker),
-  );
-  return { brokers: holders.length === 0 ? all : all.filter(({ id }) => holders.includes(id)), partitions: 1 };
-}
-
 export function castOf(frame: Frame): Cast {
   const { brokers, partitions } = brokersOnStage(frame);
   return {
@@ -96,6 +59,7 @@ export function castOf(frame: Frame): Cast {
     hasConsumers: frame.board.consumers.length > 0,
     canAct: frame.canAct,
     live: frame.live,
+    hasBands: frame.internals,
   };
 }
 
@@ -112,6 +76,7 @@ export function composeStage<Clients extends ClientsScene>(
   const layout = stageLayout(room, cast);
   const names = partitionsOnStage(frame, layout.headings.length);
   const partitions = viewsOf(frame, names);
+  const folded = viewsOf(frame, foldedPartitions(frame, names, layout.rows[0]?.folded.length ?? 0));
   const rows = brokersOnStage(frame).brokers.map((broker, row): RowScene => {
     const place = layout.rows[row] as RowPlace;
     const replicas = partitions.map((partition, column) => {
@@ -124,7 +89,8 @@ export function composeStage<Clients extends ClientsScene>(
         layout.em,
       );
     });
-    return { ...place, ...brokerWords(frame, broker), broker, replicas };
+    const tiles = foldedIn(broker, folded, place.folded, partitions[0]?.topic);
+    return { ...place, ...brokerWords(frame, broker), broker, replicas, tiles };
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
@@ -133,7 +99,8 @@ export function composeStage<Clients extends ClientsScene>(
   const arrows = arrowsOf(setting);
   const all = allPartitions(frame);
   const next = all[(all.indexOf(names.at(-1) ?? '') + 1) % all.length];
-  const more = next === undefined || all.length === names.length ? null : { count: all.length - names.length, next };
+  const hidden = all.length - names.length - folded.length;
+  const more = next === undefined || hidden === 0 ? null : { count: hidden, next };
   return {
     ...clients,
     layout,

@@ -2,10 +2,10 @@
 
 import type { Thing } from '../../model/thing';
 import { boardText } from '../../text/board';
+import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import { middle, type Point, right } from '../geometry';
 import { lengthOf } from '../length';
-import { nameOf } from '../name';
 import { lagRuns, sessionRuns } from '../timer';
 import { smallText } from './layout';
 import type { PanelScene } from './replica';
@@ -45,13 +45,13 @@ function parkedAt({ frame: { board }, layout: { em } }: Setting, at: PanelScene)
     const { key, since, until, from, kind } = one.parked;
     const { offset } = one.part;
     const cell = cellOf(at, offset);
-    const what = kind === 'fetch' ? boardText.waitsForRecord(offset) : boardText.waitsForHighWatermark(offset);
+    const what = boardText.waitsFor(kind, offset);
     const wait = {
       key: `${key}|${at.partition.name}`,
       thing: { kind: 'parked', key } as const,
       since,
       until,
-      said: boardText.parkedSaid(nameOf(board, from), at.broker.id, what),
+      said: boardText.parkedSaid(nodeName(from), at.broker.id, what),
     };
     // Further left its words would lie over records.
     const isLast = fetches.length === 0 && at.grid.x(at.replica.logEndOffset) === cell.x;

@@ -1,266 +1,97 @@
-// Many partitions in a picture, as on the page: a row of tiles for each in its brokers' columns, with the messages between them;
-// of a board with topics the map of each. The scene says what and where.
+// The overview as elements of a picture: the maps of a large cluster's topics, or else a tile for each replica.
 
-import type { PartitionView } from '../../engine/view';
-import { columnsOf } from '../../scene/columns';
-import type { Frame } from '../../scene/frame';
-import type { Rect } from '../../scene/geometry';
-import { type MarkScene, markSpot, marksOf } from '../../scene/mark';
-import { type OverviewLayout, overviewLayout, rowY, withRow } from '../../scene/overview';
+import type { Board } from '../../engine/view';
+import { middle, type Rect } from '../../scene/geometry';
+import { mapPaths, overviewScene, tileWords } from '../../scene/overview';
 import { round } from '../../scene/route';
-import { bandWords } from '../../scene/table';
-import { barShare, type TileScene, tileRect, tilesOf, tileText } from '../../scene/tile';
+import type { FoldedScene } from '../../scene/stage/folded';
+import type { TileScene } from '../../scene/tile';
 import { boardText } from '../../text/board';
-import { em, hatch } from './layout';
-import { type Attributes, element, type Markup } from './markup';
+import { overviewText } from '../../text/overview';
+import { element, type Markup } from './markup';
 import type { Palette } from './palette';
-import { cut, type Word } from './words';
+import { cut, textElement, type Word } from './words';
 
-export interface Overview {
-  words: Word[];
-  shapes: Markup[];
-  height: number;
-}
+/** px. */
+const [TEXT, ROW, NAMES, MOST_COLUMN, MAP_CELL] = [13, 22, 130, 150, 10];
 
-const line = 1.4 * em;
-
-/** `left` and `top` are where it begins. */
-export function overviewOf(frame: Frame, colour: Palette, left: number, top: number, width: number): Overview {
-  return new Drawing(frame, colour, left, top, width).draw();
-}
-
-class Drawing {
-  readonly #frame: Frame;
-  readonly #colour: Palette;
-  readonly #left: number;
-  readonly #top: number;
-  readonly #width: number;
-  readonly #layout: OverviewLayout;
-  readonly #words: Word[] = [];
-  readonly #shapes: Markup[] = [];
-  #y: number;
-
-  constructor(frame: Frame, colour: Palette, left: number, top: number, width: number) {
-    this.#frame = frame;
-    this.#colour = colour;
-    this.#left = left;
-    this.#top = top;
-    this.#width = width;
-    this.#y = top;
-    const room = { width, em, brokers: frame.board.brokers.length, coarse: false };
-    // A long list has no end in a picture: of its topics there are the maps.
-    this.#layout = overviewLayout(frame.board, { unfolded: [], find: '', troubled: false }, room);
-  }
-
-  draw(): Overview {
-    const { board } = this.#frame;
-    const isWhole = board.topics.length === 0;
-    if (isWhole) this.#heads();
-    const top = this.#y;
-    if (isWhole) for (const partition of withRow(board)) this.#row(partition, top);
-    for (const block of this.#layout.blocks) this.#topic(block, top);
-    if (isWhole) for (const mark of marksOf(this.#frame, this.#layout)) this.#mark(mark, top);
-    const height = top + this.#layout.height - this.#top;
-    return { words: this.#words, shapes: this.#shapes, height };
-  }
-
-  #say(word: Omit<Word, 'fill' | 'size'> & Partial<Word>): void {
-    if (word.text !== '') this.#words.push({ fill: 'ink', size: em, ...word });
-  }
-
-  #draw(name: string, attributes: Attributes): void {
-    this.#shapes.push(element(name, attributes));
-  }
-
-  // ── heads ──
-
-  /** Brokers by their numbers, under their racks, and a line down between racks. */
-  #heads(): void {
-    const { board } = this.#frame;
-    const { grid } = this.#layout;
-    const x = (column: number): number => this.#left + grid.side + column * grid.column;
-    this.#say({ x: this.#left, y: this.#y + line / 2, text: boardText.partitions, fill: 'quiet' });
-    if (grid.kind === 'chips') {
-      this.#y += 1.5 * line;
-      return;
-    }
-    const bands = bandWords(board);
-    if (bands.length > 0) this.#y += line;
-    const height = this.#layout.height + line + 0.45 * em;
-    let first = 0;
-    for (const { words, columns } of bands) {
-      const room = columns * grid.column - 0.6 * em;
-      this.#say({ x: x(first) + 2, y: this.#y - line / 2, text: cut(words, room, em), fill: 'quiet' });
-      if (first > 0)
-        this.#draw('path', {
-          d: `M${round(x(first))} ${round(this.#y)}v${round(height)}`,
-          stroke: this.#colour('line'),
-        });
-      first += columns;
-    }
-    columnsOf(board).forEach(({ id, state }, column) => {
-      const fill = state === 'running' ? 'ink' : 'warning';
-      const size = grid.column < 22 ? 0.78 * em : em;
-      const at = { x: x(column) + grid.column / 2, y: this.#y + line / 2, anchor: 'middle' as const };
-      this.#say({ ...at, text: String(id), bold: true, fill, size });
+export function overviewDrawing(board: Board, width: number, colour: Palette): { height: number; shapes: Markup[] } {
+  const say = (text: string, x: number, row: number, room: number, look: Partial<Word> = {}) =>
+    textElement(
+      { text: cut(text, room, TEXT, look), x, y: (row + 0.5) * ROW, fill: 'ink', size: TEXT, ...look },
+      colour,
+    );
+  if (board.topics.length > 0) {
+    let row = 0;
+    const across = Math.floor(width / MAP_CELL);
+    const shapes = board.topics.flatMap((topic) => {
+      const { w, u, m, n } = mapPaths(topic, across, MAP_CELL);
+      const drawn = [
+        say(topic.name, 0, row, width / 2, { bold: true, mono: true }),
+        say(overviewText.topic(topic), width, row, width / 2, { fill: 'quiet', anchor: 'end' }),
+        element(
+          'g',
+          { transform: `translate(0 ${round((row + 1) * ROW)})` },
+          element('path', { d: w, fill: colour('epoch-0'), 'fill-opacity': 0.3 }),
+          element('path', { d: u + m, fill: colour('warning'), stroke: colour('warning'), 'fill-rule': 'evenodd' }),
+          element('path', { d: n, stroke: colour('error'), 'stroke-width': 2 }),
+        ),
+      ];
+      row += 1.3 + (Math.ceil(topic.health.length / across) * MAP_CELL) / ROW;
+      return drawn;
     });
-    this.#y += line + 0.45 * em;
-    this.#draw('path', { d: `M${this.#left} ${round(this.#y)}h${round(this.#width)}`, stroke: this.#colour('line') });
+    return { height: row * ROW, shapes };
   }
+  const page = { first: 0, count: board.partitionCount, topic: null, find: '', troubled: false };
+  const { columns, topics, rows } = overviewScene(board, page);
+  const each = Math.min(MOST_COLUMN, (width - NAMES) / Math.max(1, columns.length));
+  const left = (column: number) => NAMES + column * each;
+  const centred = (text: string, column: number, row: number, fill: string) =>
+    say(text, left(column + 0.5), row, Number.POSITIVE_INFINITY, { anchor: 'middle', fill });
+  const shapes = [
+    ...topics.map(({ name, column, span }) => say(name, left(column), 0, span * each, { bold: true, mono: true })),
+    ...columns.map(({ partition, warning }, column) =>
+      centred(`${partition.partition}${warning && '!'}`, column, 1, warning === '' ? 'quiet' : 'warning'),
+    ),
+    ...rows.flatMap(({ broker, state, tiles }, index) => [
+      say(`${boardText.broker(broker.id)} ${state}`.trim(), 0, index + 2, NAMES, { fill: state ? 'warning' : 'ink' }),
+      ...tiles.flatMap(({ column, tile }) => [
+        ...tileShapes(tile, { x: left(column), y: (index + 2) * ROW, width: each, height: ROW }, colour),
+        centred(tileWords(tile, each / TEXT), column, index + 2, tile.role === 'leader' ? 'on-epoch' : 'ink'),
+      ]),
+    ]),
+  ];
+  return { height: (rows.length + 2) * ROW, shapes };
+}
 
-  // ── rows ──
+/** A partition that has no room for its log on the stage. */
+export function foldedShapes({ tile, rect, name }: FoldedScene, colour: Palette): Markup[] {
+  const { x, y } = middle(rect);
+  const look = { x, size: TEXT, fill: tile.role === 'leader' ? 'on-epoch' : 'ink', anchor: 'middle' } as const;
+  return [
+    ...tileShapes(tile, rect, colour),
+    ...[name, tile.sign, String(tile.end)].map((text, line) =>
+      textElement({ ...look, text, y: y + (line - 1) * ROW }, colour),
+    ),
+  ];
+}
 
-  #row(partition: PartitionView & { row: number }, top: number): void {
-    const { grid, rowHeight } = this.#layout;
-    const y = rowY(this.#layout, partition.row);
-    const middle = top + y + rowHeight / 2;
-    const isOpen = partition.name === this.#frame.openPartition;
-    const size = 0.85 * em;
-    const name = cut(partition.name, grid.side - 0.6 * em, size, { mono: true });
-    this.#say({ x: this.#left, y: middle, text: name, size, mono: true, bold: isOpen });
-    for (const tile of tilesOf(this.#frame.board, partition, grid, em)) {
-      const rect = tileRect(tile, grid, y, rowHeight);
-      this.#tile(tile, { ...rect, x: rect.x + this.#left, y: rect.y + top });
-    }
-    const warned = cut(warningOf(partition), grid.end - em, size);
-    this.#say({ x: this.#left + this.#width - grid.end + 0.75 * em, y: middle, text: warned, size, fill: 'warning' });
-  }
-
-  #tile(tile: TileScene, rect: Rect): void {
-    const { x, y, width, height } = rect;
-    const tone = this.#colour(`epoch-${tile.tone}`);
-    const box = { x: round(x), y: round(y), width: round(width), height: round(height) };
-    if (tile.role === 'leader') this.#draw('rect', { ...box, fill: tone });
-    else this.#body(tile, rect, tone);
-    const frame = {
-      x: round(x + 0.5),
-      y: round(y + 0.5),
-      width: round(width - 1),
-      height: round(height - 1),
+function tileShapes(tile: TileScene, { x, y, width, height }: Rect, colour: Palette): Markup[] {
+  const { role, behind, out, diverges } = tile;
+  const box = { x: round(x + 1), y: round(y + 1), width: round(width - 2), height: round(height - 2), rx: 4 };
+  const isDashed = out || role === 'believes';
+  return [
+    element('rect', {
+      ...box,
+      width: round(box.width * tile.fill),
+      fill: colour(role === 'offline' ? 'wire' : behind > 0 ? 'warning' : `epoch-${tile.tone}`),
+      'fill-opacity': role === 'leader' ? null : behind > 0 ? 0.35 : 0.2,
+    }),
+    element('rect', {
+      ...box,
       fill: 'none',
-    };
-    const [stroke, dash] =
-      tile.role === 'believes' || tile.out
-        ? ['warning', '3 2']
-        : tile.role === 'leader'
-          ? [null, null]
-          : ['wire', tile.role === 'offline' ? '2 2' : null];
-    if (stroke !== null) this.#draw('rect', { ...frame, stroke: this.#colour(stroke), 'stroke-dasharray': dash });
-    if (tile.diverges) {
-      const d = `M${round(x + 1)} ${round(y + height - 1)}L${round(x + width - 1)} ${round(y + 1)}`;
-      this.#draw('path', { d, stroke: this.#colour('error'), 'stroke-width': 1.5 });
-    }
-    this.#signs(tile, rect);
-  }
-
-  /** The bar of a follower: the shorter and the darker, the farther it is behind; hatched while its broker is down. */
-  #body({ role, heat }: TileScene, rect: Rect, tone: string): void {
-    if (role === 'offline') {
-      this.#draw('path', { d: hatch(rect), stroke: this.#colour('wire') });
-      return;
-    }
-    this.#draw('rect', {
-      ...{ x: round(rect.x), y: round(rect.y), width: round(rect.width * barShare[heat]), height: round(rect.height) },
-      fill: heat > 0 ? this.#colour('warning') : tone,
-      'fill-opacity': (heat > 0 ? 0.2 + 0.15 * heat : 0.24).toFixed(2),
-    });
-  }
-
-  #signs(tile: TileScene, { x, y, width, height }: Rect): void {
-    const ink = tile.role === 'leader' ? 'on-epoch' : 'ink';
-    if (tile.preferred) {
-      const size = round(Math.min(5, height * 0.35));
-      this.#draw('path', { d: `M${round(x)} ${round(y)}h${size}l${-size} ${size}z`, fill: this.#colour(ink) });
-    }
-    const [cx, cy] = [round(x + width - 5), round(y + height / 2)];
-    const sign = { stroke: this.#colour(ink), 'stroke-width': 1.5, fill: 'none' };
-    if (tile.joining) this.#draw('path', { d: `M${cx - 3} ${cy}h6M${cx} ${cy - 3}v6`, ...sign });
-    else if (tile.elr) this.#draw('circle', { cx, cy, r: 2.5, ...sign });
-    const star = { leader: '★', believes: '☆', follower: '', offline: '' }[tile.role];
-    const inset = 0.45 * em;
-    const size = tileText * em;
-    const middle = y + height / 2;
-    if (tile.words === '') {
-      this.#say({ x: x + width / 2, y: middle, text: star, size, fill: ink, anchor: 'middle' });
-      return;
-    }
-    this.#say({ x: x + inset, y: middle, text: star, size, fill: ink });
-    const after = star === '' ? inset : inset + 1.05 * em;
-    const fill = tile.role !== 'leader' && tile.out ? 'warning' : ink;
-    this.#say({ x: x + after, y: middle, text: tile.words, size, mono: true, fill });
-  }
-
-  #mark(mark: MarkScene, top: number): void {
-    const { time, board, reducedMotion } = this.#frame;
-    const spot = markSpot(mark, time, reducedMotion || time === board.time);
-    const [x, y] = [round(this.#left + spot.x), round(top + spot.y)];
-    const by = mark.to >= mark.from ? 1 : -1;
-    const accent = this.#colour('accent');
-    const edge = { stroke: this.#colour('paper'), 'stroke-width': 2, 'paint-order': 'stroke' };
-    switch (mark.glyph) {
-      case 'request':
-        this.#draw('path', { d: `M${x + 5 * by} ${y}l${-9 * by} -4v8z`, fill: accent, ...edge });
-        return;
-      case 'records':
-        this.#draw('rect', {
-          ...{ x: round(x - 3.5), y: round(y - 3.5), width: 7, height: 7, fill: accent },
-          stroke: this.#colour(`epoch-${mark.tone}`),
-          'stroke-width': 1.5,
-        });
-        return;
-      case 'error': {
-        const cross = `M${x - 3} ${y - 3}l6 6M${x + 3} ${y - 3}l-6 6`;
-        this.#draw('path', { d: cross, stroke: this.#colour('error'), 'stroke-width': 2 });
-        return;
-      }
-      default:
-        this.#draw('circle', { cx: x, cy: y, r: 3, fill: accent, ...edge });
-    }
-  }
-
-  // ── topics ──
-
-  #topic({ topic, y, mapY, mapColumns }: OverviewLayout['blocks'][number], top: number): void {
-    const found = this.#frame.board.topics.find(({ name }) => name === topic);
-    if (found === undefined) return;
-    const name = cut(topic, this.#width / 2, em, { bold: true, mono: true });
-    const middle = top + (y + mapY) / 2;
-    this.#say({ x: this.#left, y: middle, text: name, bold: true, mono: true });
-    this.#say({
-      x: this.#left + this.#width,
-      y: middle,
-      text: boardText.topicSaid(found),
-      fill: 'quiet',
-      anchor: 'end',
-    });
-    const { cell } = this.#layout;
-    const size = cell - 2;
-    const looks = { w: '', u: '', m: '', n: '' };
-    [...found.health].forEach((health, index) => {
-      const x = round(this.#left + (index % mapColumns) * cell);
-      const at = round(top + mapY + Math.floor(index / mapColumns) * cell);
-      if (health in looks) looks[health as keyof typeof looks] += cellPath[health as keyof typeof looks](x, at, size);
-    });
-    const { w, u, m, n } = looks;
-    if (w !== '') this.#draw('path', { d: w, fill: this.#colour('epoch-0'), 'fill-opacity': 0.3 });
-    const warning = this.#colour('warning');
-    if (u !== '') this.#draw('path', { d: u, fill: warning, stroke: warning });
-    if (m !== '') this.#draw('path', { d: m, fill: warning });
-    if (n !== '') this.#draw('path', { d: n, fill: 'none', stroke: this.#colour('error'), 'stroke-width': 1.5 });
-  }
-}
-
-/** All well: full and pale. Under-replicated: half full. Under min ISR: full. Nobody leads: a cross. */
-const cellPath = {
-  w: (x: number, y: number, size: number) => `M${x} ${y}h${size}v${size}h${-size}z`,
-  u: (x: number, y: number, size: number) =>
-    `M${x} ${round(y + size / 2)}h${size}v${round(size / 2)}h${-size}zM${x} ${y}h${size}M${x} ${y}v${size}M${x + size} ${y}v${size}`,
-  m: (x: number, y: number, size: number) => `M${x} ${y}h${size}v${size}h${-size}z`,
-  n: (x: number, y: number, size: number) => `M${x} ${y}l${size} ${size}m0 ${-size}l${-size} ${size}`,
-};
-
-function warningOf({ leader, isr, assigned, underMinIsr, underReplicated }: PartitionView): string {
-  if (leader === null) return boardText.noLeader;
-  if (underMinIsr) return boardText.underMinIsr;
-  return underReplicated ? boardText.inSync(isr.length, assigned.length) : '';
+      stroke: colour(diverges ? 'error' : isDashed ? 'warning' : 'wire'),
+      'stroke-dasharray': isDashed ? '3 2' : null,
+    }),
+  ];
 }

@@ -14,9 +14,10 @@ import type { PanelScene } from '../../scene/stage/replica';
 import { castOf, type RowScene, type StageScene, stageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
 import { stageText } from '../../text/stage';
+import { glyphElement } from './glyph';
 import { type Attributes, element, type Markup } from './markup';
+import { foldedShapes } from './overview';
 import type { Palette } from './palette';
-import { Signs } from './signs';
 import { cut, lines, textElement, type Word } from './words';
 
 const TEXT = 16;
@@ -24,12 +25,12 @@ const SMALL = smallText(TEXT);
 const LINE = 1.25 * SMALL;
 const DASHED = { 'stroke-dasharray': '5 4' };
 
-export function stageDrawing(shown: Frame, colour: Palette): { width: number; height: number; shapes: Markup[] } {
+export function stageDrawing(shown: Frame, colour: Palette, isWide = false) {
   // A picture has no buttons.
-  const frame = { ...shown, canAct: false };
+  const frame = { ...shown, canAct: false, internals: false };
   const isExtended = needsExtension(frame.board);
   const cast = isExtended ? extendedCast(frame) : castOf(frame);
-  const room = { width: cast.partitions > 1 ? 880 : 680, height: 0, text: TEXT };
+  const room = { width: isWide || cast.partitions > 1 ? 880 : 680, height: 0, text: TEXT };
   room.height = heightsFor(room, cast).liked;
   const extended = isExtended ? extendedScene(frame, room) : null;
   const scene = extended ?? stageScene(frame, room);
@@ -40,12 +41,13 @@ export function stageDrawing(shown: Frame, colour: Palette): { width: number; he
     ...scene.arrows.map((arrow) => pen.arrow(arrow)),
     // After the arrows, so that no line crosses a word.
     ...scene.rows.flatMap(({ replicas }) => replicas.map((panel) => (panel === null ? [] : pen.panelWords(panel)))),
+    ...scene.rows.flatMap(({ tiles }) => tiles.map((tile) => foldedShapes(tile, colour))),
     extended === null ? [] : pen.extension(extended),
     ...scene.waits.map((wait) => pen.wait(wait)),
     ...scene.movers.map((mover) => pen.mover(mover, room.width)),
     ...scene.clients.map((client) => pen.client(client)),
   ];
-  return { width: scene.layout.width, height: scene.layout.height, shapes: shapes.flat() };
+  return { scene, width: scene.layout.width, height: scene.layout.height, shapes: shapes.flat() };
 }
 
 const centre = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 });
@@ -189,7 +191,7 @@ class StagePen {
   /** In the middle of its way, and small: in a still picture, records of full size would seem to belong to a log. */
   mover(mover: StageScene['movers'][number], stageWidth: number): Markup[] {
     const at = spot(mover, this.time, true);
-    const glyph = new Signs(this.colour).glyph({ ...mover, records: mover.cargo.length }, at.turn);
+    const glyph = glyphElement(mover, at.turn, this.colour);
     const gap = 16 + 5 * mover.cargo.length;
     const x = at.x + gap + lengthOf(mover.label, SMALL) < stageWidth ? at.x + gap : at.x - gap;
     return [

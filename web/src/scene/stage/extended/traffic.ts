@@ -55,7 +55,7 @@ export function coordinationMovers(frame: Frame, scene: StageScene, quorum: Quor
     const isRoutine = message.idle || linkState(board, { ...endsOf(message), partition: null }) === 'cut';
     const way = isCoordination(board, message) && (idleMessages || !isRoutine) ? wayOf(message, scene, quorum) : null;
     if (way === null) return [];
-    const mover = moverOf({ frame, layout: scene.layout }, message, null, null, way);
+    const mover = moverOf(scene, message, null, null, way);
     const { words, refuses } = gistOf(message);
     const answer = refuses ? 'error' : message.kind === 'metadata-fetch-answer' ? 'records' : 'done';
     const glyph = message.idle ? 'pulse' : isAnswer(message) ? answer : 'request';

@@ -1,0 +1,14 @@
+// The buttons that add to the picture: the overview of all partitions, and the stage's layer of internals.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Send } from '../model/intent';
+import { hasOverview, offersOverview } from '../model/picture';
+import type { State } from '../model/state';
+import { frameWords } from '../text/frame';
+
+/** `look` is their class. */
+export function pictureSwitches(state: State, look: string, send: Send): TemplateResult {
+  const button = (want: 'overview' | 'internals', isOn: boolean) =>
+    html`<button type="button" class=${look} aria-pressed=${isOn} title=${frameWords.pictureHints[want]} @click=${() => send({ want, shown: !isOn })}>${frameWords.pictures[want]}</button>`;
+  return html`${offersOverview(state) ? button('overview', hasOverview(state)) : nothing}${button('internals', state.internals)}`;
+}

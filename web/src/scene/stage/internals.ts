@@ -1,0 +1,195 @@
+// The stage's layer of internals: below each log its offsets and what the leader knows of it, and below the stage the metadata,
+// the clients' counters and every single message.
+
+import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
+import { sameThing, type Thing } from '../../model/thing';
+import { boardText } from '../../text/board';
+import { groupText, transactionText } from '../../text/group_stage';
+import { internalsText as text } from '../../text/internals';
+import { nodeName } from '../../text/quantity';
+import { quorumText, roleWords } from '../../text/quorum_stage';
+import { stageText } from '../../text/stage';
+import type { Frame } from '../frame';
+import { bottom, type Rect } from '../geometry';
+import { messageLabel, messageSaid } from '../message';
+import { saidOnce } from './movers';
+import type { PanelScene } from './replica';
+import type { StageScene } from './scene';
+
+/** The two lines below a replica's log. */
+export interface BandScene {
+  panel: PanelScene;
+  rect: Rect;
+  /** What the leader knows of this follower, or whom this leader waits for. */
+  known: string;
+  /** The same in a sentence. */
+  said: string;
+  /** px from the band's left edge to the offset that the leader knows. */
+  reach: number | null;
+  offsets: string;
+}
+
+/** A line below the stage. A click on its name acts on its thing, if it has one. */
+export interface Fact {
+  key: string;
+  thing: Thing | null;
+  name: string;
+  words: string;
+}
+
+/** Lateness under a second (µs) is not mentioned: every follower is briefly late. */
+const LEAST_LATE = 1e6;
+const MOST_LISTED = 40;
+
+const joined = (...words: (string | false | null | undefined)[]): string => words.filter(Boolean).join(' · ');
+
+/** Adds metadata lag to the brokers, and labels the messages that neither their records nor their arrow explain. */
+export function withInternals<Scene extends StageScene>(scene: Scene, { board }: Frame): Scene {
+  const rows = scene.rows.map((row) => {
+    const { state, metadataBehind } = row.broker;
+    const isBehind = state !== 'down' && metadataBehind > 0;
+    return { ...row, state: joined(row.state, isBehind && text.metadataBehind(metadataBehind)) };
+  });
+  const movers = scene.movers.map((mover) => {
+    const message = board.messages.find(({ key }) => key === mover.message);
+    if (message === undefined || message.idle || message.kind === 'fetch' || mover.cargo.length > 0) return mover;
+    const part = message.parts.find(({ partition }) => mover.key.endsWith(`|${partition}`)) ?? null;
+    return { ...mover, label: mover.label || messageLabel(message, part) };
+  });
+  return { ...scene, rows, movers: saidOnce(movers) };
+}
+
+export function bandsOf({ rows }: StageScene, { board }: Frame): BandScene[] {
+  return rows.flatMap(({ card, replicas }) => replicas.flatMap((panel) => (panel ? bandOf(board, panel, card) : [])));
+}
+
+function bandOf({ time }: Board, panel: PanelScene, card: Rect): BandScene {
+  const { partition, replica, grid } = panel;
+  const { leaderKnows, behindSince, highWatermark, lastStableOffset, logStartOffset } = replica;
+  const late = behindSince === null ? 0 : time - behindSince;
+  const counted = partition.replicas.filter(({ counts }) => counts).map(({ broker }) => broker);
+  const isHeard = leaderKnows !== null && leaderKnows >= 0;
+  const ofLeader = replica.standing === 'leads' ? text.waitsFor(counted.sort((a, b) => a - b)) : '';
+  const ofFollower = isHeard ? stageText.leaderKnows(leaderKnows) : text.notHeardYet;
+  return {
+    panel,
+    rect: { ...panel.panel, y: bottom(panel.panel), height: bottom(card) - bottom(panel.panel) },
+    known: leaderKnows === null ? ofLeader : joined(ofFollower, late >= LEAST_LATE && text.late(late)),
+    said: leaderKnows === null ? ofLeader : text.known(replica.broker, leaderKnows),
+    reach: isHeard ? grid.x(leaderKnows) - panel.panel.x : null,
+    offsets: joined(
+      text.logEnd(replica.logEndOffset),
+      highWatermark !== null && boardText.highWatermark(highWatermark),
+      lastStableOffset !== null && lastStableOffset !== highWatermark && text.lastStable(lastStableOffset),
+      boardText.epoch(replica.leaderEpoch),
+      logStartOffset > 0 && text.logStart(logStartOffset),
+      replica.preferred && boardText.preferred,
+    ),
+  };
+}
+
+const fact = (thing: Thing | null, name: string, words: string): Fact => ({
+  key: `${thing?.kind}|${name}`,
+  thing,
+  name,
+  words,
+});
+
+export function factsOf({ headings }: StageScene, { board, live }: Frame): Fact[] {
+  const { quorum, controllers, groups = [] } = board;
+  return [
+    ...headings.map(({ partition }) => partitionFact(partition)),
+    metadataFact(board),
+    ...controllers.map((controller) => {
+      const { node, active, state } = controller;
+      const member = quorum?.members.find((one) => one.node === node);
+      const words = quorum && member ? roleWords(controller, member, quorum) : null;
+      return fact(
+        { kind: 'controller', node },
+        nodeName(node),
+        words ?? joined(active && text.active, boardText.state[state]),
+      );
+    }),
+    ...board.producers.map(producerFact),
+    ...board.consumers.map(consumerFact),
+    ...groups.map(groupFact),
+    // Every connection of free play is slow.
+    ...board.links
+      .filter(({ state }) => !live || state !== 'slow')
+      .map(({ from, to, state, purpose }) =>
+        fact({ kind: 'connection', from, to }, joined(text.link(nodeName(from), nodeName(to), state), purpose), ''),
+      ),
+  ];
+}
+
+function partitionFact(partition: PartitionView): Fact {
+  const { name, leader, leaderEpoch, isr, elr, minInsyncReplicas, underMinIsr, underReplicated } = partition;
+  const words = joined(
+    leader === null && boardText.noLeader,
+    boardText.epoch(leaderEpoch),
+    boardText.isr(isr),
+    elr.length > 0 && text.elr(elr),
+    text.minInsync(minInsyncReplicas),
+    underMinIsr ? boardText.underMinIsr : underReplicated && boardText.underReplicated,
+  );
+  return fact({ kind: 'partition', name }, name, words);
+}
+
+function metadataFact({ brokers, controllers, quorum }: Board): Fact {
+  const active = controllers.find((controller) => controller.active);
+  const running = brokers.filter(({ state }) => state !== 'down');
+  const behind = running.filter(({ metadataBehind }) => metadataBehind > 0);
+  const words = joined(
+    quorum && quorumText.state(quorum),
+    active && text.metadataOffset(active.metadataOffset),
+    active && running.length > 0 && behind.length === 0 && text.everyBrokerHasMetadata,
+    ...behind.map(({ id, metadataBehind }) => text.brokerBehind(id, metadataBehind)),
+  );
+  return fact(null, text.metadata, words);
+}
+
+function producerFact(producer: ProducerView): Fact {
+  const { node, acks, state, transaction } = producer;
+  // With acks=0 no broker answers; the producer only counts what it has sent.
+  const counts = (['sent', 'waiting', 'inFlight', 'acknowledged', 'failed'] as const)
+    .filter((count) => producer[count] > 0 && (count !== 'acknowledged' || acks !== '0'))
+    .map((count) => text[count](producer[count]));
+  const states = [state && boardText.state[state], transaction?.state && transactionText.state[transaction.state]];
+  return fact({ kind: 'producer', node }, node, joined(boardText.acks(acks), ...states, ...counts));
+}
+
+function consumerFact({ node, state, partitions }: ConsumerView): Fact {
+  const places = partitions.map(
+    ({ partition, position, saved, lag }) =>
+      `${partition}: ${[text.position(position), saved !== null && boardText.saved(saved), lag !== null && text.lag(lag)].filter(Boolean).join(', ')}`,
+  );
+  return fact({ kind: 'consumer', node }, node, joined(state && boardText.state[state], ...places));
+}
+
+function groupFact(group: GroupView): Fact {
+  const members = groupText.members(group.members.filter(({ listed }) => listed).length);
+  const words = joined(groupText.state(group) || members, groupText.lag(group), groupText.coordinator(group));
+  return fact({ kind: 'group', name: group.name }, groupText.name(group.name), words);
+}
+
+/** Messages on their way, then parked requests; of a large cluster only those that serve a partition on the stage, or none. */
+export function trafficOf({ headings }: StageScene, { board, idleMessages, selected }: Frame): Fact[] {
+  const partOnStage = <Part extends { partition: string }>(parts: readonly Part[]) =>
+    parts.find((part) => headings.some(({ partition }) => partition.name === part.partition));
+  const messages = board.messages.flatMap((message): Fact[] => {
+    const thing = { kind: 'message', key: message.key } as const;
+    const part = partOnStage(message.parts) ?? null;
+    const isWanted = (idleMessages || !message.idle) && (part !== null || message.parts.length === 0);
+    if (!isWanted && !sameThing(selected, thing)) return [];
+    return [{ key: message.key, thing, name: messageSaid(message, part), words: message.held ? boardText.held : '' }];
+  });
+  const parked = board.parked.flatMap(({ key, kind, from, broker, parts, since }): Fact[] => {
+    const part = partOnStage(parts);
+    if (part === undefined) return [];
+    const name = boardText.parkedSaid(nodeName(from), broker, boardText.waitsFor(kind, part.offset));
+    return [{ key, thing: { kind: 'parked', key }, name: name + text.waited(board.time - since), words: '' }];
+  });
+  const all = [...messages, ...parked];
+  const rest = all.length - MOST_LISTED;
+  return rest > 0 ? [...all.slice(0, MOST_LISTED), fact(null, '', text.more(rest))] : all;
+}

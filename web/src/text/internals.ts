@@ -1,0 +1,43 @@
+// Words of the stage's layer of internals, in Kafka's own terms.
+
+import { duration, plural } from './quantity';
+
+const brokers = (ids: readonly number[]) => `${ids.length === 1 ? 'broker' : 'brokers'} ${ids.join(', ')}`;
+
+export const internalsText = {
+  internals: 'Internals',
+  onTheWay: 'On their way, and waiting',
+  nothingOnTheWay: 'nothing',
+  more: (count: number) => `and ${count} more`,
+
+  logEnd: (offset: number) => `LEO ${offset}`,
+  lastStable: (offset: number) => `LSO ${offset}`,
+  logStart: (offset: number) => `starts at ${offset}`,
+  notHeardYet: 'leader has not heard from it',
+  late: (micros: number) => `late ${duration(micros)}`,
+  waitsFor: (ids: readonly number[]) => `HW waits for ${ids.length === 0 ? 'no follower' : brokers(ids)}`,
+  known: (follower: number, offset: number) =>
+    offset < 0
+      ? `The leader has not heard from broker ${follower} in this epoch`
+      : `Broker ${follower}'s last fetch told the leader that it has everything below ${offset}`,
+
+  active: 'active',
+  metadata: 'metadata',
+  metadataOffset: (offset: number) => `offset ${offset}`,
+  metadataBehind: (count: number) => `metadata −${count}`,
+  everyBrokerHasMetadata: 'every running broker has the newest',
+  brokerBehind: (id: number, count: number) => `broker ${id} lacks ${plural(count, 'record')}`,
+
+  elr: (ids: readonly number[]) => `ELR ${ids.join(', ')}`,
+  minInsync: (count: number) => `min.insync.replicas ${count}`,
+
+  sent: (count: number) => `sent ${count}`,
+  acknowledged: (count: number) => `acked ${count}`,
+  failed: (count: number) => `failed ${count}`,
+  waiting: (count: number) => `${count} in accumulator`,
+  inFlight: (count: number) => `${count} in flight`,
+  position: (offset: number | null) => `position ${offset ?? 'unknown'}`,
+  lag: (lag: number) => `lag ${lag}`,
+  waited: (micros: number) => (micros < 1000 ? '' : `, for ${duration(micros)} so far`),
+  link: (from: string, to: string, state: string) => `${from} → ${to} ${state}`,
+} as const;

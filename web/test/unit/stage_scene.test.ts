@@ -1,0 +1,211 @@
+// The stage as values: logs, messages and timers, what is folded away, and the layer of internals.
+
+import { describe, expect, it } from 'vitest';
+import type { Board, ReplicaView } from '../../src/engine/view';
+import type { Frame } from '../../src/scene/frame';
+import { right } from '../../src/scene/geometry';
+import { progress, spot } from '../../src/scene/message';
+import { nearest } from '../../src/scene/navigate';
+import { along, route } from '../../src/scene/route';
+import { bandsOf, factsOf, trafficOf, withInternals } from '../../src/scene/stage/internals';
+import { stageScene } from '../../src/scene/stage/scene';
+import { partitionsOnStage } from '../../src/scene/stage/selection';
+import { remaining } from '../../src/scene/timer';
+import * as boards from '../fixtures/boards';
+import { frame } from '../fixtures/frame';
+
+const desktop = { width: 1232, height: 600, text: 14 };
+const phone = { width: 366, height: 560, text: 14 };
+
+const scene = (board: Board, more: Partial<Frame> = {}, room = desktop) => stageScene(frame(board, more), room);
+const panel = (board: Board, broker: number, more: Partial<Frame> = {}) =>
+  scene(board, more).rows.find((row) => row.broker.id === broker)?.replicas[0];
+
+/** The board with one replica of its first partition changed. */
+function withReplica(board: Board, broker: number, change: Partial<ReplicaView>): Board {
+  const partitions = board.partitions.map((partition, index) => ({
+    ...partition,
+    replicas: partition.replicas.map((one) => (index === 0 && one.broker === broker ? { ...one, ...change } : one)),
+  }));
+  return { ...board, partitions };
+}
+
+describe('logs', () => {
+  it('are solid below the high watermark that each replica knows, and do not guess on a broker that is down', () => {
+    const states = (board: Board, broker: number) =>
+      panel(board, broker)?.records.flatMap(({ offset, state }) => (offset > 40 ? `${offset} ${state}` : []));
+    expect(states(boards.pulled, 2)).toEqual(['41 below', '42 above', '43 above', '44 above']);
+    expect(states(boards.pulled, 3)).toEqual(['41 below']);
+    expect(states(boards.elected, 1)?.at(-1)).toBe('45 unknown');
+  });
+
+  it('colour records by their epoch, and mark those that the leader does not have', () => {
+    const last = (broker: number) => panel(boards.elected, broker)?.records.slice(-2);
+    expect(last(2)?.map(({ tone, doomed }) => `${tone} ${doomed}`)).toEqual(['0 false', '1 false']);
+    expect(last(1)?.map(({ doomed }) => doomed)).toEqual([false, true]);
+  });
+
+  it('show what was just truncated in the place where it was', () => {
+    const event = { kind: 'truncated', broker: 3, partition: 'orders.placed-0', from: 44, to: 42 } as const;
+    const happened = [{ position: 103, time: boards.pulled.time, event, rule: 'cut-where-logs-part' }];
+    expect(panel(boards.pulled, 3, { happened })?.cut.map(({ offset }) => offset)).toEqual([42, 43]);
+  });
+
+  it('tell a leader that the controller has replaced from the one it has named', () => {
+    const replicas = [boards.replica(1, 45, 45, { role: 'leader' }), boards.replica(2, 45, 45)];
+    const partitions = [boards.partition('a-0', [1, 2], replicas, { leader: 2, leaderEpoch: 1 })];
+    const roles = [1, 2].map((broker) => panel({ ...boards.start, partitions }, broker)?.role);
+    expect(roles).toEqual(['believes it leads, epoch 0', 'named leader, unaware']);
+  });
+
+  it('are read out in full, with what is flushed only where that is shown', () => {
+    expect(panel(boards.oneOfTwo, 1)?.said).toBe(
+      'orders.placed-0 on broker 1: leader, epoch 0, preferred, in ISR. Log start offset 0, high watermark 42, ' +
+        'log end offset 45. It knows that broker 2 is at 45. It knows that broker 3 is at 42. Consumer reporting is at 42.',
+    );
+    const flushed = panel(withReplica(boards.start, 2, { flushed: 40 }), 2, { diskLayer: true });
+    expect(flushed?.said).toContain('Flushed to disk below 40.');
+  });
+});
+
+describe('messages', () => {
+  it('travel exactly as far as the time says, and stand halfway when held or when motion is reduced', () => {
+    const fetch = scene(boards.pulled).movers.find(({ glyph }) => glyph === 'request');
+    if (!fetch) throw new Error('no fetch');
+    expect([5000, 5250, 9000].map((time) => progress(fetch, time, false))).toEqual([0, 0.25, 1]);
+    expect(spot(fetch, 6000, false).y).toBeLessThan(spot(fetch, 5000, false).y);
+    expect([progress(fetch, 5900, true), progress({ ...fetch, held: true }, 5900, false)]).toEqual([0.5, 0.5]);
+  });
+
+  it('that are idle are hidden unless asked for, and an error has its name', () => {
+    const board = { ...boards.start, messages: [boards.message('heartbeat', 'b1', 'c1', 0, 10)] };
+    expect(scene(board).movers).toEqual([]);
+    expect(scene(board, { idleMessages: true }).movers.map(({ glyph }) => glyph)).toEqual(['pulse']);
+    expect(scene(boards.cutOff).movers.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
+  });
+
+  it('follow their route at a steady pace round its corners', () => {
+    const corners = [0, 100, 100].map((y, index) => ({ x: index === 2 ? 100 : 0, y }));
+    expect([0, 0.5, 0.75, 2].map((share) => along(route(corners, 0), share))).toEqual([
+      { x: 0, y: 0, turn: 90 },
+      { x: 0, y: 100, turn: 90 },
+      { x: 50, y: 100, turn: 0 },
+      { x: 100, y: 100, turn: 0 },
+    ]);
+  });
+});
+
+describe('what runs out', () => {
+  const timers = (board: Board) =>
+    scene(board).waits.flatMap(({ kind, key, since, until }) => (kind === 'timer' ? [[key, since, until]] : []));
+
+  it('is a parked fetch', () => {
+    const [fetch] = scene(boards.start).waits;
+    expect([-100_000, 150_000, 900_000].map((time) => fetch && remaining(fetch, time))).toEqual([1, 0.5, 0]);
+  });
+
+  it('is the session of a broker that is not heard of, until it is fenced', () => {
+    const silent = boards.broker(2, { lastHeartbeat: 16_000_000, sessionEnds: 25_000_000 });
+    const heard = boards.broker(3, { lastHeartbeat: 18_500_000, sessionEnds: 27_500_000 });
+    expect(timers({ ...boards.crashed, brokers: [silent, heard] })).toEqual([['timer|b2|orders.placed-0', 16e6, 25e6]]);
+    expect(timers(boards.elected)).toEqual([]);
+  });
+
+  it('is the time a follower has left in the ISR, once it is behind for longer than a moment', () => {
+    const behind = (caughtUpAt: number) =>
+      timers(withReplica(boards.cutOff, 3, { membership: 'in', caughtUpAt, lagEnds: caughtUpAt + 30e6 })).filter(
+        ([key]) => String(key).includes('b3'),
+      );
+    expect(behind(20e6)).toEqual([['timer|b3|orders.placed-0', 20e6, 50e6]]);
+    expect(behind(30.9e6)).toEqual([]);
+  });
+});
+
+describe('what has no room', () => {
+  it('on a phone, the other partitions are slim columns beside the log', () => {
+    const { headings, rows, more } = scene(boards.large(3, 3, 0), { openPartition: 'big-1' }, phone);
+    expect([headings.map(({ partition }) => partition.name), more]).toEqual([['big-1'], null]);
+    expect(rows.map(({ tiles }) => tiles.map(({ name, tile }) => name + tile.sign).join(' '))).toEqual([
+      'p0★ p2',
+      'p0 p2',
+      'p0 p2★',
+    ]);
+    for (const { panels, tiles } of rows)
+      for (const { rect } of tiles) {
+        expect(panels.every((one) => right(one) <= rect.x) && right(rect) <= phone.width).toBe(true);
+        expect(rect.width).toBeGreaterThanOrEqual(24);
+      }
+  });
+
+  it('the partitions that a caption speaks of come first, also if they are no neighbours', () => {
+    const focus = ['big-7', 'big-1'];
+    expect(partitionsOnStage(frame(boards.large(3, 9, 0), { focus }))).toEqual(['big-1', 'big-6', 'big-7']);
+  });
+
+  it('of more than eight brokers, those stay that hold the partition or that the caption names', () => {
+    const { rows } = scene(boards.large(12, 12, 0), { focus: ['big-4', 'b11'] });
+    expect(rows.map(({ broker }) => broker.id)).toEqual([5, 6, 7, 11]);
+  });
+});
+
+describe('the layer of internals', () => {
+  const layer = (board: Board, more: Partial<Frame> = {}) => {
+    const shown = frame(board, { internals: true, ...more });
+    return [withInternals(stageScene(shown, desktop), shown), shown] as const;
+  };
+  const bands = (board: Board) => bandsOf(...layer(board)).filter(({ panel }) => panel.partition.partition === 0);
+  const lines = (facts: { name: string; words: string }[]) => facts.map(({ name, words }) => `${name} ${words}`.trim());
+
+  it('puts what the leader knows of each follower on the scale of its offsets', () => {
+    const all = bands(boards.oneOfTwo);
+    expect(all.map(({ known }) => known)).toEqual(['HW waits for brokers 2, 3', 'leader knows 45', 'leader knows 42']);
+    expect(all[0]?.offsets).toBe('LEO 45 · HW 42 · epoch 0 · preferred');
+    const third = all[2];
+    expect(third && third.rect.x + (third.reach ?? 0)).toBeCloseTo(third?.panel.grid.x(42) ?? 0);
+  });
+
+  it('says that a follower is late, or has not been heard', () => {
+    const known = (change: Partial<ReplicaView>) => bands(withReplica(boards.start, 3, change))[2];
+    expect(known({ behindSince: boards.start.time - 3e6 })?.known).toBe('leader knows 42 · late 3 s');
+    expect(known({ leaderKnows: -1 })).toMatchObject({ known: 'leader has not heard from it', reach: null });
+  });
+
+  it('shows metadata lag at the broker and below the stage', () => {
+    const board = {
+      ...boards.start,
+      brokers: [1, 2, 3].map((id) => boards.broker(id, { metadataBehind: id === 2 ? 2 : 0 })),
+    };
+    expect(layer(board)[0].rows.map(({ state }) => state)).toEqual(['', 'metadata −2', '']);
+    expect(lines(factsOf(...layer(board))).join('\n')).toMatch(/^metadata offset \d+ · broker 2 lacks 2 records$/m);
+  });
+
+  it('lists partitions, clients and broken connections', () => {
+    const facts = lines(factsOf(...layer(boards.cutOff))).join('\n');
+    expect(facts).toMatch(/^orders.placed-0 epoch \d · ISR [\d, ]+ · min.insync.replicas 2/);
+    expect(facts).toMatch(/^order-service acks=all · sent \d+/m);
+    expect(facts).toMatch(/^reporting orders.placed-0: position \d+, saved 30/m);
+    expect(facts).toMatch(/^broker \d → broker \d cut/m);
+  });
+
+  it('lists each message once, an idle one only on request or while it is selected', () => {
+    const fetch = boards.message('fetch', 'b3', 'b1', 0, 10, { fetchOffset: 42 }, { partition: 'orders.placed-1' });
+    const beat = boards.message('heartbeat', 'b1', 'c1', 0, 10);
+    const board = { ...boards.start, messages: [{ ...fetch, idle: false }, beat], parked: [] };
+    expect(lines(trafficOf(...layer(board)))).toEqual(['Fetch from broker 3 to broker 1: fetch at 42']);
+    expect(trafficOf(...layer(board, { idleMessages: true }))).toHaveLength(2);
+    expect(trafficOf(...layer(board, { selected: { kind: 'message', key: beat.key } }))).toHaveLength(2);
+    expect(lines(trafficOf(...layer(boards.start)))[0]).toMatch(/: fetch at 42 waits, for 100 ms so far$/);
+  });
+});
+
+describe('arrow keys', () => {
+  const box = (x: number, y: number) => ({ x, y, width: 10, height: 10 });
+  const stops = new Map(Object.entries({ a: box(0, 0), b: box(100, 0), c: box(0, 50), d: box(100, 55) }));
+
+  it('go to what is straight ahead rather than to what is nearest, and stay at the edge', () => {
+    expect([nearest(stops, 'a', 'right'), nearest(stops, 'a', 'down'), nearest(stops, 'd', 'left')]).toEqual([
+      ...'bcc',
+    ]);
+    expect([nearest(stops, 'a', 'left'), nearest(stops, 'nothing', 'left')]).toEqual([null, null]);
+  });
+});
