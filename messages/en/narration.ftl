@@ -115,8 +115,9 @@ narration-safe-why = { $everywhere ->
     [true] Every copy in sync has it, so the high watermark has moved past it and consumers may read it.
    *[false] The high watermark has moved past it, so consumers may read it.
 }
+narration-answer-gets-lost = The next answer to the producer will be lost on its way.
 narration-resent = Record { $name } is safe, but the producer does not know.
-narration-resent-why = No answer came, so it sends the record again.
+narration-resent-why = No answer came, so the producer sends the record again.
 narration-written-once = Record { $name } was sent again, and written once.
 narration-written-once-why = The producer is idempotent: the leader knew the record by its sequence number. With acks=1 it
     would not be.

@@ -240,6 +240,10 @@ pub struct ReplicaView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(test, ts(optional))]
     pub holder: Option<HolderView>,
+    /// Of an open partition, while the log ends where it was last cut: the first few records that went.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(test, ts(optional))]
+    pub cut: Option<Vec<LostRecordView>>,
 }
 
 #[derive(Serialize, Clone, PartialEq, Debug)]

@@ -235,6 +235,7 @@ impl Reading<'_> {
             flushed: log.recovery_point().0,
             all_flushed: log.recovery_point() >= log.log_end_offset(),
             diverges_at,
+            cut: None,
             records: self.newest_records(log, held, diverges_at, records),
             epochs: log
                 .epochs

@@ -58,6 +58,7 @@ pub fn annotate(board: &mut Board, history: &History, clock: Clock) {
         let Some(id) = id.filter(|_| partition.is_open) else { continue };
         for replica in &mut partition.replicas {
             let Some(log) = cluster.log(BrokerId(replica.broker), id) else { continue };
+            replica.cut = reading.cut(BrokerId(replica.broker), id, log);
             for record in &mut replica.records {
                 record.name = reading.names.with_key(record.id, record.key.as_deref());
                 record.mark = reading.mark_in(log, record.id, record.diverges || partition.leader.is_none());
@@ -143,6 +144,15 @@ impl<'a> Reading<'a> {
         later
             .any(|other| other.first.n > batch.first.n && places_in(log, &other).any(|it| it.base_offset < first))
             .then_some(RecordMark::Reordered)
+    }
+
+    fn cut(&self, broker: BrokerId, partition: TopicPartition, log: &Log) -> Option<Vec<LostRecordView>> {
+        let loss = self.world.ghosts.losses.iter().rev().find(|it| (it.broker, it.partition) == (broker, partition))?;
+        let records = loss.batches.iter().flat_map(|batch| batch.records.iter().zip(batch.base_offset.0..));
+        let views = records
+            .take(LISTED)
+            .map(|(record, offset)| LostRecordView { name: self.names.of_record(record).unwrap_or_default(), offset });
+        (loss.to == log.log_end_offset()).then(|| views.collect())
     }
 
     fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {

@@ -269,7 +269,7 @@ export function asSeen(board: Board, { records, open, idle, fields, message: ope
     partitions: board.partitions.map((partition) => ({
       ...without('lost', partition, isAnnotated(partition.name)),
       replicas: partition.replicas.map((replica) => ({
-        ...replica,
+        ...without('cut', replica, isAnnotated(partition.name)),
         records: open.includes(partition.name)
           ? replica.records.slice(Math.max(0, replica.records.length - records))
           : [],

@@ -336,7 +336,11 @@ lagEnds: number | null,
 /**
  * Of a leader: who holds back its last stable offset.
  */
-holder?: HolderView, };
+holder?: HolderView, 
+/**
+ * Of an open partition, while the log ends where it was last cut: the first few records that went.
+ */
+cut?: Array<LostRecordView>, };
 
 export type EpochView = { epoch: number, startOffset: number, };
 

@@ -29,5 +29,5 @@ const entries = () =>
 const fill = ({ target, newState }: ToggleEvent) => render(newState === 'open' ? entries() : [], target as HTMLElement);
 
 export const legend = (): TemplateResult => html`
-  <button type="button" class="way" popovertarget="legend" aria-label=${words.title}>${icon('question')}<span>${words.title}</span></button>
-  <dl id="legend" class="legend" popover aria-label=${words.title} @beforetoggle=${fill}></dl>`;
+  <button type="button" class="way" popovertarget="stage-legend" aria-label=${words.title}>${icon('question')}<span>${words.title}</span></button>
+  <dl id="stage-legend" class="stage-legend" popover aria-label=${words.title} @beforetoggle=${fill}></dl>`;

@@ -106,7 +106,7 @@ export const boardText = {
   }) =>
     [
       `Offset ${of.offset}, epoch ${of.epoch}`,
-      of.name && `record ${of.name}`,
+      of.name && of.name !== of.key && `record ${of.name}`,
       of.mark,
       of.nature && nature[of.nature],
       of.key === null ? 'no key' : `key ${of.key}`,

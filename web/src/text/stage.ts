@@ -53,6 +53,8 @@ export const stageText = {
   endsOutOfSight: (offset: number) => `← its log ends at ${offset}`,
   leaderKnows: (offset: number) => `leader knows ${offset}`,
   lastStable: 'last stable offset',
+  /** A cell's visible words are part of its spoken name, for those who control the page by voice. */
+  shownAs: 'shown as',
   onlyHere: 'only here',
   lost: 'lost',
   diverges: 'will be cut',
@@ -74,6 +76,7 @@ export const stageText = {
 
   controller: 'controller',
   producer: 'producer',
+  producerTo: (partition: string) => `producer → ${partition}`,
   consumer: 'consumer',
   readsNext: (positions: readonly number[]) => (positions.length === 0 ? '' : `next offset ${positions.join(', ')}`),
   wasTold: 'was told',

@@ -8,7 +8,7 @@ export const lineWords = {
   clients: 'clients',
   acts: 'acts',
   actsAndFindings: 'acts, findings',
-  legend: 'Legend',
+  legend: 'Lane signs',
   legendTitle: 'What the lanes show',
   show: 'Show the lanes',
   hide: 'Hide the lanes',

@@ -128,7 +128,7 @@ test('the first story is followed from the accessibility tree alone', async () =
       await tree.until(says);
       assert.match(await cell(broker), holds);
     }
-    assert.match((await tree.names('button', /^order-service/)).join(), /45 acknowledged/);
+    assert.match((await tree.names('button', /^order-service/)).join(), /ord-1044 ✓ written/);
 
     await tree.press('button', /^Or at once: crash broker 1$/);
     await tree.until(/Nobody knows yet that broker 1 is gone/);

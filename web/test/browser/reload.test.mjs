@@ -53,7 +53,9 @@ inFreePlay('ten quick sends are there after an immediate reload, at the same mom
     assert.deepEqual([await actsOf(page), await of(page, 'position'), await of(page, 'digest')], before);
   }
   await control(page, 'Send a record').click();
-  assert.equal((await actsOf(page)).at(-1), 'ord-1055');
+  assert.equal((await actsOf(page)).length, 11);
+  // Six records of the set-up and ten sent before: the letters go on.
+  await page.locator('.st-told [data-name="Q"]').waitFor();
 });
 
 inFreePlay('other branches keep their acts and names, and an undone act can be redone', async (page) => {

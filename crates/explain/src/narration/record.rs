@@ -124,6 +124,12 @@ impl SentRecord {
         self.offset.is_none() && partition.under_min_isr && self.refusals(situation).contains(&&too_few)
     }
 
+    /// The network is set to drop the next message to its producer.
+    fn loses_answer(&self, situation: &Situation<'_>) -> bool {
+        let mut conditions = situation.cluster().network.conditions().iter();
+        self.told().is_none() && conditions.any(|(path, it)| it.lose && path.to == NodeId::Client(self.id.producer))
+    }
+
     fn refusals<'a>(&self, situation: &'a Situation<'_>) -> Vec<&'a Reason> {
         let own = (
             Kind::ProduceRefused,
@@ -268,6 +274,7 @@ fn of_fate(
                 leader.and_then(|leader| Some((leader, obstacle(situation, &record.producer, leader, "client")?)));
             let text = match obstacle {
                 Some((broker, obstacle)) => message!("narration-leader-obstacle", broker, obstacle),
+                None if record.loses_answer(situation) => message!("narration-answer-gets-lost"),
                 None if record.refusals(situation).is_empty() => message!("narration-waits-for", acks),
                 None => message!("narration-turned-away"),
             };
@@ -306,6 +313,10 @@ fn spreading(situation: &Situation<'_>, record: &SentRecord, partition: &Partiti
         return say(message!("narration-follower-obstacle", broker, obstacle, limit)).waiting();
     }
     say(match record.told() {
+        None if record.loses_answer(situation) => message!("narration-answer-gets-lost"),
+        None if record.batch.as_ref().is_some_and(|it| it.attempts > 1) && record.refusals(situation).is_empty() => {
+            message!("narration-resent-why")
+        }
         _ if record.holders.len() > 1 => message!("narration-fetch-tells"),
         Some(_) => message!("narration-done-without-copy", acks = record.acks()),
         None if record.acks == Acks::All => message!("narration-waits-for-followers"),

@@ -53,6 +53,9 @@ fn a_lost_record_stays_marked_when_its_offset_is_reused_and_its_last_copy_is_cut
     assert_eq!([log(&board, 0), log(&board, 1)], [["A", "B:Lost"], ["A", "C"]]);
     assert_eq!(read(&board), ["A", "B:Missed", "C"]);
 
+    let board = after(&format!("{loss}start b1\nrun until b1.orders-0 leo=1"));
+    assert_eq!(board.partitions[0].replicas[0].cut.as_ref().unwrap()[0].name, "B");
+
     let board = after(&format!("{loss}start b1\nproduce orders value=v count=20 from=shop\nrun 20s"));
     assert_eq!(told(&board)[..2], ["B:Lost", "P"]);
     assert_eq!(board.producers[0].told.as_ref().unwrap()[0].result, SendResult::Written);

@@ -40,11 +40,16 @@ function sender({ send: place, headings }: StageScene, drawing: Drawing): unknow
   const names = headings.map(({ partition }) => partition.name).filter((name) => !isInternal(name));
   const partition = [frame.openPartition, ...frame.focus].find((name) => names.includes(name ?? '')) ?? names[0];
   if (place === null || partition === undefined) return nothing;
-  const inputs = [box(place.rect), place.hasAcks, partition, frame.acks, frame.live];
-  return guard(inputs, () => sendForm(place, partition, drawing));
+  const inputs = [box(place.rect), place.hasAcks, partition, frame.acks, frame.live, names.length];
+  return guard(inputs, () => sendForm(place, partition, names.length > 1, drawing));
 }
 
-function sendForm(place: NonNullable<StageScene['send']>, partition: string, { frame, send }: Drawing): TemplateResult {
+function sendForm(
+  place: NonNullable<StageScene['send']>,
+  partition: string,
+  hasSeveral: boolean,
+  { frame, send }: Drawing,
+): TemplateResult {
   const choice = (acks: Acks) => html`<label>
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
@@ -52,7 +57,7 @@ function sendForm(place: NonNullable<StageScene['send']>, partition: string, { f
   // With acks=0 there is no answer.
   const lose = () => frame.acks !== '0' && send({ want: 'send-record', partition, losesAnswer: true });
   return html`<div class="st-sender" ?data-live=${frame.live} ${styled(box(place.rect))}>
-    <span class="st-sender-name">${text.producer}</span>
+    <span class="st-sender-name">${hasSeveral ? text.producerTo(partition) : text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ want: 'send-record', partition })}>${text.send}</button>
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!place.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}

@@ -30,8 +30,13 @@ function stepper({ name, value, less, more }: Stepper, send: Send): TemplateResu
 }
 
 export function linkControls({ arrows }: StageScene, { send }: Drawing): unknown {
-  const controls = ({ from, to, link, controlsRect }: ArrowScene) => {
-    if (controlsRect === null) return nothing;
+  const controls = ({ from, to, link, controlsRect }: ArrowScene, index: number) => {
+    // The partitions that two brokers share also share their connection, so it gets its controls once.
+    const ends = [from.broker, to.broker];
+    const first = arrows.findIndex(
+      (one) => one.controlsRect && ends.includes(one.from.broker) && ends.includes(one.to.broker),
+    );
+    if (controlsRect === null || first !== index) return nothing;
     const lines = linkLines(`${from.broker.node}-${to.broker.node}`);
     const button = (verb: keyof typeof lines) =>
       html`<button type="button" data-link-verb=${verb} aria-label=${text.linkVerbOn(verb, from.broker.id, to.broker.id)} @click=${() => send({ want: 'act', line: lines[verb] })}>${verb}</button>`;

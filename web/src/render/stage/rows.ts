@@ -94,7 +94,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
   const record = (one: PanelScene['records'][number]) => {
     const { offset, tone, state, doomed, mark, said, nature, word } = one;
     const thing: Thing = { kind: 'record', ...of, offset };
-    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${said} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} data-name=${one.fullName ?? nothing} ?data-lit=${one.lit} data-record-mark=${mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} ${styled(cellAt(grid.x(offset)))} ${means({ thing })}>${cellText(one)}</span>`;
+    return html`<span class="st-record hw-record-stop epoch-${tone}" role="button" tabindex="-1" aria-label=${`${said}, ${text.shownAs} ${one.name} ${offset}`} data-state=${state} data-nature=${nature ?? nothing} data-word=${word ?? nothing} data-name=${one.fullName ?? nothing} ?data-lit=${one.lit} data-record-mark=${mark ?? nothing} ?data-doomed=${doomed} ?data-selected=${stops.isSelected(thing)} ${styled(cellAt(grid.x(offset)))} ${means({ thing })}>${cellText(one)}</span>`;
   };
   const span = ({ kind, words, x, width, labelX }: SpanScene) =>
     html`<span class="st-span" data-span=${kind} ?hidden=${width === 0} ${styled(`${at(x)};width:${Math.max(0, width - 2 * CELL_MARGIN)}px`)}></span>
@@ -106,7 +106,7 @@ function panel(scene: PanelScene, card: Rect, { stops }: Drawing): TemplateResul
     <div>${recordNodes(scene.records, record)}</div>
     <div aria-hidden="true">
       <span class="st-role" ?data-warns=${scene.warns} ${styled(`--indent:${scene.indent}px`)}><b>${scene.role}</b>${scene.marks}</span>
-      ${scene.cut.map((one, index) => html`<span class="st-record" data-state="truncated" ${styled(cellAt(grid.x(scene.cut[0]?.offset ?? 0) + index * grid.cellWidth))}>${cellText(one)}</span>`)}
+      ${scene.cut.map((one, index) => html`<span class="st-record" data-state="truncated" data-name=${one.fullName ?? nothing} ${styled(cellAt(grid.x(scene.cut[0]?.offset ?? 0) + index * grid.cellWidth))}>${cellText(one)}</span>`)}
       ${scene.hasEarlier ? html`<span class="st-earlier" ${styled(at(grid.x(grid.first)))}>…</span>` : nothing}
       ${scene.spans.map(span)}
       ${replica.role === 'leader' ? html`<span class="st-next" ${styled(cellAt(grid.x(replica.logEndOffset)))}></span>` : nothing}

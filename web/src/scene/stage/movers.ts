@@ -73,6 +73,8 @@ function fetchMovers(setting: Setting, message: MessageView, arrows: readonly Ar
       arrow.to,
       trimmed(arrow.way, setting.layout.em, 1.5 * setting.layout.em),
     );
+    // The arrow has a sign for that already.
+    if (arrow.link === 'cut' && message.held) mover.label = '';
     if (mover.cargo.length > 0) return { ...mover, way: arrow.cargoWay };
     return isAnswer(message) && (message.idle || part === null) ? { ...mover, glyph: 'question' } : mover;
   });

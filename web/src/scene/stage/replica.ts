@@ -71,7 +71,7 @@ export interface PanelScene extends Placed {
   /** Earlier records are out of sight. */
   hasEarlier: boolean;
   /** Records that were truncated a moment ago. */
-  cut: (CellName & { offset: number })[];
+  cut: (CellName & { offset: number; fullName: string | undefined })[];
   spans: SpanScene[];
   /** Where the high watermark and the last stable offset stand, if they are in sight. */
   flag: number | null;
@@ -120,14 +120,14 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
       lit: frame.focus.includes(`${partition.name}@${record.offset}`),
       tone: record.epoch % epochTones,
       state: recordState(record),
-      doomed: record.diverges || record.mark === 'lost',
+      doomed: isDoomed(partition, record),
       said: boardText.recordSaid(record),
     })),
     hasEarlier: replica.logStartOffset < Math.min(window.first, replica.logEndOffset),
-    cut: cut.map((offset) => ({
-      offset,
-      ...cellName(partition.lost?.findLast((lost) => lost.offset === offset)?.name ?? '', window, em),
-    })),
+    cut: cut.map((offset) => {
+      const fullName = replica.cut?.find((one) => one.offset === offset)?.name;
+      return { offset, fullName, ...cellName(fullName ?? '', window, em) };
+    }),
     spans,
     flag,
     stable,
@@ -135,6 +135,10 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
     said: [replicaSaid(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(' '),
   };
 }
+
+/** What a leader lacks is not cut while that leader is down: another replica may be elected. */
+const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
+  mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
 
 function roleWords(replica: ReplicaView, broker: BrokerView): string {
   if (replica.standing === 'leads') return text.leader;
@@ -165,13 +169,16 @@ function noteAt({ panel }: Placed, wordings: readonly string[], x: number, em: n
 }
 
 function logNote({ live, internals }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
-  const { replica, grid: window } = placed;
+  const { partition, replica, grid: window } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
   const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
   if (logEndOffset <= window.first && replica.records.length > 0) return atLeft(text.endsOutOfSight(logEndOffset));
   if (replica.role === 'leader' && highWatermark !== null) {
-    // Right of the flag the words would hide the heads of the arrows; then they join the role instead.
-    const note = flag === null || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);
+    // The words would hide the heads of arrows right of the flag, and of a lagging follower's left of it. They then join the role.
+    const isCrossed = partition.replicas.some(
+      (one) => one.role === 'follower' && one.broker > replica.broker && one.logEndOffset < highWatermark,
+    );
+    const note = flag === null || isCrossed || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);
     return note?.ends ? note : null;
   }
   if (live || internals || leaderKnows === null || leaderKnows < 0 || leaderKnows === logEndOffset) return null;
@@ -194,7 +201,7 @@ function tailNote(
   });
   const isRecord = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
-  const doomed = records.find(({ diverges, mark }) => diverges || mark === 'lost');
+  const doomed = records.find((record) => isDoomed(partition, record));
   if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : text.diverges, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));

@@ -87,7 +87,11 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
   const words = isSession ? text.session : text.lagTime;
   const cell = cellOf(at, replica.logEndOffset);
   const x = (replica.role === 'offline' ? cell.x + at.cut.length * cell.width : grid.lane) + 1.7 * em;
-  const hasRoom = fitting('00 s', x + em, at, em);
+  const isLabelled = fitting(`${words} 00 s`, x + em, at, em);
+  // Its words may still fit after the role, left of the follower's arrow.
+  const afterRole = at.panel.x + at.indent + lengthOf(at.role + at.marks, smallText(em), { bold: true }) + 2 * em;
+  const isAfterRole = !isLabelled && afterRole + lengthOf(`${words} 00 s`, smallText(em)) + em < cell.x;
+  const hasRoom = !isAfterRole && fitting('00 s', x + em, at, em);
   return [
     {
       key: `timer|${broker.node}|${partition.name}`,
@@ -95,10 +99,10 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
       thing: { kind: 'replica', partition: partition.name, broker: broker.id },
       ...(hasRoom
         ? { x, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) }
-        : { x: right(at.panel) - 3.8 * em, y: at.panel.y + em, radius: 0.5 * em }),
+        : { x: isAfterRole ? afterRole : right(at.panel) - 3.8 * em, y: at.panel.y + em, radius: 0.5 * em }),
       since,
       until,
-      label: fitting(`${words} 00 s`, x + em, at, em) ? words : '',
+      label: isLabelled || isAfterRole ? words : '',
       said: `${boardText.broker(broker.id)}: ${words} ${text.seconds(until - board.time)}`,
     },
   ];

@@ -411,6 +411,10 @@ impl Scene<'_> {
             "duplicate" => at_leader()? as i64 == number(message, "count")? && is_named()?,
             "duplicate-why" => self.row()?.attempts > 1 && !is_idempotent()?,
             "resent" => is_committed()? && is_untold()? && is_named()?,
+            "answer-gets-lost" => {
+                let producer = self.process(&self.row()?.producer)?;
+                cluster.network.conditions().iter().any(|(path, it)| it.lose && path.to == producer)
+            }
             "resent-why" => self.row()?.attempts > 1,
             "written-once" => self.row()?.attempts > 1 && at_leader()? == 1 && is_named()?,
             "written-once-why" => is_idempotent()?,

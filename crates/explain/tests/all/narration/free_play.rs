@@ -188,9 +188,12 @@ fn a_command_of_kafka_is_told_like_the_story_command_that_does_the_same() {
 
 #[test]
 fn a_lost_answer_makes_a_duplicate_unless_the_producer_is_idempotent() {
-    User::new()
-        .does("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5)
-        .ends_with("Record G is in the log twice.");
+    let mut user = User::new();
+    user.does("lose b1>producer-acks-1\nproduce orders value=v from=producer-acks-1", 5);
+    for words in ["will be lost on its way", "sends the record again"] {
+        assert!(user.captions.iter().any(|caption| caption.contains(words)), "{:#?}", user.captions);
+    }
+    user.ends_with("Record G is in the log twice.");
     User::new()
         .does("lose b1>producer\nproduce orders value=v", 5)
         .ends_with("Record G was sent again, and written once.");
