@@ -34,8 +34,12 @@ pub struct Facts {
     pub hanging: BTreeMap<PartitionName, i64>,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
+    /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
+    pub invalid_targets: BTreeSet<String>,
     /// The address in a pasted command line.
     pub bootstrap_server: Option<String>,
+    /// The file that it gives to `--command-config`.
+    pub command_config: Option<String>,
     /// Lines that were not understood, by line number.
     pub unread: BTreeMap<usize, String>,
     /// How many of those look like the row of a partition.

@@ -32,6 +32,8 @@ pub struct Layout {
     pub producer: Settings,
     /// Partitions for which a producer logged NOT_ENOUGH_REPLICAS.
     pub refused: BTreeSet<String>,
+    /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
+    pub invalid_targets: BTreeSet<String>,
     /// The replication throttle in bytes per second.
     pub throttle: Option<i64>,
     pub quorum: Quorum,
@@ -40,6 +42,7 @@ pub struct Layout {
     /// The first offset of each hanging transaction.
     pub hanging: BTreeMap<PartitionName, i64>,
     pub bootstrap_server: Option<String>,
+    pub command_config: Option<String>,
     pub notes: Vec<Note>,
 }
 

@@ -170,6 +170,13 @@ impl Planner {
         let mut candidates =
             Vec::from_iter((0..drafts.len()).filter(|_| repairs || answer.outcome != Outcome::Unknown));
         candidates.retain(|at| drafts[*at].plan.as_ref().is_some_and(|plan| !plan.steps().is_empty()));
+        // Only the extremes of an unknown ISR are tried. Steps that avoid harm in both can fail in between.
+        let lacks_isr = readings.iter().any(|of| of.0.only_leaders_in_sync);
+        if lacks_isr && answer.outcome != Outcome::Ok && *question != Question::Health && !candidates.is_empty() {
+            candidates.clear();
+            answer.add_sentence("The steps depend on which replicas are in sync.");
+            lookups.push(self.command_that_settles(Unknown::Isr));
+        }
         if *question == Question::Health {
             // Where the ISR is unknown, the cluster is only known to be healthy after waiting for every follower.
             candidates.sort_by_key(|at| !readings[*at].0.only_leaders_in_sync);
@@ -263,14 +270,14 @@ impl Planner {
             answer.conclude_unknown(format!("{gap}{shown}{rest}"));
             return Some(describe);
         }
+        if !layout.ignored_topics.is_empty() {
+            answer.add_sentence(format!("Ignored: {}.", list(&layout.ignored_topics)));
+        }
         if *question == Question::Reassignment {
             return None;
         }
         if layout.quorum.voters.is_empty() && !matches!(question, Question::Health | Question::WeakSpots) {
             answer.add_sentence("The text names no controllers; they are taken to keep their majority.");
-        }
-        if !layout.ignored_topics.is_empty() {
-            answer.add_sentence(format!("Ignored: {}.", list(&layout.ignored_topics)));
         }
         let covered = match layout.scope {
             Scope::AllTopics => return None,

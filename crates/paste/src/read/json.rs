@@ -86,6 +86,7 @@ impl Reader {
         self.end_row();
         self.walk(document, None);
         self.current_assignment_follows = false;
+        self.planned.clear();
     }
 
     /// `host` is the broker whose log directories are being listed.
@@ -129,8 +130,19 @@ impl Reader {
         let is_state = member(object, Key::Leader).or(member(object, Key::Isr)).is_some();
         if !is_state && !self.current_assignment_follows {
             self.facts.forms.insert(Form::Reassignment);
+            let topic = self.topic.as_deref().unwrap_or(UNNAMED_TOPIC);
+            let different = replicas.as_ref().map_or(0, Vec::len);
+            let written = member(object, Key::Replicas).and_then(Value::as_array);
+            let name = format!("{topic}-{partition}");
+            let is_repeated = !self.planned.insert(name.clone());
+            if is_repeated || written.is_some_and(|all| all.is_empty() || all.iter().filter_map(id).count() > different)
+            {
+                self.facts.invalid_targets.insert(name);
+            } else {
+                self.facts.invalid_targets.remove(&name);
+            }
             let row = Row { line: self.line, target: replicas, ..Row::default() };
-            self.facts.add_row(self.topic.as_deref().unwrap_or(UNNAMED_TOPIC), partition, row);
+            self.facts.add_row(topic, partition, row);
             return Some(());
         }
         self.field(Key::Partition, &partition.to_string());

@@ -28,6 +28,8 @@ mod table;
 mod unwrap;
 mod values;
 
+use std::collections::BTreeSet;
+
 use crate::facts::{EXCERPT, Facts, Row};
 use crate::limits;
 pub use values::is_name_character;
@@ -37,6 +39,9 @@ pub(crate) const UNNAMED_TOPIC: &str = "unnamed";
 
 /// How the lines of kafka-topics --describe begin.
 const DESCRIBE_START: &str = "Topic: ";
+
+/// How kafka-topics reports a failure.
+const TOPICS_ERROR: &str = "Error while executing topic command";
 
 struct Line {
     /// In the pasted text, from 1.
@@ -66,6 +71,8 @@ struct Reader {
     properties: settings::BrokerFile,
     /// The next JSON document is the current assignment, not a plan.
     current_assignment_follows: bool,
+    /// The partitions that the JSON document being read has planned so far.
+    planned: BTreeSet<String>,
 }
 
 /// The filters of kafka-topics that tell something about `min.insync.replicas`.
@@ -90,7 +97,10 @@ pub fn read(text: &str) -> Result<Facts, String> {
         if !reader.read_line(&line) {
             // A story's own commands name leaders and replicas too.
             let is_story_line = reader.facts.listing.is_story && !line.text.contains(':');
-            reader.not_understood(line.number, &line.text, looks_like_row(&line.text) && !is_story_line);
+            // A listing that ends with the tool's error lacks the remaining topics.
+            let is_cut_off = line.text.starts_with(TOPICS_ERROR) && !reader.facts.topics.is_empty();
+            let is_row = is_cut_off || (looks_like_row(&line.text) && !is_story_line);
+            reader.not_understood(line.number, &line.text, is_row);
         }
         while let Some((_, document)) = documents.next_if(|(number, _)| *number <= line.number) {
             reader.json(&document);
@@ -154,6 +164,9 @@ impl Reader {
             regex!(r#"(?:--bootstrap-server| -b)[ =]+["']?([\w.-]+:\d+(?:,[\w.-]+:\d+)*)"#).captures(text)
         {
             self.facts.bootstrap_server = Some(found[1].into());
+        }
+        if let Some(found) = regex!(r#"--command-config[ =]+["']?([\w./~-]+)["']?(?: |$)"#).captures(text) {
+            self.facts.command_config = Some(found[1].into());
         }
         let topic = regex!(r"(?:--topic| -t|topic describe|describe topic|get partitions)[ =]+(\w[\w.-]*)");
         self.topic = topic.captures(text).map(|found| found[1].into());

@@ -54,7 +54,9 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
         uses_zookeeper: facts.uses_zookeeper,
         producer: facts.producer.clone(),
         refused: facts.refused.clone(),
+        invalid_targets: facts.invalid_targets.clone(),
         bootstrap_server: facts.bootstrap_server.clone(),
+        command_config: facts.command_config.clone(),
         quorum: quorum::latest(facts),
         groups: facts.groups.clone(),
         hanging: facts.hanging.clone(),
@@ -164,7 +166,10 @@ impl Resolver<'_> {
         let bare: Vec<_> = facts.topics.iter().filter(|(_, topic)| topic.rows.is_empty()).collect();
         if bare.len() < facts.topics.len() {
             for (name, topic) in bare.into_iter().filter(|(name, _)| !self.choices.removed_topics.contains(name)) {
-                self.layout.gaps.extend(topic.has_configs_column.then_some(Gap::MissingRows));
+                // kafka-configs also names topics without rows, but never with their number of partitions.
+                let is_header =
+                    topic.has_configs_column || topic.partition_count.is_some() && facts.listing.has_all_topics;
+                self.layout.gaps.extend(is_header.then_some(Gap::MissingRows));
                 self.remark(Missing, name, "no partition rows, so left out.");
             }
             return Vec::new();

@@ -1,4 +1,4 @@
-//! Command lines of Kafka's tools. Topic names and the address contain no character that a shell interprets.
+//! Command lines of Kafka's tools. Topic names, the address and the file name contain no character that a shell interprets.
 //!
 //! Source: the options of TopicCommand, ConfigCommand, LeaderElectionCommand, ReassignPartitionsCommand, LogDirsCommand,
 //! ClusterTool and StorageTool in 4.3.
@@ -25,7 +25,9 @@ impl Planner {
         let server = self.layout.bootstrap_server.as_deref().unwrap_or("localhost:9092");
         // kafka-cluster wants its subcommand before all options.
         let tool = tool.split_once(' ').map_or(format!("{tool}.sh"), |(tool, action)| format!("{tool}.sh {action}"));
-        format!("kafka-{tool} --bootstrap-server {server} {options}")
+        let config =
+            self.layout.command_config.as_ref().map_or(String::new(), |file| format!(" --command-config {file}"));
+        format!("kafka-{tool} --bootstrap-server {server}{config} {options}")
     }
 
     /// Unlike a topic's name, a group's may contain any character.

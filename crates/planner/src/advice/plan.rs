@@ -15,6 +15,8 @@ pub(crate) struct Executed {
     pub impact: Impact,
     /// The broker that the action starts, if it is then unfenced. Without a controller, none can be waited for.
     pub joined: Option<i32>,
+    /// It starts a broker while no controller is active.
+    pub cannot_register: bool,
 }
 
 /// The only way to add a step is to execute it.
@@ -58,9 +60,11 @@ impl<'a> Plan<'a> {
         }
         impact.lost.sort_unstable();
         impact.lost.dedup();
-        let joined = action.started().filter(|id| self.layout.broker(*id).is_some() && after.has_controller());
+        let started = action.started().filter(|id| self.layout.broker(*id).is_some());
+        let joined = started.filter(|_| after.has_controller());
+        let cannot_register = started.is_some() && joined.is_none();
         self.cluster = after;
-        self.steps.push(Rc::new(Executed { action, impact, joined }));
+        self.steps.push(Rc::new(Executed { action, impact, joined, cannot_register }));
         Ok(&self.steps[self.steps.len() - 1].impact)
     }
 

@@ -25,12 +25,16 @@ impl Planner {
         steps
     }
 
-    pub(crate) fn step(&self, Executed { action, impact, joined }: &Executed) -> Step {
+    pub(crate) fn step(&self, Executed { action, impact, joined, cannot_register }: &Executed) -> Step {
         let (mut text, mut command) = (self.instruction(action), self.command(action));
         // The next step was executed on a broker that had finished starting.
         if let Some((id, command)) = joined.zip(command.as_mut()) {
             text += " Repeat the last command until it lists the broker.";
             *command += &format!("\n{}", self.tool("broker-api-versions", &format!("| grep '(id: {id} '")));
+        }
+        // Source: BrokerLifecycleManager.RegistrationTimeoutEvent.
+        if *cannot_register {
+            text += " Go on at once: while no controller is active, it exits after initial.broker.registration.timeout.ms, by default 60 s.";
         }
         for (broker, partitions) in self.backlogs(action).into_iter().take(3) {
             text.extend(self.estimate(broker, &partitions));

@@ -24,6 +24,13 @@ impl Planner {
 
     pub(crate) fn reassignment(&self, cluster: &Cluster) -> Result<Draft<'_>, String> {
         let mut answer = Answer::to("Will the reassignment finish?");
+        if !self.layout.invalid_targets.is_empty() {
+            let names = list(&self.layout.invalid_targets);
+            let reason =
+                format!("The tool refuses the plan: for {names} it has two entries, no replicas, or one broker twice.");
+            answer.conclude(Tone::Bad, "No.", reason);
+            return Ok(Draft::new(answer));
+        }
         let all = 0..self.positions.len();
         let moves = Vec::from_iter(
             all.filter_map(|partition| Some(Move { partition, target: target(self.pasted(partition))? })),

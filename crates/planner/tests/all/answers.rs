@@ -231,3 +231,28 @@ fn a_replica_outside_the_isr_is_not_blamed_for_an_election_that_is_overdue() {
     let text = format!("{CLUSTER}Topic: t Partition: 0 Leader: none Replicas: 9,3 Isr: 3");
     says(&ask(&text, Question::Health), "nor read: an in-sync replica was not elected");
 }
+
+/// ReassignPartitionsCommand.parseExecuteAssignmentArgs refuses the whole plan.
+#[test]
+fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
+    for replicas in ["4,4,1", "", r#"1,2,3]},{"topic":"orders","partition":0,"replicas":[1,2,4"#] {
+        let answer = ask(&plan(0, replicas), Question::Reassignment);
+        assert_eq!(answer.verdict, "No.");
+        assert!(answer.steps.is_empty());
+    }
+}
+
+#[test]
+fn a_listing_that_ends_with_an_error_gets_no_yes() {
+    let text = format!("{CLUSTER}Error while executing topic command : Topic authorization failed.");
+    assert_eq!(what_if(&planner(&text), 4, Fault::Stop).verdict, "Unknown.");
+}
+
+#[test]
+fn a_listing_that_is_cut_within_a_header_gets_no_yes() {
+    let command = "$ kafka-topics.sh --bootstrap-server k:9093 --command-config /etc/admin.properties --describe";
+    let answer =
+        what_if(&planner(&format!("{command}\n{CLUSTER}Topic: pay PartitionCount: 1 ReplicationFa")), 4, Fault::Stop);
+    assert_eq!(answer.verdict, "Unknown.");
+    says(&answer, "kafka-topics.sh --bootstrap-server k:9093 --command-config /etc/admin.properties --describe");
+}

@@ -103,7 +103,11 @@ impl Operator {
                 let is_broker = self.cluster().slot(broker).is_some();
                 let node = if is_broker { broker } else { NodeId::Controller(ControllerId(*id)) };
                 if self.cluster().node(node).is_none() {
-                    self.play(&format!("start {}{id}\n{SETTLE}\nrun 1s", if is_broker { 'b' } else { 'c' }))?;
+                    self.play(&format!("start {}{id}", if is_broker { 'b' } else { 'c' }))?;
+                    if step.text.contains("Go on at once") {
+                        return self.play("run 10s");
+                    }
+                    self.play(&format!("{SETTLE}\nrun 1s"))?;
                 }
             }
             Action::Stop(ids) => {
