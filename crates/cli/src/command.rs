@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::ExitCode;
 
+use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches, Parser};
 
 use crate::{bless, budget, completions, fuzz, import, lab, narrate, plan, play, why};
@@ -50,7 +51,7 @@ pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
             return Ok(ExitCode::from(planner::report::UNUSABLE_INPUT));
         }
         // Not `error.exit()`: usage errors exit with 1 like all others, where clap would use 2.
-        Err(error) if error.use_stderr() => return Err(error.to_string().trim_end().into()),
+        Err(error) if error.use_stderr() => return Err(with_suggestion(error).to_string().trim_end().into()),
         Err(help_or_version) => {
             out!("{help_or_version}");
             return Ok(ExitCode::SUCCESS);
@@ -87,6 +88,21 @@ fn parse(arguments: &[String]) -> Result<Command, clap::Error> {
         }
     })?;
     Command::from_arg_matches(&matches)
+}
+
+/// Clap's measure of likeness misses two swapped letters in a short word, such as `rnu`.
+fn with_suggestion(mut error: clap::Error) -> clap::Error {
+    if let (Some(ContextValue::String(typed)), None) =
+        (error.get(ContextKind::InvalidSubcommand), error.get(ContextKind::SuggestedSubcommand))
+    {
+        let command = Command::command();
+        let names = command.get_subcommands().map(clap::Command::get_name);
+        let similar = Vec::from_iter(names.filter(|name| strsim::osa_distance(typed, name) == 1).map(String::from));
+        if !similar.is_empty() {
+            error.insert(ContextKind::SuggestedSubcommand, ContextValue::Strings(similar));
+        }
+    }
+    error
 }
 
 fn allow_hyphens_in_files(command: clap::Command) -> clap::Command {

@@ -126,7 +126,9 @@ fn a_value_may_follow_an_equals_sign() {
 #[test]
 fn mistyped_commands_options_and_rules_get_a_suggestion() {
     let rule = format!("'{}'", replication::base::rule::Rule::ALL[0].name());
-    for (line, suggestion) in [("chek", "'check'"), ("fuzz --seed 1", "'--seeds'"), ("fuzz --without RULE0x", &rule)] {
+    for (line, suggestion) in
+        [("chek", "'check'"), ("rnu", "'run'"), ("fuzz --seed 1", "'--seeds'"), ("fuzz --without RULE0x", &rule)]
+    {
         let message = highwater(line).stderr;
         assert!(message.lines().any(|line| line.contains("similar") && line.contains(suggestion)), "{message}");
     }
