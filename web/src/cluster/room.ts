@@ -37,7 +37,7 @@ export class ClusterRoom {
     this.#root.adoptedStyleSheets = [sheet(style)];
     // The stage's shortcuts do not apply here.
     place.addEventListener('keydown', (event) => event.stopPropagation());
-    this.#isWholePage = host.hasAttribute('fragment');
+    this.#isWholePage = host.hasAttribute('fragment') && window === window.top;
     this.#saved = this.#isWholePage ? saved() : null;
     void loadPlanner();
   }

@@ -198,9 +198,15 @@ export class Mounted {
     this.#loads += 1;
     const load = this.#loads;
     if (this.#store === null) render(html`<slot></slot>${loading(partLoading('link'))}`, this.#root);
-    const share = await this.#linkReader();
+    const isInAddress = link === location.hash;
+    // After a failure the address follows the run on screen again, so another try puts the link back.
+    const retry = () => {
+      if (isInAddress) this.#linking.keep(link);
+      this.#open();
+    };
+    const share = await this.#linkReader(retry);
     if (load !== this.#loads) return;
-    if (share === null) return this.#refuse(partMissing('link'), () => this.#open());
+    if (share === null) return this.#refuse(partMissing('link'), retry);
     if (this.#store === null) {
       const isShown = await this.#showLinkOnReel(share, link, load);
       if (isShown || load !== this.#loads) return;
@@ -210,7 +216,7 @@ export class Mounted {
     if (load === this.#loads) this.#store?.awaitEngine();
     const engine = await (story === null ? this.#supply.engine() : this.#supply.engineFor(story));
     if (load !== this.#loads) return;
-    if ('failed' in engine) return this.#refuse(engine.failed, () => this.#open());
+    if ('failed' in engine) return this.#refuse(engine.failed, retry);
     const { room } = engine;
     const opened = await share.openLink(link, room.engine);
     if (load !== this.#loads) return;
@@ -222,12 +228,9 @@ export class Mounted {
   }
 
   /** Null if it cannot be loaded. */
-  #linkReader() {
+  #linkReader(retry: () => void) {
     const coming = import('../share/open');
-    return (
-      this.#store?.download('link', coming, () => this.#open()) ??
-      inTime('the reader of links', coming).catch(() => null)
-    );
+    return this.#store?.download('link', coming, retry) ?? inTime('the reader of links', coming).catch(() => null);
   }
 
   async #showLinkOnReel(share: typeof import('../share/open'), link: string, load: number): Promise<boolean> {
@@ -368,7 +371,7 @@ export class Mounted {
         state,
         this.#isBare,
         (intent) => {
-          if (intent.want === 'details' && this.#isPage) rememberDetails(intent.open);
+          if (intent.want === 'details' && this.#storage !== noStorage) rememberDetails(intent.open);
           this.#store?.send(intent);
         },
         canOpenInFull(this.#host) ? this.#openInFull : null,

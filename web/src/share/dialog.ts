@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { showsPastedNames } from '../model/imported';
 import type { Store } from '../model/store';
+import { noStorage } from '../model/tab_storage';
 import { download } from '../panel/download';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { shareWords as words } from '../text/share';
@@ -185,7 +186,7 @@ export class ShareDialog {
       case 'link':
         return pageAddress(this.#host).startsWith('file:') ? html`<p class="share-about">${words.onDisk}</p>` : nothing;
       case 'embed':
-        return embedForm(embed, (choices) => this.#choose({ embed: choices }));
+        return embedForm(embed, this.#store?.storage !== noStorage, (choices) => this.#choose({ embed: choices }));
       case 'picture':
         return html`<div class="share-choices">${checkbox(words.dark, dark, () => this.#choose({ dark: !dark }))}</div>`;
       case 'text':

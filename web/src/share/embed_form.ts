@@ -35,14 +35,18 @@ function stored(): Record<string, unknown> {
   }
 }
 
-export function embedForm(choices: EmbedChoices, changed: (choices: EmbedChoices) => void): TemplateResult {
+export function embedForm(
+  choices: EmbedChoices,
+  remembers: boolean,
+  changed: (choices: EmbedChoices) => void,
+): TemplateResult {
   const { format, folder, withScript, bare } = choices;
   const choose = (change: Partial<EmbedChoices>) => {
     changed({ ...choices, ...change });
     try {
-      localStorage.setItem(KEY, JSON.stringify({ ...stored(), ...change }));
+      if (remembers) localStorage.setItem(KEY, JSON.stringify({ ...stored(), ...change }));
     } catch {
-      // Sandboxed frames have no storage. The choice then lasts as long as the page.
+      // The browser may refuse storage. The choice then lasts as long as the page.
     }
   };
   return html`<div class="share-choices" role="radiogroup" aria-label=${words.format}>

@@ -199,6 +199,23 @@ test('another link while working keeps what was done, and the way back', async (
   });
 });
 
+test('Try again opens the link that could not be opened, although the address has moved on', async () => {
+  const { page } = await openPage(site, desktop);
+  await page.route('**/*.open.js', (route) => route.fulfill({ status: 503 }));
+  await page.goto(site.address);
+  await engineThere(page);
+  await control(page, 'Crash: broker 3').click();
+  await control(page, 'Pause').click();
+  const { link, position } = byAbout('a story of somebody, acted in');
+  await go(page, link);
+  await page.waitForURL(({ hash }) => hash !== link);
+  await page.unroute('**/*.open.js');
+  await control(page, 'Try again').click();
+  await page.waitForFunction((to) => document.querySelector('highwater-playground').position === to, position);
+  assert.match(await of(page, 'text'), /brokers=2 racks=a,b/);
+  await page.close();
+});
+
 test('the address is a link to what is on screen once that rests, and loads again as it was', async () => {
   await withDetails(site, desktop, async (page) => {
     const entries = await page.evaluate(() => history.length);

@@ -141,6 +141,18 @@ for (const [name, body] of [
     await control(embed, 'Send a record').click();
     await openTool(embed, 'Story text');
     await embed.getByRole('textbox', { name: 'Story text' }).fill(STORY);
+    await page.keyboard.press('Escape');
+    await control(embed, 'Details').click();
+    await control(embed, 'Share').click();
+    await embed.getByRole('tab', { name: 'Embed' }).click();
+    await embed.getByRole('radio', { name: 'iframe' }).check();
+    await page.keyboard.press('Escape');
+    await control(embed, 'Your cluster').click();
+    await control(embed, 'Try an example').click();
+    await embed
+      .getByText(/partitions lack a copy/)
+      .first()
+      .waitFor();
     await page.reload();
     assert.deepEqual(await page.evaluate(() => [sessionStorage.length, localStorage.length]), [0, 0]);
     await page.close();
