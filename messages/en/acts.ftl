@@ -184,9 +184,9 @@ narration-setting = { $is_default ->
 narration-config = { $done ->
     [true] You set { AND($settings) }
    *[false] You asked to set { AND($settings) }
-} { $topic ->
-    [none] for the whole cluster.
-   *[other] for { $topic }.
+} { $is_topic ->
+    [true] for { $topic }.
+   *[false] for the whole cluster.
 }
 narration-min-isr-text = With fewer copies in sync than that, acks=all is refused and the high watermark stands still.
 narration-config-text = Each broker applies it when it has fetched the new metadata.
@@ -196,6 +196,7 @@ narration-move-text = Added replicas copy the log first; removed ones go when th
 narration-moved = The replicas of { $name } are on { broker-list } now.
 narration-moved-text = The move is complete. The first of them is the preferred leader.
 narration-cancel-move = You asked to cancel the move of { $name }.
+narration-cancel-several = You asked to cancel the moves of { $count } partitions.
 narration-cancel-move-text = Added replicas go; the partition keeps those it had before.
 
 ## The rest of the cluster
@@ -300,7 +301,7 @@ narration-txn-failed-text = It cannot be committed.
 narration-txn-ending = { $node } ends its transaction.
 narration-txn-ending-text = The coordinator stores the decision first. Then it has a marker written into each partition.
 narration-txn-committed = The transaction is committed.
-narration-txn-committed-text = Its marker took an offset of its own, and holds back no reader.
+narration-txn-committed-text = It holds back no reader. In each partition that it wrote to, a marker took an offset of its own.
 narration-txn-aborted = The transaction is aborted.
 narration-txn-aborted-text = Its records stay in the log. read_committed consumers skip them.
 narration-txn-ready = { $node } is ready.

@@ -195,7 +195,7 @@ narration-change-truncated = { $why ->
 narration-change-metadata-truncated = { CAPITALIZE(NODE($node)) } cut the end off its metadata log, to match its leader's.
 narration-change-send-failed = A send of { $node } failed with { error-explained }
 narration-change-produce-refused = Broker { $other } refused records of { $node } for { $partitions } with { error-explained }
-narration-change-request-refused = A request was refused with { error-explained }
+narration-change-request-refused = A request was answered with { error-explained }
 narration-change-call-failed = A call of { $node } failed with { $error }.
 narration-change-proposal-refused = The controller refused the ISR that { NODE($node) } proposed for { $partitions } with
     { error-explained }

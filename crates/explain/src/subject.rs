@@ -16,22 +16,11 @@ pub enum Subject {
     Partition {
         name: String,
     },
-    Replica {
-        partition: String,
-        broker: i32,
-    },
-    Record {
-        partition: String,
-        offset: i64,
-    },
     /// A producer, a consumer or an admin client.
     Client {
         node: String,
     },
     Group {
-        name: String,
-    },
-    Rack {
         name: String,
     },
 }

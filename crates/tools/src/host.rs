@@ -35,6 +35,10 @@ pub trait Host {
         self.cluster().controllers().any(|controller| controller.0 == id)
     }
 
+    fn topic_names(&self) -> Vec<String> {
+        self.cluster().metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| name.to_string()).collect()
+    }
+
     fn partition_count(&self, topic: &str) -> usize {
         let id = self.cluster().partition_named(topic, 0).map(|first| first.topic);
         self.cluster().partitions().iter().filter(|partition| Some(partition.topic) == id).count()

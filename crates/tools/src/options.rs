@@ -159,7 +159,7 @@ impl KafkaTool {
 
     fn unknown_flag(&self, written: &str) -> Failure {
         let removed = self.removed.iter().chain(&[("zookeeper", "bootstrap-server")]).find(|(old, _)| *old == written);
-        let names = Vec::from_iter(self.flags.iter().map(|flag| flag.name));
+        let names = Vec::from_iter(self.flags.iter().map(|flag| flag.name).filter(|name| name.len() > 1));
         let note = match (removed, nearest(written, &names)) {
             (Some((_, instead)), _) => format!("This tool no longer has --{written}. Use --{instead}."),
             (None, Some(near)) => format!("Did you mean --{near}?"),

@@ -25,6 +25,8 @@ pub trait Names {
 
     fn has_controller(&self, id: i32) -> bool;
 
+    fn topic_names(&self) -> Vec<String>;
+
     fn partition_count(&self, topic: &str) -> usize;
 }
 
@@ -144,6 +146,10 @@ impl Host for NoCluster<'_> {
 
     fn has_controller(&self, id: i32) -> bool {
         self.names.has_controller(id)
+    }
+
+    fn topic_names(&self) -> Vec<String> {
+        self.names.topic_names()
     }
 
     fn partition_count(&self, topic: &str) -> usize {

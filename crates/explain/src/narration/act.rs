@@ -1,9 +1,9 @@
 //! The caption of the act itself: what was done, and what to watch.
 
 use replication::base::config::ConfigResource;
-use replication::message::Request;
 use replication::message::admin::ElectionType;
 use replication::message::application::{Answer, Command as ClientCommand};
+use replication::message::{Request, Response};
 use scenario::language::command::Command;
 use scenario::language::group::GroupCommand;
 use scenario::language::raft::QuorumCommand;
@@ -32,6 +32,7 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
         _ => None,
     };
     let done = match answer {
+        Some(Answer::Response(response)) if has_changed_a_move(response) => true,
         Some(Answer::Response(response)) => match response.errors().first() {
             Some((error, Some(detail))) if error.is_error() => {
                 return refused(message!("narration-error-detail", error = error.name(), detail));
@@ -56,6 +57,12 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
     .unwrap_or_else(|| of_cluster(situation));
     caption.subjects.processes.clone_from(&situation.processes);
     caption
+}
+
+/// The controller accepts or refuses each partition of a reassignment by itself.
+fn has_changed_a_move(response: &Response) -> bool {
+    let Response::AlterPartitionReassignments(response) = response else { return false };
+    response.partitions.iter().any(|(_, error, _)| !error.is_error())
 }
 
 fn refused(text: Message) -> Caption {
@@ -197,7 +204,8 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
             let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
             let settings =
                 request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
-            let headline = message!("narration-config", topic, settings = Vec::from_iter(settings), done);
+            let (settings, is_topic) = (Vec::from_iter(settings), topic.is_some());
+            let headline = message!("narration-config", topic, is_topic, settings, done);
             let is_min_isr = request.configs.iter().any(|(name, _)| &**name == "min.insync.replicas");
             let mut affected = situation.own_partitions().filter(|it| topic.is_none_or(|topic| it.topic == topic));
             match affected.find(|partition| done && is_min_isr && partition.under_min_isr) {
@@ -229,6 +237,9 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
                     ),
                     false => say(message!("narration-move", name, brokers), message!("narration-move-text")),
                 }
+            }
+            all if all.iter().all(|one| one.replicas.is_none()) => {
+                say(message!("narration-cancel-several", count = all.len()), message!("narration-cancel-move-text"))
             }
             all => say(message!("narration-move-several", count = all.len()), message!("narration-move-text")),
         },

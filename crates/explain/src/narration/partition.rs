@@ -175,7 +175,8 @@ fn membership(
         return Some(caption.after(lagged(situation, partition)));
     }
     let brokers = moved(Kind::JoinedIsr, true);
-    let (headline, text) = match partition.replicas.iter().all(|replica| is_in(&replica.broker)) {
+    let could_lead = |replica: &ReplicaView| is_in(&replica.broker) && !situation.is_down(replica.broker);
+    let (headline, text) = match partition.replicas.iter().all(could_lead) {
         _ if brokers.is_empty() => return None,
         true => (message!("narration-all-in-sync"), message!("narration-any-could-lead")),
         false => {

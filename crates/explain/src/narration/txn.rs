@@ -1,6 +1,8 @@
 //! What a transaction does after an act on its producer.
 
+use replication::message::txn::TxnCall;
 use scenario::language::command::Command;
+use scenario::language::txn::TxnCommand;
 use view::board::ProcessState;
 
 use super::caption::{Caption, Rank};
@@ -23,6 +25,9 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
     });
     let held = held.map(|partition| &partition.name);
     let coordinated = transaction.coordinated.as_ref().map_or("", |coordinated| coordinated.state);
+    // The coordinator never hears of an empty transaction, and still has the outcome of the one before.
+    let has_called =
+        |wanted: TxnCall| matches!(situation.command(), Txn(TxnCommand::Call { call, .. }) if *call == wanted);
     let (headline, text) = match (producer.state, &transaction.exception, transaction.state.unwrap_or_default()) {
         (Some(state), ..) => (
             message!("narration-txn-stopped", node, down = state == ProcessState::Down),
@@ -39,10 +44,10 @@ pub fn caption(situation: &Situation<'_>) -> Option<Caption> {
         (.., state) if state != "ready" || coordinated.starts_with("Prepare") => {
             (message!("narration-txn-ending", node), message!("narration-txn-ending-text"))
         }
-        _ if coordinated == "CompleteCommit" => {
+        _ if coordinated == "CompleteCommit" && !has_called(TxnCall::Abort) => {
             (message!("narration-txn-committed"), message!("narration-txn-committed-text"))
         }
-        _ if coordinated == "CompleteAbort" => {
+        _ if coordinated == "CompleteAbort" && !has_called(TxnCall::Commit) => {
             (message!("narration-txn-aborted"), message!("narration-txn-aborted-text"))
         }
         _ => (message!("narration-txn-ready", node), message!("narration-txn-ready-text")),

@@ -77,6 +77,10 @@ impl Names for Declared {
         self.controllers().contains(&id)
     }
 
+    fn topic_names(&self) -> Vec<String> {
+        self.topics.keys().map(|name| name.to_string()).collect()
+    }
+
     fn partition_count(&self, topic: &str) -> usize {
         self.topics.get(topic).map_or(0, |count| *count as usize)
     }

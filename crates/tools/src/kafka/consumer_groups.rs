@@ -177,6 +177,11 @@ fn reset(options: &Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     let named = named_groups("reset-offsets", options)?;
     let (scope, to, execute) = (scope(options)?, target(options)?, options.has("execute"));
+    // A story line spells partition 1 of `t` like the topic `t-1`, and takes it for the topic.
+    let mut partitions = scope.iter().filter_map(|(topic, number)| Some(format!("{topic}-{}", (*number)?)));
+    if let Some(name) = partitions.find(|name| execute && context.host.partition_count(name) > 0) {
+        return Err(Failure::not_modelled(&format!("resetting the partition {name} while a topic has that name")));
+    }
     let reset_of = |group: &str| Reset { group: group.into(), scope: scope.clone(), to, execute };
     let effect = |group: Option<&str>| match group.map(reset_of) {
         reset if execute => Effect::Change(reset.as_ref().map(story_line)),

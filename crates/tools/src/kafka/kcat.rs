@@ -22,11 +22,32 @@ pub static TOOL: KafkaTool = KafkaTool {
         unmodelled("F", "FILE"),
         unmodelled("m", "SECONDS"),
         unmodelled("q", ""),
+        unmodelled("v", ""),
+        unmodelled("d", "CONTEXTS"),
         HELP.short('h'),
     ],
     run,
     ..KafkaTool::DEFAULT
 };
+
+/// kcat reads its flags with getopt, so `-Lb host` and `-L -bhost` both mean `-L -b host`.
+pub fn separate_flags(args: &[String]) -> Vec<String> {
+    let mut separate = Vec::new();
+    for arg in args {
+        let Some(mut letters) = arg.strip_prefix('-').filter(|rest| rest.len() > 1 && !rest.starts_with('-')) else {
+            separate.push(arg.clone());
+            continue;
+        };
+        if let Some(rest) = letters.strip_prefix('L') {
+            separate.push("-L".to_string());
+            letters = rest;
+        }
+        let (letter, value) = letters.split_at_checked(1).unwrap_or((letters, ""));
+        separate.push(format!("-{letter}"));
+        separate.extend((!value.is_empty()).then(|| value.to_string()));
+    }
+    separate
+}
 
 /// kcat has dozens of flags for producing and consuming, which the table leaves out.
 pub fn check_mode(args: &[String]) -> Outcome {

@@ -31,6 +31,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     let wanted =
         listed("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Outcome<Vec<_>>>()?;
     context.announce(Effect::Query(None))?;
+    super::metadata::image(context.cluster())?;
     let mut brokers = log_dirs::brokers(context.cluster());
     let missing = Vec::from_iter(wanted.iter().copied().filter(|id| !brokers.contains(id)));
     if !missing.is_empty() {

@@ -81,7 +81,10 @@ pub fn is_kafka_program(program: &str) -> bool {
 
 pub fn execute(program: &str, args: &[String], context: &mut Context<'_>) -> Outcome {
     match find(program) {
-        Some(tool) if tool.name == "kcat" => kcat::check_mode(args).and_then(|()| tool.execute(args, context)),
+        Some(tool) if tool.name == "kcat" => {
+            let args = kcat::separate_flags(args);
+            kcat::check_mode(&args).and_then(|()| tool.execute(&args, context))
+        }
         Some(tool) => tool.execute(args, context),
         None => {
             let note = format!("{program} is not modelled. The console's help lists the tools that are.");

@@ -78,7 +78,11 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         options.check(!is_permitted, &format!("Option \"[{name}]\" can't be used with action \"[{action}]\""))?;
     }
     match action {
-        "list" => context.query(Tool::ReassignmentList),
+        "list" => {
+            context.announce(Effect::Query(Some(Tool::ReassignmentList)))?;
+            super::metadata::image(context.cluster())?;
+            context.query(Tool::ReassignmentList)
+        }
         "generate" => generate(options, context),
         "execute" => execute(&read_plan(options, context)?, options, context),
         _ => {

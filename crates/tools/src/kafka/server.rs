@@ -16,9 +16,12 @@ pub static STOP: KafkaTool = KafkaTool {
     name: "kafka-server-stop",
     summary: "stop a broker with a controlled shutdown",
     runs_without_arguments: true,
-    flags: &[flag("node-id", "BROKER", "The broker to stop"), HELP],
+    flags: &[flag("node-id", "BROKER", "The broker to stop"), flag("process-role", "ROLE", "Only broker"), HELP],
     report: |exception, _| exception.message_line(),
     run: |options, context| {
+        if let Some(role) = options.get("process-role").filter(|role| *role != "broker") {
+            return Err(Failure::not_modelled(&format!("--process-role={role}")));
+        }
         let broker = target("stop", options.integer("node-id")?, context)?;
         context.act(&format!("stop {broker}")).map(drop)
     },

@@ -217,6 +217,9 @@ fn assignment(options: &Options<'_>, present: usize) -> Outcome<String> {
     if let Some(mistake) = admin::assignment_mistake(&Vec::from_iter(&lists)) {
         return Err(Failure::illegal_argument(&mistake));
     }
+    if lists.len() <= present {
+        return Err(Failure::not_modelled("a --replica-assignment that lists no new partition"));
+    }
     let new = lists.iter().skip(present).map(|replicas| topics::ids(replicas));
     Ok(format!(" assignment={}", Vec::from_iter(new).join("/")))
 }
@@ -229,7 +232,12 @@ fn alter_or_delete(filter: &TopicFilter, options: &Options<'_>, context: &mut Co
         let assignment = assignment(options, context.host.partition_count(topic))?;
         Ok(format!("create-partitions {} {count}{assignment}", quoted(topic)))
     };
-    context.announce_request(&line(options.required("topic")?, context)?)?;
+    let (written, known) = (options.required("topic")?, context.host.topic_names());
+    match filter.select(known.iter().map(String::as_str).collect())?[..] {
+        [] => context.announce_request(&line(written, context)?)?,
+        [only] => context.announce_request(&line(only, context)?)?,
+        _ => context.announce(Effect::Change(None))?,
+    }
     let mut result = Ok(String::new());
     for topic in existing(filter, options, context)? {
         result = result.and(context.request(&line(&topic, context)?)?);

@@ -65,7 +65,7 @@ impl Only {
     }
 }
 
-/// Kafka's own topics. Nothing here makes one, but a story may. Source: Topic.INTERNAL_TOPICS.
+/// Kafka's own topics. Source: Topic.INTERNAL_TOPICS.
 pub(crate) fn is_internal(topic: &str) -> bool {
     matches!(topic, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
 }

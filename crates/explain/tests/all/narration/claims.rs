@@ -16,7 +16,7 @@ use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
 /// that `holds` does not list.
-const RULES: [&str; 20] = [
+const RULES: [&str; 16] = [
     "wait-shortened",
     "leaderless-why",
     "dropped-from-elr-why",
@@ -31,12 +31,8 @@ const RULES: [&str; 20] = [
     "error",
     "error-detail",
     "sets-out",
-    "any-could-lead",
-    "no-commit",
     "unanswered",
     "abort-by-tool",
-    "txn-ready",
-    "txn-ending",
 ];
 
 /// The state at one position, and what has happened since the act.
@@ -292,6 +288,7 @@ impl Scene<'_> {
             }),
             "joined-isr" => brokers.iter().all(|it| happened("joined-isr", *it) && self.is_in_isr(&it.to_string())),
             "all-in-sync" => record()?.isr.len() == record()?.replicas.len(),
+            "any-could-lead" => record()?.isr.iter().all(|it| !self.is_down(*it)),
             "keeps-leading" | "catches-up" => {
                 number(message, "leader")? == i64::from(leader()?.0) && self.here("elected").count() == 0
             }
@@ -514,6 +511,8 @@ impl Scene<'_> {
             "txn-init" => state()? == "initializing",
             "txn-open" => state()? == "in-transaction",
             "txn-failed" => state()?.ends_with("-error"),
+            "txn-ready" => state()? == "ready",
+            "txn-ending" => state()?.ends_with("ing") || coordinated()?.starts_with("Prepare"),
             "txn-committed" => coordinated()? == "CompleteCommit",
             "txn-aborted" => coordinated()? == "CompleteAbort",
             _ => return Some(Verdict::Unknown),
@@ -537,6 +536,7 @@ impl Scene<'_> {
                 number(message, "voters")? == voters() && number(message, "majority")? == voters() / 2 + 1
             }
             "controller-active" => cluster.active_controller() == controller() && has_role("leader")?,
+            "no-commit" => !cluster.controller_is_up(),
             "won" => has_role("leader")?,
             "candidate" => has_role("candidate")?,
             "prospective" => has_role("prospective")?,

@@ -207,6 +207,25 @@ fn healing_is_told_as_healing_although_the_connection_is_slowed_again() {
 }
 
 #[test]
+fn a_pattern_is_not_taken_for_the_name_of_a_topic() {
+    let mut user = User::new();
+    user.does("kafka-topics.sh --bootstrap-server localhost:9092 --alter --topic 'ord.*' --partitions 2", 1);
+    user.ends_with("The topic orders has 2 partitions now.");
+}
+
+#[test]
+fn a_command_of_kafka_that_did_nothing_is_not_told_as_done() {
+    User::new().does("kafka-server-start.sh server-1.properties", 1).ends_with("You ran kafka-server-start");
+}
+
+#[test]
+fn a_topic_named_none_is_not_taken_for_the_cluster() {
+    let mut user = User::new();
+    user.does("topic none assignment=1", 1).does("config topic none min.insync.replicas=1", 1);
+    user.ends_with("You set min.insync.replicas to 1 for none.");
+}
+
+#[test]
 fn neither_retention_nor_a_move_is_told_as_a_loss() {
     let mut user = User::new();
     for line in ["retention b1 orders-0 below=2", "reassign orders-0 replicas=2,3", "reassign orders-0 replicas=3"] {
