@@ -170,11 +170,14 @@ impl Planner {
         let mut candidates =
             Vec::from_iter((0..drafts.len()).filter(|_| repairs || answer.outcome != Outcome::Unknown));
         candidates.retain(|at| drafts[*at].plan.as_ref().is_some_and(|plan| !plan.steps().is_empty()));
-        // Only the extremes of an unknown ISR are tried. Steps that avoid harm in both can fail in between.
+        // Only the extremes of an unknown ISR are tried. What does no harm in both can do harm in between: a stop takes
+        // nothing from a partition that is fully in sync, nor from one that refuses writes already.
         let lacks_isr = readings.iter().any(|of| of.0.only_leaders_in_sync);
-        if lacks_isr && answer.outcome != Outcome::Ok && *question != Question::Health && !candidates.is_empty() {
+        if lacks_isr && !matches!(question, Question::Health | Question::Controllers) {
+            if answer.outcome == Outcome::Ok {
+                answer.conclude_unknown(format!("{} If all are: {}", not_said(&[Unknown::Isr]), answer.verdict));
+            }
             candidates.clear();
-            answer.add_sentence("The steps depend on which replicas are in sync.");
             lookups.push(self.command_that_settles(Unknown::Isr));
         }
         if *question == Question::Health {

@@ -7,7 +7,7 @@ export type Arg = null | boolean | number | string | Message | Array<Arg>;
 /** A message, or its text: a reel holds messages already formatted. */
 export type Sentence = Message | string;
 
-export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "replica", partition: string, broker: number, } | { "kind": "record", partition: string, offset: number, } | { "kind": "client", node: string, } | { "kind": "group", name: string, } | { "kind": "rack", name: string, };
+export type Subject = { "kind": "broker", id: number, } | { "kind": "controller", node: string, } | { "kind": "partition", name: string, } | { "kind": "client", node: string, } | { "kind": "group", name: string, };
 
 export type Narration = { headline: Array<Sentence>, text: Array<Sentence>, subjects: import('./view').Subjects, 
 /**

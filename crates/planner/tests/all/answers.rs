@@ -256,3 +256,11 @@ fn a_listing_that_is_cut_within_a_header_gets_no_yes() {
     assert_eq!(answer.verdict, "Unknown.");
     says(&answer, "kafka-topics.sh --bootstrap-server k:9093 --command-config /etc/admin.properties --describe");
 }
+
+/// With `Isr: 1,2`, stopping broker 2 would leave fewer than the minimum. With all or only one in sync it changes nothing.
+#[test]
+fn a_restart_gets_no_yes_without_the_isr() {
+    let text =
+        "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3";
+    assert_eq!(what_if(&planner(text), 2, Fault::Stop).verdict, "Unknown.");
+}
