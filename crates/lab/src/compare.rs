@@ -20,7 +20,7 @@ use crate::recording::{Line, Look, Partition, Played, Recording};
 use crate::replay::{Unsupported, replay};
 use crate::time_dependent::TimeDependent;
 use crate::tool_tables::{masked, prints_tables};
-use crate::tool_text::{as_broker_timeout, comparable};
+use crate::tool_text::{aligned, as_broker_timeout, comparable};
 
 /// One field that differs.
 #[derive(Clone, PartialEq, Debug)]
@@ -28,6 +28,8 @@ pub struct Difference {
     pub story: String,
     /// The act or look, by its number and the story's line.
     pub point: String,
+    /// That line; 0 for the recording as a whole.
+    pub line: u32,
     pub field: String,
     pub kafka: Value,
     pub ours: Value,
@@ -42,7 +44,7 @@ impl Difference {
 
 impl fmt::Display for Difference {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Difference { story, point, field, kafka, ours } = self;
+        let Difference { story, point, field, kafka, ours, .. } = self;
         write!(f, "{story}, {point}, {field}: Kafka has {kafka}, ours is {ours}")
     }
 }
@@ -88,8 +90,10 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
         fenced: Default::default(),
         proposed: Default::default(),
         point: String::new(),
+        line: 0,
         first_look: true,
         quorum_epochs: [0; 2],
+        joined_below_min_isr: BTreeSet::new(),
         result: Comparison {
             story: kafka.header.story.clone(),
             compared: BTreeMap::new(),
@@ -107,6 +111,13 @@ pub fn compare(kafka: &Recording, ours: &Recording) -> Comparison {
     comparing.field("number of lines", &json!(kafka.lines.len()), &json!(ours.lines.len()));
     for pair in kafka.lines.iter().zip(&ours.lines) {
         comparing.leave_out(TimeDependent::WallTime);
+        comparing.line = match pair.0 {
+            Line::Act(played) => played.line,
+            Line::Wait(wait) => wait.line,
+            Line::Look(look) => look.line,
+            Line::Expect(expect) => expect.line,
+            _ => 0,
+        };
         match pair {
             (Line::Act(kafka), Line::Act(ours)) => comparing.act(kafka, ours),
             (Line::Wait(kafka), Line::Wait(ours)) => {
@@ -132,9 +143,11 @@ struct Comparing {
     /// What each leader has proposed last, by broker and partition, on both sides.
     proposed: [BTreeMap<String, Value>; 2],
     point: String,
+    line: u32,
     first_look: bool,
     /// At the last look, on both sides.
     quorum_epochs: [i32; 2],
+    joined_below_min_isr: BTreeSet<String>,
     result: Comparison,
 }
 
@@ -154,6 +167,7 @@ impl Comparing {
             self.result.differences.push(Difference {
                 story: self.result.story.clone(),
                 point: self.point.clone(),
+                line: self.line,
                 field: field.into(),
                 kafka: kafka.clone(),
                 ours: ours.clone(),
@@ -228,11 +242,9 @@ impl Comparing {
             self.leave_out(TimeDependent::WhoTimedOut);
             (kafka, ours) = (as_broker_timeout(&kafka), as_broker_timeout(&ours));
         }
-        for n in 0..kafka.len().max(ours.len()) {
-            let line = format!("printed line {}", n + 1);
-            self.named("tool: printed line", &line, &json!(kafka.get(n)), &json!(ours.get(n)));
+        for (n, [kafka, ours]) in (1..).zip(aligned(&kafka, &ours)) {
+            self.named("tool: printed line", &format!("printed line {n}"), &json!(kafka), &json!(ours));
         }
-        self.named("tool: printed line", "lines printed", &json!(kafka.len()), &json!(ours.len()));
     }
 
     /// A Fetch let through by hand: what was asked, and all that was answered.
@@ -268,8 +280,13 @@ impl Comparing {
             (None, None) => {}
             (kafka, ours) => self.field("quorum", &json!(kafka), &json!(ours)),
         }
+        self.joined_below_min_isr.extend(joining_below_min_isr(kafka));
         for (subject, facts) in &kafka.facts {
             for (name, value) in facts {
+                if name == "epoch" && self.joined_below_min_isr.contains(subject) {
+                    self.leave_out(TimeDependent::FailedRebalances);
+                    continue;
+                }
                 let (counted, ours) =
                     (format!("fact: {name}"), ours.facts.get(subject).and_then(|facts| facts.get(name)));
                 self.named(&counted, &format!("{subject}, {counted}"), &json!(value), &json!(ours));
@@ -383,6 +400,17 @@ impl Comparing {
             }
         }
     }
+}
+
+/// The members that have a generation but no assignment, while `__consumer_offsets` has a leader and is below min ISR.
+fn joining_below_min_isr(look: &Look) -> impl Iterator<Item = String> {
+    let mut partitions = look.partitions.iter().filter(|(name, _)| name.starts_with(OFFSETS_TOPIC));
+    let is_below_min_isr = partitions.any(|(_, partition)| partition.leader >= 0 && !partition.elr.is_empty());
+    let joining = look.facts.iter().filter(move |(_, facts)| {
+        let has_generation = facts.get("epoch").is_some_and(|epoch| !["-1", "0"].contains(&epoch.as_str()));
+        is_below_min_isr && has_generation && facts.get("assigned").is_some_and(|assigned| assigned == "none")
+    });
+    joining.map(|(name, _)| name.clone())
 }
 
 /// The fields that any of these objects has.

@@ -37,10 +37,13 @@ pub enum TimeDependent {
     OrderOfAdding,
     WhoTimedOut,
     FencingOvertaken,
+    StackTrace,
+    UsageText,
+    FailedRebalances,
 }
 
 impl TimeDependent {
-    pub const ALL: [TimeDependent; 30] = [
+    pub const ALL: [TimeDependent; 33] = [
         TimeDependent::WallTime,
         TimeDependent::HighWatermarkCheckpoint,
         TimeDependent::FreeFetches,
@@ -71,6 +74,9 @@ impl TimeDependent {
         TimeDependent::OrderOfAdding,
         TimeDependent::WhoTimedOut,
         TimeDependent::FencingOvertaken,
+        TimeDependent::StackTrace,
+        TimeDependent::UsageText,
+        TimeDependent::FailedRebalances,
     ];
 
     /// What is left out.
@@ -107,6 +113,9 @@ impl TimeDependent {
             TimeDependent::OrderOfAdding => "which of two partitions a transaction added first",
             TimeDependent::WhoTimedOut => "whether a tool or its broker timed out first",
             TimeDependent::FencingOvertaken => "in a quorum, the fencing of a broker just before it registers again",
+            TimeDependent::StackTrace => "stack traces that a tool logs",
+            TimeDependent::UsageText => "the list of options that a tool prints after a usage error",
+            TimeDependent::FailedRebalances => "the generation of a classic member that joined below min ISR",
             TimeDependent::DrawnPlan => "the order of replicas in a plan that a tool proposes",
         }
     }
@@ -181,6 +190,11 @@ impl TimeDependent {
             }
             TimeDependent::FencingOvertaken => {
                 "once its old session has ended, the registration races with the controller's periodic check"
+            }
+            TimeDependent::StackTrace => "the engine has none; the error message that the tool prints is compared",
+            TimeDependent::UsageText => "the engine prints only the error; that and the exit status are compared",
+            TimeDependent::FailedRebalances => {
+                "each assignment that __consumer_offsets cannot commit uses up a generation, so it counts the seconds of the outage"
             }
             TimeDependent::DrawnPlan => "Kafka draws where to begin; which brokers a partition goes to is compared",
         }

@@ -66,7 +66,7 @@ pub fn masked(printed: &[String], left_out: &mut Vec<TimeDependent>) -> Vec<Stri
         }
         lines.push(with_sorted_replicas(cells.join(" "), left_out));
     }
-    // A table of members, or of replicas with the leader first; it ends at an empty line.
+    // A table of members, of offsets by member, or of replicas with the leader first; it ends at an empty line.
     for table in lines.split_mut(String::is_empty).filter(|table| table.len() > 2) {
         for (header, first_row) in [("GROUP CONSUMER-ID ", 1), ("NodeId ", 2)] {
             if table[0].starts_with(header) {
@@ -74,8 +74,22 @@ pub fn masked(printed: &[String], left_out: &mut Vec<TimeDependent>) -> Vec<Stri
                 table[first_row..].sort();
             }
         }
+        if table[0].starts_with("GROUP TOPIC ") && table[0].ends_with(" CLIENT-ID") {
+            sort_by_member(&mut table[1..], left_out);
+        }
     }
     lines
+}
+
+/// Kafka lists the offsets of members with equally many partitions in the order of their random ids. Each member's own rows
+/// keep their order.
+fn sort_by_member(rows: &mut [String], left_out: &mut Vec<TimeDependent>) {
+    let client = |row: &String| row.rsplit(' ').next().map(String::from);
+    let owned = rows.iter().take_while(|row| !row.ends_with(" -")).count();
+    if rows[..owned].iter().any(|row| client(row) != client(&rows[0])) {
+        left_out.push(OrderOfRows);
+        rows[..owned].sort_by_key(client);
+    }
 }
 
 /// Sorts a list such as `CurrentVoters: [{"id": 2}, {"id": 1}]`.

@@ -1,5 +1,7 @@
 //! What a tool printed, without what differs between two clusters by nature: each kind is listed in `time_dependent`.
 
+use similar::{Algorithm, capture_diff_slices};
+
 use crate::time_dependent::TimeDependent;
 use crate::tool_tables::{masked, prints_tables};
 
@@ -10,7 +12,19 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
     let proposes = command.contains(" --generate ");
     let mut proposed = false;
     for line in printed {
+        if line.split_whitespace().eq(["Option", "Description"]) {
+            left_out.push(TimeDependent::UsageText);
+            break;
+        }
         let mut line = line.clone();
+        if let Some(message) = log_message(&line) {
+            if is_stack_trace(message) {
+                left_out.push(TimeDependent::StackTrace);
+                continue;
+            }
+            left_out.push(TimeDependent::WallTime);
+            line = format!("[…] {message}");
+        }
         if let Some(kept) = without(&line, "\tTopicId: ", &['\t']) {
             left_out.push(TimeDependent::TopicId);
             line = kept;
@@ -46,6 +60,40 @@ pub fn comparable(command: &str, printed: &[String]) -> (Vec<String>, Vec<TimeDe
         lines = masked(&lines, &mut left_out);
     }
     (lines, left_out)
+}
+
+/// Whether two outputs of a command are the same, except for what differs between any two clusters.
+pub fn is_same_output(command: &str, printed: &[String], wanted: &[String]) -> bool {
+    comparable(command, printed).0 == comparable(command, wanted).0
+}
+
+/// Whether an output has a line, except for what differs between any two clusters.
+pub fn has_line(command: &str, printed: &[String], wanted: &str) -> bool {
+    let (lines, _) = comparable(command, printed);
+    // What is masked in a row depends on the heading above it, so the line is tried under each printed one.
+    let under = |heading: &String| comparable(command, &[heading.clone(), wanted.into()]).0.into_iter().nth(1);
+    printed.iter().filter_map(under).any(|wanted| lines.contains(&wanted))
+}
+
+/// Pairs the lines of two outputs by a diff, so that a line which only one of them has does not shift the rest.
+pub fn aligned<'a>(kafka: &'a [String], ours: &'a [String]) -> Vec<[Option<&'a String>; 2]> {
+    let pairs = capture_diff_slices(Algorithm::Myers, kafka, ours).into_iter().flat_map(|change| {
+        let (kafka, ours) = (&kafka[change.old_range()], &ours[change.new_range()]);
+        (0..kafka.len().max(ours.len())).map(move |n| [kafka.get(n), ours.get(n)])
+    });
+    pairs.collect()
+}
+
+/// What follows the time in a logger's line: `[2026-01-05 10:00:00,123] WARN …`
+fn log_message(line: &str) -> Option<&str> {
+    let (_, message) = line.strip_prefix('[')?.split_once("] ")?;
+    (message.starts_with("WARN ") || message.starts_with("ERROR ")).then_some(message)
+}
+
+/// A logged stack trace begins with the class of its exception.
+fn is_stack_trace(message: &str) -> bool {
+    let class = message.strip_prefix("ERROR ").and_then(|text| text.split([':', ' ']).next());
+    class.is_some_and(|class| class.ends_with("Exception"))
 }
 
 /// A tool's own time-out, worded as if its broker had answered REQUEST_TIMED_OUT a moment earlier.
@@ -154,6 +202,38 @@ mod tests {
             &[TimeDependent::WallTime],
         );
         check("kafka-get-offsets.sh", &["t:0:12"], &["t:0:12"], &[]);
+    }
+
+    fn lines(lines: &[&str]) -> Vec<String> {
+        lines.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn a_logged_warning_is_compared_without_its_time() {
+        check(
+            "kafka-topics.sh",
+            &[
+                "[2026-01-05 10:00:00,123] WARN New offset (9) is higher (org.apache.kafka.tools.OffsetsUtils)",
+                "[2026-01-05 10:00:00,124] ERROR org.apache.kafka.common.errors.TopicExistsException: no (TopicCommand)",
+            ],
+            &["[…] WARN New offset (9) is higher (org.apache.kafka.tools.OffsetsUtils)"],
+            &[TimeDependent::WallTime, TimeDependent::StackTrace],
+        );
+    }
+
+    #[test]
+    fn an_extra_line_does_not_shift_the_later_ones() {
+        let (kafka, ours) = (lines(&["extra", "a", "b", "c"]), lines(&["a", "x", "c"]));
+        let different = aligned(&kafka, &ours).into_iter().filter(|[kafka, ours]| kafka != ours);
+        assert_eq!(Vec::from_iter(different), [[Some(&kafka[0]), None], [Some(&kafka[2]), Some(&ours[1])]]);
+    }
+
+    #[test]
+    fn an_expected_row_may_have_another_member_id_but_no_other_lag() {
+        let printed = lines(&["", "LAG  CONSUMER-ID  CLIENT-ID", "1    a-5f3a       a"]);
+        let has = |wanted| has_line("kafka-consumer-groups.sh --describe", &printed, wanted);
+        assert!(has("1 a-77c0 a") && has("LAG CONSUMER-ID CLIENT-ID"));
+        assert!(!has("2 a-5f3a a") && !has("1 - a"));
     }
 
     #[test]

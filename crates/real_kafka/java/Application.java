@@ -1,6 +1,7 @@
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,7 +25,7 @@ abstract class Application implements Runnable {
         calls.add(call);
     }
 
-    Map<String, Object> status() throws ReflectiveOperationException {
+    Map<String, Object> status() {
         return new HashMap<>(Map.of("calls", calls.size(), "facts", facts));
     }
 
@@ -48,10 +49,14 @@ abstract class Application implements Runnable {
         return new TopicPartition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
     }
 
+    /** Takes an offset and a leader epoch, which may be null, for each partition. */
     protected static Map<TopicPartition, OffsetAndMetadata> offsets(JsonNode byPartition) {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (var entry : byPartition.properties()) {
-            offsets.put(partition(entry.getKey()), new OffsetAndMetadata(entry.getValue().asLong()));
+            JsonNode offset = entry.getValue().get(0);
+            JsonNode epoch = entry.getValue().get(1);
+            Optional<Integer> leaderEpoch = epoch.isNull() ? Optional.empty() : Optional.of(epoch.asInt());
+            offsets.put(partition(entry.getKey()), new OffsetAndMetadata(offset.asLong(), leaderEpoch, ""));
         }
         return offsets;
     }

@@ -9,7 +9,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.internals.ConsumerMembershipManager;
+import org.apache.kafka.clients.consumer.internals.MemberState;
+import org.apache.kafka.clients.consumer.internals.RequestManagers;
+import org.apache.kafka.clients.consumer.internals.SubscriptionState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
@@ -21,19 +27,58 @@ final class ConsumerApplication extends Application {
     private final boolean hasGroup;
     /** Partition, offset, key and value. */
     private final List<List<Object>> records = new CopyOnWriteArrayList<>();
-    private final Map<String, Long> positions = new ConcurrentHashMap<>();
+    /** Offset and leader epoch, as a commit would send them. */
+    private final Map<String, List<Object>> positions = new ConcurrentHashMap<>();
+    /** Only with the consumer protocol. */
+    private final ConsumerMembershipManager membership;
+    /** What groupMetadata() returned after the last poll. It keeps its values when the member leaves. */
     private volatile String memberId = "";
     private volatile int generation = -1;
     private boolean polling = true;
 
-    ConsumerApplication(Properties config) {
+    /** The rank is the client's place among the story's clients. */
+    ConsumerApplication(Properties config, int rank) {
         consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         hasGroup = config.containsKey("group.id");
         facts.putAll(Map.of("assigned", "none", "error", "none", "commit", "none"));
+        membership = hasGroup && "consumer".equalsIgnoreCase(config.getProperty("group.protocol")) ? membershipManager() : null;
+        if (membership != null) {
+            Internals.set(membership, "memberId", randomMemberId(rank));
+        }
+    }
+
+    private ConsumerMembershipManager membershipManager() {
+        Object managers = Internals.get(consumer, "delegate", "applicationEventHandler", "networkThread", "requestManagers");
+        return ((RequestManagers) managers).consumerMembershipManager.orElseThrow();
+    }
+
+    /**
+     * The coordinator's assignor takes members in the order of a HashMap of their random ids, and the engine in the order of their
+     * clients. This draws ids as Kafka does, until one falls into the bucket that makes both orders the same.
+     */
+    private static String randomMemberId(int rank) {
+        while (true) {
+            String id = Uuid.randomUuid().toString();
+            int hash = id.hashCode();
+            if (((hash ^ hash >>> 16) & 0xFF) == rank) {
+                return id;
+            }
+        }
+    }
+
+    /** The generation or member epoch that the client would send now; -1 if it has not asked to be a member. */
+    private int epoch() {
+        if (membership == null) {
+            return (int) Internals.get(consumer, "delegate", "coordinator", "generation", "generationId");
+        }
+        return membership.state() == MemberState.UNSUBSCRIBED ? -1 : membership.memberEpoch();
     }
 
     @Override
-    Map<String, Object> status() throws ReflectiveOperationException {
+    Map<String, Object> status() {
+        if (hasGroup) {
+            facts.put("epoch", epoch());
+        }
         Map<String, Object> status = super.status();
         status.putAll(Map.of("records", records, "positions", positions, "member", memberId, "generation", generation));
         return status;
@@ -50,11 +95,7 @@ final class ConsumerApplication extends Application {
                 }
                 case "assign" -> assign(partition(arguments.get("partition").asText()), arguments.get("from"));
                 case "commit" -> commit(arguments.get("offsets"), arguments.get("sync").asBoolean());
-                case "polling" -> {
-                    polling = arguments.get("on").asBoolean();
-                    // It is read after each poll, and would be stale if the member leaves in between.
-                    facts.remove("epoch");
-                }
+                case "polling" -> polling = arguments.get("on").asBoolean();
                 case "close" -> consumer.close();
                 default -> throw new IllegalArgumentException(method);
             }
@@ -118,17 +159,24 @@ final class ConsumerApplication extends Application {
         facts.put("assigned", assigned.isEmpty() ? "none" : String.join(",", assigned));
         if (hasGroup) {
             generation = consumer.groupMetadata().generationId();
-            facts.put("epoch", generation);
             memberId = consumer.groupMetadata().memberId();
         }
         positions.keySet().retainAll(assigned);
         for (String name : assigned) {
             try {
-                positions.put(name, consumer.position(partition(name), POLL));
+                long offset = consumer.position(partition(name), POLL);
+                positions.put(name, Arrays.asList(offset, leaderEpoch(partition(name))));
             } catch (TimeoutException | IllegalStateException noPosition) {
                 // It is still being looked up, or the partition has just been revoked.
                 positions.remove(name);
             }
         }
+    }
+
+    /** Of the last record read; null if there was none. */
+    private Integer leaderEpoch(TopicPartition partition) {
+        var subscriptions = (SubscriptionState) Internals.get(consumer, "delegate", "subscriptions");
+        OffsetAndMetadata consumed = subscriptions.allConsumed().get(partition);
+        return consumed == null ? null : consumed.leaderEpoch().orElse(null);
     }
 }

@@ -46,7 +46,7 @@ public final class Host {
                 return applications.get(name).status();
             }
             case "producer" -> start(name, new ProducerApplication(config(request)));
-            case "consumer" -> start(name, new ConsumerApplication(config(request)));
+            case "consumer" -> start(name, new ConsumerApplication(config(request), request.get("rank").asInt()));
             default -> applications.get(name).enqueue(request);
         }
         return Map.of();

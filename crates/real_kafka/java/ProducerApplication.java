@@ -1,5 +1,4 @@
 import com.fasterxml.jackson.databind.JsonNode;
-import java.lang.reflect.Field;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -21,22 +20,16 @@ final class ProducerApplication extends Application {
     }
 
     @Override
-    Map<String, Object> status() throws ReflectiveOperationException {
+    Map<String, Object> status() {
         if (isTransactional) {
             // No public method gives the state or the epoch.
-            Object manager = field(producer, "transactionManager");
-            String state = field(manager, "currentState").toString().toLowerCase(Locale.ROOT);
+            Object manager = Internals.get(producer, "transactionManager");
+            String state = Internals.get(manager, "currentState").toString().toLowerCase(Locale.ROOT);
             facts.put("transaction", state.replace("ing_transaction", "ing").replace('_', '-'));
-            short epoch = (short) field(field(manager, "producerIdAndEpoch"), "epoch");
+            short epoch = (short) Internals.get(manager, "producerIdAndEpoch", "epoch");
             facts.put("producer-epoch", epoch < 0 ? "none" : epoch);
         }
         return super.status();
-    }
-
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
     }
 
     @Override

@@ -105,3 +105,9 @@ pub fn is_of_another_topic(folder: &Path, topic_id: u128) -> bool {
     let text = std::fs::read_to_string(folder.join("partition.metadata")).unwrap_or_default();
     text.split_once("topic_id: ").is_some_and(|(_, id)| id.trim() != scenario::printed::topics::uuid_text(topic_id))
 }
+
+/// The `directory.id` in a node's `meta.properties`.
+pub fn directory_id(data: &Path) -> Option<String> {
+    let text = std::fs::read_to_string(data.join("meta.properties")).ok()?;
+    text.lines().find_map(|line| line.strip_prefix("directory.id=")).map(String::from)
+}

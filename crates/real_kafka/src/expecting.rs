@@ -5,6 +5,7 @@
 //! which only a leader answers) and its leader epoch (a Fetch that names one). The engine runs the same story
 //! alongside, to tell a line that fails everywhere from one that fails only on Kafka.
 
+pub mod printed;
 mod quorum;
 
 use std::collections::BTreeMap;

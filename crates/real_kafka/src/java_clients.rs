@@ -23,6 +23,8 @@ const COUNTERS: [&str; 4] = ["sent", "acknowledged", "failed", "received"];
 pub struct JavaClient {
     /// `producer` or `consumer`.
     pub kind: &'static str,
+    /// Its place among the story's clients, from 0.
+    pub rank: usize,
     pub config: BTreeMap<String, String>,
     pub will_crash: bool,
     /// The calls that its application makes each time it starts.
@@ -56,7 +58,8 @@ impl Lab {
         }
         (client.is_running, client.is_polling) = (true, true);
         client.config.extend([("bootstrap.servers".into(), servers), ("client.id".into(), name.into())]);
-        let (create, calls) = (json!({"do": client.kind, "config": client.config}), client.start_calls.clone());
+        let create = json!({"do": client.kind, "config": client.config, "rank": client.rank});
+        let calls = client.start_calls.clone();
         self.ask_client(name, create).await?;
         for call in calls {
             self.call_client(name, call).await?;
@@ -103,7 +106,7 @@ impl Lab {
             let fields = |of: &str| status[of].as_object().into_iter().flatten();
             let text = |value: &Value| value.as_str().map_or_else(|| value.to_string(), String::from);
             for (partition, position) in fields("positions") {
-                facts.insert(format!("{name}.{partition}"), [("position".into(), text(position))].into());
+                facts.insert(format!("{name}.{partition}"), [("position".into(), text(&position[0]))].into());
             }
             facts.insert(name, fields("facts").map(|(fact, value)| (fact.clone(), text(value))).collect());
         }

@@ -12,10 +12,11 @@ use tokio::process::{Child, ChildStdin, ChildStdout, Command};
 use crate::error::{Doing, LabError, Outcome};
 use crate::kafka::{JVM, Kafka, locked};
 
-const SOURCES: [(&str, &str); 5] = [
+const SOURCES: [(&str, &str); 6] = [
     ("Application.java", include_str!("../java/Application.java")),
     ("ConsumerApplication.java", include_str!("../java/ConsumerApplication.java")),
     ("Host.java", include_str!("../java/Host.java")),
+    ("Internals.java", include_str!("../java/Internals.java")),
     ("ProducerApplication.java", include_str!("../java/ProducerApplication.java")),
     ("Tools.java", include_str!("../java/Tools.java")),
 ];
@@ -34,7 +35,7 @@ impl JavaHost {
         let mut java = Command::new(&kafka.java);
         // The brokers' class archive fits any class path that begins with theirs. JVM warnings would go among the replies.
         java.args(JVM).arg(format!("-XX:SharedArchiveFile={}", kafka.archive("broker").display()));
-        java.args(["-Xlog:disable", "-Dlog4j2.level=OFF", "-cp"]);
+        java.args(["-Xlog:disable", &kafka.tool_logging(), "-cp"]);
         java.arg(format!("{}:{}", kafka.class_path(), classes.display())).arg("Host");
         let mut process = java.stdin(Stdio::piped()).stdout(Stdio::piped()).kill_on_drop(true).spawn().doing("java")?;
         let requests = process.stdin.take().expect("it is piped");

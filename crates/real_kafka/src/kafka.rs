@@ -25,6 +25,13 @@ pub const JVM: [&str; 5] = ["-Xmx256m", "-Xms64m", "-XX:+UseSerialGC", "-XX:Tier
 const LOG4J: &str = r#"<Configuration status="WARN"><Appenders><Console name="out"><PatternLayout pattern="%d{HH:mm:ss,SSS} %p %m (%c{1})%n"/></Console></Appenders>
 <Loggers><Root level="INFO"><AppenderRef ref="out"/></Root></Loggers></Configuration>
 "#;
+/// The level and layout that Kafka's scripts give its tools, with only the first line of each message. The loggers of
+/// `org.apache.kafka.clients` stay off: they repeat a warning for each attempt to connect, and the story's clients share the JVM.
+const TOOLS_LOG4J: &str = r#"<Configuration status="OFF"><Appenders><Console name="err" target="SYSTEM_ERR" follow="true">
+<PatternLayout pattern="[%d] %p %replace{%m}{(?s)\n.*}{} (%c)%n" alwaysWriteExceptions="false"/></Console></Appenders>
+<Loggers><Logger name="org.apache.kafka.tools" level="WARN"/><Logger name="kafka.admin" level="WARN"/>
+<Root level="OFF"><AppenderRef ref="err"/></Root></Loggers></Configuration>
+"#;
 
 /// Kafka on this machine, ready to be started.
 #[derive(Clone, Debug)]
@@ -48,6 +55,7 @@ impl Kafka {
         let kafka = Kafka { cache, java };
         kafka.fetch_jars().await?;
         kafka.write("log4j2.xml", LOG4J)?;
+        kafka.write("tools-log4j2.xml", TOOLS_LOG4J)?;
         kafka.format(true).await?;
         kafka.format(false).await?;
         Ok(kafka)
@@ -55,6 +63,11 @@ impl Kafka {
 
     fn write(&self, name: &str, text: &str) -> Outcome<()> {
         fs::write(self.cache.join(name), text).doing(name)
+    }
+
+    /// The JVM option that configures the loggers of Kafka's tools.
+    pub fn tool_logging(&self) -> String {
+        format!("-Dlog4j2.configurationFile={}", self.cache.join("tools-log4j2.xml").display())
     }
 
     pub fn class_path(&self) -> String {

@@ -1,8 +1,7 @@
 //! Kafka's own tools, run with the command that the console shows: what they printed, in the order in which a terminal would
 //! have had it, and their exit status.
 //!
-//! Loggers are silent, and the frames of stack traces are not kept: they are places in Kafka's own files. The lab's folder is
-//! written as `/lab`.
+//! The frames of stack traces are not kept: they are places in Kafka's own files. The lab's folder is written as `/lab`.
 
 use std::process::Stdio;
 
@@ -130,7 +129,7 @@ impl Lab {
         let mut tool = tokio::process::Command::new("sh");
         tool.args(["-c", "exec \"$@\" 2>&1", "sh"])
             .args(java.iter().filter(|word| !word.starts_with("-Dlog4j2")))
-            .arg("-Dlog4j2.level=OFF")
+            .arg(self.processes.kafka.tool_logging())
             .arg(class)
             .args(arguments)
             .stdin(Stdio::null())

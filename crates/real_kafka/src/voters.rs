@@ -5,6 +5,7 @@ use std::fs;
 use scenario::printed::topics::uuid_text;
 use serde_json::Value;
 
+use crate::disk;
 use crate::error::{Doing, LabError, Outcome};
 use crate::kafka::CLUSTER_ID;
 use crate::lab::Lab;
@@ -57,8 +58,14 @@ impl Lab {
                 .run_command("kafka-metadata-quorum.sh --command-config controller.properties add-controller")
                 .await;
         }
-        let (id, directory) = (self.processes.plan.process(node), self.voter_directory(node).await);
-        let arguments = format!("--controller-id {id} --controller-directory-id {}", uuid_text(directory.unwrap_or(0)));
+        let no_directory = || LabError("this controller is no voter, and its disk has no directory id yet".into());
+        // For a controller that is no voter, an operator has only the id on its disk.
+        let directory = match self.voter_directory(node).await {
+            Some(directory) => uuid_text(directory),
+            None => disk::directory_id(&self.processes.data(node)).ok_or_else(no_directory)?,
+        };
+        let id = self.processes.plan.process(node);
+        let arguments = format!("--controller-id {id} --controller-directory-id {directory}");
         self.run_command(&format!("kafka-metadata-quorum.sh remove-controller {arguments}")).await
     }
 }

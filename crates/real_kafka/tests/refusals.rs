@@ -27,7 +27,7 @@ fn the_grammar_says_of_a_real_cluster_what_the_lab_does() {
     let mut found: BTreeMap<&str, (bool, u32, u32)> = BTreeMap::new();
     for story in stories() {
         let (refused, left_out) = (refusals(&story), left_out(&story));
-        for line in &story.lines {
+        for line in story.lines.iter().filter(|line| line.tool.is_none()) {
             let mut words = line.text.split_whitespace();
             let spec = find(words.next().unwrap_or_default(), words.next()).expect("a command of the language");
             let is_refused = refused.iter().any(|told| told.contains(&format!(", {}: ", line.text)));

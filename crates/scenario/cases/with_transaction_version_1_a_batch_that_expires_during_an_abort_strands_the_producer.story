@@ -4,7 +4,7 @@
 cluster brokers=2 transaction.version=1 transaction.state.log.num.partitions=1
 topic __transaction_state assignment=1
 topic orders assignment=1,2 min.insync.replicas=2
-producer pay transactional.id=pay-1 delivery.timeout.ms=8000 request.timeout.ms=5000
+producer pay transactional.id=pay-1 delivery.timeout.ms=25000 request.timeout.ms=5000
 settle
 stop b2
 run until b2 state=down

@@ -2,7 +2,8 @@
 //!
 //! An exemption begins when Kafka's guarantee ends: at an unclean election, in one of Kafka's own gaps, or when a replica
 //! leads that has lost records beyond what min ISR covers. It ends when the ISR has all that is committed again and no log
-//! differs from the leader's. From then on only the records that were lost meanwhile stay excused.
+//! differs from the leader's. From then on only the records that were lost meanwhile stay excused, and it begins again
+//! only if a replica restarts with a checkpoint from before the loss.
 
 use replication::base::epoch::LeaderEpoch;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
@@ -10,7 +11,7 @@ use replication::base::offset::Offset;
 use replication::base::set::Set;
 use replication::log::log::Log;
 
-use crate::cluster::{Cluster, Slot};
+use crate::cluster::Cluster;
 use crate::gaps::Gaps;
 use crate::ghost::{Election, Harm, PartitionGhost};
 use crate::queries::{Replica, accepts_requests};
@@ -21,6 +22,7 @@ use crate::world::World;
 pub struct Recovery {
     pub step: u64,
     pub leader_epoch: LeaderEpoch,
+    pub high_watermark: Offset,
     /// Records from here on were written afterwards.
     pub log_end_offset: Offset,
 }
@@ -29,6 +31,12 @@ impl PartitionGhost {
     /// Whether anything has happened that counts towards an exemption.
     pub(crate) fn is_at_risk(&self) -> bool {
         self.worst.lossy > 0 || self.riskiest_election != Election::Clean || self.gaps != Gaps::default()
+    }
+
+    /// Whether a replica that has just been loaded got its high watermark from before the last loss.
+    pub(crate) fn has_stale_high_watermark(&self, broker: BrokerId, replica: &Replica) -> bool {
+        self.stale_checkpoints.contains(&broker)
+            && self.recovery.is_some_and(|recovery| replica.high_watermark > recovery.high_watermark)
     }
 }
 
@@ -92,9 +100,15 @@ pub(crate) fn end_if_recovered(world: &mut World, partition: TopicPartition) {
     let (was_exempt, step) = (is_exempt(world, partition), world.cluster.steps);
     let Some(ghost) = world.ghosts.partition_mut(partition) else { return };
     if was_exempt {
-        ghost.recovery =
-            Some(Recovery { step, leader_epoch: leader.leader_epoch, log_end_offset: leader.log_end_offset });
-        ghost.true_high_watermark = leader.high_watermark;
+        let Replica { leader_epoch, high_watermark, log_end_offset, .. } = leader;
+        ghost.recovery = Some(Recovery { step, leader_epoch, high_watermark, log_end_offset });
+        ghost.true_high_watermark = high_watermark;
+        ghost.stale_checkpoints = Set::new();
+        for (broker, slot) in world.cluster.brokers() {
+            if slot.disk.high_watermark_checkpoint.get(&partition).is_some_and(|offset| *offset > high_watermark) {
+                ghost.stale_checkpoints.insert(broker);
+            }
+        }
     }
     if ghost.gaps.reused_offsets {
         ghost.reused_below = leader.log_end_offset;
@@ -123,16 +137,11 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     let is_current = |(_, replica): &(BrokerId, Replica)| {
         replica.leader_epoch == leader.leader_epoch && replica.high_watermark <= leader.high_watermark
     };
-    // After a crash it would count new records as committed, up to where the lost ones were.
-    let has_stale_checkpoint = |(_, slot): (BrokerId, &Slot)| {
-        slot.disk.high_watermark_checkpoint.get(&partition).is_some_and(|offset| *offset > leader.high_watermark)
-    };
     let is_healthy = leader.partition_epoch == record.partition_epoch
         && leader.high_watermark >= leading.epoch_start_offset
         && leading.proposed_isr.is_none()
         && record.isr.iter().all(is_in_sync)
         && cluster.replicas(partition).iter().all(is_current)
-        && !cluster.brokers().any(has_stale_checkpoint)
         && cluster.logs(partition).iter().all(|(_, log)| agrees(log, leaders_log));
     is_healthy.then_some(leader)
 }

@@ -28,6 +28,9 @@ pub struct Gaps {
     /// A reassignment was cancelled with no original replica in the ISR, and with unclean elections allowed. The first replica
     /// became the ISR although it was fenced. Source: PartitionReassignmentRevert.
     pub reverted_to_fenced: bool,
+    /// After committed records were lost, a replica crashed before it wrote its next checkpoint. It takes new records for
+    /// committed, up to where the lost ones were. Source: Partition.createLog, ReplicaManager.checkpointHighWatermarks.
+    pub stale_checkpoint: bool,
 }
 
 impl Gaps {

@@ -181,6 +181,8 @@ pub struct PartitionGhost {
     /// Since the partition was last healthy.
     pub gaps: Gaps,
     pub recovery: Option<Recovery>,
+    /// Brokers whose checkpoint was above the high watermark at that recovery, and has not been written since.
+    pub stale_checkpoints: Set<BrokerId>,
     /// Below this offset, logs keep the traces of `Gaps::reused_offsets` after they have recovered.
     pub reused_below: Offset,
     /// The highest log start offset that any replica has had, even if its disk has been lost since.

@@ -240,6 +240,7 @@ impl Ghosts {
                     proposed_without_epoch: Set::new(),
                     gaps: Gaps::default(),
                     recovery: None,
+                    stale_checkpoints: Set::new(),
                     reused_below: Offset::ZERO,
                     deleted_below: Offset::ZERO,
                     deleted_at: None,

@@ -164,9 +164,19 @@ fn sends(world: &World, client: ClientId, link: &Link) -> bool {
 
 fn timers(world: &World, open: &mut Vec<NotSettled>) {
     for (node, slot) in &world.cluster.slots {
-        let consequential = slot.timers.keys().filter(|timer| is_consequential(**timer));
+        let is_endless = |timer: Timer| timer == Timer::MetadataRefresh && asks_for_missing_topic(world, slot.node());
+        let consequential = slot.timers.keys().filter(|timer| is_consequential(**timer) && !is_endless(**timer));
         open.extend(consequential.map(|timer| NotSettled::TimerRuns(*node, *timer)));
     }
+}
+
+/// A consumer asks for metadata again and again while it is subscribed to a topic that does not exist.
+fn asks_for_missing_topic(world: &World, node: Option<&Node>) -> bool {
+    let Some(Node::Consumer(consumer)) = node else { return false };
+    let is_missing = |topic: &str| {
+        consumer.client().metadata.topic_error(topic).is_some() && world.cluster.partition_named(topic, 0).is_none()
+    };
+    consumer.group().is_some_and(|group| group.topics.iter().any(|topic| is_missing(topic)))
 }
 
 /// Whether a running timer means pending work. The others are periodic, or guard something that is checked separately.

@@ -136,8 +136,7 @@ impl Watch for Watching<'_> {
                 }
                 self.broker_did(broker, node, disk, input, effects);
                 if matches!(input, Input::Timer(Timer::HighWatermarkCheckpoint)) {
-                    let at_risk = self.ghosts.partitions.iter().filter(|(_, ghost)| ghost.is_at_risk());
-                    self.notes.may_have_recovered.extend(at_risk.map(|(partition, _)| *partition));
+                    self.checkpointed(broker);
                 }
             }
             (Node::Controller(_), _) => self.controller_wrote(moment, node, disk, Some(input)),
@@ -228,6 +227,21 @@ impl Watching<'_> {
         }
     }
 
+    /// A broker has written its high watermarks to disk. This is also the periodic check for recoveries that change no replica.
+    fn checkpointed(&mut self, broker: BrokerId) {
+        let first = self.notes.may_have_recovered.len();
+        for (partition, ghost) in self.ghosts.partitions.iter() {
+            if ghost.is_at_risk() || ghost.stale_checkpoints.contains(&broker) {
+                self.notes.may_have_recovered.push(*partition);
+            }
+        }
+        for partition in &self.notes.may_have_recovered[first..] {
+            if let Some(ghost) = self.ghosts.partition_mut(*partition) {
+                ghost.stale_checkpoints.remove(&broker);
+            }
+        }
+    }
+
     /// What an input did to one replica.
     fn compare(&mut self, moment: &Moment, broker: BrokerId, node: &Node, disk: &Disk, n: usize) {
         let before = &mut self.notes.before[n];
@@ -263,6 +277,11 @@ impl Watching<'_> {
             && let Some(ghost) = self.ghosts.partition_mut(partition)
         {
             ghost.deleted_below = ghost.deleted_below.max(after.log_start_offset);
+        }
+        if before.is_none()
+            && let Some(ghost) = self.ghosts.partition_mut(partition)
+        {
+            ghost.gaps.stale_checkpoint |= ghost.has_stale_high_watermark(broker, &after);
         }
         // Loading a log and truncating it can be one step, so a log that was wholly deleted and then cut counts too.
         let has_records = |log: &Log| log.log_start_offset() < log.log_end_offset();

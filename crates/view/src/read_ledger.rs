@@ -175,7 +175,9 @@ impl<'a> Reading<'a> {
                 _ => Vec::new(),
             },
             committed_at: batch.and_then(|batch| batch.committed).map(|(at, _)| self.clock.time(at)),
-            readable: self.is_readable(entry.fate),
+            // A record that retention has deleted stays committed.
+            readable: self.is_readable(entry.fate)
+                && batch.is_some_and(|batch| self.facts.places_at_leader(batch).next().is_some()),
             read_by: batch.map_or_else(Vec::new, |batch| self.read_by(batch, after_first)),
             removed: match (batch, partition) {
                 (Some(batch), Some(partition)) => self.removed(batch, partition),

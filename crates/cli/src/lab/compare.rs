@@ -13,6 +13,7 @@ use std::sync::OnceLock;
 use indicatif::ProgressBar;
 use lab::compare::{Comparison, with_engine};
 use lab::expecting::{Expect, Tally};
+use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording};
 use lab::time_dependent::TimeDependent;
 use real_kafka::error::{LabError, Outcome};
@@ -56,7 +57,13 @@ pub async fn run_and_compare(story: &str) -> Outcome<()> {
     let comparison = with_engine(&recording, None).map_err(|error| {
         LabError(format!("recorded in {}, but the engine cannot replay it: {}", path.display(), error.0))
     })?;
-    let outcome = report(&recording, &comparison);
+    let mut others = Vec::new();
+    if comparison.differences.iter().any(|difference| !difference.is_expected()) {
+        outln!("Kafka and the engine differ; running the story again, to see whether that is a race");
+        let again = real_kafka::record::record(&kafka, &name, &text).await?;
+        others.extend(with_engine(&again, None));
+    }
+    let outcome = report(&recording, &comparison, others);
     outln!("recorded in {}", path.display());
     outcome
 }
@@ -82,8 +89,9 @@ fn report_expectations(recording: &Recording) -> usize {
     tally.not_so
 }
 
-/// Prints what was compared, and fails if anything differs or is not as the story expects.
-fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
+/// Prints what was compared, and fails if anything differs or is not as the story expects. `others` are the comparisons of
+/// further runs on Kafka.
+fn report(recording: &Recording, comparison: &Comparison, mut others: Vec<Comparison>) -> Outcome<()> {
     if !comparison.is_exact() {
         let kind = TimeDependent::PausedProcess;
         outln!("not compared, because the recording depends on timing: {}", kind.why());
@@ -105,12 +113,19 @@ fn report(recording: &Recording, comparison: &Comparison) -> Outcome<()> {
     for (kind, count) in &comparison.left_out {
         outln!("  {count:5} not compared: {kind}, because {}", kind.why());
     }
+    if !differences.is_empty() {
+        others.extend(with_other_latencies(recording));
+    }
     for difference in &differences {
-        outln!("  {difference}");
+        outln!("  {difference}{}", if is_race(difference, &others) { " (a race)" } else { "" });
     }
     match (differences.len(), failed_expectations) {
         (0, 0) => Ok(()),
         (0, _) => Err(LabError(format!("{}: some expectations of the story fail on Kafka", comparison.story))),
+        _ if differences.iter().all(|difference| is_race(difference, &others)) => Err(LabError(format!(
+            "{}: the story depends on timing; each difference is gone in another run",
+            comparison.story
+        ))),
         _ => Err(LabError(format!("{}: the engine differs from Kafka", comparison.story))),
     }
 }
@@ -131,7 +146,7 @@ pub fn compare(files: &[String]) -> Outcome<()> {
         let header = &recording.header;
         outln!("{}: Apache Kafka {}, recorded {}", header.story, header.kafka, header.date);
         let comparison = with_engine(&recording, None).map_err(|error| LabError(format!("{file}: {}", error.0)))?;
-        if let Err(error) = report(&recording, &comparison) {
+        if let Err(error) = report(&recording, &comparison, Vec::new()) {
             failures.push(error.0);
         }
         progress.inc(1);

@@ -94,7 +94,12 @@ pub struct Replay {
 
 /// Plays a recording; without one of Kafka's rules, if so asked.
 pub fn replay(recording: &Recording, without: Option<Rule>) -> Outcome<Recording> {
-    for seed in 1..=SEEDS {
+    replay_from_seed(recording, without, 1)
+}
+
+/// The seed decides the engine's latencies and random time-outs.
+pub(crate) fn replay_from_seed(recording: &Recording, without: Option<Rule>, first: u64) -> Outcome<Recording> {
+    for seed in first..first + SEEDS {
         let mut replay = Replay::new(&recording.header, without, seed)?;
         let replayed = play(&mut replay, recording);
         if !replay.needs_another_seed {

@@ -31,8 +31,11 @@ impl Replay {
             (command, output) = (self.with_recorded_ids(&command), self.with_recorded_ids(&output));
         }
         let printed: Vec<&str> = output.lines().collect();
-        // kafka-consumer-groups reports errors and still exits with 0.
-        let exit = if command.starts_with("kafka-consumer-groups") { 0 } else { exit(&printed) };
+        let exit = match command.starts_with("kafka-consumer-groups") {
+            // It reports an error of the cluster and still exits with 0. This one is a usage error.
+            true => i32::from(output.starts_with("Cannot shift offset ")),
+            false => exit(&printed),
+        };
         json!({"command": command, "printed": printed, "exit": exit})
     }
 

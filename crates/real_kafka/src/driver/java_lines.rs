@@ -87,10 +87,10 @@ impl Driver<'_> {
             }
             GroupCommand::Commit { by, partition, offset, sync } => {
                 let positions = self.lab.client_status(by).await?["positions"].take();
-                let offsets = partition
-                    .as_ref()
-                    .map(ToString::to_string)
-                    .map(|name| BTreeMap::from_iter(offset.or(positions[&name].as_i64()).map(|offset| (name, offset))));
+                let offsets = partition.as_ref().map(ToString::to_string).map(|name| {
+                    let position = offset.map(|offset| json!([offset, null])).or(positions.get(&name).cloned());
+                    BTreeMap::from_iter(position.map(|position| (name, position)))
+                });
                 self.lab.call_client(by, json!({"do": "commit", "offsets": offsets, "sync": sync})).await
             }
             GroupCommand::GivenOffsets { .. } | GroupCommand::ResetOffsets(_) | GroupCommand::Delete { .. } => {
@@ -130,10 +130,10 @@ impl Driver<'_> {
 
     async fn add_client(&mut self, name: &str, kind: &'static str, config: BTreeMap<String, String>) -> Outcome<()> {
         let start_calls = Vec::from_iter(config.contains_key("transactional.id").then(|| json!({"do": "init"})));
-        let will_crash = self.crashing.contains(name);
+        let (will_crash, rank) = (self.crashing.contains(name), self.lab.java_clients.len());
         self.lab
             .java_clients
-            .insert(name.into(), JavaClient { kind, config, will_crash, start_calls, ..Default::default() });
+            .insert(name.into(), JavaClient { kind, rank, config, will_crash, start_calls, ..Default::default() });
         self.lab.start_client(name).await
     }
 
@@ -168,7 +168,7 @@ impl Driver<'_> {
             let (partition, offset) = (record[0].as_str()?, record[1].as_i64()?);
             let saved: i64 = facts.get(&format!("{group}.{partition}"))?["saved"].parse().ok()?;
             let target = lab::tool::named(partition)?.partition % targets;
-            let is_new = (saved..status["positions"][partition].as_i64()?).contains(&offset);
+            let is_new = (saved..status["positions"][partition][0].as_i64()?).contains(&offset);
             is_new.then(|| ((partition.to_string(), offset), json!([to, target, record[2], record[3]])))
         };
         // A record that was read twice is sent once.

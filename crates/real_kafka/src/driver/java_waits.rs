@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use lab::facts::is_transient;
-use lab::recording::Want;
+use lab::internal_log::OFFSETS_TOPIC;
+use lab::recording::{Partition, Want};
+use replication::base::config::BrokerConfig;
+use replication::base::coordinator::CoordinatorType;
 use scenario::language::condition::{Condition, Subject};
 
 use super::Driver;
@@ -37,19 +40,26 @@ impl Driver<'_> {
 
     /// Waits until every polling subscriber has joined its group, and the sessions of crashed ones have ended.
     pub(super) async fn await_members(&mut self) -> Outcome<()> {
-        // A member that does not poll may or may not have left by now.
+        if self.lab.java_clients.is_empty() {
+            return Ok(());
+        }
+        let (partitions, facts) = self.lab.snapshot().await?;
+        // A member that does not poll, or whose poll() throws, may or may not be in the group.
         let mut least_and_most: BTreeMap<String, (u32, u32)> = BTreeMap::new();
-        for client in self.lab.java_clients.values() {
+        for (name, client) in &self.lab.java_clients {
             let is_subscribed = client.start_calls.last().is_some_and(|call| call["do"] == "subscribe");
-            if let Some(group) = client.config.get("group.id").filter(|_| is_subscribed) {
+            let group =
+                client.config.get("group.id").filter(|group| is_subscribed && has_coordinator(group, &partitions));
+            if let Some(group) = group {
+                let has_failed = facts.get(name).is_some_and(|facts| facts["error"] != "none");
                 let (least, most) = least_and_most.entry(self.lab.group_subject(group)).or_default();
-                *least += u32::from(client.is_running && client.is_polling);
+                *least += u32::from(client.is_running && client.is_polling && !has_failed);
                 *most += u32::from(client.is_running);
             }
         }
         for (subject, (least, most)) in least_and_most {
             // No coordinator may know a group whose members are all gone.
-            if least > 0 || self.lab.snapshot().await?.1.contains_key(&subject) {
+            if least > 0 || facts.contains_key(&subject) {
                 self.wait(Want::Facts { subject, facts: [("members".into(), format!("{least}..{most}"))].into() })
                     .await?;
                 self.moved = true;
@@ -71,4 +81,13 @@ impl Driver<'_> {
             None => Ok(()),
         }
     }
+}
+
+/// Whether a running broker leads the group's partition of `__consumer_offsets`. If none does, nobody can report its members.
+fn has_coordinator(group: &str, partitions: &BTreeMap<String, Partition>) -> bool {
+    let count = partitions.keys().filter(|name| name.starts_with(OFFSETS_TOPIC)).count();
+    let config = BrokerConfig { offsets_topic_partitions: count.max(1) as i32, ..BrokerConfig::default() };
+    let name = format!("{OFFSETS_TOPIC}-{}", CoordinatorType::Group.partition_for(group, &config));
+    let leader = partitions.get(&name).and_then(|partition| partition.on.get(&partition.leader));
+    leader.is_some_and(|leader| leader.state == "up")
 }

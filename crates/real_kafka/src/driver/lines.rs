@@ -1,7 +1,7 @@
 //! What the lab does for each line of a story. The match is exhaustive, so a new command does not compile without its arm.
 
 use lab::act::Act;
-use lab::recording::Want;
+use lab::recording::{Line, Want};
 use scenario::language::command::{Command, Line as StoryLine};
 use scenario::language::value::LinksName;
 use scenario::printed::Tool;
@@ -9,6 +9,7 @@ use scenario::story::Story;
 
 use super::{Driver, consuming};
 use crate::error::{LabError, Outcome};
+use crate::expecting;
 use crate::observe::QUIET_AFTER_STEP;
 use crate::support::is_left_out;
 
@@ -37,6 +38,13 @@ impl Driver<'_> {
             }
             let result = match &line.command {
                 Command::Expect(condition) => self.expect((line, text), condition).await,
+                Command::ExpectPrinted { lines, among_others } => {
+                    let last_act = self.tape.number();
+                    let expect =
+                        expecting::printed::judge(story, line, lines, *among_others, self.tape.lines(), last_act);
+                    self.tape.write(Line::Expect(expect));
+                    Ok(())
+                }
                 _ => self.command(line).await,
             };
             result.map_err(|error| at_line(at, &line.text, error))?;
@@ -165,10 +173,10 @@ impl Driver<'_> {
             | Command::ShowFor(_)
             | Command::Pace(_)
             | Command::Label(_)
-            | Command::Expect(_) => Ok(()),
+            | Command::Expect(_)
+            | Command::ExpectPrinted { .. } => Ok(()),
             Command::Rule { .. }
             | Command::ExpectFinding(_)
-            | Command::ExpectPrinted { .. }
             | Command::HoldRequests(_)
             | Command::Configure { .. }
             | Command::Rate { .. }

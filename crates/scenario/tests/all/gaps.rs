@@ -17,7 +17,8 @@ fn played(name: &str, more_lines: &str) -> Runner {
 #[test]
 fn each_gap_is_reached_by_its_story_and_is_not_reported() {
     type IsOpen = fn(Gaps) -> bool;
-    let stories: [(&str, IsOpen); 9] = [
+    let stories: [(&str, IsOpen); 10] = [
+        ("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", |gaps| gaps.stale_checkpoint),
         ("scenario/cases/a_leader_elected_again_in_its_sleep_counts_what_a_follower_has_cut_off", |gaps| {
             gaps.overslept
         }),
@@ -56,4 +57,31 @@ fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
         assert!(was_ever_exempt(history.world(), partition));
         assert_eq!(is_exempt(history.world(), partition), expected);
     }
+}
+
+/// No exemption covers this gap, because the fuzzer does not let the producers of transactions expire.
+#[test]
+fn a_transaction_that_is_not_reopened_is_reported() {
+    let name = "lab/stories/a_replica_whose_producers_have_expired_does_not_reopen_a_transaction";
+    let findings = played(name, "").history.check();
+    assert_eq!(findings.first().map(|(_, finding)| finding.invariant), Some("I-27"));
+}
+
+#[test]
+fn a_consumer_ahead_of_the_high_watermark_spins() {
+    let name = "scenario/cases/a_consumer_ahead_of_the_high_watermark_fetches_without_a_pause";
+    let steps_of_a_second =
+        |before: &str| played(name, &format!("{before}run 1s\n")).history.end() - played(name, before).history.end();
+    assert!(steps_of_a_second("") > 1_000);
+    assert!(steps_of_a_second("release all\nsettle\n") < 100);
+}
+
+#[test]
+fn a_stale_checkpoint_is_no_exemption_until_it_is_loaded() {
+    let mut history = played("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", "").history;
+    let partition = history.world().cluster.partition_named("t", 0).unwrap();
+    let mut states = Vec::new();
+    history.each_step(0, history.end(), &mut |_, world| states.push(is_exempt(world, partition)));
+    states.dedup();
+    assert_eq!(states, [false, true, false, true]);
 }

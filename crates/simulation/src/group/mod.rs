@@ -47,6 +47,8 @@ pub struct GroupSummary {
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct MemberSummary {
     pub id: MemberId,
+    /// During a rolling upgrade, it can differ from the group's.
+    pub protocol: GroupProtocol,
     pub epoch: i32,
     pub assigned: Vec<NamedPartition>,
     pub target: Vec<NamedPartition>,
@@ -63,11 +65,21 @@ pub fn members_of(membership: &Membership) -> Vec<MemberSummary> {
         Membership::Classic(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
             // During a rebalance that is the last assignment. Source: ClassicGroupMember.describeNoMetadata.
             let assigned = Vec::from_iter(member.assignment.iter().cloned());
-            MemberSummary { id: *id, epoch: group.generation, target: assigned.clone(), assigned }
+            MemberSummary {
+                id: *id,
+                protocol: GroupProtocol::Classic,
+                epoch: group.generation,
+                target: assigned.clone(),
+                assigned,
+            }
         })),
         Membership::Consumer(group) => Vec::from_iter(group.members.iter().map(|(id, member)| {
             MemberSummary {
                 id: *id,
+                protocol: match member.metadata.classic_session_timeout {
+                    Some(_) => GroupProtocol::Classic,
+                    None => GroupProtocol::Consumer,
+                },
                 epoch: member.current.epoch,
                 // With what it has yet to give up. Source: ConsumerGroupMember.asConsumerGroupDescribeMember.
                 assigned: Set::from_iter(member.current.assigned.keys().chain(member.current.revoking.keys()))

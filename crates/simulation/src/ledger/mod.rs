@@ -19,7 +19,7 @@ use replication::log::metadata_record::PartitionRegistration;
 use replication::message::{Body, Request};
 
 use crate::act::Direction;
-use crate::ghost::{Append, BatchGhost, LossCause, Outcome, PartitionGhost};
+use crate::ghost::{Append, BatchGhost, LossCause, Outcome, PartitionGhost, Term};
 use crate::network::Content;
 use crate::queries::{Replica, Role};
 use crate::track::Track;
@@ -32,7 +32,7 @@ pub enum Fate {
     Waiting,
     /// It is in the leader's log, at or above the high watermark.
     Uncommitted,
-    /// It is in the leader's log, below the high watermark.
+    /// It is in the leader's log, below the high watermark; or it was, until retention or DeleteRecords removed it.
     Committed,
     /// Nobody leads. It lies on some disk; who leads next decides.
     Undecided,
@@ -74,6 +74,9 @@ impl<'a> Ledger<'a> {
         if let Some((place, high_watermark)) = self.places_at_leader(batch).next() {
             let next = place.base_offset + i64::from(batch.records);
             return if next <= high_watermark { Fate::Committed } else { Fate::Uncommitted };
+        }
+        if self.has_expired(batch) {
+            return Fate::Committed;
         }
         if self.is_undecided(batch) {
             return Fate::Undecided;
@@ -181,6 +184,27 @@ impl<'a> Ledger<'a> {
         self.world.ghosts.partitions.get(&partition).map(AsRef::as_ref)
     }
 
+    /// Whether the log start has passed a committed batch. One that was lost before then stays lost.
+    fn has_expired(&self, batch: &BatchGhost) -> bool {
+        let ghost = batch.partition.and_then(|partition| self.ghost(partition));
+        let Some(ghost) = ghost.filter(|ghost| batch.committed.is_some() && ghost.deleted_at.is_none()) else {
+            return false;
+        };
+        let was_kept = |place: &Append| {
+            let later = ghost.terms.iter().rev().take_while(|term| term.epoch > place.epoch);
+            let began_without = |term: &&Term| term.start_offset.is_some_and(|start| start <= place.base_offset);
+            let Some(first) = later.clone().filter(began_without).last() else { return true };
+            // A second unclean election can bring back a replica that has held the batch all along.
+            later.take_while(|term| term.epoch > first.epoch).find(|term| term.start_offset.is_some()).is_some_and(
+                |last| {
+                    last.leader == Some(place.broker)
+                        && !self.removals(batch).iter().any(|gone| gone.broker == place.broker)
+                },
+            )
+        };
+        places(batch).any(|place| place.base_offset < ghost.deleted_below && was_kept(place))
+    }
+
     /// Nobody leads, somebody holds it, and the last leader did not go on without it.
     fn is_undecided(&self, batch: &BatchGhost) -> bool {
         let Some(partition) = batch.partition else { return false };
@@ -198,7 +222,11 @@ impl<'a> Ledger<'a> {
         let last = terms.iter().rev().find(|term| term.start_offset.is_some());
         let passed_over = last.is_some_and(|term| {
             let later = batch.append.is_some_and(|append| append.epoch < term.epoch);
-            let without = term.leader.is_some_and(|leader| !held_by(leader));
+            let without = term.leader.is_some_and(|leader| match self.world.cluster.log(leader, partition) {
+                Some(_) => !held_by(leader),
+                // A reassignment has removed its replica since.
+                None => places(batch).all(|place| term.start_offset <= Some(place.base_offset)),
+            });
             let had_it = |removal: &Removal| Some(removal.broker) == term.leader && removal.step > term.step;
             later && without && !self.removals(batch).iter().any(had_it)
         });

@@ -476,3 +476,22 @@ fn going_back_shows_the_ledger_that_playing_forward_showed() {
         }
     }
 }
+
+#[test]
+fn retention_loses_no_record_and_restores_none() {
+    let story = "cluster brokers=2\ntopic t assignment=1,2\nbegin\nproduce t kept\nsettle\nstop b2\nsettle\n\
+                 produce t lost\nsettle\nstop b1\nstart b2\nsettle\nelect unclean t-0\nsettle\nstart b1\nsettle\n\
+                 produce t later\nsettle\nretention b2 t-0 below=2\nrun 1s\nexpect b1.t-0 log-start=2\n";
+    let ledger = at_end(&mut SessionView::open(story).unwrap());
+    let fates = ["kept", "lost", "later"].map(|key| (of_key(&ledger, key).fate, of_key(&ledger, key).readable));
+    assert_eq!(fates, [(Fate::Committed, false), (Fate::Lost, false), (Fate::Committed, false)]);
+}
+
+#[test]
+fn a_record_is_not_lost_while_its_partition_moves() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2\nproduce t a\nsettle\nbegin\n\
+                 reassign t-0 replicas=2\nsettle\nhold b3>c1:metadata\nreassign t-0 replicas=3\nrun 100ms\n\
+                 step b3>c1:metadata\nrun until t-0 leader=3\nrun 1s\nexpect b3.t-0 role=follower log=a\n";
+    let ledger = at_end(&mut SessionView::open(story).unwrap());
+    assert_eq!(of_key(&ledger, "a").fate, Fate::Undecided);
+}

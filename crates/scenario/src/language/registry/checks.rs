@@ -57,7 +57,7 @@ const EXPECT_PRINTED: Spec = Spec {
     help: "Fails unless the last output consists of exactly these lines; \"\" for nothing at all.",
     example: "expect printed orders:0:3 orders:1:0",
     menu: &[],
-    lab: Lab::Refuses("the output has topic ids and times, which differ between clusters"),
+    lab: Lab::Runs,
     build: expect_printed,
 };
 

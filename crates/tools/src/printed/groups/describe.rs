@@ -101,6 +101,8 @@ fn offsets(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
 }
 
 fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
+    let is_upgraded = |member: &MemberSummary| member.protocol == GroupProtocol::Consumer;
+    let has_both_protocols = group.members.iter().any(is_upgraded) && !group.members.iter().all(is_upgraded);
     let rows = group.members.iter().map(|member| {
         let [id, host, client] = identity(cluster, member);
         [
@@ -113,6 +115,7 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
             assignment(&member.assigned),
             unless_classic(group, group.assignment_epoch),
             unless_classic(group, assignment(&member.target)),
+            is_upgraded(member).to_string(),
         ]
     });
     let columns = [
@@ -126,6 +129,7 @@ fn members(cluster: &Cluster, group: &GroupSummary, verbose: bool) -> String {
         ("CURRENT-ASSIGNMENT", 20, verbose),
         ("TARGET-EPOCH", 15, verbose),
         ("TARGET-ASSIGNMENT", 20, verbose),
+        ("UPGRADED", 0, verbose && has_both_protocols),
     ];
     table(columns, rows.collect())
 }

@@ -9,7 +9,7 @@ mod abort;
 use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::map::Map;
-use replication::base::sort::sort;
+use replication::base::sort::{sort, sort_by_key};
 use replication::log::producer_state::ProducerStateEntry;
 use replication::log::txn_metadata::TxnMetadata;
 use simulation::cluster::Cluster;
@@ -17,7 +17,7 @@ use simulation::names::Label;
 use simulation::txn::{self, Described};
 
 pub use self::abort::{abort_command, abort_request, answered, terminate_command, terminate_request};
-use crate::printed::{PartitionName, Text};
+use crate::printed::{PartitionName, Text, hash_order};
 
 const TOOL: &str = "kafka-transactions.sh";
 const MINUTE_MS: i64 = 60_000;
@@ -115,7 +115,13 @@ fn list(cluster: &Cluster, longer_than_ms: Option<i64>) -> Text {
         let age = known.metadata.started.map(|started| cluster.now.as_millis() - started.as_millis());
         age.zip(longer_than_ms).is_none_or(|(age, least)| age > least)
     };
-    let rows = txn::list(cluster).into_iter().filter(is_listed).map(|known| {
+    // By coordinator and by partition of its log; within a partition, in the order of a hash map.
+    // Source: TransactionStateManager.listTransactionStates; observed on 4.3.1.
+    let all = txn::list(cluster);
+    let mut ids = hash_order::string_set(all.iter().map(|known| &**known.transactional_id));
+    let find = |id: &str| all.iter().find(|known| &**known.transactional_id == id);
+    sort_by_key(&mut ids, |id| find(id).map(|known| (known.coordinator, known.state_partition.partition)));
+    let rows = ids.into_iter().filter_map(find).filter(|known| is_listed(known)).map(|known| {
         row![known.transactional_id, known.coordinator.0, known.metadata.producer.id, known.metadata.state.name()]
     });
     Ok(table("TransactionalId Coordinator ProducerId TransactionState", rows.collect()))

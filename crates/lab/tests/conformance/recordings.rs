@@ -1,11 +1,11 @@
 //! The engine reproduces what a real Kafka 4.3.1 cluster did, and would not without Kafka's rules.
 
-mod kept;
-
-use kept::recordings;
 use lab::compare::with_engine;
+use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording, Wait, Want};
 use replication::base::rule::Rule;
+
+use crate::{OUTCOMES, recordings};
 
 /// Rules whose absence makes a recording differ.
 const NOTICED: &[(&str, Rule)] = &[
@@ -30,9 +30,9 @@ const NOTICED: &[(&str, Rule)] = &[
 #[test]
 fn every_compared_field_agrees() {
     let mut wrong = 0;
-    for (name, text) in recordings() {
-        let recording = Recording::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-        match with_engine(&recording, None) {
+    for outcome in OUTCOMES.iter() {
+        let name = &outcome.recording.header.story;
+        match &outcome.compared {
             Ok(comparison) => {
                 let found = comparison.differences.len();
                 println!("{name}: {} fields compared, {found} differ", comparison.fields());
@@ -42,7 +42,7 @@ fn every_compared_field_agrees() {
                 wrong += found;
             }
             Err(unsupported) => {
-                println!("{name}: {}", unsupported.0);
+                println!("{name}: {unsupported}");
                 wrong += 1;
             }
         }
@@ -95,7 +95,7 @@ fn every_story_of_the_lab_can_be_read() {
 /// Matching controllers by role must not excuse every winner.
 #[test]
 fn a_winner_with_the_shorter_log_is_a_difference() {
-    let text = include_str!("../recordings/three_controllers_commit_a_topic_that_timed_out.jsonl");
+    let text = include_str!("../../recordings/three_controllers_commit_a_topic_that_timed_out.jsonl");
     let mut recording = Recording::parse(text).expect("a recording");
     let last_winner = recording.lines.iter_mut().rev().find_map(|line| match line {
         Line::Wait(Wait { want: Want::Quorum { active }, .. }) => Some(active),
@@ -104,4 +104,21 @@ fn a_winner_with_the_shorter_log_is_a_difference() {
     assert_eq!(last_winner.expect("an election").replace(102), Some(100));
     let differences = with_engine(&recording, None).expect("the engine plays it").differences;
     assert_eq!(Vec::from_iter(differences.iter().map(|difference| &difference.field)), ["what was waited for"]);
+}
+
+#[test]
+fn a_difference_is_a_race_only_if_another_run_lacks_it() {
+    let agreeing = Recording::parse(include_str!("../../recordings/the_life_of_a_batch.jsonl")).expect("a recording");
+    let mut differing = agreeing.clone();
+    let partition = differing.lines.iter_mut().rev().find_map(|line| match line {
+        Line::Look(look) => look.partitions.values_mut().next(),
+        _ => None,
+    });
+    partition.expect("a partition").leader_epoch += 1;
+    let [first, second] = [&differing, &agreeing].map(|run| with_engine(run, None).expect("the engine plays it"));
+    let [difference] = &first.differences[..] else { panic!("{:?}", first.differences) };
+    let mut others = with_other_latencies(&differing);
+    assert!(!others.is_empty() && !is_race(difference, &others));
+    others.push(second);
+    assert!(is_race(difference, &others));
 }

@@ -1,24 +1,15 @@
 //! The conformance page and the README's line are what the recordings say. `BLESS=1` writes them anew.
 
-mod kept;
-
 use std::fs;
 use std::path::Path;
 
-use kept::recordings;
 use lab::conformance::{Outcome, page, summary};
-use lab::recording::Recording;
+
+use crate::{OUTCOMES, outcomes};
 
 const LAB: &str = env!("CARGO_MANIFEST_DIR");
 /// Begins the README's line.
 const MARK: &str = "**Compared with Kafka:** ";
-
-/// Of the recordings whose text has this in it.
-fn outcomes(containing: &str) -> Vec<Outcome> {
-    let parsed =
-        |(name, text): (String, String)| Recording::parse(&text).unwrap_or_else(|error| panic!("{name}: {error}"));
-    recordings().into_iter().filter(|(_, text)| text.contains(containing)).map(parsed).map(Outcome::of).collect()
-}
 
 fn is_kept(file: &str, as_it_should_be: impl Fn(&str) -> String) {
     let path = Path::new(LAB).join("../..").join(file);
@@ -33,12 +24,11 @@ fn is_kept(file: &str, as_it_should_be: impl Fn(&str) -> String) {
 
 #[test]
 fn page_and_readme_say_what_the_recordings_say() {
-    let outcomes = outcomes("");
-    is_kept("web/conformance.html", |_| page(&outcomes));
+    is_kept("web/conformance.html", |_| page(&OUTCOMES));
     is_kept("README.md", |readme| {
         assert!(readme.contains(MARK), "the README has a line that begins with {MARK}");
         let line = |line: &str| match line.strip_prefix(MARK) {
-            Some(_) => format!("{MARK}{} [Story by story](web/conformance.html).", summary(&outcomes)),
+            Some(_) => format!("{MARK}{} [Story by story](web/conformance.html).", summary(&OUTCOMES)),
             None => line.into(),
         };
         readme.lines().map(|one| line(one) + "\n").collect()
@@ -53,6 +43,7 @@ fn a_difference_stands_on_the_page_with_both_values() {
     comparison.differences.push(lab::compare::Difference {
         story: "a <story>".into(),
         point: "look after 3 (line 9)".into(),
+        line: 9,
         field: "b1 hw".into(),
         kafka: 41.into(),
         ours: 42.into(),

@@ -1,0 +1,22 @@
+//! Tells a fault of the engine from a race.
+//!
+//! A difference is the engine's only if both sides repeat themselves: Kafka in a second run, and the engine with other
+//! latencies. Otherwise the story has more than one outcome.
+
+use crate::compare::{Comparison, Difference, compare};
+use crate::recording::Recording;
+use crate::replay::replay_from_seed;
+
+const OTHER_SEEDS: [u64; 4] = [101, 201, 301, 401];
+
+/// Comparisons of a recording with the engine under other latencies.
+pub fn with_other_latencies(kafka: &Recording) -> Vec<Comparison> {
+    let replays = OTHER_SEEDS.iter().filter_map(|seed| replay_from_seed(kafka, None, *seed).ok());
+    replays.map(|ours| compare(kafka, &ours)).collect()
+}
+
+/// Whether one of the other comparisons of the same story lacks a difference. The numbers of acts may vary between runs.
+pub fn is_race(difference: &Difference, others: &[Comparison]) -> bool {
+    let is_same = |other: &Difference| (other.line, &other.field) == (difference.line, &difference.field);
+    others.iter().any(|comparison| !comparison.differences.iter().any(is_same))
+}
