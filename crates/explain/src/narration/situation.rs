@@ -75,11 +75,11 @@ impl<'a> Situation<'a> {
         &self.world().cluster
     }
 
-    /// A Kafka command counts as the story command that does the same, unless the tool took no step, or is the console
-    /// consumer, which does more than that command.
+    /// A Kafka command counts as the story command that does the same, unless the tool did nothing, in which case no time
+    /// passes, or is the console consumer, which does more than that command.
     pub fn command(&self) -> &'a Command {
         let Done { line, from, to, .. } = self.act;
-        let differs = from.position == to.position || matches!(line.command, Command::Consumer { .. });
+        let differs = from.time == to.time || matches!(line.command, Command::Consumer { .. });
         if line.tool.is_some() && differs { &Command::KafkaTool } else { &line.command }
     }
 

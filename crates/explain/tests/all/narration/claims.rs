@@ -536,7 +536,7 @@ impl Scene<'_> {
                 number(message, "voters")? == voters() && number(message, "majority")? == voters() / 2 + 1
             }
             "controller-active" => cluster.active_controller() == controller() && has_role("leader")?,
-            "no-commit" => !cluster.controller_is_up(),
+            "no-commit" => cluster.working_controller().is_none(),
             "won" => has_role("leader")?,
             "candidate" => has_role("candidate")?,
             "prospective" => has_role("prospective")?,
