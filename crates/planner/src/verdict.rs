@@ -180,6 +180,13 @@ impl Planner {
             candidates.clear();
             lookups.push(self.command_that_settles(Unknown::Isr));
         }
+        // Of several brokers that are down, only one is tried as a voter, and the order of the starts depends on which it is.
+        let has_several_down =
+            |cluster: &Cluster| self.layout.brokers.iter().filter(|broker| !cluster.runs(broker.id)).count() > 1;
+        if repairs && readings.iter().any(|of| !of.0.combined.is_empty() && has_several_down(&of.1)) {
+            candidates.clear();
+            lookups.push(self.command_that_settles(Unknown::Roles));
+        }
         if *question == Question::Health {
             // Where the ISR is unknown, the cluster is only known to be healthy after waiting for every follower.
             candidates.sort_by_key(|at| !readings[*at].0.only_leaders_in_sync);
