@@ -12,7 +12,7 @@ use replication::broker::lifecycle::BrokerState;
 use replication::message::application::{Answer, Completion, ReadError, SendOutcome};
 use simulation::ghost::{BatchGhost, Election, LossCause};
 use simulation::history::{History, Observed, Position};
-use simulation::ledger::{Fate, Ledger, places};
+use simulation::ledger::{Fate, Ledger};
 use simulation::names::send_error;
 use simulation::observe::{Change, MomentKind};
 use simulation::world::World;
@@ -158,22 +158,6 @@ impl Reader {
     }
 }
 
-/// The ledger calls every record lost that the acting leader does not have. Two kinds of them are not.
-pub fn fate(ledger: &Ledger<'_>, batch: &BatchGhost) -> Fate {
-    let fate = ledger.fate(batch);
-    let ghost = batch.partition.and_then(|id| ledger.world.ghosts.partitions.get(&id));
-    let Some(ghost) = ghost.filter(|ghost| fate == Fate::Lost && ghost.deleted_at.is_none()) else { return fate };
-    if batch.committed.is_some() && places(batch).any(|place| place.base_offset < ghost.deleted_below) {
-        // Retention has deleted it.
-        Fate::Committed
-    } else if ledger.holders(batch).any(|(broker, ..)| Some(broker) == ghost.registration.leader) {
-        // A reassignment has removed the last leader's replica, and the new leader has not taken up its role yet.
-        Fate::Undecided
-    } else {
-        fate
-    }
-}
-
 fn lost_in(world: &World, history: &History) -> Losses {
     let ledger = Ledger::new(world, history.track());
     let mut losses = Losses { batches: Vec::new(), is_complete: true };
@@ -181,7 +165,7 @@ fn lost_in(world: &World, history: &History) -> Losses {
         let count = sender.batches.len();
         losses.is_complete &= count <= NEWEST_BATCHES;
         for batch in sender.batches.range(count.saturating_sub(NEWEST_BATCHES)..count) {
-            if fate(&ledger, &batch) == Fate::Lost {
+            if ledger.fate(&batch) == Fate::Lost {
                 losses.batches.push((batch.into_owned(), false));
             }
         }

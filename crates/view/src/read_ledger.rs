@@ -26,10 +26,10 @@ use simulation::txn;
 
 use crate::board::ProcessState;
 use crate::ledger::*;
+use crate::name;
 use crate::read_board::{acks, process_state};
 use crate::record_name::Names;
 use crate::time::Clock;
-use crate::{consequence, name};
 
 /// Older records that are lost or there twice and get a row, at most.
 const HARMED: usize = 200;
@@ -131,7 +131,7 @@ impl<'a> Reading<'a> {
     ) -> impl Iterator<Item = Entry<'a>> {
         let of_batch = |batch: &'a BatchGhost| {
             let again = !batch.copies.is_empty() && self.facts.places_at_leader(batch).count() > 1;
-            (batch, consequence::fate(&self.facts, batch), again)
+            (batch, self.facts.fate(batch), again)
         };
         let batches: Vec<_> = batches.iter().map(|batch| of_batch(batch)).collect();
         let outside = self.facts.fate_outside_a_batch(client);

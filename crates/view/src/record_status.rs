@@ -18,7 +18,6 @@ use simulation::names::send_error;
 use simulation::world::World;
 
 use crate::board::*;
-use crate::consequence::fate;
 use crate::name;
 use crate::record_name::Names;
 use crate::time::Clock;
@@ -157,12 +156,12 @@ impl<'a> Reading<'a> {
 
     fn mark_in(&self, log: &Log, id: RecordId, may_be_lost: bool) -> Option<RecordMark> {
         let batch = self.world.ghosts.record(id)?.1?;
-        let is_lost = may_be_lost && fate(&self.ledger, &batch) == Fate::Lost;
+        let is_lost = may_be_lost && self.ledger.fate(&batch) == Fate::Lost;
         if is_lost { Some(RecordMark::Lost) } else { self.disorder(log, &batch) }
     }
 
     fn mark(&self, batch: &BatchGhost) -> Option<RecordMark> {
-        match fate(&self.ledger, batch) {
+        match self.ledger.fate(batch) {
             Fate::Lost => Some(RecordMark::Lost),
             Fate::Waiting | Fate::NotStored => None,
             _ if batch.told.is_some() && !self.ledger.is_acknowledged(batch) => Some(RecordMark::Stored),

@@ -14,7 +14,7 @@ use simulation::ledger::loss::Cause;
 use simulation::ledger::{self, Fate, Ledger};
 use simulation::names::send_error;
 use view::board::{LinkState, PartitionView, ProcessState};
-use view::consequence::{self, Kind, Reason};
+use view::consequence::{Kind, Reason};
 use view::record_name::Names;
 use view::session_view::SessionView;
 use view::{name, read_board, read_ledger};
@@ -95,9 +95,7 @@ impl SentRecord {
             name: Names::new(history).of(id),
             producer,
             acks: ledger::acks(world, id.producer, batch.as_ref())?,
-            fate: batch
-                .as_ref()
-                .map_or_else(|| ledger.fate_outside_a_batch(id.producer), |batch| consequence::fate(&ledger, batch)),
+            fate: batch.as_ref().map_or_else(|| ledger.fate_outside_a_batch(id.producer), |batch| ledger.fate(batch)),
             partition: partition.map(|id| name::partition(cluster.metadata(), id)),
             offset: batch.as_ref().and_then(|batch| offset_of(batch, id.n)),
             holders: batch.iter().flat_map(|batch| ledger.holders(batch)).map(|(broker, ..)| broker.0).collect(),
