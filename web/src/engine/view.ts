@@ -1226,7 +1226,7 @@ column: number, found: string, expected: string,
  */
 message: string, };
 
-export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys" | "sequences";
+export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys";
 
 export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: Learnt, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 
 /**

@@ -158,10 +158,7 @@ fn signs(out: &mut String) {
             Sign::SavedOffsets => "shows the offsets that consumers have saved",
             Sign::Quorum => "shows the controllers' cards throughout the story",
             Sign::Generation => "shows each group's generation or epoch throughout the story",
-            Sign::Sequences => "shows the sequence number of each record of an idempotent producer",
-            Sign::Keys => {
-                "with groups, transactions or a quorum, shows keys such as `o1` in their records throughout the story"
-            }
+            Sign::Keys => "has no effect: records always show their keys",
         };
         let _ = writeln!(out, "| `{name}` | {effect} |");
     }
