@@ -40,7 +40,7 @@ test('by keyboard: completion, history, undo, and a record from producer to cons
     await type('\\');
     await type('--topic payments');
     await log.getByText('Created topic payments.').waitFor();
-    await page.locator('.board').getByText('payments-0').first().waitFor();
+    await page.locator('.board').getByText('payments-0').filter({ visible: true }).first().waitFor();
     await page.keyboard.press('ArrowUp');
     assert.equal(await prompt.inputValue(), 'kafka-topics --create \\\n--topic payments');
     await page.keyboard.press('Control+c');
