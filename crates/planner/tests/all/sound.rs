@@ -11,6 +11,9 @@ use crate::follow::Operator;
 use crate::random::{Dice, Omissions, RandomCluster};
 use crate::{planner, setup, what_if};
 
+/// Unknown racks, an unknown ISR, and outages of combined nodes, which the first seeds do not reach.
+const RARE_SEEDS: [u64; 10] = [197, 517, 558, 610, 843, 1082, 1124, 1256, 1442, 1730];
+
 #[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
 fn seeds() -> std::ops::Range<u64> {
     0..std::env::var("HIGHWATER_PLANNER_SEEDS").map_or(40, |count| count.parse().unwrap())
@@ -89,7 +92,7 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
 fn verdicts_and_advice_hold_for_the_complete_cluster() {
     let mut seen: BTreeMap<String, usize> = BTreeMap::new();
     let mut failures = Vec::new();
-    for seed in seeds() {
+    for seed in seeds().chain(RARE_SEEDS) {
         let dice = &mut Dice::new(seed);
         let cluster = RandomCluster::new(dice);
         let mut without = if seed % 3 == 0 { Omissions::default() } else { Omissions::random(dice) };
