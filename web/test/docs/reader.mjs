@@ -25,7 +25,7 @@ after(() => browser.close());
 export async function visit(folder, options, work) {
   const server = await serve(folder, options);
   /** @type {{ page: Page, problems: string[] }} */
-  const { page, problems } = await openPage({ browser });
+  const { page, problems } = await openPage(browser);
   await page.setViewportSize({ width: 1300, height: 900 });
   await page.context().route(
     ({ protocol, hostname }) => protocol !== 'file:' && hostname !== '127.0.0.1',
