@@ -15,7 +15,5 @@ await script(() => {
     PATH,
     // The tests run for seconds, and optimising the engine for them would take a minute.
     CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS: '-Copt-level=0',
-    // Only a hang should reach this (s). The default of 20 is too short on a busy machine.
-    WASM_BINDGEN_TEST_TIMEOUT: '300',
   });
 });
