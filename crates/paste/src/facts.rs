@@ -36,6 +36,8 @@ pub struct Facts {
     pub refused: BTreeSet<String>,
     /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
+    /// A plan has an entry in `log_dirs` other than "any".
+    pub plan_names_log_dirs: bool,
     /// The address in a pasted command line.
     pub bootstrap_server: Option<String>,
     /// The file that it gives to `--command-config`.

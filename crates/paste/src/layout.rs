@@ -34,6 +34,8 @@ pub struct Layout {
     pub refused: BTreeSet<String>,
     /// Partitions that a plan names twice, or for which it has no replicas or one broker twice.
     pub invalid_targets: BTreeSet<String>,
+    /// A plan has an entry in `log_dirs` other than "any".
+    pub plan_names_log_dirs: bool,
     /// The replication throttle in bytes per second.
     pub throttle: Option<i64>,
     pub quorum: Quorum,

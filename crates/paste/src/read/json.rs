@@ -141,6 +141,8 @@ impl Reader {
             } else {
                 self.facts.invalid_targets.remove(&name);
             }
+            let log_dirs = object.get("log_dirs").and_then(Value::as_array);
+            self.facts.plan_names_log_dirs |= log_dirs.is_some_and(|all| all.iter().any(|of| of != "any"));
             let row = Row { line: self.line, target: replicas, ..Row::default() };
             self.facts.add_row(topic, partition, row);
             return Some(());

@@ -55,6 +55,7 @@ pub fn resolve(facts: &Facts, choices: &Choices) -> Result<Layout, String> {
         producer: facts.producer.clone(),
         refused: facts.refused.clone(),
         invalid_targets: facts.invalid_targets.clone(),
+        plan_names_log_dirs: facts.plan_names_log_dirs,
         bootstrap_server: facts.bootstrap_server.clone(),
         command_config: facts.command_config.clone(),
         quorum: quorum::latest(facts),

@@ -109,6 +109,12 @@ impl Planner {
         if finished.is_err() {
             return Ok(Draft::new(answer));
         }
+        if self.layout.plan_names_log_dirs {
+            answer.add_sentence(
+                "The plan names log directories. They are not checked, and the commands here leave them out: to keep them, \
+                 give the tool your own file.",
+            );
+        }
         let moved = Vec::from_iter(moves.iter().map(|of| of.partition));
         self.warn_of_new_weak_spots(&mut answer, cluster, plan.cluster(), &moved);
         answer.find(

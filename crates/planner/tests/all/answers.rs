@@ -242,6 +242,16 @@ fn a_plan_with_a_broker_or_partition_twice_or_without_replicas_is_refused() {
     }
 }
 
+/// `--generate` writes "any" for each replica, which is the same as no `log_dirs` (ReassignPartitionsCommand.ANY_LOG_DIR).
+#[test]
+fn log_directories_of_a_plan_are_not_dropped_silently() {
+    for (third, is_told) in [("any", false), ("/data/b", true)] {
+        let entry = format!(r#"1,2,4],"log_dirs":["any","any","{third}""#);
+        let answer = ask(&plan(0, &entry), Question::Reassignment);
+        assert_eq!(answer.reason.contains("The plan names log directories."), is_told, "{}", answer.reason);
+    }
+}
+
 #[test]
 fn a_listing_that_ends_with_an_error_gets_no_yes() {
     let text = format!("{CLUSTER}Error while executing topic command : Topic authorization failed.");
@@ -262,5 +272,16 @@ fn a_listing_that_is_cut_within_a_header_gets_no_yes() {
 fn a_restart_gets_no_yes_without_the_isr() {
     let text =
         "Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2,3";
-    assert_eq!(what_if(&planner(text), 2, Fault::Stop).verdict, "Unknown.");
+    let planner = planner(text);
+    assert_eq!(what_if(&planner, 2, Fault::Stop).verdict, "Unknown.");
+    assert_eq!(planner.overview().unwrap().brokers[1].verdict, "unknown");
+}
+
+#[test]
+fn a_no_for_some_topics_says_that_the_rest_was_not_looked_at() {
+    let text = "$ kafka-topics.sh --bootstrap-server k:9092 --describe --topic t\n\
+        Topic: t PartitionCount: 1 Configs: min.insync.replicas=2\nTopic: t Partition: 0 Leader: 1 Replicas: 1,2 Isr: 1,2";
+    let answer = what_if(&planner(text), 2, Fault::Stop);
+    assert!(answer.verdict.starts_with("No"), "{answer}");
+    assert!(answer.reason.contains("The rest of the cluster was not looked at."), "{answer}");
 }

@@ -1,0 +1,88 @@
+//! Withdraws or limits a verdict where the paste lacks something that no reading can stand in for.
+
+use paste::layout::{Gap, Scope};
+use paste::words::{count, list};
+
+use crate::Planner;
+use crate::answer::{Answer, Outcome, Question};
+
+const REST_IS_UNSEEN: &str = "The rest of the cluster was not looked at.";
+
+impl Planner {
+    /// Why the paste cannot support a good verdict about partitions.
+    pub(super) fn gap(&self) -> Option<&'static str> {
+        let first = self.layout.gaps.first().map(|gap| match gap {
+            Gap::UnreadableRows => "Some rows of the text could not be read.",
+            Gap::MissingRows => "A header counts more partitions than the text has rows for.",
+            Gap::Filtered => "The command in the text lists only the partitions that pass its filter.",
+            Gap::MadeUpTopics => "The text lists no replicas, so the partitions are made up.",
+            Gap::PartialRows => "The text shows only a part of the state of some partitions.",
+            Gap::ExtraControllers => "The quorum has more voters than the model runs.",
+        });
+        first.or(self.layout.topics.is_empty().then_some("The text lists no partition."))
+    }
+
+    /// Withdraws or limits a verdict that the paste does not support. Returns the command that would support it.
+    pub(super) fn qualify(&self, question: &Question, answer: &mut Answer, brokers: &[i32]) -> Option<String> {
+        let (layout, describe) = (&self.layout, self.tool("topics", "--describe"));
+        if *question == Question::Controllers {
+            if layout.gaps.contains(&Gap::ExtraControllers) {
+                answer.conclude_unknown(format!("The quorum has more voters than the model runs. {}", answer.reason));
+            }
+            return None;
+        }
+        if let Some(id) = brokers.iter().find(|id| layout.broker(**id).is_some_and(|broker| broker.made_up)) {
+            answer.conclude_unknown(format!("Broker {id} is made up: the text does not name all brokers."));
+            answer.findings.clear();
+            return Some(describe);
+        }
+        let has_made_up_brokers = layout.brokers.iter().any(|broker| broker.made_up);
+        if answer.outcome != Outcome::Ok {
+            let is_partial = matches!(layout.scope, Scope::SomeTopics | Scope::SomePartitions);
+            if is_partial && answer.outcome == Outcome::Harmful && *question != Question::Reassignment {
+                answer.add_sentence(REST_IS_UNSEEN);
+            }
+            return (has_made_up_brokers || answer.outcome == Outcome::Unknown && self.gap().is_some())
+                .then_some(describe);
+        }
+        if let Some(gap) = self.gap() {
+            let shown = if layout.topics.is_empty() { "" } else { " For what it shows:" };
+            let rest =
+                if layout.topics.is_empty() { String::new() } else { format!(" {} {}", answer.verdict, answer.reason) };
+            answer.conclude_unknown(format!("{gap}{shown}{rest}"));
+            return Some(describe);
+        }
+        if !layout.ignored_topics.is_empty() {
+            answer.add_sentence(format!("Ignored: {}.", list(&layout.ignored_topics)));
+        }
+        if *question == Question::Reassignment {
+            return None;
+        }
+        if layout.quorum.voters.is_empty() && !matches!(question, Question::Health | Question::WeakSpots) {
+            answer.add_sentence("The text names no controllers; they are taken to keep their majority.");
+        }
+        let covered = match layout.scope {
+            Scope::AllTopics => return None,
+            Scope::WithoutInternalTopics => {
+                let topics = count(layout.topics.len(), "topic");
+                answer.add_sentence(format!("This covers what the text has: {topics}, without __consumer_offsets."));
+                return None;
+            }
+            Scope::SomeTopics => list(layout.topics.iter().map(|topic| &topic.name)),
+            Scope::SomePartitions => format!("the {} shown", count(layout.partition_count(), "partition")),
+        };
+        answer.verdict = format!("{}, for {covered} only.", answer.verdict.trim_end_matches('.'));
+        answer.add_sentence(REST_IS_UNSEEN);
+        Some(describe)
+    }
+
+    /// Returns the command that lists the racks, if the verdict is unknown.
+    pub(super) fn doubt_racks(&self, answer: &mut Answer, doubt: Option<&str>) -> Option<String> {
+        let doubt = doubt?;
+        match answer.outcome {
+            Outcome::Ok => answer.conclude_unknown(format!("{doubt} If not: {} {}", answer.verdict, answer.reason)),
+            _ => answer.add_sentence(doubt),
+        }
+        (answer.outcome == Outcome::Unknown).then(|| self.list_brokers())
+    }
+}

@@ -1,0 +1,202 @@
+//! Combines the answers for all readings of a paste into one.
+//!
+//! A verdict stands only if every reading has the same outcome. Steps are shown only if they work on every reading. A good
+//! verdict also needs a paste without gaps, and says which topics it covers.
+
+mod comparison;
+mod gaps;
+
+use std::borrow::Cow;
+
+use paste::facts::Version;
+use paste::layout::{Broker, Scope};
+
+use self::comparison::Comparison;
+use crate::Planner;
+use crate::advice::Plan;
+use crate::answer::{Answer, Outcome, Question, Step, Target, Tone};
+use crate::model::cluster::Cluster;
+use crate::model::reading::{Reading, Unknown};
+use crate::story::{Excerpt, Scene};
+
+/// The answer for one reading. The steps of its `answer` follow those of its plan.
+#[derive(Clone)]
+pub(crate) struct Draft<'a> {
+    pub answer: Answer,
+    /// `None` if there is nothing to do, or no way to do it.
+    pub plan: Option<Plan<'a>>,
+    pub scenes: Vec<Scene>,
+    /// Why racks that the text does not give could turn a good verdict into a bad one.
+    pub rack_doubt: Option<String>,
+}
+
+impl<'a> Draft<'a> {
+    pub fn new(answer: Answer) -> Self {
+        Draft { answer, plan: None, scenes: Vec::new(), rack_doubt: None }
+    }
+
+    /// `None` means that no steps reached what they are for, and the answer says so.
+    pub fn with_plan(mut answer: Answer, plan: Option<Plan<'a>>) -> Self {
+        if plan.is_none() {
+            answer.add_sentence("No safe steps were found for the brokers that the text names.");
+        }
+        Draft { plan, ..Draft::new(answer) }
+    }
+}
+
+type Readings<'a> = Vec<Cow<'a, (Reading, Cluster)>>;
+
+/// Only the extremes of an unknown ISR are tried. What does no harm in both can do harm in between: a stop takes nothing from
+/// a partition that is fully in sync, nor from one that refuses writes already.
+fn lacks_isr(readings: &Readings<'_>) -> bool {
+    readings.iter().any(|of| of.0.only_leaders_in_sync)
+}
+
+impl Planner {
+    /// Fails if the cluster lacks what the question is about, or if a trial does not come to rest, which extreme settings
+    /// can cause.
+    pub fn answer(&self, question: &Question) -> Result<Answer, String> {
+        let brokers = if let Question::WhatIf { target, .. } = question { self.members(target) } else { Vec::new() };
+        let Draft { mut answer, scenes, .. } = match question {
+            Question::Lag { group } => self.lag(group)?,
+            Question::WhatIf { target, .. } if brokers.is_empty() => {
+                return Err(format!("This cluster has no {target}."));
+            }
+            _ => self.combine(question, &brokers)?,
+        };
+        let played = scenes.iter().flat_map(Scene::partitions).copied();
+        let found = answer.findings.iter().flat_map(|finding| &finding.partitions);
+        let affected = played.chain(found.filter_map(|name| self.index_named(name)));
+        let excerpt = Excerpt::of(&self.layout, &Vec::from_iter(affected.take(Excerpt::PARTITIONS)), &brokers);
+        (answer.setup, answer.play) = (excerpt.setup(), excerpt.play(&scenes, &answer.question));
+        Ok(answer)
+    }
+
+    fn draft(&self, question: &Question, cluster: &Cluster) -> Result<Draft<'_>, String> {
+        match question {
+            Question::Health => Ok(self.health(cluster)),
+            Question::WeakSpots => Ok(self.weak_spots(cluster)),
+            Question::WhatIf { target, fault } => self.what_if(cluster, target, *fault),
+            Question::RollingRestart => self.rolling_restart(cluster),
+            Question::Reassignment => self.reassignment(cluster),
+            Question::Controllers => self.controllers(cluster),
+            Question::Lag { group } => self.lag(group),
+        }
+    }
+
+    /// Where the text names no controllers, the brokers may be the voters. That makes one more reading if two voters can be
+    /// away at once: one that is down and one of `brokers`, or two of `brokers`.
+    fn readings_without(&self, brokers: &[i32]) -> Result<Readings<'_>, String> {
+        let mut readings = Vec::from_iter(self.readings.iter().map(Cow::Borrowed));
+        if !self.layout.quorum.voters.is_empty() || self.layout.uses_zookeeper {
+            return Ok(readings);
+        }
+        let ids = self.layout.brokers.iter().filter(|broker| !broker.made_up).map(|broker| broker.id);
+        let with_one_down = self
+            .readings
+            .iter()
+            .find_map(|of| Some((of, ids.clone().find(|id| !of.1.runs(*id) && of.1.status(*id).is_some())?)));
+        let (reading, cluster) = with_one_down.map_or(&self.readings[0], |(of, _)| of);
+        let mut leaving = brokers.iter().copied().filter(|id| cluster.runs(*id));
+        let Some(first) = leaving.next() else { return Ok(readings) };
+        let Some(second) = with_one_down.map(|(_, down)| down).or_else(|| leaving.next()) else { return Ok(readings) };
+        if let Some(other) = ids.clone().find(|id| cluster.runs(*id) && ![first, second].contains(id)) {
+            let voters = vec![other, first, second];
+            let with_quorum = || {
+                let mut cluster = cluster.clone();
+                cluster.set_voters(voters.clone()).map(|()| cluster)
+            };
+            let mut cluster = self.combined.get_or_init(with_quorum).clone()?;
+            cluster.rename_voters(voters.clone());
+            readings.push(Cow::Owned((Reading { combined: voters, ..reading.clone() }, cluster)));
+        }
+        Ok(readings)
+    }
+
+    fn combine(&self, question: &Question, brokers: &[i32]) -> Result<Draft<'_>, String> {
+        let readings = self.readings_without(brokers)?;
+        let drafts = readings.iter().map(|of| self.draft(question, &of.1)).collect::<Result<Vec<_>, _>>()?;
+        let comparison = Comparison { layout: &self.layout, question, readings: &readings, drafts: &drafts };
+        let likely = &drafts[0];
+
+        let (mut answer, mut missing) = comparison.verdict();
+        let mut lookups = Vec::from_iter(self.qualify(question, &mut answer, brokers));
+        lookups.extend(self.doubt_racks(&mut answer, likely.rack_doubt.as_deref()));
+        let chosen = comparison.choose_plan(&mut answer, &mut missing);
+        lookups.extend(missing.into_iter().map(|fact| self.command_that_settles(fact)));
+
+        answer.steps = self.lookup_step(lookups).into_iter().collect();
+        let plan = chosen.and_then(|at| drafts[at].plan.as_ref());
+        answer.steps.extend(plan.into_iter().flat_map(|plan| self.steps_of(plan)));
+        let further = drafts[chosen.unwrap_or(0)].answer.steps.iter();
+        answer.steps.extend(further.filter(|step| step.action.is_none() || chosen.is_some()).cloned());
+        Ok(Draft { scenes: self.scenes(likely, answer.outcome), ..Draft::new(answer) })
+    }
+
+    /// The stage plays the likely reading, so it gets that draft's words. They also name no topic without a partition number,
+    /// which sharing would not replace.
+    fn scenes(&self, likely: &Draft<'_>, outcome: Outcome) -> Vec<Scene> {
+        // The story is that of the layout, in which no doubtful voter is down.
+        if self.layout.open.has_dead_voter {
+            return Vec::new();
+        }
+        let verdict = match outcome {
+            Outcome::Unknown => "The paste cannot tell. This is one possibility.",
+            _ => &likely.answer.verdict,
+        };
+        let worded = |scene: &Scene| match scene {
+            Scene::Verdict => Scene::say("answer", verdict, &likely.answer.reason),
+            other => other.clone(),
+        };
+        likely.scenes.iter().map(worded).collect()
+    }
+
+    fn lookup_step(&self, mut commands: Vec<String>) -> Option<Step> {
+        commands.sort();
+        commands.dedup();
+        let these = if commands.len() == 1 { "this command" } else { "these commands" };
+        let step = Step::lookup(format!("Add the output of {these} to the paste."), commands.join("\n"));
+        (!commands.is_empty()).then_some(step)
+    }
+
+    fn command_that_settles(&self, fact: Unknown) -> String {
+        match fact {
+            Unknown::MinIsr if self.layout.version == Version::Before3_7 => {
+                self.tool("configs", "--describe --all --entity-type topics")
+            }
+            Unknown::MinIsr | Unknown::Isr => self.tool("topics", "--describe"),
+            Unknown::BrokerState | Unknown::BrokerExistence => self.list_brokers(),
+            Unknown::VoterState | Unknown::Roles => self.describe_quorum(),
+        }
+    }
+
+    /// What a restart would do, in a few words.
+    pub(crate) fn restart_label(&self, broker: &Broker) -> Result<(Tone, String), String> {
+        if broker.made_up {
+            return Ok((Tone::Warning, "made up".into()));
+        }
+        if broker.down {
+            return Ok((Tone::Bad, if broker.guessed { "taken as down" } else { "down" }.into()));
+        }
+        let readings = self.readings_without(&self.members(&Target::Broker(broker.id)))?;
+        let mut impacts = Vec::new();
+        for (_, cluster) in readings.iter().map(AsRef::as_ref) {
+            impacts.push(if cluster.runs(broker.id) {
+                cluster.impact_of_stop(&[broker.id])?
+            } else {
+                Default::default()
+            });
+        }
+        let harmless = impacts.iter().filter(|impact| impact.is_harmless()).count();
+        Ok(match self.headline(&impacts[0]) {
+            Some(harm) if harmless == 0 => (impacts[0].tone(), harm),
+            _ if harmless < impacts.len() || self.gap().is_some() || lacks_isr(&readings) => {
+                (Tone::Warning, "unknown".into())
+            }
+            _ if matches!(self.layout.scope, Scope::SomeTopics | Scope::SomePartitions) => {
+                (Tone::Good, "harmless for these partitions".into())
+            }
+            _ => (Tone::Good, "may be restarted".into()),
+        })
+    }
+}
