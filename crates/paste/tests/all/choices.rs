@@ -27,9 +27,12 @@ fn the_limits_are_taken_and_one_more_is_refused() {
     assert!(sized(1, 1, 1, 249).is_ok());
     assert!(sized(20_001, 20_001, 1, 1).unwrap_err().contains("at most 20000"));
     assert!(sized(257, 1, 257, 1).unwrap_err().contains("at most 256"));
-    let added = NewTopic { name: "t".into(), partitions: 200_001, copies: 1 };
-    let too_many = resolve(&read("").unwrap(), &Choices { added_topics: vec![added], ..Choices::default() });
-    assert!(too_many.unwrap_err().contains("at most 200000"));
+    let built = |partitions| {
+        let added_topics = vec![NewTopic { name: "t".into(), partitions, copies: 1 }];
+        resolve(&read("").unwrap(), &Choices { added_brokers: vec![1], added_topics, ..Choices::default() })
+    };
+    assert_eq!(built(200_000).unwrap().partition_count(), 200_000);
+    assert!(built(200_001).unwrap_err().contains("at most 200000"));
     assert!(read(&" ".repeat((64 << 20) + 1)).unwrap_err().contains("64 MiB"));
     assert!(sized(1, 1, 1, 250).unwrap_err().contains("1 to 249"));
 }

@@ -17,6 +17,8 @@ const SETTLE: &str = "settle max=10min";
 pub struct Operator {
     runner: Runner,
     declared: Declared,
+    /// Stops that were said to interrupt a partition which went on taking writes.
+    pub needless_warnings: Vec<String>,
 }
 
 /// One partition, as the engine has it.
@@ -32,7 +34,8 @@ pub struct Observed {
 
 impl Operator {
     pub fn new(setup: &str) -> Operator {
-        Operator { runner: crate::run(setup), declared: Story::parse(setup).unwrap().declared }
+        let declared = Story::parse(setup).unwrap().declared;
+        Operator { runner: crate::run(setup), declared, needless_warnings: Vec::new() }
     }
 
     pub fn play(&mut self, lines: &str) -> Result<(), String> {
@@ -84,6 +87,11 @@ impl Operator {
                 }
                 if before[&name].is_writable && !after.is_writable && !step.interrupts.contains(&name) {
                     return Err(format!("{}: {name} stops taking writes", step.text));
+                }
+                // Without a controller, the metadata that `observe` reads does not follow the stop.
+                let is_stop = matches!(action, Action::Stop(_)) && self.cluster().controller_is_up();
+                if is_stop && after.is_writable && step.interrupts.contains(&name) {
+                    self.needless_warnings.push(format!("{}: {name} still takes writes", step.text));
                 }
             }
             if !self.cluster().controller_is_up()

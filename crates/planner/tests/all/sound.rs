@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use paste::layout::Broker;
 use planner::Planner;
 use planner::advice::Action;
 use planner::answer::{Answer, Fault, Outcome, Question, Target, Tone};
@@ -13,6 +14,7 @@ use crate::{planner, setup, what_if};
 
 /// Unknown racks, an unknown ISR, and outages of combined nodes, which the first seeds do not reach.
 const RARE_SEEDS: [u64; 10] = [197, 517, 558, 610, 843, 1082, 1124, 1256, 1442, 1730];
+const LACKS: [&str; 3] = ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
 
 #[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
 fn seeds() -> std::ops::Range<u64> {
@@ -34,14 +36,18 @@ fn holds_for_the_pasted_rows(answer: &Answer, truth: &Answer) -> bool {
     answer.verdict.ends_with("only.") && !objections.flat_map(|of| &of.partitions).any(|name| name.ends_with("-1"))
 }
 
+fn is_hit(target: &Target, broker: &Broker) -> bool {
+    match target {
+        Target::Broker(id) => broker.id == *id,
+        Target::Rack(rack) => broker.rack.as_ref() == Some(rack),
+    }
+}
+
 /// The cluster as it is just before the first step.
 fn operator_for(complete: &Planner, question: &Question) -> Operator {
     let mut operator = Operator::new(&setup(complete));
     if let Question::WhatIf { target, fault: fault @ (Fault::Crash | Fault::Gone) } = question {
-        let brokers = complete.layout().brokers.iter().filter(|broker| match target {
-            Target::Broker(id) => broker.id == *id,
-            Target::Rack(rack) => broker.rack.as_ref() == Some(rack),
-        });
+        let brokers = complete.layout().brokers.iter().filter(|broker| is_hit(target, broker));
         for broker in brokers.filter(|broker| *fault == Fault::Gone || !broker.down) {
             operator
                 .play(&format!("{} b{}", if *fault == Fault::Gone { "lose-disk" } else { "crash" }, broker.id))
@@ -57,6 +63,11 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
     let mut operator = operator_for(complete, question);
     let before = operator.observe();
     operator.follow(asked, answer)?;
+    if asked.layout() == complete.layout()
+        && let Some(warning) = operator.needless_warnings.first()
+    {
+        return Err(warning.clone());
+    }
     let after = operator.observe();
     for (name, partition) in complete.layout().partitions() {
         let topic = complete.layout().topic(name.rsplit_once('-').unwrap().0);
@@ -71,9 +82,10 @@ fn check_advice(complete: &Planner, asked: &Planner, question: &Question, answer
         let must_be_in_sync = match question {
             _ if answer.question.contains("I start") => false,
             Question::Health => partition.adding.is_empty(),
-            Question::WhatIf { target: Target::Broker(id), fault: Fault::Crash | Fault::Gone } => {
-                partition.replicas.contains(id)
+            Question::WhatIf { target, fault: Fault::Crash | Fault::Gone } => {
+                partition.replicas.iter().any(|id| complete.layout().broker(*id).is_some_and(|of| is_hit(target, of)))
             }
+            Question::RollingRestart | Question::WhatIf { fault: Fault::Stop, .. } => before[&name].is_in_sync,
             _ => false,
         };
         if must_be_in_sync && !(after[&name].is_in_sync && after[&name].is_writable) && partition.adding.is_empty() {
@@ -100,8 +112,11 @@ fn verdicts_and_advice_hold_for_the_complete_cluster() {
         let text = cluster.print(without);
         let (complete, asked) = (planner(&cluster.print(Omissions::default())), planner(&text));
         for question in questions(&cluster, &complete, dice) {
-            // A paste that lacks a broker, a rack or the quorum cannot be asked about it.
-            let Ok(answer) = asked.answer(&question) else { continue };
+            let answer = match asked.answer(&question) {
+                // A paste that lacks a broker, a rack, the quorum or the moves cannot be asked about them.
+                Err(error) if LACKS.iter().any(|start| error.starts_with(start)) => continue,
+                answer => answer.unwrap_or_else(|error| panic!("seed {seed}: {question:?}: {error}\n{text}")),
+            };
             let truth = complete.answer(&question).unwrap();
             let mut fail = |problem: String| {
                 failures.push(format!("seed {seed}: {problem}\n{text}{answer:#}complete: {}", truth.verdict))
