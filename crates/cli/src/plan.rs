@@ -56,7 +56,14 @@ pub struct Args {
 
 /// Whether a command line that could not be parsed may have been a question, whose failure must not read as "no".
 pub fn is_question(arguments: &[String]) -> bool {
-    arguments.get(1).is_some_and(|command| command == "plan") && arguments.iter().any(|word| word.starts_with("--"))
+    let options = <Args as clap::Args>::augment_args(clap::Command::new("plan"));
+    let questions = options.get_arguments().filter(|option| option.get_help_heading() == Some("Questions"));
+    let names = Vec::from_iter(questions.filter_map(clap::Arg::get_long));
+    let resembles_question = |word: &String| {
+        let typed = word.strip_prefix("--").and_then(|rest| rest.split('=').next());
+        typed.is_some_and(|typed| names.iter().any(|name| strsim::osa_distance(&typed.to_lowercase(), name) <= 2))
+    };
+    arguments.get(1).is_some_and(|command| command == "plan") && arguments.iter().any(resembles_question)
 }
 
 pub fn run(args: Args) -> ExitCode {

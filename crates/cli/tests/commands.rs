@@ -130,6 +130,7 @@ fn a_question_is_answered_in_the_exit_status() {
         ("--restart 9", with(""), 2),
         ("--restart", String::new(), 2),
         ("--helth", String::new(), 2),
+        ("--verbose", String::new(), 1),
         ("missing.txt --health", String::new(), 2),
         ("missing.txt", String::new(), 1),
     ] {
