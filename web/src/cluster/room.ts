@@ -7,6 +7,7 @@ import type { PlannerInput } from '../engine/planner_service';
 import { isImported } from '../model/imported';
 import type { Brought } from '../model/intent';
 import type { Store } from '../model/store';
+import { noStorage } from '../model/tab_storage';
 import { sheet } from '../render/sheet';
 import { clusterWords as words } from '../text/cluster';
 import { partLoading } from '../text/trouble';
@@ -19,32 +20,29 @@ import { Inquiry, type Result } from './inquiry';
 
 export class ClusterRoom {
   readonly #root: ShadowRoot;
-  /** An embed leaves nothing in its host's storage. */
-  readonly #isWholePage: boolean;
   readonly #inquiry = new Inquiry(
     () => this.#draw(),
     (story) => this.#toStage(story, false),
   );
   #store: Store | null = null;
-  #saved: PlannerInput | null;
+  #saved: PlannerInput | null = null;
   /** The story that is opening, which will close this room, is to be shared. */
   #sharesNext = false;
   #drawn: Result | null = null;
 
-  constructor(host: HTMLElement, page: ShadowRoot) {
+  constructor(page: ShadowRoot) {
     const place = page.querySelector('.cluster-room') as HTMLElement;
     this.#root = place.attachShadow({ mode: 'open' });
     this.#root.adoptedStyleSheets = [sheet(style)];
     // The stage's shortcuts do not apply here.
     place.addEventListener('keydown', (event) => event.stopPropagation());
-    this.#isWholePage = host.hasAttribute('fragment') && window === window.top;
-    this.#saved = this.#isWholePage ? saved() : null;
     void loadPlanner();
   }
 
   open(store: Store, brought: Brought | true): void {
     const isFirst = this.#store === null;
     this.#store = store;
+    if (isFirst && this.#mayStore) this.#saved = saved();
     this.#draw();
     if (isFirst && brought !== true && this.#saved !== null) this.#inquiry.set({ past: [this.#saved] });
     if (brought !== true) void this.#inquiry.bring(brought.content);
@@ -66,6 +64,11 @@ export class ClusterRoom {
     this.#sharesNext = share;
     this.#store?.send({ want: 'own-story', text, title: words.name });
   };
+
+  /** An embed leaves nothing in its host's storage. */
+  get #mayStore(): boolean {
+    return this.#store !== null && this.#store.storage !== noStorage;
+  }
 
   #working(): string {
     if (isPlannerLoaded()) return words.working;
@@ -101,7 +104,7 @@ export class ClusterRoom {
       this.#root.querySelector<HTMLElement>('textarea, h2[tabindex]')?.focus();
     if (shown?.question !== this.#drawn?.question) this.#scrollToAnswer();
     this.#drawn = shown;
-    if (this.#isWholePage && result !== null && result.input !== this.#saved) {
+    if (this.#mayStore && result !== null && result.input !== this.#saved) {
       this.#saved = result.input;
       save(result.input);
     }

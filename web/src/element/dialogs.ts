@@ -54,7 +54,7 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
     new LazyDialog<Brought | true>({
       part: 'cluster',
       request: ({ clusterOpen, brought }) => (clusterOpen ? (brought ?? true) : null),
-      load: async () => new (await import('../cluster/room')).ClusterRoom(host, root),
+      load: async () => new (await import('../cluster/room')).ClusterRoom(root),
       intent: (request) => ({
         want: 'your-cluster',
         open: request !== null,
