@@ -6,7 +6,7 @@ use simulation::cluster::Cluster;
 use crate::annotate::{Span, annotate};
 use crate::failure::{Failure, Outcome};
 use crate::host::{Host, SECOND};
-use crate::kafka::Job;
+use crate::kafka::{Job, metadata};
 use crate::printed::{Text, Tool};
 use crate::text::base_name;
 
@@ -188,10 +188,26 @@ impl<'a> Context<'a> {
         self.announce(Effect::Change(Some(named_request(line))))
     }
 
+    /// Fails as a tool does when no broker is up. A story command can read the controller's metadata even then.
+    pub fn require_broker(&self) -> Outcome {
+        metadata::image(self.cluster()).map(drop)
+    }
+
+    /// Announces a read-only tool that needs a broker, and the story command that prints the same.
+    pub fn announce_broker_query(&mut self, tool: Option<Tool>) -> Outcome {
+        self.announce(Effect::Query(tool))?;
+        self.require_broker()
+    }
+
     /// Runs a read-only tool that a story command has too.
     pub fn query(&mut self, tool: Tool) -> Outcome {
         self.announce(Effect::Query(Some(tool.clone())))?;
-        let text = self.host.print(&tool).text();
+        self.print(&tool)
+    }
+
+    /// Prints what this story command prints, or fails with it.
+    pub fn print(&mut self, tool: &Tool) -> Outcome {
+        let text = self.host.print(tool).text();
         self.finish(text)
     }
 

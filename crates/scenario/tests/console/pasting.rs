@@ -113,7 +113,7 @@ fn a_refusal_gives_its_reason_and_changes_nothing() {
         ("kafka-topic --list", "Did you mean kafka-topics?"),
         ("kafka-topics --decsribe", "Did you mean --describe?"),
         ("kafka-topics --zookeeper z:2181 --list", "Use --bootstrap-server."),
-        (r"kafka-topics --list --topic '(.)\1'", "Not modelled: back-references"),
+        ("kafka-topics --list --topic '[a-z&&[^x]]+'", "Not modelled: unions and intersections"),
         ("docker exec k kafka-share-groups.sh --list", "kafka-share-groups is not modelled"),
         ("kcat -C -b localhost -t orders -o beginning", "Not modelled: kcat other than -L"),
         ("docker stop kafka-1", "stop b1"),

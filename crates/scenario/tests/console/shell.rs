@@ -34,6 +34,9 @@ fn command_lines_print_what_a_shell_would() {
             "      1 Leader: 1\n      1 Leader: 2\n      1 Leader: 3\n",
         ),
         (r"printf '%s\n' a a b a > f; uniq f; uniq -d f; uniq -u f", "a\nb\na\na\nb\na\n"),
+        (r"kafka-topics --describe | grep -c 'Leader: \([0-9]\).Replicas: \1'", "3\n"),
+        (r"kafka-topics --describe --topic orders | grep -oP '(?<=Leader: )\d+'", "1\n"),
+        (r"kafka-topics --list --topic '.*(?<!ments)'; kafka-topics --list --topic '.(.)..\1.'", "orders\norders\n"),
         ("echo a1b22 | grep -o '[0-9]*'", "1\n22\n"),
         ("echo ab b | grep -owi B; echo x | grep -q x && echo found", "b\nfound\n"),
     ] {

@@ -78,7 +78,7 @@ impl TopicFilter {
     pub fn select<'a>(&self, names: Vec<&'a str>) -> Outcome<Vec<&'a str>> {
         let (mut matching, mut fuel) = (Vec::new(), Fuel(FILTER_FUEL));
         for name in names {
-            if self.0.prefix(name, &mut fuel)? == Some(name.len()) {
+            if self.0.matches(name, &mut fuel)? {
                 matching.push(name);
             }
         }
@@ -91,7 +91,7 @@ pub fn auto_create(topic: &str, context: &mut Context<'_>) -> Outcome {
     if context.cluster().partition_named(topic, 0).is_some() {
         return Ok(());
     }
-    image(context.cluster())?;
+    context.require_broker()?;
     context.request(&format!("topic {}", quoted(topic)))??;
     let_last_action_spread(context.host).map_err(Failure::refusal)?;
     context.note(&format!("Topic {topic} was created with the defaults, as auto.create.topics.enable does."));

@@ -13,7 +13,7 @@ mod kcat;
 mod leader_election;
 mod line_reader;
 mod log_dirs;
-mod metadata;
+pub(crate) mod metadata;
 mod metadata_quorum;
 mod reassign_partitions;
 mod server;

@@ -67,14 +67,11 @@ pub fn input(paths: &[&str], context: &mut Context<'_>) -> Outcome<String> {
 }
 
 pub fn grep(args: &[String], context: &mut Context<'_>) -> Outcome<String> {
-    const USAGE: &str = "grep [-cioqvwEF] REGEX [FILE]";
-    let args = Arguments::parse(args, "cioqvwEF", "", USAGE)?;
+    const USAGE: &str = "grep [-cioqvwEFP] REGEX [FILE]";
+    let args = Arguments::parse(args, "cioqvwEFP", "", USAGE)?;
     let [source, paths @ ..] = &args.operands[..] else { return Err(Failure::usage(USAGE)) };
-    let syntax = match (args.has('F'), args.has('E')) {
-        (true, _) => Syntax::Fixed,
-        (false, true) => Syntax::Extended,
-        (false, false) => Syntax::Basic,
-    };
+    let syntaxes = [('F', Syntax::Fixed), ('E', Syntax::Extended), ('P', Syntax::Java)];
+    let syntax = syntaxes.iter().find(|(flag, _)| args.has(*flag)).map_or(Syntax::Basic, |(_, syntax)| *syntax);
     let mut pattern = Pattern::new(source, syntax, args.has('i')).map_err(|error| match error {
         PatternError::Invalid => Failure::refusal(format!("This is not a valid regular expression: {source}")),
         PatternError::NotModelled(what) => Failure::not_modelled(what),

@@ -1,0 +1,161 @@
+//! Regular expressions in Java's syntax for the tools, and in POSIX syntax for grep.
+//!
+//! `parse` compiles a pattern to a program, and `search` runs it by backtracking, as Java does. The caller's `Fuel` bounds the time.
+
+mod parse;
+mod search;
+#[cfg(test)]
+mod tests;
+
+use std::ops::Range;
+
+use search::{Goal, Search};
+
+use crate::failure::{Failure, Outcome};
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Syntax {
+    /// Also stands for Perl's, as in `grep -P`.
+    Java,
+    /// `|`, `+`, `?`, parentheses and braces are operators only after a backslash.
+    Basic,
+    /// Also has Java's `(?…)` groups, which POSIX leaves undefined.
+    Extended,
+    /// Plain text.
+    Fixed,
+}
+
+/// Jumps are relative, so that compiled fragments can be copied and joined as they are.
+#[derive(Clone, Copy, Debug)]
+enum Op {
+    /// Consumes one character of the class with this index.
+    Class(usize),
+    /// Goes on at one offset and, if that fails, at the other.
+    Fork {
+        first: isize,
+        second: isize,
+    },
+    Jump(isize),
+    /// Jumps back to repeat a loop, unless its last round began here and so consumed nothing.
+    Repeat {
+        offset: isize,
+        round_start: Slot,
+    },
+    Assert(Assertion),
+    /// Notes the position.
+    Save(Slot),
+    /// A group that began at the position in its first slot ends here. Its other two slots get both positions.
+    Capture(Slot),
+    /// Consumes what that group captured.
+    BackReference {
+        group: Slot,
+        ignores_case: bool,
+    },
+    /// The next `length` operations are a program of their own, which is never backtracked into.
+    Inner {
+        kind: Inner,
+        length: usize,
+    },
+    Match,
+}
+
+/// The index of a position that a search keeps.
+type Slot = usize;
+
+#[derive(Clone, Copy, Debug)]
+enum Inner {
+    LookAhead { must_match: bool },
+    LookBehind { must_match: bool },
+    Atomic,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Assertion {
+    Start,
+    End,
+    WordBoundary(bool),
+    NoWordBefore,
+    NoWordAfter,
+}
+
+#[derive(Debug)]
+struct Class {
+    /// Pairs of first and last character.
+    ranges: Vec<char>,
+    is_negated: bool,
+    ignores_case: bool,
+}
+
+impl Class {
+    fn contains(&self, c: char) -> bool {
+        let has = |c: char| self.ranges.chunks_exact(2).any(|range| (range[0]..=range[1]).contains(&c));
+        let found = has(c) || (self.ignores_case && (has(c.to_ascii_lowercase()) || has(c.to_ascii_uppercase())));
+        found != self.is_negated
+    }
+}
+
+#[derive(Debug)]
+pub struct Pattern {
+    program: Vec<Op>,
+    classes: Vec<Class>,
+    slots: usize,
+    has_back_references: bool,
+    /// POSIX takes the longest match that begins at a position. Java takes the first that it finds.
+    prefers_longest: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum PatternError {
+    Invalid,
+    /// Valid in Java or grep; this names the construct.
+    NotModelled(&'static str),
+}
+
+/// How many operations matching may still do. Back-references and look-around can take exponential time.
+#[derive(Debug)]
+pub struct Fuel(pub usize);
+
+impl Fuel {
+    fn spend(&mut self, amount: usize) -> Outcome {
+        self.0 = self.0.checked_sub(amount).ok_or_else(too_slow)?;
+        Ok(())
+    }
+}
+
+fn too_slow() -> Failure {
+    Failure::refusal("This regular expression takes too long. Use a simpler one.")
+}
+
+impl Pattern {
+    pub fn new(source: &str, syntax: Syntax, ignores_case: bool) -> Result<Pattern, PatternError> {
+        parse::compile(source, syntax, ignores_case)
+    }
+
+    /// As with `grep -w`.
+    pub fn match_whole_words_only(&mut self) {
+        self.program.insert(self.program.len() - 1, Op::Assert(Assertion::NoWordAfter));
+        self.program.insert(0, Op::Assert(Assertion::NoWordBefore));
+    }
+
+    /// Whether the whole text matches.
+    pub fn matches(&self, text: &str, fuel: &mut Fuel) -> Outcome<bool> {
+        Ok(Search::new(self, text, 0, fuel)?.match_at(0, Goal::EndAt(text.len()))?.is_some())
+    }
+
+    /// The length of the longest match at the start of a text.
+    pub fn prefix(&self, text: &str, fuel: &mut Fuel) -> Outcome<Option<usize>> {
+        Ok(Search::new(self, text, 0, fuel)?.match_at(0, Goal::Longest)?.map(|found| found.end))
+    }
+
+    /// The leftmost match that begins at or after `from`.
+    pub fn find(&self, text: &str, from: usize, fuel: &mut Fuel) -> Outcome<Option<Range<usize>>> {
+        let goal = if self.prefers_longest { Goal::Longest } else { Goal::First };
+        let mut search = Search::new(self, text, from, fuel)?;
+        for start in (from..=text.len()).filter(|start| text.is_char_boundary(*start)) {
+            if let Some(found) = search.match_at(start, goal)? {
+                return Ok(Some(found));
+            }
+        }
+        Ok(None)
+    }
+}
