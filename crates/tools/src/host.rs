@@ -3,6 +3,7 @@
 use simulation::cluster::Cluster;
 use simulation::history::{History, Position};
 
+use crate::kafka::metadata;
 use crate::printed::{Printout, Tool};
 
 /// Model time is in µs.
@@ -36,7 +37,7 @@ pub trait Host {
     }
 
     fn topic_names(&self) -> Vec<String> {
-        self.cluster().metadata().iter().flat_map(|image| image.topic_ids.keys()).map(|name| name.to_string()).collect()
+        metadata::topic_names(self.cluster()).into_iter().map(String::from).collect()
     }
 
     fn partition_count(&self, topic: &str) -> usize {

@@ -2,7 +2,7 @@
 
 use replication::base::id::BrokerId;
 
-use crate::context::{Context, Effect};
+use crate::context::Context;
 use crate::failure::{Failure, Outcome, parse_int};
 use crate::options::{BOOTSTRAP_SERVER, COMMAND_CONFIG, HELP, KafkaTool, Options, VERSION, flag, switch};
 use crate::printed::log_dirs;
@@ -30,8 +30,7 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
         |flag| Vec::from_iter(options.get(flag).unwrap_or_default().split(',').filter(|item| !item.is_empty()));
     let wanted =
         listed("broker-list").into_iter().map(|id| parse_int(id).map(BrokerId)).collect::<Outcome<Vec<_>>>()?;
-    context.announce(Effect::Query(None))?;
-    super::metadata::image(context.cluster())?;
+    context.announce_broker_query(None)?;
     let mut brokers = log_dirs::brokers(context.cluster());
     let missing = Vec::from_iter(wanted.iter().copied().filter(|id| !brokers.contains(id)));
     if !missing.is_empty() {

@@ -79,9 +79,8 @@ fn run(options: &mut Options<'_>, context: &mut Context<'_>) -> Outcome {
     }
     match action {
         "list" => {
-            context.announce(Effect::Query(Some(Tool::ReassignmentList)))?;
-            super::metadata::image(context.cluster())?;
-            context.query(Tool::ReassignmentList)
+            context.announce_broker_query(Some(Tool::ReassignmentList))?;
+            context.print(&Tool::ReassignmentList)
         }
         "generate" => generate(options, context),
         "execute" => execute(&read_plan(options, context)?, options, context),

@@ -109,7 +109,7 @@ fn check_flags(action: &'static str, options: &Options<'_>) -> Outcome {
 }
 
 fn matching(filter: &TopicFilter, options: &Options<'_>, context: &Context<'_>) -> Outcome<Vec<String>> {
-    metadata::image(context.cluster())?;
+    context.require_broker()?;
     let mut names = filter.select(metadata::topic_names(context.cluster()))?;
     names.retain(|name| !(options.has("exclude-internal") && topics::is_internal(name)));
     Ok(names.into_iter().map(String::from).collect())
