@@ -1,5 +1,11 @@
 // The custom element. Until it scrolls into view it loads nothing but this file, and shows its fallback content.
 
+import {
+  mainScriptRuns,
+  requestEngine,
+  requestEngineAfterMainScript,
+  startedDownloads,
+} from '../engine/early_download';
 import { stored } from '../engine/stored';
 import type { Intent } from '../model/intent';
 import type { Mounted } from './mounted';
@@ -15,6 +21,9 @@ const Base = globalThis.HTMLElement ?? (class {} as typeof HTMLElement);
 
 /** Our own page opens in free play, unless its address asks for something. Any other element waits at the first story. */
 const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not([story],[at],[controls])');
+
+/** The usual marks of an element with a story of its own, whose first picture needs the engine. */
+const OWN_STORY = '[src], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 export class HighwaterPlayground extends Base {
   static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link'];
@@ -147,6 +156,8 @@ export class HighwaterPlayground extends Base {
     const story = opensFreePlay(this) ? 'free_play' : this.getAttribute('story') || stored.first;
     const isOwn = this.matches('[src], :has(pre, script)');
     const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };
+    if (this.link === null && this.matches(OWN_STORY)) requestEngine();
+    else if (this.controls !== 'minimal') requestEngineAfterMainScript();
     this.#notice?.remove();
     const slow = setTimeout(() => this.#say('status', 'Loading the playground …'), SLOW_MS);
     const main = await import('./mounted').catch(() => null);
@@ -154,7 +165,8 @@ export class HighwaterPlayground extends Base {
     this.#notice?.remove();
     if (!this.#wanted || !this.isConnected || this.#mounted !== null) return;
     if (main === null) return this.#fail();
-    this.#mounted = main.mount(this, { stored, opensFreePlay }, coming);
+    mainScriptRuns();
+    this.#mounted = main.mount(this, { stored, startedDownloads, opensFreePlay }, coming);
     for (const intent of this.#early.splice(0)) this.#mounted.send(intent);
   }
 

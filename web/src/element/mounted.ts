@@ -1,7 +1,8 @@
 // An element that somebody looks at: its shadow root, store, stage, and the way from one to the other.
 
 import { html, render } from 'lit/html.js';
-import { inTime } from '../engine/download';
+import { inTime, takeOverDownloads } from '../engine/download';
+import type { StartedDownload } from '../engine/early_download';
 import type { EngineHost } from '../engine/engine';
 import type { Stored } from '../engine/stored';
 import { FREE_PLAY, FREE_PLAY_REEL } from '../model/free_play';
@@ -37,10 +38,12 @@ import { Written } from './written';
 /** What the element has already, and this script therefore does not import. */
 export interface Handed {
   stored: Stored;
+  startedDownloads: Map<string, StartedDownload>;
   opensFreePlay(host: HTMLElement): boolean;
 }
 
 export function mount(host: LinkedElement, handed: Handed, coming: Coming | null): Mounted {
+  takeOverDownloads(handed.startedDownloads);
   return new Mounted(host, handed, coming);
 }
 

@@ -1,5 +1,7 @@
 // A download that makes no progress counts as failed, so that the page can offer another try. Browsers wait for minutes.
 
+import type { StartedDownload } from './early_download';
+
 /** How long (ms) a script, a response's headers or the next piece of its body may take. */
 export const STALL_MS = 20_000;
 
@@ -11,15 +13,24 @@ export function inTime<T>(what: string, promise: Promise<T>, ms = STALL_MS): Pro
   });
 }
 
+let started = new Map<string, StartedDownload>();
+
+/** Each of these requests is used once, in place of a new one for its address. */
+export function takeOverDownloads(byAddress: typeof started): void {
+  started = byAddress;
+}
+
 /** The body of a large file. It may take any time as long as bytes keep arriving. */
 export async function download(address: string | URL): Promise<ReadableStream<Uint8Array>> {
-  const request = new AbortController();
+  const early = started.get(String(address));
+  started.delete(String(address));
+  const request = early?.request ?? new AbortController();
   const watched = <T>(step: Promise<T>) =>
     inTime(String(address), step).catch((error: unknown) => {
       request.abort();
       throw error;
     });
-  const { ok, status, headers, body } = await watched(fetch(address, { signal: request.signal }));
+  const { ok, status, headers, body } = await watched(early?.response ?? fetch(address, { signal: request.signal }));
   if (!ok || body === null) throw new Error(`status ${status} for ${address}`);
   // Some servers answer a request for a missing file with their start page.
   if (headers.get('content-type')?.startsWith('text/html')) throw new Error(`a web page in place of ${address}`);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
-import { engineThere, openPage, openSite } from './site.mjs';
+import { engineThere, openEmbed, openPage, openSite } from './site.mjs';
 
 const site = await openSite();
 after(() => site.close());
@@ -29,3 +29,16 @@ for (const { name, answer, fetched } of [
     await page.close();
   });
 }
+
+test('an element with a story of its own requests the engine once, without waiting for the main script', async () => {
+  const { page } = await openEmbed(site, '');
+  const packedRequested = page.waitForRequest('**/*.xz');
+  let requests = 0;
+  page.on('request', (request) => (requests += Number(request.url().includes('playground.wasm'))));
+  await page.route('**/*.mounted.js', (route) => packedRequested.then(() => route.continue()));
+  const element = '<highwater-playground><script type="text/x-highwater">cluster brokers=1</script>';
+  await page.evaluate((html) => (document.body.innerHTML = html), element);
+  await engineThere(page);
+  assert.equal(requests, 1);
+  await page.close();
+});
