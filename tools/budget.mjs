@@ -12,7 +12,19 @@ import { setup } from './setup.mjs';
 
 /** @typedef {{ folder: string, isOurs: boolean, allSizes: boolean }} Build A checkout in which `npm run build` has run. */
 
-const sections = ['bytes', 'step', 'engine', 'cli', 'start', 'actions', 'frames', 'opening', 'planner', 'memory'];
+const sections = [
+  'bytes',
+  'step',
+  'engine',
+  'cli',
+  'start',
+  'actions',
+  'frames',
+  'idle',
+  'opening',
+  'planner',
+  'memory',
+];
 /** These come out the same every time, so one round is enough. */
 const repeatable = ['bytes', 'memory'];
 
