@@ -63,6 +63,20 @@ export function hurry({ producers, partitions }: Board): number {
   return isQueued && !partitions.some(({ underMinIsr }) => underMinIsr) ? 6 : 1;
 }
 
+/** While only idle fetches travel: about 20 frames a second. */
+const REST_WITH_FETCHES_MS = 35;
+/** While only the rings of parked requests move: about 12 frames a second. */
+const REST_WITH_RINGS_MS = 68;
+
+/**
+ * How long (ms) the page may rest before the next frame. Free play never ends, and most of its time only routine is on the stage:
+ * small dots and slow rings, which need few frames.
+ */
+export function restBetweenFrames({ messages, producers }: Board): number {
+  if (messages.some(({ idle }) => !idle) || producers.some(({ waiting }) => waiting > 0)) return 0;
+  return messages.some(({ kind }) => kind.startsWith('fetch')) ? REST_WITH_FETCHES_MS : REST_WITH_RINGS_MS;
+}
+
 /** After these commands a follower may fall behind, although no connection is broken. */
 const DELAYS = ['slow', 'slow-disk', 'hold-replica'];
 

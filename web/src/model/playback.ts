@@ -65,19 +65,35 @@ export class Playback {
 export class Frames {
   readonly #work: (now: number) => void;
   #asked: number | null = null;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+  /** The time of the last frame, and how long after the one before it came (ms). */
+  #last = 0;
+  #interval = 0;
 
   constructor(work: (now: number) => void) {
     this.#work = work;
   }
 
-  ask(): void {
+  /**
+   * Lets `rest` ms pass first, unless frames come slowly anyway or their clock stands still. A request without a rest ends the
+   * one under way.
+   */
+  ask(rest = 0): void {
+    clearTimeout(this.#timer);
+    if (rest > 0 && this.#interval > 0 && this.#interval < LONGEST_FRAME) {
+      this.#timer = setTimeout(() => this.ask(), rest);
+      return;
+    }
     this.#asked ??= requestAnimationFrame((now) => {
       this.#asked = null;
+      this.#interval = now - this.#last;
+      this.#last = now;
       this.#work(now);
     });
   }
 
   cancel(): void {
+    clearTimeout(this.#timer);
     if (this.#asked !== null) cancelAnimationFrame(this.#asked);
     this.#asked = null;
   }

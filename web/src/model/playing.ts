@@ -3,7 +3,7 @@
 import type { Mark } from '../engine/view';
 import { playOnSteadily, playTo, searchOn, stoppedAt } from './beyond';
 import { type Leg, type Place, placeAt, wallOf } from './course';
-import { horizon, hurry } from './free_play';
+import { horizon, hurry, restBetweenFrames } from './free_play';
 import { eventSpeeds, glide, type Pace, ROUTINE, routineCourse, steadyRates } from './pacing';
 import { type Direction, Frames, Playback } from './playback';
 import { momentBeside, nextStop, stopBefore } from './playback_plan';
@@ -35,6 +35,8 @@ export class Playing {
   /** Play was pressed after the last moment: if nothing more happens, the routine is shown instead of stopping again. */
   #mustMove = false;
   #showsRoutine = false;
+  /** The next frame only paints what the user has just done; computing what follows would delay that picture. */
+  #paintsFirst = false;
 
   /** Playback pauses for a suggestion that would pass too quickly: the first time, and when the page has invited it. */
   waitsForReader = true;
@@ -65,6 +67,7 @@ export class Playing {
     this.#presenter.set({ playing: direction, stopped: null, touched: true });
     if (isAtEnd) {
       this.#playback.stop();
+      this.#paintsFirst = true;
       this.#beyond();
       return;
     }
@@ -180,8 +183,11 @@ export class Playing {
   }
 
   #frame(now: number): void {
+    const paintsFirst = this.#paintsFirst;
+    this.#paintsFirst = false;
     if (this.#searching) {
-      this.#goOn();
+      if (paintsFirst) this.#frames.ask();
+      else this.#goOn();
       return;
     }
     const { pace, shown, reducedMotion } = this.#presenter.state;
@@ -205,7 +211,7 @@ export class Playing {
     if (playing === 'forwards' && this.waitsForReader && after?.suggestion?.pauses && !shown?.suggestion?.pauses) {
       this.waitsForReader = false;
       this.pause();
-    } else if (!ended) this.#frames.ask();
+    } else if (!ended) this.#frames.ask(after?.live && pace.kind === 'event' ? restBetweenFrames(after.board) : 0);
     else this.#arrived();
   }
 
