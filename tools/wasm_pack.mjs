@@ -13,7 +13,5 @@ await script(() => {
   const PATH = [wasmTools, ...drivers, process.env.PATH].join(delimiter);
   must('wasm-pack', ['test', '--headless', ...process.argv.slice(2), '--mode', 'no-install', 'crates/bindings'], {
     PATH,
-    // The tests run for seconds, and optimising the engine for them would take a minute.
-    CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS: '-Copt-level=0',
   });
 });
