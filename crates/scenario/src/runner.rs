@@ -19,6 +19,7 @@ pub mod txn;
 mod waiting;
 
 use std::collections::VecDeque;
+use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
 use simulation::act::{Act, Operation};
@@ -62,7 +63,7 @@ pub struct Caption {
 /// A line that was carried out.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Done {
-    pub line: Line,
+    pub line: Arc<Line>,
     pub from: Mark,
     pub to: Mark,
     /// Done by a person, not by the story.
@@ -123,12 +124,16 @@ impl Runner {
 
     /// Carries out one line.
     pub fn line(&mut self, line: &Line, by_hand: bool) -> Outcome {
-        self.start_line(line.clone(), by_hand)?;
+        self.shared_line(Arc::new(line.clone()), by_hand)
+    }
+
+    fn shared_line(&mut self, line: Arc<Line>, by_hand: bool) -> Outcome {
+        self.start_line(line, by_hand)?;
         self.resume(u64::MAX).map(drop)
     }
 
     /// Carries out a line up to where it has to wait. `resume` does the rest.
-    pub(crate) fn start_line(&mut self, line: Line, by_hand: bool) -> Outcome {
+    pub(crate) fn start_line(&mut self, line: Arc<Line>, by_hand: bool) -> Outcome {
         let from = self.mark();
         let printed = self.command(&line).inspect_err(|_| self.tasks.clear())?;
         self.current = Some(Done { line, from, to: from, by_hand, printed });
@@ -201,7 +206,7 @@ pub fn run_to_first_error(story: &Story, effort: Effort) -> (Runner, Result<(), 
     runner.effort = effort;
     let outcome = story.lines.iter().try_for_each(|line| {
         let from = runner.mark();
-        runner.line(line, false).inspect_err(|_| {
+        runner.shared_line(line.clone(), false).inspect_err(|_| {
             runner.done.push(Done { line: line.clone(), from, to: runner.mark(), by_hand: false, printed: None });
         })
     });

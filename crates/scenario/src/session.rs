@@ -114,7 +114,7 @@ impl Session {
                 return Err(StoryError::new(Code::UnknownCommand, (1, 1), "\"\"", "expected a story line"));
             };
             Session::may_be_done_by_hand(&line)?;
-            lines.push(line);
+            lines.push(Arc::new(line));
         }
         Ok(Opening::of_lines(next, lines, true))
     }
@@ -210,7 +210,7 @@ impl Session {
             let line = line(1, &text, &mut self.declared).ok().flatten().expect("it was just written");
             let from = self.runner.done.last().map_or(Mark { position: 0, time: 0 }, |done| done.to);
             let (to, by_hand, printed) = (self.runner.mark(), true, None);
-            self.runner.done.push(Done { line, from, to, by_hand, printed });
+            self.runner.done.push(Done { line: Arc::new(line), from, to, by_hand, printed });
         }
     }
 }
@@ -218,8 +218,8 @@ impl Session {
 /// What lines have declared, all together.
 fn declared(done: &[Done]) -> Declared {
     let mut declared = Declared::default();
-    for Done { line: Line { text, .. }, .. } in done {
-        line(1, text, &mut declared).expect("it was read before");
+    for done in done {
+        line(1, &done.line.text, &mut declared).expect("it was read before");
     }
     declared
 }

@@ -1,5 +1,7 @@
 //! A story as a text: its lines, what its head says, and the output recorded after `---`.
 
+use std::sync::Arc;
+
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
@@ -10,7 +12,8 @@ use crate::language::{limits, line};
 /// A parsed story. Its expectations are checked only when it runs.
 #[derive(Clone, PartialEq, Debug)]
 pub struct Story {
-    pub lines: Vec<Line>,
+    /// Shared with the runs of the story and their clones.
+    pub lines: Vec<Arc<Line>>,
     /// The first comment line.
     pub summary: String,
     /// What its lines declare, all together.
@@ -34,7 +37,7 @@ impl Story {
                 let expected = format!("a story has at most {} lines", limits::LINES);
                 return Err(StoryError::new(Code::TextTooLong, (number, 1), "another line", expected));
             }
-            lines.extend(line(number, text, &mut declared)?);
+            lines.extend(line(number, text, &mut declared)?.map(Arc::new));
         }
         if declared.cluster.is_none() {
             let expected = "a story begins with a line such as cluster brokers=3";

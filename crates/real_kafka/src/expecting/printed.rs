@@ -42,7 +42,7 @@ fn quoted(lines: &[String]) -> String {
 
 /// The line whose tool printed last before an expectation. For `print NAME` that is the line which sent the request.
 fn printing_line<'a>(story: &'a Story, expectation: &StoryLine) -> Option<&'a StoryLine> {
-    let mut earlier = story.lines.iter().rev().filter(|line| line.at < expectation.at);
+    let mut earlier = story.lines.iter().rev().map(|line| &**line).filter(|line| line.at < expectation.at);
     let last = earlier.find(|line| match &line.command {
         Command::Group(command) => command.command_line().is_some(),
         command => line.tool.is_some() || matches!(command, Command::Print(_)),

@@ -99,6 +99,6 @@ impl Session {
             return Ok(());
         };
         Session::may_be_done_by_hand(&line)?;
-        self.runner.start_line(line, true)
+        self.runner.start_line(line.into(), true)
     }
 }

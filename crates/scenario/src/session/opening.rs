@@ -4,6 +4,7 @@
 //! New lines in an open session are played the same way.
 
 use std::iter::Enumerate;
+use std::sync::Arc;
 use std::vec::IntoIter;
 
 use super::Session;
@@ -22,7 +23,7 @@ const LINE_COST: u64 = 50;
 #[derive(Debug)]
 pub struct Opening {
     session: Session,
-    story: IntoIter<Line>,
+    story: IntoIter<Arc<Line>>,
     /// The lines of `story` are a new act of the user.
     is_act: bool,
     /// The model time at the start, in µs.
@@ -61,7 +62,7 @@ impl Opening {
         })
     }
 
-    pub(super) fn of_lines(session: Session, lines: Vec<Line>, is_act: bool) -> Opening {
+    pub(super) fn of_lines(session: Session, lines: Vec<Arc<Line>>, is_act: bool) -> Opening {
         let start_time = session.runner.mark().time;
         let planned_time = lines.iter().fold(0u64, |planned, line| match line.command {
             Command::Run(time) => planned.saturating_add(time),

@@ -9,7 +9,7 @@ const WORLD: &str = "cluster brokers=3\ntopic orders replication-factor=3\nprodu
 
 fn commands(text: &str) -> Vec<Command> {
     let story = Story::parse(text).unwrap_or_else(|error| panic!("{error} in\n{text}"));
-    story.lines.into_iter().map(|line| line.command).collect()
+    story.lines.iter().map(|line| line.command.clone()).collect()
 }
 
 fn each_line(text: &str, change: impl Fn(&str) -> String) -> String {

@@ -118,7 +118,7 @@ fn story_commands_with_the_name_of_a_tool_keep_their_meaning() {
 
 #[test]
 fn the_lab_gets_the_story_command_that_does_the_same() {
-    let last = |line: &str| story(line).lines.pop().map(|line| (line.command, line.lab)).unwrap();
+    let last = |line: &str| story(line).lines.pop().map(|line| (line.command.clone(), line.lab)).unwrap();
     for (tool, plain) in [
         (
             "kafka-topics --describe --topic orders --unavailable-partitions",

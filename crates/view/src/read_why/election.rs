@@ -186,8 +186,7 @@ impl Asking<'_> {
         // As long as heartbeats come it leads on, and the end of its session moves with each.
         if let [.., last] = &chain[..]
             && matches!(last.because, Because::NextHeartbeat { .. } | Because::OnItsWay { .. })
-            && let Some(Because::BrokerIsUnfenced { session_ends_in, .. }) =
-                chain.first().map(|first| first.because.clone())
+            && let Because::BrokerIsUnfenced { session_ends_in, .. } = chain[0].because
         {
             chain = one(Because::LeadsUntil { broker: leader.0, session_ends_in });
         }
