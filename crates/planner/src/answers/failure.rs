@@ -46,14 +46,16 @@ impl Planner {
         if impact.lost.iter().any(|index| killed.cluster().partition(*index).leader().is_none()) {
             answer.add_sentence("If only the process died, its records are all there; if the machine did, those not yet flushed are gone when it starts.");
         }
-        let hosted = cluster.hosted_by(brokers);
+        // The steps bring back the whole rack, with any broker of it that was down before.
+        let members = self.members(target);
+        let hosted = cluster.hosted_by(&members);
         let plan = killed.then(|plan| {
             if plan.cluster().has_controller() && !impact.is_harmless() {
                 // With no broker left, there is nobody to ask.
                 plan.run(Action::Check(Check::Outages)).ok();
             }
             plan.recover(&hosted)?;
-            plan.start(brokers)
+            plan.start(&members)
         });
         Ok(Draft::with_plan(answer, plan.ok()))
     }

@@ -12,8 +12,8 @@ use crate::follow::Operator;
 use crate::random::{Dice, Omissions, RandomCluster};
 use crate::{planner, setup, what_if};
 
-/// Unknown racks, an unknown ISR, and outages of combined nodes, which the first seeds do not reach.
-const RARE_SEEDS: [u64; 10] = [197, 517, 558, 610, 843, 1082, 1124, 1256, 1442, 1730];
+/// Unknown racks, an unknown ISR, outages of combined nodes and racks that are partly down, which the first seeds do not reach.
+const RARE_SEEDS: [u64; 12] = [197, 517, 555, 558, 610, 675, 843, 1082, 1124, 1256, 1442, 1730];
 const LACKS: [&str; 3] = ["This cluster has no", "The text names no controllers.", "The text has no reassignment."];
 
 #[allow(clippy::disallowed_methods, reason = "only the number of seeds depends on it")]
