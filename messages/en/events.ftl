@@ -4,7 +4,95 @@
 
 ## Acts
 
-event-acted = Done: { $line }
+event-tool-run = An operator ran { $program }.
+event-actors = { CAPITALIZE(AND($nodes)) }
+# $command is the name of a story command, $name what it acts on, and $value its main argument.
+event-acted = { $command ->
+    [crash] { event-actors } crashed.
+    [stop] { event-actors } got SIGTERM, which begins a controlled shutdown.
+    [close] { event-actors } called close().
+    [start] { event-actors } started.
+    [roll] A restart of { AND($nodes) } began.
+    [pause] { event-actors } paused.
+    [resume] { event-actors } resumed.
+    [power-loss] { event-actors } lost power, and everything that was not flushed.
+    [lose-disk] The disk of { AND($nodes) } was wiped.
+    [slow-disk] { $value ->
+        [0] The disk of { AND($nodes) } is no longer slowed.
+       *[other] Each append of { AND($nodes) } now takes { DURATION($value) } longer.
+    }
+    [retention] Retention ran on { AND($nodes) } for the records of { $name } below offset { $value }.
+    [hold-replica] { event-actors } stopped fetching { narration-followed }.
+    [release-replica] { event-actors } may fetch { narration-followed } again.
+    [add-broker] { event-actors } was added to the cluster.
+    [add-controller] { event-actors } was added as an observer.
+    [alias] The story gave { AND($nodes) } an alias.
+    [isolate] The network between { AND($nodes) } and the other brokers and controllers was cut.
+    [cut] The network was cut { $link }.
+    [heal] The network was healed { $link }.
+    [slow] { $value ->
+        [0] Messages { $link } are no longer slowed.
+       *[other] Messages { $link } now take { DURATION($value) } longer.
+    }
+    [hold] Messages { $link } are held.
+    [release] Held messages { $link } were released.
+    [step] { $value ->
+        [1] One held message { $link } was let through.
+       *[other] Up to { $value } held messages { $link } were let through.
+    }
+    [lose] The next message { $link } will be lost.
+    [reset] The connections { $link } were reset.
+    [producer] The producer { AND($nodes) } was added.
+    [console-producer] The console producer { AND($nodes) } was added.
+    [consumer] The consumer { AND($nodes) } was added.
+    [rate] { $value ->
+        [none] { $nodes } paused its sending.
+       *[other] { $nodes } now sends a record every { DURATION($value) }.
+    }
+    [consume] { $nodes } was assigned { $name }.
+    [commit] { $nodes } was asked to commit its offset.
+    [subscribe] { $nodes } subscribed to { AND($name) }.
+    [unsubscribe] { $nodes } unsubscribed.
+    [stop-polling] { $nodes } stopped calling poll().
+    [resume-polling] { $nodes } calls poll() again.
+    [request] A single request about { $name } was sent to { AND($nodes) }.
+    [transaction-init] { $nodes } called initTransactions().
+    [transaction-begin] { $nodes } called beginTransaction().
+    [transaction-commit] { $nodes } called commitTransaction().
+    [transaction-abort] { $nodes } called abortTransaction().
+    [transaction-offsets] { $nodes } called sendOffsetsToTransaction().
+    [transaction-copy] { $nodes } began to copy a consumer's records in a transaction.
+    [kafka-transactions-abort] An operator asked to abort a hanging transaction.
+    [kafka-transactions-force-terminate] An operator asked to terminate a transaction.
+    [groups-reset-offsets] An operator asked to reset the offsets of group { $name }.
+    [groups-delete] An operator asked to delete group { $name }.
+    [topic] An operator asked to create topic { $name }.
+    [create-partitions] An operator asked for { $value } partitions of { $name }.
+    [delete-topic] An operator asked to delete topic { $name }.
+    [elect] { event-election-asked }
+    [elect-each] { event-election-asked }
+    [reassign] An operator asked to move { $name } to the replicas { $value }.
+    [reassign-plan] An operator asked to move { AND($name) }.
+    [reassign-cancel] An operator asked to cancel the move of { AND($name) }.
+    [unregister] An operator asked to unregister { AND($nodes) }.
+    [add-voter] An operator asked to add { AND($nodes) } to the voters.
+    [remove-voter] An operator asked to remove { AND($nodes) } from the voters.
+    [config-topic] An operator asked to set { AND($value) } for { $name }.
+    [config-cluster] An operator asked to set { AND($value) } for the whole cluster.
+    [config-process] { event-configured }
+    [config-producer] { event-configured }
+    [config-consumer] { event-configured }
+    [rule] { $value ->
+        [true] The rule { $name } was switched on.
+       *[false] The rule { $name } was switched off.
+    }
+   *[other] The story ran its command “{ $command }”.
+}
+event-configured = An operator set { AND($value) } for { AND($nodes) }.
+event-election-asked = { $value ->
+    [true] An operator asked for an unclean election.
+   *[false] An operator asked for a preferred-leader election.
+}
 event-given = { COUNT($keys) ->
     [0] { $producer } was given { n-records } for { $topic }.
     [1] { $records ->
@@ -142,7 +230,7 @@ event-process-crashed = { CAPITALIZE(NODE($node)) } crashed. Nobody else knows y
 event-process-stopped = { CAPITALIZE(NODE($node)) } stopped.
 event-process-paused = { CAPITALIZE(NODE($node)) } paused, as in a long garbage collection. It keeps its state and handles no messages.
 event-process-resumed = { CAPITALIZE(NODE($node)) } resumed. It reads what is waiting in its sockets before its overdue timers fire.
-event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. What was on its way waits.
+event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages wait until it is healed or closed.
 event-link-healed = The connection from { NODE($from) } to { NODE($to) } was healed.
 event-link-held = Messages from { NODE($from) } to { NODE($to) } are held on their way.
 event-link-slowed = Messages from { NODE($from) } to { NODE($to) } now take { DURATION($latency) } longer.

@@ -346,7 +346,10 @@ why-does-not-lead = { $leader ->
        *[false] Broker { $broker } did not lead { $partition }. As far as it knew, broker { $leader } did, in epoch { $epoch }.
     }
 }
-why-spoke-of-epoch = { CAPITALIZE(NODE($node)) } sent epoch { $epoch } of { $partition }; broker { $broker } was in epoch { $broker_epoch }.
+why-spoke-of-epoch = { CAPITALIZE(NODE($node)) } sent epoch { $epoch } of { $partition }; broker { $broker } was in epoch { $broker_epoch }.{ $caught_up ->
+    [true] { " " }{ CAPITALIZE(NODE($node)) } learnt of that epoch only after it had sent the request.
+   *[false] { "" }
+}
 why-high-watermark-too-late = It was written at offset { $offset }, and the high watermark of { $partition }, { $high_watermark },
     did not get past it in time. It stays written and may still be committed.
 why-batch = The batch had sequence number { $sequence } in epoch { $epoch } of producer { $producer_id }

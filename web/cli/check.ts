@@ -161,7 +161,7 @@ class Checker {
 
 /** Without the place in the story, because the place in the file is reported. Restarts the engine after a panic. */
 function messageOf(error: unknown): string {
-  if (isStoryError(error)) return error.message.replace(/^line \d+, column \d+: /, '');
+  if (isStoryError(error)) return error.reason;
   if (!(error instanceof WebAssembly.RuntimeError)) return error instanceof Error ? error.message : String(error);
   restartEngine();
   return 'the engine crashed while running this story; this is a bug in Highwater';

@@ -57,7 +57,7 @@ impl Shell {
 
     #[must_use]
     pub fn annotate(&self, output: &str) -> JsValue {
-        out(&view::printed::spans(output))
+        out(&explain::console::spans(output))
     }
 
     /// Pairs of name and content.

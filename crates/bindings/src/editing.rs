@@ -1,4 +1,4 @@
-//! Completion and renaming in a story's text.
+//! Completion, highlighting and renaming in a story's text.
 
 use view::editing;
 use wasm_bindgen::JsValue;
@@ -11,6 +11,19 @@ use crate::out;
 #[must_use]
 pub fn complete(text: &str) -> JsValue {
     out(&editing::complete(text))
+}
+
+/// The styled pieces of each line. `errors` has a line and a column for each error to mark.
+#[wasm_bindgen]
+#[must_use]
+pub fn highlight(text: &str, errors: &[u32]) -> JsValue {
+    out(&editing::highlight(text, &Vec::from_iter(errors.chunks_exact(2).map(|at| (at[0], at[1])))))
+}
+
+#[wasm_bindgen(js_name = isImported)]
+#[must_use]
+pub fn is_imported(text: &str) -> bool {
+    editing::is_imported(text)
 }
 
 #[wasm_bindgen(js_name = storySummary)]

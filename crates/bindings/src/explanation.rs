@@ -14,13 +14,16 @@ impl Session {
         out(&explain::event::log(&self.showing.happened(whole(position), count as usize)))
     }
 
-    #[wasm_bindgen(js_name = exportEvents)]
-    pub fn export_events(&mut self, from: f64, to: f64, limit: u32) -> JsValue {
-        let limit = limit as usize;
-        out(&explain::export::events(
-            &self.showing.happened_between(whole(from), whole(to), limit.saturating_add(1)),
-            limit,
-        ))
+    /// The lines of the text export. Empty if nothing happened.
+    #[wasm_bindgen(js_name = exportText)]
+    pub fn export_text(&mut self, from: f64, to: f64) -> JsValue {
+        out(&explain::export::text(&mut self.showing, whole(from), whole(to)))
+    }
+
+    /// The statements of a Mermaid sequence diagram. Empty if nothing happened.
+    #[wasm_bindgen(js_name = exportDiagram)]
+    pub fn export_diagram(&mut self, from: f64, to: f64, routine: bool) -> JsValue {
+        out(&explain::export::diagram(&mut self.showing, whole(from), whole(to), routine))
     }
 
     /// `why`, as messages. Null if the question is malformed.

@@ -190,7 +190,7 @@ impl Session {
     pub fn print(&mut self, line: &str, in_full: Option<bool>) -> Result<JsValue, JsValue> {
         let printed = if in_full == Some(true) { self.showing.print_in_full(line) } else { self.showing.print(line) };
         match printed {
-            Ok(printed) => Ok(out(&printed)),
+            Ok(printed) => Ok(out(&Vec::from_iter(printed.into_iter().map(explain::console::explain)))),
             Err(mistake) => Err(out(&mistake)),
         }
     }

@@ -22,8 +22,10 @@ const FORMAT: &[&str] = english!["format"];
 const SENTENCES: &[&str] = english![
     "acts",
     "common",
+    "console",
     "errors",
     "events",
+    "exports",
     "inspector",
     "ledger",
     "metrics",

@@ -1,5 +1,7 @@
 //! The event log: one message per event, or per run of events that one sentence can tell.
 
+mod act;
+
 use serde::Serialize;
 use simulation::observe::field::{Fields, Value};
 use view::event::{Event, Given, Happened, Learnt, OutOfSyncView};
@@ -27,8 +29,19 @@ pub struct LogLine {
 
 /// One response to several followers is one line, and so are records given to a producer at once.
 pub fn log(events: &[Happened]) -> Vec<LogLine> {
-    let runs = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event));
-    runs.map(line).collect()
+    let mut runs = events.chunk_by(|a, b| a.time == b.time && share_a_line(&a.event, &b.event)).peekable();
+    let mut lines = Vec::new();
+    while let Some(run) = runs.next() {
+        if runs.peek().is_none_or(|next| !is_repeated_by(&run[0], &next[0])) {
+            lines.push(line(run));
+        }
+    }
+    lines
+}
+
+/// Whether `next` says all that an act's own line would: "Broker 1 crashed".
+pub(crate) fn is_repeated_by(event: &Happened, next: &Happened) -> bool {
+    matches!(&event.event, Event::Acted { parsed, .. } if event.position == next.position && act::has_own_event(parsed))
 }
 
 fn share_a_line(a: &Event, b: &Event) -> bool {
@@ -66,7 +79,7 @@ pub fn message(event: &Event) -> Message {
 fn describe(event: &Event, merged: &[Happened]) -> Message {
     match event {
         Event::Acted { given: Some(given), .. } => records_given(given, merged),
-        Event::Acted { line, .. } => message!("event-acted", line),
+        Event::Acted { parsed, processes, .. } => act::describe(parsed, processes),
         Event::ProduceSent { producer, to, partition, records, acks } => {
             message!("event-produce-sent", producer, to, partition, records, acks)
         }

@@ -1,59 +1,217 @@
-//! The events of an interval, for the text export and for the notes of a sequence diagram.
+//! An interval of a run as text and as a Mermaid sequence diagram. The caller formats and escapes the messages.
 
 use serde::Serialize;
+use view::board::{MessageKind, MessageView};
 use view::event::{Event, Happened};
+use view::seen::Seen;
+use view::session_view::SessionView;
+use view::travelled::Travelled;
 
-use crate::event::{self, LogLine};
-use crate::{Message, Subject};
+use crate::event::{self, LogLine, is_repeated_by};
+use crate::{Arg, Message, ToArg};
 
+/// The limit for events and for messages. A larger diagram is unreadable.
+const LIMIT: usize = 300;
+
+/// A statement of a diagram, such as `n0->>n1: `, and the text that completes it.
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[cfg_attr(test, derive(ts_rs::TS))]
-pub struct ExportedEvents {
-    pub lines: Vec<LogLine>,
-    pub notes: Vec<Note>,
-    /// The interval has more events than the limit.
-    pub truncated: bool,
+pub struct DiagramLine {
+    pub statement: String,
+    pub text: Message,
+    /// The text is a sentence, and should be wrapped.
+    pub wraps: bool,
 }
 
-/// An event that no arrow of a sequence diagram shows.
-#[derive(Serialize, Clone, PartialEq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct Note {
-    pub position: u64,
-    pub time: i64,
-    pub message: Message,
-    pub partition: Option<String>,
-    /// Where it happened: at one process or between two. Empty for an act, and none for the active controller.
-    pub processes: Option<Vec<String>>,
+/// The events after `from` and up to `to`, and whether there are more than the limit.
+fn events(view: &mut SessionView, from: u64, to: u64) -> (Vec<Happened>, bool) {
+    let mut events = view.happened_between(from, to, LIMIT + 1);
+    let is_truncated = events.len() > LIMIT;
+    events.truncate(LIMIT);
+    (events, is_truncated)
 }
 
-pub fn events(events: &[Happened], limit: usize) -> ExportedEvents {
-    let kept = &events[..events.len().min(limit)];
-    ExportedEvents {
-        lines: event::log(kept),
-        notes: kept.iter().filter_map(note).collect(),
-        truncated: events.len() > limit,
+fn timed(line: &LogLine) -> Message {
+    let (time, event) = (line.time, &line.message);
+    match &line.partition {
+        Some(partition) => message!("export-event-in", time, partition, event),
+        None => message!("export-event", time, event),
     }
 }
 
-fn note(&Happened { position, time, ref event, .. }: &Happened) -> Option<Note> {
-    let message = event::message(event);
-    let mut processes = message.subjects.iter().filter_map(|subject| match subject {
-        Subject::Broker { id } => Some(format!("b{id}")),
-        Subject::Controller { node } | Subject::Client { node } => Some(node.clone()),
+/// The lines of the event log, with each caption after the step that led to it. An empty text is an empty line.
+pub fn text(view: &mut SessionView, from: u64, to: u64) -> Vec<Arg> {
+    let (events, is_truncated) = events(view, from, to);
+    let log = event::log(&events);
+    let mut log = log.iter().peekable();
+    let mut lines = Vec::new();
+    for caption in view.session().captions().iter().filter(|caption| (from..=to).contains(&caption.at.position)) {
+        while let Some(line) = log.next_if(|line| line.position <= caption.at.position) {
+            lines.push(timed(line).to_arg());
+        }
+        lines.extend(["", &caption.headline, &caption.text, ""].map(ToArg::to_arg));
+    }
+    lines.extend(log.map(|line| timed(line).to_arg()));
+    if is_truncated {
+        lines.extend(["".to_arg(), message!("export-truncated").to_arg()]);
+    }
+    lines.dedup_by(|a, b| a == b && *a == "".to_arg());
+    lines
+}
+
+/// An arrow from the first process to the second, or without `arrow` a note over the processes. No process means all.
+struct Row {
+    /// Twice the position, plus one for a note, which follows the arrow that caused it.
+    order: u64,
+    processes: Vec<String>,
+    arrow: Option<&'static str>,
+    text: Message,
+}
+
+/// Messages as arrows in the order in which they ended, and notes for the events that no arrow shows. Heartbeats, idle
+/// fetches, Metadata and ApiVersions are drawn only with `routine`.
+pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec<DiagramLine> {
+    let (events, is_truncated) = events(view, from, to);
+    let travelled = view.travelled_where(from, to, &|message| routine || !is_routine(message), LIMIT + 1);
+    let mut positions = Vec::from_iter(events.iter().map(|event| event.position));
+    positions.dedup();
+    let actors = view.actors(&positions);
+
+    let mut rows: Vec<Row> = Vec::new();
+    let arrows = travelled.iter().take(LIMIT).map(|one| arrow(one, &travelled, to));
+    let is_told = |index: &usize| events.get(index + 1).is_none_or(|next| !is_repeated_by(&events[*index], next));
+    let notes = (0..events.len()).filter(is_told).filter_map(|index| note(&events[index], &actors));
+    for row in arrows.chain(notes) {
+        rows.insert(rows.partition_point(|earlier| earlier.order <= row.order), row);
+    }
+    if is_truncated || travelled.len() > LIMIT {
+        rows.push(Row { order: u64::MAX, processes: Vec::new(), arrow: None, text: message!("export-truncated") });
+    }
+    if rows.is_empty() {
+        return Vec::new();
+    }
+
+    let participants = participants(view, to, &rows);
+    let index = |process: &String| participants.iter().position(|known| known == process).unwrap_or(0);
+    let declarations = participants.iter().enumerate().map(|(index, node)| DiagramLine {
+        statement: format!("participant n{index} as "),
+        text: message!("narration-process", node),
+        wraps: false,
+    });
+    let statements = rows.into_iter().map(|Row { processes, arrow, text, .. }| {
+        let first = processes.first().map_or(0, index);
+        let last = processes.last().map_or(participants.len().saturating_sub(1), index);
+        let statement = match arrow {
+            Some(arrow) => format!("n{first}{arrow}n{last}: "),
+            None if first == last => format!("Note over n{first}: "),
+            None => format!("Note over n{first},n{last}: "),
+        };
+        DiagramLine { statement, text, wraps: arrow.is_none() }
+    });
+    declarations.chain(statements).collect()
+}
+
+/// The processes that take part, in the page's order from left to right. Those that the board lacks come last.
+fn participants(view: &mut SessionView, position: u64, rows: &[Row]) -> Vec<String> {
+    let board = view.board(position, &Seen { records: 0, whole: 0, idle: false, fields: 0, ..Seen::default() });
+    let mut all = Vec::from_iter(board.producers.iter().map(|one| one.node.clone()));
+    all.extend(board.brokers.iter().map(|one| one.node.clone()));
+    all.extend(board.consumers.iter().map(|one| one.node.clone()));
+    all.extend(board.controllers.iter().map(|one| one.node.clone()));
+    let used = Vec::from_iter(rows.iter().flat_map(|row| &row.processes));
+    all.retain(|process| used.is_empty() || used.contains(&process));
+    for process in used {
+        if !all.contains(process) {
+            all.push(process.clone());
+        }
+    }
+    all
+}
+
+fn is_routine(message: &MessageView) -> bool {
+    message.idle
+        || matches!(message.kind, MessageKind::Metadata | MessageKind::MetadataAnswer)
+        || message.api == "ApiVersions"
+}
+
+fn arrow(Travelled { message, ended, lost }: &Travelled, all: &[Travelled], to: u64) -> Row {
+    let label = label(message, all);
+    let (arrows, text) = match (ended, lost) {
+        (None, _) => (["-)", "--)"], message!("export-in-flight", label)),
+        (_, true) => (["-x", "--x"], message!("export-undelivered", label)),
+        _ => (["->>", "-->>"], label),
+    };
+    Row {
+        order: 2 * ended.unwrap_or(to + 1),
+        processes: vec![message.from.clone(), message.to.clone()],
+        arrow: Some(arrows[usize::from(request_key(message).is_some())]),
+        text,
+    }
+}
+
+/// Of a response, the key of its request. The two differ only in the sign between the processes.
+fn request_key(message: &MessageView) -> Option<String> {
+    message.key.contains('<').then(|| message.key.replace('<', ">"))
+}
+
+fn field<'a>(message: &'a MessageView, name: &str) -> Option<&'a str> {
+    message.fields.iter().find(|field| field.name == name).map(|field| &*field.value)
+}
+
+/// What a message carries. Of several partitions the first stands for all.
+fn label(message: &MessageView, all: &[Travelled]) -> Message {
+    let api = &message.api;
+    let Some(part) = message.parts.first() else {
+        if api != "Vote" {
+            let error = field(message, "errorCode").filter(|error| *error != "NONE");
+            let is_of_metadata = matches!(message.kind, MessageKind::MetadataFetch | MessageKind::MetadataFetchAnswer);
+            return message!("export-api", api, error, is_of_metadata);
+        }
+        let key = request_key(message).unwrap_or_else(|| message.key.clone());
+        let request = all.iter().map(|one| &one.message).find(|request| request.key == key);
+        let of_request = |name| request.and_then(|request| field(request, name));
+        let granted = field(message, "voteGranted");
+        return message!("export-vote", pre_vote = of_request("preVote"), epoch = of_request("replicaEpoch"), granted);
+    };
+    let (records, offset) = (part.records, part.base_offset);
+    let content = match (message.kind, &part.error) {
+        (_, Some(error)) => message!("export-error", error),
+        (MessageKind::Produce, _) => message!("n-records", records),
+        (MessageKind::ProduceAnswer, _) => message!("export-acknowledged", offset),
+        (MessageKind::Fetch | MessageKind::ConsumerFetch, _) => message!("export-fetch", offset = part.fetch_offset),
+        (MessageKind::FetchAnswer | MessageKind::ConsumerFetchAnswer, _) => {
+            let last = offset.map(|first| first + i64::from(records) - 1);
+            message!("export-fetched", records, offset, last, high_watermark = part.high_watermark)
+        }
+        _ => message!("export-api", api, error = part.error, is_of_metadata = false),
+    };
+    message!("export-partitions", content, partition = part.partition, partitions = message.parts.len())
+}
+
+/// The arguments that name the subject of an event's sentence. The first that an event has counts.
+const SUBJECTS: [&str; 8] = ["asker", "broker", "controller", "voter", "node", "producer", "consumer", "client"];
+
+fn note(happened: &Happened, actors: &[(u64, String)]) -> Option<Row> {
+    let line = event::log(std::slice::from_ref(happened)).pop()?;
+    let actor = || actors.iter().find(|(position, _)| *position == happened.position).map(|(_, actor)| actor.clone());
+    let subject = SUBJECTS.iter().find_map(|name| match (*name, line.message.arg(name)?) {
+        (_, Arg::Text(process)) => Some(process.clone()),
+        ("broker", Arg::Number(id)) => Some(format!("b{id}")),
         _ => None,
     });
-    let processes = match event {
+    let processes = match &happened.event {
         Event::ProduceSent { .. } | Event::Fetched { .. } | Event::FetchAnswered { .. } => return None,
         Event::Acknowledged { .. } | Event::Refused { .. } | Event::Answered { .. } => return None,
-        Event::Acted { .. } => Some(Vec::new()),
-        Event::LinkCut { .. } | Event::LinkHealed { .. } | Event::LinkHeld { .. } | Event::LinkSlowed { .. } => {
-            Some(processes.collect())
-        }
+        Event::Acted { .. } => Vec::new(),
+        Event::LinkCut { from, to }
+        | Event::LinkHealed { from, to }
+        | Event::LinkHeld { from, to }
+        | Event::LinkSlowed { from, to, .. } => vec![from.clone(), to.clone()],
+        // These name a broker, but it is the controller that acts.
         Event::Plain(plain) if matches!(plain.0.kind, "broker-fenced" | "broker-unfenced" | "broker-unregistered") => {
-            None
+            Vec::from_iter(actor())
         }
-        _ => processes.next().map(|process| vec![process]),
+        _ => Vec::from_iter(subject.or_else(actor)),
     };
-    Some(Note { position, time, partition: message.text_arg("partition").map(String::from), processes, message })
+    Some(Row { order: 2 * happened.position + 1, processes, arrow: None, text: timed(&line) })
 }

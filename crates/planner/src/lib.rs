@@ -17,6 +17,8 @@ mod typescript;
 mod verdict;
 pub mod view;
 
+pub use scenario::editing::is_plain_story;
+
 use std::cell::OnceCell;
 use std::rc::Rc;
 

@@ -51,6 +51,13 @@ impl Planner {
     }
 }
 
+/// Whether a paste is a story for the stage, and nothing for the planner.
+#[wasm_bindgen(js_name = isPlainStory)]
+#[must_use]
+pub fn is_plain_story(text: &str) -> bool {
+    planner::is_plain_story(text)
+}
+
 /// The `plan` command. If the input could not be read, `text` says why.
 #[wasm_bindgen]
 pub fn plan(request: &str, text: &str, is_readable: bool) -> Result<String, String> {

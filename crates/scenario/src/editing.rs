@@ -1,10 +1,32 @@
-//! Services for whoever edits a story's text: completion and renaming. Both read lines as the parser does.
+//! Services for whoever edits a story's text: completion, highlighting and renaming. All read lines as the parser does.
 
 pub mod complete;
+pub mod highlight;
 pub mod rename;
 
 use crate::language::spec::{Arg, Need, Spec};
-use crate::language::token::Token;
+use crate::language::spelling::keyword;
+use crate::language::token::{Token, is_blank};
+use crate::story::text_lines;
+
+/// Whether a story describes an existing cluster, as those do that an import writes.
+pub fn is_imported(story: &str) -> bool {
+    has_line(story, "given", &["topic", "partition"])
+}
+
+/// Whether a pasted text is a story to play, and neither the output of Kafka's tools nor an imported cluster.
+pub fn is_plain_story(text: &str) -> bool {
+    has_line(text, "cluster", &["brokers=", "ids="]) && !is_imported(text)
+}
+
+/// Whether some line has this command and a later word that begins with one of `arguments`.
+fn has_line(text: &str, command: &str, arguments: &[&str]) -> bool {
+    text_lines(text).any(|line| {
+        let mut words = line.split(is_blank).filter(|word| !word.is_empty());
+        words.next().is_some_and(|first| first.eq_ignore_ascii_case(command))
+            && words.any(|word| arguments.iter().any(|argument| keyword(word).starts_with(argument)))
+    })
+}
 
 /// The argument that a word with this key is, after the arguments `before`. `None` for a setting or a fact.
 fn argument_of(spec: &Spec, before: &[Token], key: Option<&str>) -> Option<&'static Arg> {
@@ -13,6 +35,23 @@ fn argument_of(spec: &Spec, before: &[Token], key: Option<&str>) -> Option<&'sta
         None => {
             let index = before.iter().filter(|word| word.key.is_none()).count();
             spec.words.get(index).or(spec.words.last().filter(|arg| arg.need == Need::Many))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_story_is_told_from_tool_output_and_from_an_import() {
+        for story in ["cluster brokers=3", "\u{feff}# a\r\n  Cluster seed=2 IDS=1,2\r\ngiven offsets g t-0@1"] {
+            assert!(is_plain_story(story) && !is_imported(story), "{story}");
+        }
+        let imported = "cluster ids=1\n\tGiven partition t-0 replicas=1\nrestore";
+        assert!(is_imported(imported) && !is_plain_story(imported));
+        for output in ["Cluster ID: abc", "Topic: cluster Partition: 0", "# cluster brokers=3", ""] {
+            assert!(!is_plain_story(output) && !is_imported(output), "{output}");
         }
     }
 }

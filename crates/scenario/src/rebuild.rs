@@ -91,7 +91,7 @@ fn place(lines: &[Option<Line>], whose: &str, name: &str) -> Result<Place, Story
     }
     if is_server_name(whose) && name == "broker.rack" {
         let expected = "racks are given for all brokers together, such as a,b,c";
-        return Err(StoryError::new(Code::NotPossible, (1, 1), name, expected));
+        return Err(StoryError::new(Code::NotPossible, (1, 1), "set the rack of one broker", expected));
     }
     if is_server_name(whose) {
         return Ok(place_of_process(lines, cluster, whose));

@@ -23,8 +23,10 @@ use std::sync::Arc;
 
 use replication::base::id::{NodeId, TopicPartition};
 use simulation::act::{Act, Operation};
+use simulation::cluster::Cluster;
 use simulation::event::{Happening, Ineffective, Step};
 use simulation::history::{History, Position};
+use simulation::names::Label;
 
 use self::captions::ShowLine;
 use self::waiting::Task;
@@ -161,7 +163,7 @@ impl Runner {
         }
         if let Err(spent) = self.effort.spend(&world.cluster) {
             let found = format!("{} steps of {} units", world.cluster.steps, spent.step);
-            let expected = "it is more than is played without being asked for";
+            let expected = "it plays only on request";
             return Err(StoryError::new(Code::TooMuchWork, at, found, expected));
         }
         let step = self.history.advance(act);
@@ -172,7 +174,7 @@ impl Runner {
     fn operate(&mut self, operation: Operation, at: At) -> Outcome {
         let step = self.advance(&Act::Operate(operation.clone()), at)?;
         match step.happening {
-            Happening::Ineffective(why) => Err(not_possible(&operation, &why, at)),
+            Happening::Ineffective(why) => Err(not_possible(&self.history.world().cluster, &operation, &why, at)),
             _ => Ok(()),
         }
     }
@@ -190,7 +192,7 @@ impl Runner {
     fn partition(&self, name: &PartitionName, at: At) -> Result<TopicPartition, StoryError> {
         let unknown = "the controller does not know this partition yet";
         partition(&self.history.world().cluster, name)
-            .ok_or_else(|| StoryError::new(Code::NotPossible, at, name.to_string(), unknown))
+            .ok_or_else(|| StoryError::new(Code::NotPossible, at, format!("use {name}"), unknown))
     }
 }
 
@@ -213,31 +215,39 @@ pub fn run_to_first_error(story: &Story, effort: Effort) -> (Runner, Result<(), 
     (runner, outcome)
 }
 
-fn not_possible(operation: &Operation, why: &Ineffective, at: At) -> StoryError {
-    let what = match operation {
-        Operation::Crash(_) | Operation::PowerLoss(_) | Operation::LoseDisk(_) => "ending it",
-        Operation::Stop(_) => "stopping it",
-        Operation::Start(_) => "starting it",
-        Operation::Pause(_) => "pausing it",
-        Operation::Resume(_) => "resuming it",
-        Operation::Command { .. } | Operation::Feed { .. } => "asking this client",
-        Operation::Rate { .. } => "another rate",
-        _ => "this",
+/// "cannot crash b1: it is already down"
+fn not_possible(cluster: &Cluster, operation: &Operation, why: &Ineffective, at: At) -> StoryError {
+    let (verb, node) = match *operation {
+        Operation::Crash(node) => ("crash", Some(node)),
+        Operation::Stop(node) => ("stop", Some(node)),
+        Operation::Start(node) => ("start", Some(node)),
+        Operation::Pause(node) => ("pause", Some(node)),
+        Operation::Resume(node) => ("resume", Some(node)),
+        Operation::Configure { node, .. } => ("configure", Some(node)),
+        Operation::PowerLoss(broker) => ("cut the power of", Some(NodeId::Broker(broker))),
+        Operation::LoseDisk(broker) => ("wipe the disk of", Some(NodeId::Broker(broker))),
+        Operation::SlowDisk { broker, .. } => ("slow the disk of", Some(NodeId::Broker(broker))),
+        Operation::Retention { broker, .. } => ("delete records on", Some(NodeId::Broker(broker))),
+        Operation::Command { client, .. } | Operation::Feed { client, .. } => ("use", Some(NodeId::Client(client))),
+        Operation::Rate { client, .. } => ("change the rate of", Some(NodeId::Client(client))),
+        _ => ("run this command", None),
     };
-    let expected = match why {
-        Ineffective::NothingDue if matches!(operation, Operation::Rate { .. }) => {
-            "its application sends nothing by itself"
+    let cause = match (why, operation) {
+        (Ineffective::NothingDue, Operation::Rate { .. }) => {
+            "it is not sending at a rate; start that with produce rate="
         }
-        Ineffective::AlreadyRunning(_) => "it runs already",
-        Ineffective::NotRunning(_) => "it is down",
-        Ineffective::AlreadyPaused(_) => "it is paused already",
-        Ineffective::NotPaused(_) => "it is not paused",
-        Ineffective::Unknown(_) => "it has not been started yet",
-        Ineffective::AlreadyThere(_) => "it is there already",
-        Ineffective::NobodyToTalkTo => "there is no controller yet",
-        Ineffective::NothingDue => "there is nothing to do it to",
-        Ineffective::NeedsQuorum => "it needs a quorum: add controllers=1 or controllers=3 to the cluster line",
-        Ineffective::Config(_) => "the process has no such setting",
+        (Ineffective::NothingDue, _) => "its target does not exist at this moment",
+        (Ineffective::NotRunning(_), Operation::Crash(_) | Operation::Stop(_)) => "it is already down",
+        (Ineffective::NotRunning(_), _) => "the process is down",
+        (Ineffective::AlreadyRunning(_), _) => "it is already running",
+        (Ineffective::AlreadyPaused(_), _) => "it is already paused",
+        (Ineffective::NotPaused(_), _) => "it is not paused",
+        (Ineffective::Unknown(_), _) => "the process has not been started yet",
+        (Ineffective::AlreadyThere(_), _) => "the process already exists",
+        (Ineffective::NobodyToTalkTo, _) => "there is no controller yet",
+        (Ineffective::NeedsQuorum, _) => "it needs a quorum; add controllers=1 or controllers=3 to the cluster line",
+        (Ineffective::Config(_), _) => "the process has no such setting",
     };
-    StoryError::new(Code::NotPossible, at, what, expected)
+    let action = node.map_or(verb.into(), |node| format!("{verb} {}", node.label(cluster)));
+    StoryError::new(Code::NotPossible, at, action, cause)
 }

@@ -88,7 +88,7 @@ impl Session {
             Some(Line { command: Command::Print(tool), tool: None, .. }) => Ok(tool),
             _ => {
                 let expected = "expected a line that prints, such as describe";
-                Err(StoryError::new(Code::NotPossible, (1, 1), text, expected))
+                Err(StoryError::new(Code::NotPossible, (1, 1), format!("print {text}"), expected))
             }
         }
     }
@@ -123,7 +123,12 @@ impl Session {
         if !matches!(line.command, Command::Begin | Command::TraceAll) {
             return Ok(());
         }
-        Err(StoryError::new(Code::NotPossible, line.at, line.text.clone(), "it belongs into the story itself"))
+        Err(StoryError::new(
+            Code::NotPossible,
+            line.at,
+            format!("run {}", line.text),
+            "it is allowed only in the story text",
+        ))
     }
 
     /// A line of several steps is atomic: a position inside it moves to its end.

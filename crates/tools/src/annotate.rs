@@ -1,5 +1,5 @@
 //! Finds the parts of a tool's output that the page explains: the fields of `kafka-topics --describe`, and whole lines.
-//! The wording is the page's.
+//! `explain` turns them into messages.
 
 use crate::text::{is_digits, is_name_char};
 

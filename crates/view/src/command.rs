@@ -19,6 +19,8 @@ pub struct CommandListing {
     /// Empty where no menu offers it.
     pub menus: Vec<MenuListing>,
     pub help: String,
+    /// The first sentence of the help.
+    pub summary: String,
     /// `crash PROCESS`
     pub usage: String,
     /// In their order, after the name.
@@ -108,6 +110,7 @@ fn listing(spec: &Spec) -> CommandListing {
         chapter: chapter.map_or("", |(_, title)| title).to_string(),
         menus: menus.collect(),
         help: spec.help.to_string(),
+        summary: spec.help.find(". ").map_or(spec.help, |end| &spec.help[..=end]).to_string(),
         usage: scenario::language::grammar::usage(spec),
         words: spec.words.iter().map(argument).collect(),
         keys: spec.keys.iter().map(argument).collect(),

@@ -1,5 +1,7 @@
-//! Completion and renaming in a story's text, as plain data.
+//! Completion, highlighting and renaming in a story's text, as plain data.
 
+pub use scenario::editing::highlight::highlight;
+pub use scenario::editing::is_imported;
 pub use scenario::editing::rename::{has_pasted_names, with_replaced_names};
 use serde::Serialize;
 

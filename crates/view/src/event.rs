@@ -1,5 +1,6 @@
 //! What happened, one fact each, for the running log, the time line and the pacing.
 
+use scenario::language::command::Line;
 use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
 use simulation::observe::field::{Fields, Value};
@@ -28,6 +29,11 @@ pub enum Event {
         /// Present for a `produce` line.
         #[serde(skip)]
         given: Option<Given>,
+        #[serde(skip)]
+        parsed: Box<Line>,
+        /// The processes that it names.
+        #[serde(skip)]
+        processes: Vec<String>,
     },
     /// A producer handed records to its client, or the client sent them.
     ProduceSent {

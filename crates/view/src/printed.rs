@@ -4,8 +4,6 @@ use replication::base::map::Map;
 use replication::message::Request;
 use scenario::language::command::{AdminRequest, Command};
 use scenario::session::Session;
-use serde::Serialize;
-use tools::annotate::annotate;
 use tools::printed::{ConsoleCache, PartitionName, Printout, Tool, admin};
 
 use crate::session_view::told;
@@ -15,35 +13,16 @@ use crate::story::StoryError;
 pub(crate) const SHOWN_LINES: usize = 400;
 
 /// A command, and what it has printed.
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[serde(rename_all = "camelCase")]
-#[cfg_attr(test, derive(ts_rs::TS))]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Printed {
     /// As one would type it, without where the cluster is.
     pub command: String,
     /// Each line ends with a line feed.
     pub output: String,
-    /// The same output in pieces.
-    pub spans: Vec<OutputSpan>,
     /// Earlier lines that are left out.
     pub left_out: u32,
     /// It has ended; one that has not waits, or runs on.
     pub done: bool,
-}
-
-/// A piece of a tool's output.
-#[derive(Serialize, Clone, PartialEq, Eq, Debug)]
-#[cfg_attr(test, derive(ts_rs::TS))]
-pub struct OutputSpan {
-    pub text: String,
-    #[cfg_attr(test, ts(type = "OutputMeaning | null"))]
-    pub meaning: Option<&'static str>,
-    pub values: Vec<String>,
-}
-
-pub fn spans(output: &str) -> Vec<OutputSpan> {
-    let spans = annotate(output).into_iter();
-    spans.map(|span| OutputSpan { text: span.text, meaning: span.meaning, values: span.values }).collect()
 }
 
 /// What the console clients have printed, kept between calls.
@@ -94,7 +73,7 @@ fn requested_moves(session: &Session, position: u64) -> Vec<(PartitionName, Vec<
 fn shown(Printout { command, output, done, .. }: Printout, max_lines: usize) -> Printed {
     let left_out = output.lines().count().saturating_sub(max_lines);
     let output = String::from_iter(output.split_inclusive('\n').skip(left_out));
-    Printed { command, spans: spans(&output), output, left_out: left_out as u32, done }
+    Printed { command, output, left_out: left_out as u32, done }
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ use crate::seen::Seen;
 use crate::story::{StoryError, StoryListing};
 use crate::time::Clock;
 use crate::timeline::{Mark, PlayedOn, Scheduled, TimelinePart};
-use crate::travelled::{Travelled, travelled};
+use crate::travelled::{Filter, Travelled, travelled};
 use crate::why::{Cause, Question};
 
 /// The number of steps whose events are cached.
@@ -288,7 +288,13 @@ impl SessionView {
             }),
             _ => None,
         };
-        Some(Event::Acted { line: act.line.text.trim().to_string(), given })
+        let processes = crate::act::processes(act, self.session.history());
+        Some(Event::Acted {
+            line: act.line.text.trim().to_string(),
+            given,
+            parsed: Box::new(act.line.clone()),
+            processes,
+        })
     }
 
     /// Answers at the position looked at last.
@@ -400,7 +406,22 @@ impl SessionView {
 
     /// What is on its way at `from` or sent up to `to`, at most so many messages.
     pub fn travelled(&mut self, from: u64, to: u64, idle: bool, most: usize) -> Vec<Travelled> {
-        travelled(self.session.history_mut(), self.clock, from, to, idle, most)
+        self.travelled_where(from, to, &|message| idle || !message.idle, most)
+    }
+
+    /// The same, of the messages that are `wanted`.
+    pub fn travelled_where(&mut self, from: u64, to: u64, wanted: Filter<'_>, most: usize) -> Vec<Travelled> {
+        travelled(self.session.history_mut(), self.clock, from, to, wanted, most)
+    }
+
+    /// The process that took the step to each of these ascending positions, where it was a single one.
+    pub fn actors(&mut self, positions: &[u64]) -> Vec<(u64, String)> {
+        let mut actors = Vec::new();
+        self.session.history_mut().steps_at(positions, &mut |observed, after| {
+            let step = &observed.step;
+            actors.extend(step.actor().map(|actor| (step.number, crate::name::node(&after.cluster, actor))));
+        });
+        actors
     }
 
     /// The digest of the outcome at the current position. It is stable across engine versions.
@@ -423,5 +444,6 @@ pub fn told(mistake: &Mistake) -> StoryError {
         found: mistake.found.clone(),
         expected: mistake.expected.clone(),
         message: mistake.to_string(),
+        reason: mistake.message().into(),
     }
 }

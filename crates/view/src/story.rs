@@ -31,4 +31,6 @@ pub struct StoryError {
     pub expected: String,
     /// The sentence in English: "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3".
     pub message: String,
+    /// The same without line and column.
+    pub reason: Box<str>,
 }

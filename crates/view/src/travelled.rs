@@ -6,6 +6,7 @@ use simulation::cluster::Cluster;
 use simulation::history::History;
 
 use crate::board::MessageView;
+use crate::name;
 use crate::read_message::{messages, messages_on};
 use crate::seen::{Seen, Shown};
 use crate::time::Clock;
@@ -17,22 +18,30 @@ pub struct Travelled {
     pub message: MessageView,
     /// The position after the step in which it arrived or was lost; none while it is on its way at the end of the interval.
     pub ended: Option<u64>,
-    /// Whether it was dropped when its connection closed.
+    /// It was not delivered: its connection closed, or its receiver was down.
     pub lost: bool,
 }
 
-/// Up to `most` messages that are in flight at `from` or sent by `to`, oldest first. Idle fetches and heartbeats
-/// only when asked for. The history stays where it is.
-pub fn travelled(history: &mut History, clock: Clock, from: u64, to: u64, idle: bool, most: usize) -> Vec<Travelled> {
+pub type Filter<'a> = &'a dyn Fn(&MessageView) -> bool;
+
+/// Up to `most` wanted messages that are in flight at `from` or sent by `to`, oldest first. The history stays where it is.
+pub fn travelled(
+    history: &mut History,
+    clock: Clock,
+    from: u64,
+    to: u64,
+    wanted: Filter<'_>,
+    most: usize,
+) -> Vec<Travelled> {
     let here = history.position();
     history.seek(from);
     let mut before = history.world().cluster.clone();
     let mut interval = Interval::default();
-    interval.begin(messages(&before, clock, &Seen::default(), &Shown::everything()), idle, most);
+    interval.begin(messages(&before, clock, &Seen::default(), &Shown::everything()), wanted, most);
     for position in from..to.min(history.end()) {
         history.seek(position + 1);
         let after = history.world().cluster.clone();
-        interval.step(&before, &after, clock, idle, most);
+        interval.step(&before, &after, clock, wanted, most);
         before = after;
     }
     history.seek(here);
@@ -47,9 +56,9 @@ struct Interval {
 }
 
 impl Interval {
-    fn begin(&mut self, messages: Vec<MessageView>, idle: bool, most: usize) {
+    fn begin(&mut self, messages: Vec<MessageView>, wanted: Filter<'_>, most: usize) {
         for message in messages {
-            if self.list.len() < most && (idle || !message.idle) {
+            if self.list.len() < most && wanted(&message) {
                 self.under_way.insert(message.key.clone(), self.list.len());
                 self.list.push(Travelled { message, ended: None, lost: false });
             }
@@ -57,7 +66,7 @@ impl Interval {
     }
 
     /// Finds what one step sent and ended. Untouched connections are shared by both clusters, and skipped by pointer.
-    fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, idle: bool, most: usize) {
+    fn step(&mut self, before: &Cluster, after: &Cluster, clock: Clock, wanted: Filter<'_>, most: usize) {
         let mut earlier = before.network.links();
         let (seen, shown) = (Seen::default(), Shown::everything());
         let messages_on = |cluster, link| messages_on(cluster, clock, link, &seen, &shown);
@@ -70,21 +79,24 @@ impl Interval {
             let there = messages_on(after, link);
             for message in &gone {
                 if there.iter().all(|other| other.key != message.key) {
-                    self.end(message, after, clock);
+                    self.end(message, before, after, clock);
                 }
             }
             let sent = there.into_iter().filter(|message| gone.iter().all(|other| other.key != message.key));
-            self.begin(sent.collect(), idle, most);
+            self.begin(sent.collect(), wanted, most);
         }
     }
 
-    fn end(&mut self, message: &MessageView, after: &Cluster, clock: Clock) {
+    fn end(&mut self, message: &MessageView, before: &Cluster, after: &Cluster, clock: Clock) {
         let Some(place) = self.under_way.remove(&message.key) else {
             return;
         };
         let now = clock.time(after.now);
         self.list[place].ended = Some(after.steps);
         // A message that disappears before its arrival time, or while held, was not delivered.
-        self.list[place].lost = message.deliver_at.is_none_or(|at| now < at);
+        let is_early = message.deliver_at.is_none_or(|at| now < at);
+        let is_receiver = |id| name::node(before, id) == message.to;
+        let is_down = before.slots.keys().any(|id| before.node(*id).is_none() && is_receiver(*id));
+        self.list[place].lost = is_early || is_down;
     }
 }

@@ -4,8 +4,8 @@ use simulation::observe::{Change, MomentKind};
 use ts_rs::{Config, TS};
 
 use crate::{
-    board::*, command::*, config::*, console::*, event::*, event_rule::*, lane::*, ledger::*, metric::*, printed::*,
-    rule::*, story::*, timeline::*, travelled::*, why::*,
+    board::*, command::*, config::*, console::*, event::*, event_rule::*, lane::*, ledger::*, metric::*, rule::*,
+    story::*, timeline::*, travelled::*, why::*,
 };
 
 const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../web/src/engine/view.ts");
@@ -84,8 +84,6 @@ fn declarations() -> String {
         BrokerCost,
         ReplicaCost,
         MetricView,
-        Printed,
-        OutputSpan,
         ConsoleReply,
         ConsoleMove,
         ConsoleDeferred,
@@ -137,7 +135,7 @@ fn declarations() -> String {
     );
     let signs = scenario::language::sign::Sign::ALL.map(|(_, name)| format!("{name:?}"));
     text.push_str(&format!("\nexport type SignName = {};\n", signs.join(" | ")));
-    text + &events(&config) + &moment_labels() + &output_meanings()
+    text + &events(&config) + &moment_labels()
 }
 
 /// The view's own events, and those that come straight from their definitions.
@@ -152,11 +150,6 @@ fn events(config: &Config) -> String {
 fn moment_labels() -> String {
     let labels = MomentKind::ALL.iter().map(|kind| format!("  {:?}: {:?},\n", kind.name(), kind.label()));
     format!("\nexport const momentLabels: Record<string, string> = {{\n{}}};\n", labels.collect::<String>())
-}
-
-fn output_meanings() -> String {
-    let meanings = Vec::from_iter(tools::annotate::meanings().iter().map(|meaning| format!("{meaning:?}")));
-    format!("\nexport type OutputMeaning = {};\n", meanings.join(" | "))
 }
 
 #[test]

@@ -523,6 +523,8 @@ pub enum Because {
         epoch: i32,
         broker: i32,
         brokers: i32,
+        /// The sender has learnt of the broker's epoch since.
+        caught_up: bool,
     },
     /// A record was written at this offset, and the high watermark did not get past it in time.
     HighWatermarkTooLate {

@@ -3,7 +3,6 @@
 import type { AnswerView, Choices, Columns, Overview, Question } from '../engine/plan';
 import { PlannerClient, PlannerRefusal } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
-import { isImported } from '../model/imported';
 import { clusterWords as words } from '../text/cluster';
 import { fileText } from '../text/file_text';
 import { noChoices } from './inputs';
@@ -62,6 +61,8 @@ export class Inquiry {
   readonly #changed: () => void;
   /** The input that the planner works on. Quick changes build on it, so that none is lost. */
   #pending: PlannerInput | null = null;
+  /** The latest paste, which may turn out to be a story. */
+  #brought: PlannerInput | null = null;
   #runs = 0;
   #isLoadingColumns = false;
 
@@ -85,8 +86,8 @@ export class Inquiry {
     try {
       const text = typeof brought === 'string' ? brought : await textOf(brought);
       const hasReplaced = this.state.result !== null || this.state.past.length > 0;
-      if (/^\s?cluster (brokers|ids)=/m.test(text) && !isImported(text)) this.#play(text);
-      else this.open({ text, choices: noChoices }, { hasReplaced });
+      this.#brought = { text, choices: noChoices };
+      this.open(this.#brought, { hasReplaced });
     } catch (error) {
       this.#fail(error);
     }
@@ -168,6 +169,12 @@ export class Inquiry {
     this.#isLoadingColumns = false;
     this.set({ isBusy: true, error: null });
     try {
+      if (input === this.#brought && before?.input !== input && (await this.#planner.isStory(input))) {
+        if (run !== this.#runs) return;
+        this.#pending = null;
+        this.set({ isBusy: false });
+        return this.#play(input.text);
+      }
       const overview = before?.input === input ? before.overview : await this.#planner.overview(input);
       const question = applicable(wanted, overview);
       if (run !== this.#runs) return;

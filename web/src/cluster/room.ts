@@ -4,7 +4,6 @@
 import { html, nothing, render } from 'lit/html.js';
 import { isPlannerLoaded, loadPlanner } from '../engine/planner';
 import type { PlannerInput } from '../engine/planner_service';
-import { isImported } from '../model/imported';
 import type { Brought } from '../model/intent';
 import type { Store } from '../model/store';
 import { noStorage } from '../model/tab_storage';
@@ -83,7 +82,7 @@ export class ClusterRoom {
   #draw(): void {
     const inquiry = this.#inquiry;
     const { result, draft, isBusy, builderOpen } = inquiry.state;
-    const onStage = this.#store?.read(({ story }) => (isImported(story) ? story : null)) ?? null;
+    const onStage = this.#store?.read(({ story }) => (this.#store?.engine.isImported(story) ? story : null)) ?? null;
     const shown = draft === null ? result : null;
     const hadFocus = this.#root.activeElement !== null;
     render(

@@ -52,7 +52,7 @@ export class Rules {
         <p>${says}</p>
         <p class="quiet">${without}</p>
         <p class="quiet"><small>${ruleWords.source(source, since)}</small></p>
-        ${fault === null ? nothing : html`<p class="error" role="alert">${mistake(fault.message)}</p>`}
+        ${fault === null ? nothing : html`<p class="error" role="alert">${mistake(fault)}</p>`}
       </div>
     </li>`;
   }

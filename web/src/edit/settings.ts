@@ -143,7 +143,7 @@ export class Settings {
       ${
         fault === undefined
           ? nothing
-          : html`<div class="edit-fault"><p class="error" role="alert">${mistake(fault.error.message)}</p>${this.#recoveryButton(fault, name, key, store)}</div>`
+          : html`<div class="edit-fault"><p class="error" role="alert">${mistake(fault.error)}</p>${this.#recoveryButton(fault, name, key, store)}</div>`
       }
     </form></li>`;
   }

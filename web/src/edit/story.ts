@@ -1,5 +1,6 @@
 // The story editor. Errors are marked in the text and listed below it. What was typed is never discarded.
 
+import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { ref } from 'lit/directives/ref.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -13,6 +14,8 @@ const FILE_BYTES = 4 * 1_048_576;
 /** Milliseconds after the last key until the text is checked. */
 const CHECK_DELAY = 150;
 const STORAGE_KEY = 'editor';
+
+type Piece = [style: string, text: string];
 
 const askBeforeLeaving = (event: Event) => event.preventDefault();
 
@@ -74,14 +77,13 @@ export class StoryText {
     };
     return html`<p class="edit-about">${words.about}</p>
       <div class="editor ${this.#isDraggedOver ? 'over' : ''}" @dragover=${drag(true)} @dragleave=${drag(false)} @drop=${drop}>
-        <div class="editor-lines" aria-hidden="true"><div>${this.#numbers(errors)}</div></div>
         <div class="editor-page">
-          <div class="editor-marks" aria-hidden="true"><div>${errors.map((error) => this.#mark(error))}</div></div>
+          <div class="editor-lines" aria-hidden="true">${guard([this.#text, this.#mistakes, this.#runError], () => this.#highlighted(errors).map(styledLine))}</div>
           <textarea aria-label=${words.text} aria-describedby="story-state" aria-invalid=${errors.length > 0}
-            data-first wrap="off" spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adopt)}
-            @input=${this.#typed} @scroll=${this.#scrolled} @keydown=${this.#key} @keyup=${this.#moved} @click=${this.#moved}></textarea>
-          ${this.#isDraggedOver ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
+            data-first spellcheck="false" autocapitalize="off" autocomplete="off" .value=${live(this.#text)} ${ref(this.#adopt)}
+            @input=${this.#typed} @keydown=${this.#key} @keyup=${this.#moved} @click=${this.#moved}></textarea>
         </div>
+        ${this.#isDraggedOver ? html`<p class="editor-drop">${words.drop}</p>` : nothing}
       </div>
       ${this.#proposals()}
       <div id="story-state" class="editor-state" role="status">${this.#state(errors)}</div>
@@ -103,19 +105,9 @@ export class StoryText {
     else addEventListener('beforeunload', askBeforeLeaving);
   }
 
-  #numbers(errors: readonly StoryError[]): TemplateResult[] {
-    const wrong = new Set(errors.map(({ line }) => line));
-    const count = this.#text.split('\n').length;
-    return Array.from(
-      { length: count },
-      (_, i) => html`<span class="editor-number ${wrong.has(i + 1) ? 'wrong' : ''}">${i + 1}</span>`,
-    );
-  }
-
-  #mark({ line, column }: StoryError): TemplateResult {
-    const text = this.#text.split('\n')[line - 1] ?? '';
-    const word = /^\S+/.exec(text.slice(column - 1))?.[0] ?? '';
-    return html`<span class="editor-mark" ${ref((element) => place(element, line, column, word.length))}></span>`;
+  #highlighted(errors: readonly StoryError[]): Piece[][] {
+    const places = Uint32Array.from(errors.flatMap(({ line, column }) => [line, column]));
+    return this.#store?.read(() => this.#store?.engine.highlight(this.#text, places)) ?? [[['', this.#text]]];
   }
 
   /** Moves the caret to the top; setting the value leaves it at the end. */
@@ -135,14 +127,6 @@ export class StoryText {
       this.#check();
       this.#redraw();
     }, CHECK_DELAY);
-  };
-
-  /** Scrolls the line numbers and error marks with the text. */
-  readonly #scrolled = (event: Event): void => {
-    const area = event.target as HTMLTextAreaElement;
-    const editor = area.closest<HTMLElement>('.editor');
-    editor?.style.setProperty('--up', `${-area.scrollTop}px`);
-    editor?.style.setProperty('--left', `${-area.scrollLeft}px`);
   };
 
   readonly #key = (event: KeyboardEvent): void => {
@@ -201,19 +185,20 @@ export class StoryText {
     }
     const error = first ?? this.#runError;
     this.#redraw();
-    if (error !== null) this.#goTo(error.line, error.column);
+    if (error !== null) this.#goTo(error);
   }
 
-  #goTo(line: number, column: number): void {
-    const area = this.#area;
-    if (area === null) return;
-    const lines = this.#text.split('\n');
-    const begin = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
-    const word = /^\S*/.exec((lines[line - 1] ?? '').slice(column - 1))?.[0] ?? '';
-    area.focus();
-    area.setSelectionRange(begin + column - 1, begin + column - 1 + word.length);
-    const height = area.scrollHeight / Math.max(1, lines.length);
-    area.scrollTop = Math.max(0, (line - 4) * height);
+  /** Selects the word at fault, and scrolls to it. */
+  #goTo(error: StoryError): void {
+    const lines = this.#highlighted([error]);
+    const lengthOf = (pieces: Piece[]) => pieces.reduce((sum, [, text]) => sum + text.length, 0);
+    const pieces = lines[error.line - 1] ?? [];
+    const marked = pieces.findIndex(([style]) => style === 'error');
+    const lineStart = lines.slice(0, error.line - 1).reduce((sum, line) => sum + lengthOf(line) + 1, 0);
+    const start = lineStart + lengthOf(pieces.slice(0, Math.max(0, marked)));
+    this.#area?.focus({ preventScroll: true });
+    this.#area?.setSelectionRange(start, start + (pieces[marked]?.[1].length ?? 0));
+    this.#area?.previousElementSibling?.children[error.line - 1]?.scrollIntoView({ block: 'center' });
   }
 
   // ── what is wrong with it ──
@@ -226,15 +211,10 @@ export class StoryText {
   }
 
   #list(errors: readonly StoryError[]): TemplateResult | typeof nothing {
-    if (errors.length === 0) return nothing;
-    return html`<ol class="editor-errors">${errors.map(
-      ({
-        line,
-        column,
-        message,
-      }) => html`<li><button type="button" class="plain" @click=${() => this.#goTo(line, column)}>${words.place(line, column)}</button>
-        <span class="error">${message.replace(/^line \d+, column \d+: /, '')}</span></li>`,
-    )}</ol>`;
+    const item = (error: StoryError) => html`<li>
+      <button type="button" class="plain" @click=${() => this.#goTo(error)}>${words.place(error.line, error.column)}</button>
+      <span class="error">${error.reason}</span></li>`;
+    return errors.length === 0 ? nothing : html`<ol class="editor-errors">${errors.map(item)}</ol>`;
   }
 
   // ── what may come next ──
@@ -249,7 +229,7 @@ export class StoryText {
     const { proposals } = this.#help;
     const command = this.#store?.state.commands.find(({ name }) => name === this.#help.command) ?? null;
     return html`<div class="editor-help">
-      <p title=${command?.help ?? ''}>${command === null ? html`<span class="quiet">${words.language}</span>` : html`<code>${command.usage}</code> <span class="quiet">${command.help}</span>`}</p>
+      <p title=${command?.help ?? ''}>${command === null ? html`<span class="quiet">${words.language}</span>` : html`<code>${command.usage}</code> <span class="quiet">${command.summary}</span>`}</p>
       <ul class="editor-proposals chips" aria-label=${words.propose} title=${words.proposeKeys}>
         ${proposals.map((one) => html`<li><button type="button" class="entry short" @click=${() => this.#insert(one)}><code>${one}</code></button></li>`)}
       </ul>
@@ -289,14 +269,12 @@ export class StoryText {
       }
     this.#redraw();
     const [first] = this.#mistakes;
-    if (first !== undefined) this.#goTo(first.line, first.column);
+    if (first !== undefined) this.#goTo(first);
   }
 }
 
-/** Sets properties one by one, because a content security policy may forbid the `style` attribute. */
-function place(element: Element | undefined, line: number, column: number, letters: number): void {
-  const { style } = (element as HTMLElement | undefined) ?? {};
-  style?.setProperty('--line', String(line - 1));
-  style?.setProperty('--column', String(column - 1));
-  style?.setProperty('--letters', String(Math.max(1, letters)));
+/** A line of the styled copy that shows through the transparent text area. Whitespace in the template would show too. */
+function styledLine(pieces: readonly Piece[]): TemplateResult {
+  const isWrong = pieces.some(([style]) => style === 'error');
+  return html`<div class=${isWrong ? 'wrong' : ''}>${pieces.map(([style, text]) => html`<span class="is-${style}">${text}</span>`)}</div>`;
 }

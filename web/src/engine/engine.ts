@@ -2,13 +2,15 @@
 
 import type {
   Answer,
+  Arg,
+  DiagramLine,
   ExplainedLedger,
   ExplainedMetric,
-  ExportedEvents,
   Inspected,
   LogLine,
   Narration,
   NextTimer,
+  Printed,
   Suggestion,
 } from './explain';
 import type { Shell } from './shell';
@@ -24,14 +26,12 @@ import type {
   Mark,
   MomentKindView,
   PlayedOn,
-  Printed,
   RuleListing,
   Scheduled,
   StoryCompletion,
   StoryError,
   StoryListing,
   TimelinePart,
-  Travelled,
 } from './view';
 
 export interface Engine {
@@ -58,6 +58,10 @@ export interface Engine {
   withReplacedNames(text: string, byHand: string): [text: string, byHand: string];
   /** Completions at the end of a story that is cut off at the caret. */
   complete(text: string): StoryCompletion;
+  /** The styled pieces of each line. `errors` has a line and a column for each word to mark. */
+  highlight(text: string, errors: Uint32Array): [style: string, text: string][][];
+  /** Whether the story describes an existing cluster, as those of Your cluster do. */
+  isImported(text: string): boolean;
   storySummary(text: string): string;
   /** Kafka's safety rules that a run may switch off. */
   rules(): RuleListing[];
@@ -123,8 +127,10 @@ export interface Session {
   happened(position: number, count: number): Happened[];
   /** The same events as lines of the log. */
   log(position: number, count: number): LogLine[];
-  /** The first `limit` events after `from` and up to `to`. */
-  exportEvents(from: number, to: number, limit: number): ExportedEvents;
+  /** The lines of the text export for the steps after `from` and up to `to`. */
+  exportText(from: number, to: number): Arg[];
+  /** The same interval as the statements of a sequence diagram. `routine` adds heartbeats, idle fetches and the like. */
+  exportDiagram(from: number, to: number, routine: boolean): DiagramLine[];
   /** What is told after the user's last act. Null while the story's own caption holds. */
   narration(position: number): Narration | null;
   /** What to try next. The engine has run it on a clone. */
@@ -164,8 +170,6 @@ export interface Session {
   text(): string;
   /** The user's actions as text, or ''. Opening the story with it reproduces this run. */
   byHand(): string;
-  /** Up to `most` messages that are in flight between two positions. */
-  travelled(from: number, to: number, idle: boolean, most: number): Travelled[];
   /** Digest of the outcome up to the position last passed to `board`, comparable across versions. 16 hex digits. */
   outcomeDigest(): string;
   /** The digest of the state at the position last asked for by `board`: 16 hex digits. */

@@ -59,17 +59,35 @@ rule: string,
  */
 refused: boolean, };
 
-export type ExportedEvents = { lines: Array<LogLine>, notes: Array<Note>, 
+export type DiagramLine = { statement: string, text: Sentence, 
 /**
- * The interval has more events than the limit.
+ * The text is a sentence, and should be wrapped.
  */
-truncated: boolean, };
+wraps: boolean, };
 
-export type Note = { position: number, time: number, message: Sentence, partition: string | null, 
+export type Printed = { 
 /**
- * Where it happened: at one process or between two. Empty for an act, and none for the active controller.
+ * As one would type it, without the cluster's address.
  */
-processes: Array<string> | null, };
+command: string, 
+/**
+ * Each line ends with a line feed.
+ */
+output: string, 
+/**
+ * The same output in pieces.
+ */
+spans: Array<OutputSpan>, 
+/**
+ * How many earlier lines are omitted.
+ */
+leftOut: number, 
+/**
+ * False while the command is still running.
+ */
+done: boolean, };
+
+export type OutputSpan = { text: string, meaning: Sentence | null, };
 
 export type Answer = { 
 /**

@@ -36,6 +36,11 @@ export class PlannerClient {
   #waiting: { resolve: (reply: PlannerReply) => void; reject: (error: unknown) => void }[] = [];
   #workersFail = false;
 
+  /** Whether the text is a story for the stage, and nothing for the planner. */
+  isStory(input: PlannerInput): Promise<boolean> {
+    return this.#call(input, { want: 'is-story' });
+  }
+
   overview(input: PlannerInput): Promise<Overview> {
     return this.#call(input, { want: 'overview' });
   }

@@ -1,6 +1,6 @@
 // Answers one request to the planner. It runs in a worker, or on the page's thread where workers are forbidden.
 
-import init, { Planner } from '../../engine/planner.js';
+import init, { isPlainStory, Planner } from '../../engine/planner.js';
 import type { Choices, Question } from './plan';
 
 export interface PlannerInput {
@@ -9,6 +9,7 @@ export interface PlannerInput {
 }
 
 export type PlannerCall =
+  | { want: 'is-story' }
   | { want: 'overview' }
   | { want: 'answer'; question: Question }
   | { want: 'columns'; question: Question; filter: string; limit: number };
@@ -36,6 +37,7 @@ export async function serve({ module, input, call }: PlannerRequest): Promise<Pl
       last = { input, planner: null };
     }
     if (last === null) throw new Error('the planner has no input');
+    if (call.want === 'is-story') return { json: String(isPlainStory(last.input.text)) };
     last.planner ??= new Planner(last.input.text, JSON.stringify(last.input.choices));
     return { json: answer(last.planner, call) };
   } catch (error) {
@@ -46,7 +48,7 @@ export async function serve({ module, input, call }: PlannerRequest): Promise<Pl
   }
 }
 
-function answer(planner: Planner, call: PlannerCall): string {
+function answer(planner: Planner, call: Exclude<PlannerCall, { want: 'is-story' }>): string {
   if (call.want === 'overview') return planner.overview();
   const question = JSON.stringify(call.question);
   return call.want === 'answer' ? planner.answer(question) : planner.columns(question, call.filter, call.limit);

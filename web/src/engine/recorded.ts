@@ -35,6 +35,8 @@ function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
     hasPastedNames: throwNeedsEngine,
     withReplacedNames: throwNeedsEngine,
     complete: throwNeedsEngine,
+    highlight: throwNeedsEngine,
+    isImported: throwNeedsEngine,
     storySummary: throwNeedsEngine,
     momentKinds: () => reel.kinds,
     purposes: () => [],
@@ -154,10 +156,6 @@ export class RecordedSession implements Session {
 
   partitionFor(): undefined {}
 
-  travelled(): never {
-    throw needsEngine();
-  }
-
   outcomeDigest(): never {
     throw needsEngine();
   }
@@ -167,7 +165,8 @@ export class RecordedSession implements Session {
   }
 
   explainLedger = throwNeedsEngine;
-  exportEvents = throwNeedsEngine;
+  exportText = throwNeedsEngine;
+  exportDiagram = throwNeedsEngine;
   nextTimer = throwNeedsEngine;
 
   explainMetrics(): ExplainedMetric[] {

@@ -1,7 +1,8 @@
 // The console's shell in the engine: Kafka's tools, files, variables and running clients. crates/bindings implements it.
 
 import type { Session } from './engine';
-import type { Completion, ConsoleJob, ConsoleReply, OutputSpan } from './view';
+import type { OutputSpan } from './explain';
+import type { Completion, ConsoleJob, ConsoleReply } from './view';
 
 /** Where a command runs. `wait` is the time on screen (µs) if an action there first has to wait for it. */
 export type ShellPlace = [session: Session, position: number, wait: number | undefined];

@@ -29,6 +29,6 @@ export function withStories<Exports extends EngineExports>(
 
 function unknownStory(found: string, shipped: readonly ShippedStory[]): StoryError {
   const expected = `stories are ${shipped.map(({ listing }) => listing.name).join(', ')}`;
-  const message = `line 1, column 1: unknown story ${found}; ${expected}`;
-  return { code: 'unknown-story', line: 1, column: 1, found, expected, message };
+  const reason = `unknown story ${found}; ${expected}`;
+  return { code: 'unknown-story', line: 1, column: 1, found, expected, reason, message: `line 1, column 1: ${reason}` };
 }

@@ -531,7 +531,7 @@ export type Travelled = { message: MessageView,
  */
 ended: number | null, 
 /**
- * Whether it was dropped when its connection closed.
+ * It was not delivered: its connection closed, or its receiver was down.
  */
 lost: boolean, };
 
@@ -741,30 +741,6 @@ mbean: string, name: string,
  */
 value: number, };
 
-export type Printed = { 
-/**
- * As one would type it, without where the cluster is.
- */
-command: string, 
-/**
- * Each line ends with a line feed.
- */
-output: string, 
-/**
- * The same output in pieces.
- */
-spans: Array<OutputSpan>, 
-/**
- * Earlier lines that are left out.
- */
-leftOut: number, 
-/**
- * It has ended; one that has not waits, or runs on.
- */
-done: boolean, };
-
-export type OutputSpan = { text: string, meaning: OutputMeaning | null, values: Array<string>, };
-
 export type ConsoleReply = { moves: Array<ConsoleMove>, entries: Array<ConsoleEntry>, editor: ConsoleEditor | null, 
 /**
  * The page does this next, for the last entry, and then resumes with `rest`.
@@ -891,7 +867,11 @@ leader: number | null, epoch: number,
 /**
  * It acted as leader, and still did not take the request as one to it.
  */
-leads: boolean, } | { "kind": "spoke-of-epoch", node: string, partition: string, epoch: number, broker: number, brokers: number, } | { "kind": "high-watermark-too-late", partition: string, offset: number, highWatermark: number, } | { "kind": "lies-on", brokers: Array<number>, 
+leads: boolean, } | { "kind": "spoke-of-epoch", node: string, partition: string, epoch: number, broker: number, brokers: number, 
+/**
+ * The sender has learnt of the broker's epoch since.
+ */
+caughtUp: boolean, } | { "kind": "high-watermark-too-late", partition: string, offset: number, highWatermark: number, } | { "kind": "lies-on", brokers: Array<number>, 
 /**
  * Of these, those whose disk has it for certain.
  */
@@ -1096,6 +1076,10 @@ chapter: string,
  */
 menus: Array<MenuListing>, help: string, 
 /**
+ * The first sentence of the help.
+ */
+summary: string, 
+/**
  * `crash PROCESS`
  */
 usage: string, 
@@ -1224,7 +1208,11 @@ column: number, found: string, expected: string,
 /**
  * The sentence in English: "line 7, column 12: unknown broker b9; this cluster has b1, b2, b3".
  */
-message: string, };
+message: string, 
+/**
+ * The same without line and column.
+ */
+reason: string, };
 
 export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys";
 
@@ -1351,5 +1339,3 @@ export const momentLabels: Record<string, string> = {
   "acted": "act",
   "finding": "rule broken",
 };
-
-export type OutputMeaning = "Topic" | "TopicId" | "PartitionCount" | "ReplicationFactor" | "Configs" | "Partition" | "Leader" | "Replicas" | "Isr" | "Elr" | "LastKnownElr" | "Adding Replicas" | "Removing Replicas" | "offset" | "offset-skipped" | "elected" | "already-elected" | "election-failed" | "exception" | "elections-failed" | "plan" | "rollback" | "move-started" | "move-cancelled" | "move-in-progress" | "move-completed" | "no-move" | "throttles" | "move" | "created" | "metric-names" | "retry" | "send-failed" | "unknown-broker" | "no-directory-moves" | "error";

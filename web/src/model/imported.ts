@@ -2,10 +2,6 @@
 
 import type { Store } from './store';
 
-export function isImported(story: string): boolean {
-  return /^[ \t]*given\s/im.test(story);
-}
-
 export function showsPastedNames(store: Store): boolean {
   return store.read(({ story }) => store.engine.hasPastedNames(story)) ?? false;
 }

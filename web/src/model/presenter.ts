@@ -1,10 +1,10 @@
 // Derives the state that panels read from the run, for each position shown. All changes of the state go through here.
 
 import type { EngineHost, Seen } from '../engine/engine';
-import type { ExplainedLedger, ExplainedMetric } from '../engine/explain';
+import type { ExplainedLedger, ExplainedMetric, Printed } from '../engine/explain';
 import { nothingSeen } from '../engine/sight';
 import { captionMarking } from '../engine/timeline';
-import type { Board, Mark, Printed, StoryListing } from '../engine/view';
+import type { Board, Mark, StoryListing } from '../engine/view';
 import { spokenMoment } from '../text/spoken';
 import { printingLine } from './console';
 import { wallOf } from './course';

@@ -5,7 +5,9 @@ import type {
   Answer,
   ExplainedLedger,
   ExplainedMetric,
-  ExportedEvents,
+  Arg,
+  DiagramLine,
+  Printed,
   Inspected,
   LogLine,
   Narration,
@@ -23,9 +25,7 @@ import type {
   Mark,
   MomentKindView,
   PlayedOn,
-  Printed,
   Scheduled,
-  Travelled,
 } from '../engine/view';
 import type { Thing } from './thing';
 import { atOnce, holding, opening, PIECE, reaching, trying, type Work } from './work';
@@ -173,8 +173,12 @@ export class Run {
     return this.#session.log(position, count);
   }
 
-  exportEvents(from: number, to: number, limit: number): ExportedEvents {
-    return this.#session.exportEvents(from, to, limit);
+  exportText(from: number, to: number): Arg[] {
+    return this.#session.exportText(from, to);
+  }
+
+  exportDiagram(from: number, to: number, routine: boolean): DiagramLine[] {
+    return this.#session.exportDiagram(from, to, routine);
   }
 
   answer(question: Question): Answer | null {
@@ -264,10 +268,6 @@ export class Run {
   /** Everything done by hand, also what was done before the story was opened here. */
   byHand(): string {
     return this.#session.byHand();
-  }
-
-  travelled(from: number, to: number, idle: boolean, most: number): Travelled[] {
-    return this.#session.travelled(from, to, idle, most);
   }
 
   /** Throws a `StoryError` and leaves the run as it was when the line is wrong. */

@@ -7,6 +7,7 @@ import type {
   ExplainedMetric,
   Inspected,
   LogLine,
+  Printed,
   Narration,
   Suggestion,
 } from '../engine/explain';
@@ -18,7 +19,6 @@ import type {
   EventRule,
   Happened,
   Lanes,
-  Printed,
   RuleListing,
   StoryError,
   StoryListing,

@@ -2,11 +2,12 @@
 // is drawn by the room `terminal`, into the place kept for it here.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { OutputSpan, Printed } from '../engine/view';
+import type { OutputSpan, Printed } from '../engine/explain';
 import { clientsOf, type OpenConsole, options, toolsOf } from '../model/console';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
-import { consoleWords, meaningOf, optionName } from '../text/console';
+import { consoleWords, optionName } from '../text/console';
+import { say } from '../text/messages';
 import { page } from '../text/page';
 import type { Tool } from '../text/tools';
 import { icon } from './icon';
@@ -103,7 +104,7 @@ function select(
 /** No whitespace between the spans: together they are the exact output. */
 export function explainedOutput(spans: readonly OutputSpan[]): (string | TemplateResult)[] {
   return spans.map((span) => {
-    const meaning = meaningOf(span);
+    const meaning = span.meaning === null ? null : say(span.meaning);
     return meaning === null
       ? span.text
       : html`<button type="button" class="printed" title=${meaning} data-meaning=${meaning}>${span.text}</button>`;

@@ -149,7 +149,7 @@ function list(state: State, { target, error }: OpenMenu, { sections, connections
   return html`${target.kind === 'connection' && target.to !== null ? ways(state, target, send) : nothing}
     ${target.kind === 'cluster' ? whole(send, mark) : nothing}
     ${state.shown === null ? nothing : recipes(state.shown, target, send, mark)}
-    ${error === null ? nothing : html`<p class="error" role="alert">${mistake(error.message)}</p>`}
+    ${error === null ? nothing : html`<p class="error" role="alert">${mistake(error)}</p>`}
     ${empty ? html`<p class="quiet">${menuWords.nothingToDo}</p>` : nothing}
     ${sections.map((section, i) => sectionOf(state, section, i > 0 || sections.length > 2, send, mark))}
     ${
@@ -269,7 +269,7 @@ function form(state: State, { error }: OpenMenu, offer: Offer, send: Send): Temp
     ${offer.fields.map((field, i) => fieldOf(state, offer, field, i === 0, send))}
     ${offer.settings.length === 0 ? nothing : settingOf(state, offer, !hasFields, send)}
     <p class="line"><span class="quiet">${menuWords.lineIs}</span> <code>${line}</code></p>
-    ${error === null ? nothing : html`<p class="error" role="alert">${mistake(error.message)}</p>`}
+    ${error === null ? nothing : html`<p class="error" role="alert">${mistake(error)}</p>`}
     <button type="submit" class="primary" ?data-first=${!hasFields && offer.settings.length === 0}>${offer.label}</button>
   </form>`;
 }

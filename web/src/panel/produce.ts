@@ -40,7 +40,7 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
       </fieldset>
       ${more(draft, numbersOf(partitions, draft.topic), shown?.aim ?? null, change)}
       <button type="submit" class="send">${produceWords.send}</button>
-      ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.message.replace(/^line \d+, column \d+: /, '')}</p>`}
+      ${draftError === null ? nothing : html`<p class="error" role="alert">${draftError.reason}</p>`}
     </form>
   </section>`;
 }

@@ -10,10 +10,8 @@ import { say } from '../text/messages';
 import { storyTitle } from '../text/page';
 import { shareWords } from '../text/share';
 import { placeOf } from './address';
-import { textOf } from './as_text';
-import { type Interval, intervalOf } from './interval';
+import { asMermaid, asText } from './exports';
 import { makeLink } from './make';
-import { mermaid } from './mermaid';
 import type { Theme } from './picture/palette';
 import { type Moment, picture } from './picture/picture';
 
@@ -69,24 +67,19 @@ export class Subject {
   }
 
   text(from: number, to: number): string {
-    const interval = this.#interval(from, to, false);
-    if (interval === null || interval.events.lines.length + interval.captions.length === 0) return '';
-    return textOf(interval, this.title);
+    return this.#export(from, to, (run, from, to) => asText(this.title, run.exportText(from, to)));
   }
 
-  diagram(from: number, to: number, idle: boolean): string {
-    const interval = this.#interval(from, to, idle);
-    if (interval === null || interval.events.lines.length + interval.travelled.length === 0) return '';
-    return mermaid(interval, this.#shown.board, this.title);
+  diagram(from: number, to: number, routine: boolean): string {
+    return this.#export(from, to, (run, from, to) => asMermaid(this.title, run.exportDiagram(from, to, routine)));
   }
 
-  #interval(from: number, to: number, idle: boolean): Interval | null {
-    return this.#store.read((run) => {
-      const interval = intervalOf(run, placeBefore(run, from), run.positionOf(to), idle);
-      // The session stands where it was left: back to what is on screen.
-      run.outcomeAt(this.#shown);
-      return interval;
-    });
+  /** `from` and `to` are times; `write` gets them as positions. */
+  #export(from: number, to: number, write: (run: Run, from: number, to: number) => string): string {
+    const text = this.#store.read((run) => write(run, placeBefore(run, from), run.positionOf(to)));
+    // Exporting has moved the session away from the position on screen.
+    this.#store.read((run) => run.outcomeAt(this.#shown));
+    return text ?? '';
   }
 }
 

@@ -2,6 +2,7 @@
 // repeats the shell's changes to the run through the store, like any other action.
 
 import type { Shell, ShellPlace } from '../engine/shell';
+import type { OutputSpan } from '../engine/explain';
 import type {
   ActMark,
   Completion,
@@ -10,7 +11,6 @@ import type {
   ConsoleJob,
   ConsoleReply,
   ConsoleText,
-  OutputSpan,
   StoryError,
 } from '../engine/view';
 import { waitBeforeAct } from '../model/acting';
@@ -208,7 +208,7 @@ export class Terminal {
     };
     const done = (error: StoryError | null) => {
       const { shown } = this.#store.state;
-      if (error !== null) fail(words.storyError(error));
+      if (error !== null) fail(error.reason);
       else if (shown !== null) {
         entry.act = lastAct(shown.timeline);
         if (entry.act?.printed) entry.output.push({ kind: 'output', text: entry.act.printed });

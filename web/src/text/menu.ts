@@ -1,5 +1,6 @@
 // Texts of the action menus. The entries' labels come from the engine's command list.
 
+import type { StoryError } from '../engine/view';
 import { listed, nodeName, sentenceCase, titleName } from './quantity';
 
 export const menuWords = {
@@ -57,8 +58,7 @@ export function offerLabel(label: string, choice: string): string {
   return choice === '' ? label : `${label}: ${choice}`;
 }
 
-/** A story error for display beside a form, without its line number. */
-export function mistake(message: string): string {
-  const said = message.replace(/^line \d+, column \d+: /, '');
-  return `${said.charAt(0).toUpperCase()}${said.slice(1)}${/[.!?]$/.test(said) ? '' : '.'}`;
+/** A story error as a sentence, without its line and column. */
+export function mistake({ reason }: Pick<StoryError, 'reason'>): string {
+  return `${sentenceCase(reason)}${/[.!?]$/.test(reason) ? '' : '.'}`;
 }

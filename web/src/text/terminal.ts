@@ -1,7 +1,5 @@
 // The labels of the console. Its remarks on a command come from the engine, with the command's output.
 
-import type { StoryError } from '../engine/view';
-
 export const terminalWords = {
   command: 'Kafka command',
   placeholder: 'Type or paste a Kafka command',
@@ -21,6 +19,4 @@ export const terminalWords = {
   cancel: 'Cancel',
   earlierLines: (count: number) => `${count} earlier lines are not shown. Narrow the output with grep or head.`,
   stopped: 'Stopped. This line changed nothing, and the lines after it were not run.',
-  /** A typed line has no line number. */
-  storyError: ({ message, line, column }: StoryError) => message.replace(`line ${line}, column ${column}: `, ''),
 } as const;

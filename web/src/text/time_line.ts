@@ -60,7 +60,7 @@ export function clientSaid(mark: { sign: string; count: number; records: number;
 }
 
 export function actSaid(line: string, byHand: boolean, time: number): string {
-  return `${byHand ? 'You did' : 'The story did'}: ${line}, ${clock(time)} s.`;
+  return `${byHand ? 'Your command' : 'Story command'} at ${clock(time)} s: ${line}`;
 }
 
 export function findingSaid(finding: {

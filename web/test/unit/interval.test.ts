@@ -2,15 +2,10 @@
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
-import { nothingSeen } from '../../src/engine/sight';
-import type { MessageView, Travelled } from '../../src/engine/view';
 import { Run } from '../../src/model/run';
-import { textOf } from '../../src/share/as_text';
 import { embedCode } from '../../src/share/embed';
-import { type Interval, intervalOf } from '../../src/share/interval';
-import { mermaid } from '../../src/share/mermaid';
-import { loadMessages } from '../../src/text/messages';
-import { oneOfTwo } from '../fixtures/boards';
+import { asMermaid, asText } from '../../src/share/exports';
+import { loadMessages, say } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
 import { readMermaid } from '../fixtures/mermaid';
@@ -24,16 +19,17 @@ beforeAll(() => {
 });
 
 const open = (name: string) => new Run(engine, engine.storyText(name));
-const whole = (run: Run, idle = false): Interval =>
-  intervalOf(run, run.timeline.begin.position, run.timeline.end.position, idle);
+const diagramOf = (run: Run, routine = false, to = run.timeline.end.position) =>
+  asMermaid('A story', run.exportDiagram(run.timeline.begin.position, to, routine));
+const textOf = (run: Run, title: string) =>
+  asText(title, run.exportText(run.timeline.begin.position, run.timeline.end.position));
 
 describe('an interval of the first story', () => {
   it('has the arrows of the batch in the order in which they arrive', () => {
     const run = open('the_life_of_a_batch');
-    const { begin, captions } = run.timeline;
+    const { captions } = run.timeline;
     const told = captions.find(({ headline }) => headline === 'The producer is told.');
-    const interval = intervalOf(run, begin.position, told?.position ?? 0, false);
-    const { participants, arrows } = readMermaid(mermaid(interval, run.board(begin.position, nothingSeen), 'A batch'));
+    const { participants, arrows } = readMermaid(diagramOf(run, false, told?.position));
     expect(participants.slice(0, 4)).toEqual(['order-service', 'broker 1', 'broker 2', 'broker 3']);
     const placed = arrows.filter(({ text }) => text.endsWith('orders.placed-0'));
     const way = placed.map(({ from, to, line, text }) => `${from} ${line} ${to}: ${text.replace(/, .*/, '')}`);
@@ -49,7 +45,7 @@ describe('an interval of the first story', () => {
 
   it('has a note where the high watermark moved, after the fetch that moved it', () => {
     const run = open('the_life_of_a_batch');
-    const lines = mermaid(whole(run), run.board(run.timeline.begin.position, nothingSeen), 'A batch').split('\n');
+    const lines = diagramOf(run).split('\n');
     const moved = lines.findIndex((line) => line.includes('High watermark 42'));
     expect(lines[moved]).toMatch(/^ {4}Note over n\d+: /);
     const fetches = lines.slice(0, moved).filter((line) => line.includes('fetch at 45, orders.placed-0'));
@@ -58,7 +54,7 @@ describe('an interval of the first story', () => {
 
   it('is told as the log tells it, with the captions', () => {
     const run = open('the_life_of_a_batch');
-    const text = textOf(whole(run), 'The life of a batch');
+    const text = textOf(run, 'The life of a batch');
     const lines = text.split('\n');
     expect(lines[0]).toBe('The life of a batch');
     expect(text).toMatch(/\n\nOne follower is not enough\.\nacks=all waits for every replica in the ISR\./);
@@ -70,19 +66,14 @@ describe('an interval of the first story', () => {
 
   it('begins and ends where it was asked to', () => {
     const run = open('the_life_of_a_batch');
-    const { begin, end, captions } = run.timeline;
+    const { end, captions } = run.timeline;
     const [from, to] = [captions[2]?.position ?? 0, captions[4]?.position ?? 0];
-    const {
-      events: { lines: events },
-      captions: told,
-      more,
-    } = intervalOf(run, from, to, false);
-    expect(events.every(({ position }) => position > from && position <= to)).toBe(true);
-    expect(told.map(({ id }) => id)).toEqual(captions.slice(2, 5).map(({ id }) => id));
-    expect(more).toBe(false);
-    const all = whole(run);
-    expect(all.events.lines.filter(({ position }) => position > from && position <= to)).toEqual(events);
-    expect(all.events.lines).toEqual(run.log(end.position, 10_000).filter(({ position }) => position > begin.position));
+    const lines = run.exportText(from, to).map(say);
+    expect(captions.filter(({ headline }) => lines.includes(headline))).toEqual(captions.slice(2, 5));
+    const logged = run.log(end.position, 10_000).filter(({ position }) => position > from && position <= to);
+    const events = lines.filter((line) => /^\d+\.\d{3} {2}/.test(line));
+    expect(events).toEqual(logged.map(({ message }) => expect.stringContaining(say(message))));
+    expect(asText('Nothing', run.exportText(from + 1, from + 1))).toBe('');
   });
 });
 
@@ -90,13 +81,12 @@ describe('every story', () => {
   it('can be drawn and told', () => {
     for (const { name } of engine.stories()) {
       const run = open(name);
-      for (const idle of [false, true]) {
-        const interval = whole(run, idle);
-        const diagram = readMermaid(mermaid(interval, run.board(run.timeline.end.position, nothingSeen), name));
-        expect(diagram.arrows.length, name).toBeGreaterThan(0);
-        expect(interval.events.lines.length, name).toBeLessThanOrEqual(300);
+      for (const routine of [false, true]) {
+        const { arrows } = readMermaid(diagramOf(run, routine));
+        expect(arrows.length, name).toBeGreaterThan(0);
+        expect(arrows.length, name).toBeLessThanOrEqual(300);
       }
-      expect(textOf(whole(run), name).length, name).toBeGreaterThan(100);
+      expect(textOf(run, name).length, name).toBeGreaterThan(100);
       run.free();
     }
   }, 120_000);
@@ -115,42 +105,14 @@ const hostile = [
 
 describe('hostile words', () => {
   it.each(hostile)('%j ends no line and begins nothing', (words) => {
-    const message: MessageView = {
-      key: words,
-      kind: 'produce',
-      api: words,
-      from: words,
-      to: 'b1',
-      sentAt: 0,
-      deliverAt: 5,
-      held: false,
-      idle: false,
-      fields: [],
-      parts: [
-        {
-          ...{ partition: words, fetchOffset: null, baseOffset: null, records: 3, leaderEpoch: 0 },
-          ...{ highWatermark: null, error: null },
-        },
-      ],
-    };
-    const travelled: Travelled[] = [
-      { message, ended: 5, lost: false },
-      { message: { ...message, kind: 'other', parts: [] }, ended: 6, lost: true },
-      { message: { ...message, kind: 'produce-answer', from: 'b1', to: words }, ended: null, lost: false },
+    const lines = [
+      { statement: 'participant n0 as ', text: words, wraps: false },
+      { statement: 'n0->>n0: ', text: words, wraps: false },
+      { statement: 'Note over n0: ', text: `${words} `.repeat(20), wraps: true },
     ];
-    const acted = { position: 5, time: 5, partition: null, message: { id: 'event-acted', args: { line: words } } };
-    const interval: Interval = {
-      ...{ from: 0, to: 9, captions: [], travelled, more: true },
-      events: {
-        lines: [{ ...acted, lastPosition: 5, rule: 'acted', refused: false }],
-        notes: [{ ...acted, processes: [] }],
-        truncated: false,
-      },
-    };
-    const read = readMermaid(mermaid(interval, oneOfTwo, words));
-    expect(read.arrows.map(({ line }) => line)).toEqual(['->>', '-x', '--)']);
-    expect(read.notes).toHaveLength(2);
-    const text = textOf(interval, words);
+    const read = readMermaid(asMermaid(words, lines));
+    expect([read.participants.length, read.arrows.length, read.notes.length]).toEqual([1, 1, 1]);
+    const text = asText(words, [words]);
     expect(text).not.toMatch(/[^\P{Cc}\n]|\u202e/u);
   });
 

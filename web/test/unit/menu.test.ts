@@ -33,6 +33,7 @@ const command = (
   chapter: '',
   menus: menus.map((of) => ({ of, label: name })),
   help: '',
+  summary: '',
   usage: name,
   words,
   keys,
@@ -195,8 +196,8 @@ it('what can be done to a message or a waiting request is done to its connection
   expect(targetOf(start, { kind: 'parked', key: 'gone' })).toEqual({ kind: 'parked', key: 'gone' });
 });
 
-it('a mistake beside a form does not count lines', () => {
-  expect(mistake('line 1, column 7: unknown broker b9; this cluster has b1, b2, b3')).toBe(
+it('an error beside a form is a sentence', () => {
+  expect(mistake({ reason: 'unknown broker b9; this cluster has b1, b2, b3' })).toBe(
     'Unknown broker b9; this cluster has b1, b2, b3.',
   );
 });

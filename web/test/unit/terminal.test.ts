@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest';
 import { nothingSeen } from '../../src/engine/sight';
 import { sharedStart } from '../../src/terminal/prompt';
-import { meaningOf } from '../../src/text/console';
+import { loadMessages, say } from '../../src/text/messages';
 import { engine, openTerminal } from '../fixtures/terminal';
 
 const STORY =
@@ -74,10 +74,11 @@ it('keeps its files when the shell is lost', () => {
   expect(startShell).toHaveBeenCalledTimes(2);
 });
 
-it('explains the fields of an output', () => {
+it('explains the fields of an output', async () => {
+  await loadMessages();
   const { terminal, enter } = open();
   const { output } = enter('crash b1 b2 b3; sleep 15; kafka-topics --describe --topic orders');
-  const meanings = terminal.annotate(output).flatMap((span) => meaningOf(span) ?? []);
+  const meanings = terminal.annotate(output).flatMap(({ meaning }) => (meaning === null ? [] : say(meaning)));
   expect(meanings).toHaveLength(12);
   expect(meanings[7]).toMatch(/offline/);
 });

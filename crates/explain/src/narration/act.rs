@@ -111,15 +111,20 @@ fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
     })
 }
 
-fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
-    let (from, to) = (situation.processes.first(), situation.processes.last());
-    let link = match view::act::links(command)? {
+/// "between broker 1 and broker 2". `processes` are the ends that `links` names.
+pub fn link(links: &LinksName, processes: &[String]) -> Message {
+    let (from, to) = (processes.first(), processes.last());
+    match links {
         LinksName::One(link) => {
             message!("narration-link", from, to, both_ways = link.both_ways, purpose = link.purpose.map(purpose_name))
         }
         LinksName::Of(_) => message!("narration-links-of", node = from),
         LinksName::All => message!("narration-all-links"),
-    };
+    }
+}
+
+fn of_link(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
+    let link = link(view::act::links(command)?, &situation.processes);
     Some(match command {
         Command::Cut(_) => say(message!("narration-cut", link), message!("narration-cut-text")),
         Command::Heal(_) => say(message!("narration-heal", link), message!("narration-goes-on")),
@@ -247,7 +252,7 @@ fn of_request(situation: &Situation<'_>, request: &Request, done: bool) -> Optio
     })
 }
 
-fn setting(name: &str, value: &str) -> Message {
+pub fn setting(name: &str, value: &str) -> Message {
     message!("narration-setting", name, value, is_default = value.is_empty())
 }
 

@@ -4,7 +4,7 @@
 //! come. So it is true wherever one scrubs to. Each part of the cluster proposes a caption, and the most important one is
 //! shown; `changes` lists all that happened.
 
-mod act;
+pub(crate) mod act;
 mod caption;
 mod changes;
 mod group;

@@ -210,8 +210,8 @@ pub fn message(because: &Because) -> Message {
         Because::DoesNotLead { broker, partition, leader, epoch, leads } => {
             message!("why-does-not-lead", broker, partition, leader, epoch, leads)
         }
-        Because::SpokeOfEpoch { node, partition, epoch, broker, brokers } => {
-            message!("why-spoke-of-epoch", node, partition, epoch, broker, broker_epoch = brokers)
+        Because::SpokeOfEpoch { node, partition, epoch, broker, brokers, caught_up } => {
+            message!("why-spoke-of-epoch", node, partition, epoch, broker, broker_epoch = brokers, caught_up)
         }
         Because::HighWatermarkTooLate { partition, offset, high_watermark } => {
             message!("why-high-watermark-too-late", partition, offset, high_watermark)

@@ -101,7 +101,11 @@ fn records_given_to_one_producer_at_once_are_one_line() {
             "produce t k3 from=other",
             "crash b1"
         ]),
-        ["one was given 2 records for t, keys k1 and k2.", "other was given a record for t, key k3.", "Done: crash b1"]
+        [
+            "one was given 2 records for t, keys k1 and k2.",
+            "other was given a record for t, key k3.",
+            "Broker 1 crashed."
+        ]
     );
     assert_eq!(
         acts(&["produce t a", "produce t b count=5", "produce t value=v", "produce t b count=100 rate=10"]),
@@ -116,4 +120,34 @@ fn a_users_text_is_never_taken_for_a_missing_value() {
     let end = session.timeline(0).end.position;
     let first = &log(&session.happened_between(0, end, 1))[0];
     assert_eq!(Catalog::english().format(&first.message), "producer was given a record for none, key { $none }.");
+}
+
+#[test]
+fn an_act_is_a_sentence_and_is_not_told_twice() {
+    assert_eq!(
+        acts(&[
+            "config topic t min.insync.replicas=2",
+            "slow-disk b1 by=20ms",
+            "reset one-b1",
+            "create-partitions t 3"
+        ]),
+        [
+            "An operator asked to set min.insync.replicas to 2 for t.",
+            "Each append of broker 1 now takes 20 ms longer.",
+            "The connections between one and broker 1 were reset.",
+            "An operator asked for 3 partitions of t."
+        ]
+    );
+    let mut session = SessionView::open("cluster brokers=1\nbegin\ncrash b1").unwrap();
+    let events = session.happened_between(0, u64::MAX, 9).into_iter().map(|happened| happened.event);
+    assert_eq!(lines(events), ["Broker 1 crashed. Nobody else knows yet."]);
+}
+
+#[test]
+fn every_command_of_a_menu_has_its_own_sentence() {
+    let sentences = crate::catalog::read("messages/en/events.ftl");
+    let acts = scenario::language::registry::COMMANDS.iter().filter(|spec| spec.group.acts() && !spec.menu.is_empty());
+    for name in acts.map(|spec| spec.name.replace(' ', "-")).filter(|name| name != "produce") {
+        assert!(sentences.contains(&format!("[{name}]")), "event-acted lacks {name}");
+    }
 }

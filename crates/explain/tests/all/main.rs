@@ -1,5 +1,7 @@
 mod catalog;
+mod console;
 mod events;
+mod exports;
 mod inspector;
 mod ledger;
 mod narration;

@@ -48,7 +48,7 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
         let timeline = session.timeline(0);
         let events = session.happened_between(0, timeline.end.position, usize::MAX);
         let mut sentences = Vec::from_iter(explain::event::log(&events).into_iter().map(|line| line.message));
-        sentences.retain(|message| !["event-acted", "event-finding"].contains(&&*message.id));
+        sentences.retain(|message| message.id != "event-finding");
         for caption in &timeline.captions {
             let board = session.board(caption.position, &Seen { open: timeline.partitions.clone(), ..Seen::default() });
             for selection in selections(&board) {
@@ -72,7 +72,7 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
         sentences.extend(session.ledger(20).rows.iter().flat_map(|row| explain::ledger::history(row).steps));
         for message in sentences {
             let text = catalog.format(&message);
-            let is_broken = ["  ", " .", "roker none"].iter().any(|part| text.contains(part));
+            let is_broken = ["  ", " .", "roker none", "ran its command"].iter().any(|part| text.contains(part));
             assert!(text.ends_with(['.', '?', ':']) && !is_broken, "{}: {message:?}: {text}", story.name);
         }
     }

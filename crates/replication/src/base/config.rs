@@ -319,14 +319,14 @@ settings! {
     BrokerConfig {
         rack: Option<String> = "" "broker.rack" Kind::Text, "Rack of this broker; used for placement and by rack-aware consumers.";
         heartbeat_interval: Millis = "2000" "broker.heartbeat.interval.ms" INT_MS, "Time between heartbeats from a broker to the controller, and how long each waits for its answer.";
-        session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker not heard of for this long is fenced.";
-        initial_registration_timeout: Millis = "60000" "initial.broker.registration.timeout.ms" INT_MS, "A broker that could not register for this long ends.";
+        session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker without a heartbeat for this long is fenced.";
+        initial_registration_timeout: Millis = "60000" "initial.broker.registration.timeout.ms" INT_MS, "A broker that cannot register within this time exits.";
         replica_lag_time_max: Millis = "30000" "replica.lag.time.max.ms" MS, "A follower that has not caught up for this long leaves the ISR.";
         replica_fetch_wait_max: Millis = "500" "replica.fetch.wait.max.ms" INT_MS_OR_ZERO, "Longest time a follower's Fetch is parked at the leader.";
         fetch_session_cache_slots: i32 = "1000" "max.incremental.fetch.session.cache.slots" COUNT_OR_ZERO, "Fetch sessions that a broker keeps, in eight equal shards.";
-        replica_fetch_min_bytes: i32 = "1" "replica.fetch.min.bytes" COUNT_OR_ZERO, "Bytes that answer a parked Fetch of a follower early.";
-        replica_fetch_max_bytes: i32 = "1048576" "replica.fetch.max.bytes" COUNT_OR_ZERO, "Bytes per partition in one answer to a follower; the first batch always goes.";
-        replica_fetch_response_max_bytes: i32 = "10485760" "replica.fetch.response.max.bytes" COUNT_OR_ZERO, "Bytes in one answer to a follower; the first batch always goes.";
+        replica_fetch_min_bytes: i32 = "1" "replica.fetch.min.bytes" COUNT_OR_ZERO, "A follower's parked Fetch is answered once this many bytes are available.";
+        replica_fetch_max_bytes: i32 = "1048576" "replica.fetch.max.bytes" COUNT_OR_ZERO, "Bytes per partition in one response to a follower; the first batch is always sent.";
+        replica_fetch_response_max_bytes: i32 = "10485760" "replica.fetch.response.max.bytes" COUNT_OR_ZERO, "Bytes in one response to a follower; the first batch is always sent.";
         replica_fetch_backoff: Millis = "1000" "replica.fetch.backoff.ms" INT_MS_OR_ZERO, "How long a partition is left out of fetching after an error.";
         replica_socket_timeout: Millis = "30000" "replica.socket.timeout.ms" INT_MS, "Bounds only how long a follower takes to connect; must be at least replica.fetch.wait.max.ms.";
         replica_selector: Option<String> = "" "replica.selector.class" Kind::Text, "With RackAwareReplicaSelector a leader sends consumers to an in-sync replica in their own rack.";
@@ -335,8 +335,8 @@ settings! {
         start_offset_checkpoint_interval: Millis = "60000" "log.flush.start.offset.checkpoint.interval.ms" INT_MS_OR_ZERO, "Time between writes of the log start offset to disk; a crash brings back what was deleted since.";
         log_delete_delay: Millis = "60000" "log.segment.delete.delay.ms" MS_OR_ZERO, "How long the renamed log of a deleted replica stays on disk.";
         initial_task_delay: Millis = "30000" "log.initial.task.delay.ms" MS_OR_ZERO, "First run of the background log tasks after start.";
-        producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" INT_MS, "A producer whose newest record is this old is forgotten, unless a transaction of its is open.";
-        producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" INT_MS, "Time between looks for producers to forget.";
+        producer_id_expiration: Millis = "86400000" "producer.id.expiration.ms" INT_MS, "A producer whose newest record is this old is forgotten, unless it has an open transaction.";
+        producer_id_expiration_check_interval: Millis = "600000" "producer.id.expiration.check.interval.ms" INT_MS, "Time between checks for expired producer ids.";
         request_timeout: Millis = "30000" "request.timeout.ms" INT_MS, "A follower gives up on an unanswered Fetch after this long.";
         offsets_topic_partitions: i32 = "50" "offsets.topic.num.partitions" INTERNAL_PARTITIONS,
             "Partitions of __consumer_offsets; a group's name hashes to one of them.";
@@ -347,7 +347,7 @@ settings! {
         group_initial_rebalance_delay: Millis = "3000" "group.initial.rebalance.delay.ms" INT_MS_OR_ZERO,
             "How long an empty classic group waits for more members before its first assignment.";
         group_min_session_timeout: Millis = "6000" "group.min.session.timeout.ms" INT_MS_OR_ZERO,
-            "Least session.timeout.ms that a classic member may ask for.";
+            "Smallest session.timeout.ms that a classic member may ask for.";
         group_max_session_timeout: Millis = "1800000" "group.max.session.timeout.ms" INT_MS_OR_ZERO,
             "Largest session.timeout.ms that a classic member may ask for.";
         consumer_session_timeout: Millis = "45000" "group.consumer.session.timeout.ms" INT_MS,
@@ -363,7 +363,7 @@ settings! {
         consumer_max_heartbeat_interval: Millis = "15000" "group.consumer.max.heartbeat.interval.ms" INT_MS,
             "Upper bound of group.consumer.heartbeat.interval.ms.";
         consumer_assignment_interval: Millis = "1000" "group.consumer.assignment.interval.ms" Kind::Millis { least: 0, most: 15_000 },
-            "With group.protocol=consumer: least time between two target assignments.";
+            "With group.protocol=consumer: minimum time between two target assignments.";
         consumer_migration_policy: MigrationPolicy = "bidirectional" "group.consumer.migration.policy" Kind::MigrationPolicy,
             "Whether a group with members may change to the consumer protocol (upgrade), and back (downgrade).";
         transaction_log_partitions: i32 = "50" "transaction.state.log.num.partitions" INTERNAL_PARTITIONS,
@@ -388,7 +388,7 @@ settings! {
 settings! {
     /// Static configuration of a controller process.
     ControllerConfig {
-        session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker not heard of for this long is fenced.";
+        session_timeout: Millis = "9000" "broker.session.timeout.ms" INT_MS, "A broker without a heartbeat for this long is fenced.";
         auto_leader_rebalance: bool = "true" "auto.leader.rebalance.enable" Kind::Bool, "Whether the controller moves leadership back to preferred replicas by itself.";
         leader_imbalance_check_interval: i64 = "300" "leader.imbalance.check.interval.seconds" COUNT, "Time between checks for partitions not led by their preferred replica, in seconds.";
         unclean_election_interval: Millis = "300000" "unclean.leader.election.interval.ms" MS, "Time between passes that elect uncleanly where the topic allows it.";
@@ -408,7 +408,7 @@ settings! {
         quorum_request_timeout: Millis = "2000" "controller.quorum.request.timeout.ms" INT_MS,
             "How long a controller waits for an answer from another.";
         quorum_retry_backoff: Millis = "20" "controller.quorum.retry.backoff.ms" INT_MS_OR_ZERO,
-            "Least wait after a failed request to another controller.";
+            "Minimum wait after a failed request to another controller.";
         quorum_append_linger: Millis = "25" "controller.quorum.append.linger.ms" INT_MS_OR_ZERO,
             "How long the leader of a quorum collects records before it writes them.";
         max_idle_interval: Millis = "500" "metadata.max.idle.interval.ms" INT_MS_OR_ZERO,
@@ -419,10 +419,10 @@ settings! {
 settings! {
     /// Settings of one topic, as they stand in the metadata log (topic level, else the cluster-wide default).
     TopicConfig {
-        min_insync_replicas: i32 = "1" "min.insync.replicas" COUNT, "Members the ISR needs for acks=all to be accepted and for the high watermark to move.";
+        min_insync_replicas: i32 = "1" "min.insync.replicas" COUNT, "How many in-sync replicas are needed for acks=all to be accepted and for the high watermark to move.";
         unclean_leader_election: bool = "false" "unclean.leader.election.enable" Kind::Bool, "Whether a replica outside the ISR and ELR may lead when no member is alive.";
         max_message_bytes: i32 = "1048588" "max.message.bytes" COUNT_OR_ZERO, "Largest record batch the leader accepts, in bytes.";
-        flush_messages: i64 = "9223372036854775807" "flush.messages" Kind::Int { least: 1, most: i64::MAX }, "Records after which the log is forced to disk.";
+        flush_messages: i64 = "9223372036854775807" "flush.messages" Kind::Int { least: 1, most: i64::MAX }, "The log is flushed to disk after this many records.";
     }
 }
 
@@ -440,12 +440,12 @@ settings! {
         max_in_flight: i32 = "5" "max.in.flight.requests.per.connection" COUNT, "Unanswered requests allowed per broker.";
         max_request_size: i32 = "1048576" "max.request.size" COUNT_OR_ZERO, "Largest request, in bytes.";
         max_block: Millis = "60000" "max.block.ms" MS_OR_ZERO, "How long send() may wait for metadata.";
-        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS_OR_ZERO, "How long an answer is waited for; the broker parks acks=all no longer than this.";
+        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS_OR_ZERO, "How long the client waits for a response; the broker parks acks=all no longer than this.";
         delivery_timeout: Millis = "120000" "delivery.timeout.ms" INT_MS_OR_ZERO, "Longest time from send() to success or failure, retries included.";
         retries: i32 = "2147483647" "retries" COUNT_OR_ZERO, "Times a failed batch is sent again, within delivery.timeout.ms.";
         retry_backoff: Millis = "100" "retry.backoff.ms" MS_OR_ZERO, "Wait before the first retry; doubles up to retry.backoff.max.ms.";
         retry_backoff_max: Millis = "1000" "retry.backoff.max.ms" MS_OR_ZERO, "Longest wait between retries.";
-        metadata_max_age: Millis = "300000" "metadata.max.age.ms" MS_OR_ZERO, "Metadata older than this is asked for again.";
+        metadata_max_age: Millis = "300000" "metadata.max.age.ms" MS_OR_ZERO, "Metadata older than this is refreshed.";
         metadata_max_idle: Millis = "300000" "metadata.max.idle.ms" Kind::Millis { least: 5_000, most: i64::MAX }, "Metadata of a topic not used for this long is forgotten.";
         metadata_recovery_rebootstrap_trigger: Millis = "300000" "metadata.recovery.rebootstrap.trigger.ms" MS_OR_ZERO, "Without metadata for this long the client starts again from its bootstrap brokers.";
         connection_setup_timeout: Millis = "10000" "socket.connection.setup.timeout.ms" MS_OR_ZERO, "How long opening a connection may take; doubles up to socket.connection.setup.timeout.max.ms.";
@@ -459,15 +459,15 @@ settings! {
     /// Configuration of a Java consumer.
     ConsumerConfig {
         isolation: Isolation = "read_uncommitted" "isolation.level" Kind::Isolation, "Whether reading stops at the high watermark or at the last stable offset.";
-        fetch_min_bytes: i32 = "1" "fetch.min.bytes" COUNT_OR_ZERO, "Bytes that answer a parked Fetch early.";
+        fetch_min_bytes: i32 = "1" "fetch.min.bytes" COUNT_OR_ZERO, "A parked Fetch is answered once this many bytes are available.";
         fetch_max_wait: Millis = "500" "fetch.max.wait.ms" INT_MS_OR_ZERO, "Longest time a Fetch is parked at the broker.";
-        fetch_max_bytes: i32 = "52428800" "fetch.max.bytes" COUNT_OR_ZERO, "Bytes in one answer; the first batch always comes.";
-        max_partition_fetch_bytes: i32 = "1048576" "max.partition.fetch.bytes" COUNT_OR_ZERO, "Bytes per partition in one answer; the first batch always comes.";
-        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS_OR_ZERO, "How long an answer is waited for.";
+        fetch_max_bytes: i32 = "52428800" "fetch.max.bytes" COUNT_OR_ZERO, "Bytes in one response; the first batch is always returned.";
+        max_partition_fetch_bytes: i32 = "1048576" "max.partition.fetch.bytes" COUNT_OR_ZERO, "Bytes per partition in one response; the first batch is always returned.";
+        request_timeout: Millis = "30000" "request.timeout.ms" INT_MS_OR_ZERO, "How long the client waits for a response.";
         retry_backoff: Millis = "100" "retry.backoff.ms" MS_OR_ZERO, "Wait before the first retry; doubles up to retry.backoff.max.ms.";
         retry_backoff_max: Millis = "1000" "retry.backoff.max.ms" MS_OR_ZERO, "Longest wait between retries.";
-        metadata_max_age: Millis = "300000" "metadata.max.age.ms" MS_OR_ZERO, "Metadata older than this is asked for again.";
-        auto_offset_reset: AutoOffsetReset = "latest" "auto.offset.reset" Kind::OffsetReset, "Where reading goes on when the position does not exist: earliest, latest, none, or by_duration:PT1H for the records of the last hour.";
+        metadata_max_age: Millis = "300000" "metadata.max.age.ms" MS_OR_ZERO, "Metadata older than this is refreshed.";
+        auto_offset_reset: AutoOffsetReset = "latest" "auto.offset.reset" Kind::OffsetReset, "Where reading continues when the position does not exist: earliest, latest, none, or by_duration:PT1H for the records of the last hour.";
         rack: Option<String> = "" "client.rack" Kind::Text, "Rack of this consumer; a broker may point it to a replica there.";
         group_id: Option<String> = "" "group.id" Kind::Text,
             "The group whose members share partitions and committed offsets.";
@@ -482,7 +482,7 @@ settings! {
         enable_auto_commit: bool = "true" "enable.auto.commit" Kind::Bool,
             "With a group.id: whether poll() commits the positions by itself.";
         auto_commit_interval: Millis = "5000" "auto.commit.interval.ms" INT_MS_OR_ZERO,
-            "Time between such commits.";
+            "Time between automatic commits.";
         default_api_timeout: Millis = "60000" "default.api.timeout.ms" INT_MS_OR_ZERO,
             "How long commitSync() keeps trying.";
         metadata_recovery_rebootstrap_trigger: Millis = "300000" "metadata.recovery.rebootstrap.trigger.ms" MS_OR_ZERO, "Without metadata for this long the client starts again from its bootstrap brokers.";

@@ -122,13 +122,13 @@ static REPLICA: &[FactSpec] = &[
     fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
 ];
 static PARTITION: &[FactSpec] = &[
-    fact("leader", FactKind::Broker, "as the controller has it"),
-    fact("epoch", FactKind::Number, "leader epoch, as the controller has it"),
-    fact("partition-epoch", FactKind::Number, "as the controller has it"),
-    fact("isr", FactKind::Brokers, "as the controller has it"),
-    fact("elr", FactKind::Brokers, "eligible leader replicas, as the controller has them"),
-    fact("last-known-elr", FactKind::Brokers, "last known leader, as the controller has it"),
-    fact("replicas", FactKind::Brokers, "assigned, as the controller has them"),
+    fact("leader", FactKind::Broker, "in the controller's metadata"),
+    fact("epoch", FactKind::Number, "leader epoch, in the controller's metadata"),
+    fact("partition-epoch", FactKind::Number, "in the controller's metadata"),
+    fact("isr", FactKind::Brokers, "in the controller's metadata"),
+    fact("elr", FactKind::Brokers, "eligible leader replicas, in the controller's metadata"),
+    fact("last-known-elr", FactKind::Brokers, "last known leader, in the controller's metadata"),
+    fact("replicas", FactKind::Brokers, "assigned, in the controller's metadata"),
     fact("adding", FactKind::Brokers, "of those, the ones a reassignment adds"),
     fact("removing", FactKind::Brokers, "of those, the ones a reassignment removes"),
     fact("leo", FactKind::Number, "log end offset of the leader"),
@@ -185,18 +185,14 @@ static SERVER: &[FactSpec] = &[
         "leaders from the ELR since the process started",
     ),
     // Members of a quorum.
-    fact(
-        "ActiveControllerCount",
-        FactKind::Number,
-        "in a quorum: 1 on a controller that takes itself for the active one",
-    ),
+    fact("ActiveControllerCount", FactKind::Number, "in a quorum: 1 on a controller that considers itself active"),
     word_fact(
         "role",
         &["leader", "follower", "observer", "unattached", "prospective", "candidate", "resigned", "none"],
         "in a quorum: leader, follower, observer, unattached, prospective, candidate or resigned",
     ),
     fact("epoch", FactKind::Number, "in a quorum: the epoch that it is in"),
-    fact("leader", FactKind::Controllers, "in a quorum: whom it takes for the leader"),
+    fact("leader", FactKind::Controllers, "in a quorum: the leader that it knows"),
     fact("voted-for", FactKind::Controllers, "in a quorum: whom it voted for in its epoch"),
     fact("leo", FactKind::Number, "in a quorum: the end of its metadata log"),
     fact("hw", FactKind::Number, "in a quorum: the high watermark of the metadata log, as it knows it"),
@@ -206,7 +202,7 @@ static SERVER: &[FactSpec] = &[
 static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
     fact("acknowledged", FactKind::Number, "records acknowledged so far"),
-    fact("failed", FactKind::Number, "records failed for good so far"),
+    fact("failed", FactKind::Number, "records failed permanently so far"),
     word_fact(
         "error",
         &["none", "TimeoutException", "IllegalStateException", "TransactionAbortedException"],
@@ -451,7 +447,7 @@ fn unknown(text: &str, at: At, declared: &Declared) -> StoryError {
     let topics = declared.topics.keys().map(|topic| format!("{topic}-0"));
     let names =
         topics.chain(declared.clients.keys().cloned()).chain(declared.requests.iter().chain(&declared.groups).cloned());
-    let expected = format!("one can ask about {}", choices(names.chain(["time".into()])));
+    let expected = format!("subjects are {}", choices(names.chain(["time".into()])));
     StoryError::new(Code::UnknownSubject, at, quoted(text), expected)
 }
 
@@ -655,7 +651,7 @@ impl Condition {
                 // A fact of another subject is no typing error: `lag` does not mean `log`.
                 let is_a_fact = SUBJECTS.iter().flat_map(|(_, _, facts)| *facts).any(|fact| fact.name == key);
                 let expected = did_you_mean(key, names()).filter(|_| !is_a_fact).unwrap_or_else(|| {
-                    format!("one can ask {} about {}", Vec::from_iter(names()).join(", "), subject.0)
+                    format!("the facts of {} are {}", subject.0, Vec::from_iter(names()).join(", "))
                 });
                 return Err(StoryError::new(Code::UnknownFact, *key_at, key, expected));
             };

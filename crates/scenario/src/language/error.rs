@@ -34,12 +34,12 @@ codes! {
     TextTooLong = "text-too-long" "the story is too long: {}",
     LineTooLong = "line-too-long" "this line is too long: {}",
     UnclosedQuote = "unclosed-quote" "a quote is never closed: {}",
-    ControlCharacter = "control-character" "a character that cannot be shown: {}",
+    ControlCharacter = "control-character" "unprintable character {}",
     // The shape of a line.
     UnknownCommand = "unknown-command" "unknown command {}",
-    MissingArgument = "missing-argument" "nothing follows {}",
-    UnexpectedWord = "unexpected-word" "one word too many: {}",
-    UnknownKey = "unknown-key" "{} does not go with this command",
+    MissingArgument = "missing-argument" "missing argument after {}",
+    UnexpectedWord = "unexpected-word" "unexpected argument {}",
+    UnknownKey = "unknown-key" "unknown option {}",
     KeyTwice = "key-twice" "{} is given twice",
     BadValue = "bad-value" "cannot read {}",
     OutOfBounds = "out-of-bounds" "{} is out of bounds",
@@ -57,21 +57,22 @@ codes! {
     UnknownClient = "unknown-client" "unknown client {}",
     UnknownConnection = "unknown-connection" "no such connection: {}",
     UnknownSubject = "unknown-subject" "unknown subject {}",
-    UnknownFact = "unknown-fact" "{} cannot be asked about this subject",
+    UnknownFact = "unknown-fact" "this subject has no fact {}",
     UnknownLabel = "unknown-label" "unknown label {}",
     UnknownRule = "unknown-rule" "unknown rule {}",
     UnknownInvariant = "unknown-invariant" "unknown invariant {}",
     UnknownStory = "unknown-story" "unknown story {}",
     NameTaken = "name-taken" "the name {} is taken",
     /// The producer's settings contradict each other; the Java client throws a `ConfigException`.
-    ConfigConflict = "config-conflict" "these settings do not go together: {}",
+    ConfigConflict = "config-conflict" "conflicting settings: {}",
     // The run.
-    NotPossible = "not-possible" "{} is not possible here",
+    /// What was found is a verb phrase, "crash b1", and what was expected is the cause.
+    NotPossible = "not-possible" "cannot {}",
     ExpectationFailed = "expectation-failed" "found {}",
     NeverHappened = "never-happened" "this has not happened: {}",
     NotSettled = "not-settled" "still unsettled: {}",
     RunTooLong = "run-too-long" "the run is too long: {}",
-    TooMuchWork = "too-much-work" "this takes long to play: {}",
+    TooMuchWork = "too-much-work" "this story exceeds the work limit for automatic playback: {}",
 }
 
 /// One mistake, and where.
@@ -94,7 +95,8 @@ impl StoryError {
 
     /// The message without line and column.
     pub fn message(&self) -> String {
-        format!("{}; {}", self.code.phrase().replacen("{}", &self.found, 1), self.expected)
+        let separator = if self.code == Code::NotPossible { ':' } else { ';' };
+        format!("{}{separator} {}", self.code.phrase().replacen("{}", &self.found, 1), self.expected)
     }
 }
 

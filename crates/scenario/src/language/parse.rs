@@ -134,8 +134,8 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
         let after = words.last().map_or(spec.name.to_string(), |word| quoted(&word.whole()));
         let by_key = spec.keys.iter().any(|key| key.name == arg.name && arg.need == Need::Must);
         let what = match by_key {
-            true => format!("{}=… is needed: {}", arg.name, arg.kind.describe()),
-            false => format!("{} is needed: {}", arg.name, arg.kind.describe()),
+            true => format!("{}=… is required: {}", arg.name, arg.kind.describe()),
+            false => format!("{} is required: {}", arg.name, arg.kind.describe()),
         };
         return Err(StoryError::new(Code::MissingArgument, end, after, what));
     }
@@ -144,7 +144,7 @@ fn read(args: &mut Args<'_>, number: u32, words: &[Token]) -> Result<(), StoryEr
 
 fn unexpected(spec: &Spec, word: &Token, at: At) -> StoryError {
     let usage = super::grammar::usage(spec);
-    StoryError::new(Code::UnexpectedWord, at, quoted(&word.text), format!("write {usage}"))
+    StoryError::new(Code::UnexpectedWord, at, quoted(&word.text), format!("usage: {usage}"))
 }
 
 /// A `key=value` that is not one of the command's own.

@@ -157,7 +157,7 @@ impl Kind {
             Kind::NewClient => "a name for the client, such as order-service".into(),
             Kind::Producer => "a producer of this story".into(),
             Kind::Consumer => "a consumer of this story".into(),
-            Kind::Name | Kind::NewLabel => "a name of small letters, digits and dashes".into(),
+            Kind::Name | Kind::NewLabel => "a name of lowercase letters, digits and dashes".into(),
             Kind::Links => "a connection such as b3-b1 (both ways), b2>b1 (one way) or b2>b1:fetch (one purpose), \
                  a process (all its connections), or all"
                 .into(),
@@ -166,10 +166,10 @@ impl Kind {
                 let signs = Sign::ALL.map(|(_, name)| name).join(", ");
                 format!("a process, a topic, a partition, a record such as orders-0@42, or one of the signs {signs}")
             }
-            Kind::Duration => "a time such as 60ms, 1.5s or 2min".into(),
+            Kind::Duration => "a duration such as 60ms, 1.5s or 2min".into(),
             Kind::Count { least, most: i64::MAX } => format!("an integer ≥ {least}"),
             Kind::Count { least, most } => format!("an integer from {least} to {most}"),
-            Kind::Text => "a text; within quotes if it has blanks".into(),
+            Kind::Text => "text, in quotes if it has spaces".into(),
             Kind::Headers => "headers such as source:order-service,trace:7".into(),
             Kind::Acks => "0, 1 or all".into(),
             Kind::Isolation => "read_uncommitted or read_committed".into(),

@@ -48,8 +48,8 @@ impl Runner {
             return Err(StoryError::new(
                 Code::NotPossible,
                 line.at,
-                line.text.clone(),
-                "a caption has one `show` line",
+                format!("use {}", line.text),
+                "a caption has only one `show` line",
             ));
         }
         self.show_line = Some(ShowLine { when, at: line.at, text: line.text.clone() });

@@ -39,8 +39,8 @@ impl Runner {
     pub(super) fn expect_printed(&self, lines: &[String], among_others: bool, at: At) -> Outcome {
         let last = self.done.iter().rev().find_map(|done| done.printed.as_deref());
         let Some(printed) = last else {
-            let expected = "a line such as describe comes before it";
-            return Err(StoryError::new(Code::NotPossible, at, "expect printed", expected));
+            let expected = "no earlier line, such as describe, has printed anything";
+            return Err(StoryError::new(Code::NotPossible, at, "check the output", expected));
         };
         let is_met = match among_others {
             true => lines.iter().all(|wanted| printed.lines().any(|line| line == wanted)),

@@ -34,7 +34,12 @@ impl Runner {
                 any |= !matches!(step.happening, Happening::Ineffective(_));
             }
             if !any {
-                return Err(StoryError::new(Code::NotPossible, at, "step", "no message is held on this connection"));
+                return Err(StoryError::new(
+                    Code::NotPossible,
+                    at,
+                    "let a message through",
+                    "no message is held on this connection",
+                ));
             }
         }
         Ok(())

@@ -15,7 +15,7 @@ impl Runner {
         let had_topics =
             cluster.metadata().is_some_and(|image| !image.topics.is_empty() || !image.deleted_topics.is_empty());
         if self.begin.is_some() || had_topics {
-            let expected = "it comes once, before begin and before any topic is created";
+            let expected = "it is allowed once, before begin and before any topic is created";
             return Err(StoryError::new(Code::NotPossible, at, "restore", expected));
         }
         for phase in phases(cluster, topics, down) {
@@ -36,7 +36,7 @@ impl Runner {
         });
         if let Some(name) = of.filter(|_| partitions.is_empty()) {
             let expected = format!("{broker} is not a follower of this partition");
-            return Err(StoryError::new(Code::NotPossible, at, name.to_string(), expected));
+            return Err(StoryError::new(Code::NotPossible, at, format!("hold or release {name}"), expected));
         }
         self.operate(Operation::HoldReplicas { broker, partitions, held }, at)
     }

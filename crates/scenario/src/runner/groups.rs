@@ -48,7 +48,7 @@ impl Runner {
                     ErrorCode::UnknownMemberId => "the group has members",
                     _ => "the group's partition of __consumer_offsets takes no commit",
                 };
-                return Err(StoryError::new(Code::NotPossible, at, "given offsets", reason));
+                return Err(StoryError::new(Code::NotPossible, at, "commit the given offsets", reason));
             }
             GroupCommand::ResetOffsets(reset) => {
                 let (offsets, printed) = reset.plan(&self.history.world().cluster);

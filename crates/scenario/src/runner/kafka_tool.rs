@@ -36,7 +36,7 @@ impl Runner {
         if output.status != 0 && self.begin.is_none() && line.group.acts() {
             let reason = output.stderr() + &output.notes();
             let reason = reason.lines().find(|line| !line.starts_with("WARNING")).unwrap_or_default();
-            return Err(StoryError::new(Code::NotPossible, line.at, tool.program(), reason));
+            return Err(StoryError::new(Code::NotPossible, line.at, format!("run {}", tool.program()), reason));
         }
         // A real tool takes about a second to start, and the next command relies on the brokers knowing of this change.
         if let Some(action) = last_action {

@@ -16,7 +16,7 @@ impl Runner {
         if let Some((setting, limit)) = line.broker.exceeded_by_fetch_wait() {
             let wait = line.broker.replica_fetch_wait_max.0;
             let expected = format!("a broker starts only if it is at least replica.fetch.wait.max.ms, which is {wait}");
-            return Err(StoryError::new(Code::NotPossible, at, format!("{setting}={}", limit.0), expected));
+            return Err(StoryError::new(Code::NotPossible, at, format!("use {setting}={}", limit.0), expected));
         }
         if let Some(setup) = &line.quorum {
             self.operate(Operation::FormatQuorum(Box::new(setup.clone())), at)?;

@@ -32,7 +32,7 @@ impl Runner {
                     false => Request::RemoveRaftVoter(Voter { id, directory: listed.or(on_disk) }),
                 };
                 self.administer(
-                    &AdminRequest { request, action: "changing the voters", name: name.clone(), additional: true },
+                    &AdminRequest { request, action: "change the voters", name: name.clone(), additional: true },
                     at,
                 )?;
             }

@@ -48,7 +48,7 @@ impl Runner {
         if self.begin.is_some() {
             return Ok(());
         }
-        self.wait(Goal::Answer { tag, to: action }, SET_UP_TIMEOUT, at)?;
+        self.wait(Goal::Answer { tag, to: request.api().name() }, SET_UP_TIMEOUT, at)?;
         match self.history.track().answer(tag, self.history.position()).and_then(refusal) {
             Some(reason) if name.is_none() => Err(StoryError::new(Code::NotPossible, at, *action, reason)),
             _ if matches!(request, Request::CreateTopics(_)) => self.queue_wait(Goal::Settled, SET_UP_TIMEOUT),

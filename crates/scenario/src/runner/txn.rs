@@ -35,13 +35,13 @@ impl Runner {
             }
             TxnCommand::Offsets { producer, consumer } => {
                 let offsets = positions(&world.cluster, self.client(consumer, at)?)
-                    .map_err(|reason| StoryError::new(Code::NotPossible, at, "sending its offsets", reason))?;
+                    .map_err(|reason| StoryError::new(Code::NotPossible, at, "send the offsets", reason))?;
                 return self.call(self.client(producer, at)?, Command::Txn(TxnCall::SendOffsets(offsets)), at);
             }
             TxnCommand::Copy { producer, consumer, to } => {
                 let producer = self.client(producer, at)?;
                 let calls = copy_calls(world, producer, self.client(consumer, at)?, to)
-                    .map_err(|reason| StoryError::new(Code::NotPossible, at, "copying", reason))?;
+                    .map_err(|reason| StoryError::new(Code::NotPossible, at, "copy the records", reason))?;
                 return calls.into_iter().try_for_each(|call| self.call(producer, call, at));
             }
             TxnCommand::AbortHanging { partition, start_offset, name } => {

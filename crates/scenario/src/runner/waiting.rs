@@ -148,7 +148,7 @@ impl Runner {
                 condition.to_string(),
                 format!("at the end of {max} it was {found}"),
             ),
-            _ => StoryError::new(Code::NotSettled, at, found, format!("it was waited for during {max}")),
+            _ => StoryError::new(Code::NotSettled, at, found, format!("gave up after {max}")),
         }
     }
 }

@@ -71,8 +71,8 @@ impl Session {
             Command::RunTo { time, steps } => Some((self.begin().time + time, steps.unwrap_or(1))),
             _ => None,
         }) else {
-            let expected = "what was done by hand begins with a line such as run to 3.2s steps=1";
-            return Err(StoryError::new(Code::NotPossible, (number, 1), text, expected));
+            let expected = "recorded actions begin with a line such as run to 3.2s steps=1";
+            return Err(StoryError::new(Code::NotPossible, (number, 1), format!("replay {text}"), expected));
         };
         let end = self.end();
         let base = if time > end.time { end.position } else { self.last_before(time) };

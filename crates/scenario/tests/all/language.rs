@@ -139,22 +139,22 @@ fn sentences_say_what_would_be_right() {
         ("crash b9", "line 7, column 7: unknown broker b9; this cluster has b1, b2, b3"),
         (
             "expect orders.placed-0 lag=1",
-            "line 7, column 24: lag cannot be asked about this subject; one can ask leader, epoch, partition-epoch, isr, elr, \
-             last-known-elr, replicas, adding, removing, leo, hw, last-stable-offset, last-stable-offset-held-by, log, \
-             recovery, read-committed about orders.placed-0",
+            "line 7, column 24: this subject has no fact lag; the facts of orders.placed-0 are leader, epoch, partition-epoch, \
+             isr, elr, last-known-elr, replicas, adding, removing, leo, hw, last-stable-offset, last-stable-offset-held-by, \
+             log, recovery, read-committed",
         ),
         (
             "crash",
-            "line 7, column 1: nothing follows crash; process is needed: a broker, controller or client, such as b1 or c1",
+            "line 7, column 1: missing argument after crash; process is required: a broker, controller or client, such as b1 or c1",
         ),
         ("start b1 b9", "line 7, column 10: unknown broker b9; this cluster has b1, b2, b3"),
         (
             "commit orders.placed-0 42",
-            "line 7, column 24: one word too many: 42; write commit [PARTITION] [offset=…] [by=…] [mode=…]",
+            "line 7, column 24: unexpected argument 42; usage: commit [PARTITION] [offset=…] [by=…] [mode=…]",
         ),
         (
             "producer p acks=1 enable.idempotence=true",
-            "line 7, column 1: these settings do not go together: enable.idempotence=true; Must set acks to all in order \
+            "line 7, column 1: conflicting settings: enable.idempotence=true; Must set acks to all in order \
              to use the idempotent producer. Otherwise we cannot guarantee idempotence.",
         ),
         (

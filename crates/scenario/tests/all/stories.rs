@@ -152,19 +152,19 @@ fn what_a_run_refuses_has_a_code_and_a_place() {
             "cut b1-b2\nproduce t k acks=1\nsettle max=1s",
             Code::NotSettled,
             "line 5, column 1: still unsettled: t-0 has leo 1 and hw 0, b2 has leo 0 and hw 0 of t-0; \
-             it was waited for during 1s",
+             gave up after 1s",
         ),
-        ("start b1", Code::NotPossible, "line 3, column 1: starting it is not possible here; it runs already"),
+        ("start b1", Code::NotPossible, "line 3, column 1: cannot start b1: it is already running"),
         (
             "topic u assignment=1,2,3\nrule old-session-ends-first off\ncrash b1\npause b1",
             Code::NotPossible,
-            "line 6, column 1: pausing it is not possible here; it is down",
+            "line 6, column 1: cannot pause b1: the process is down",
         ),
-        ("crash b1\nroll b1", Code::NotPossible, "line 4, column 1: stopping it is not possible here; it is down"),
+        ("crash b1\nroll b1", Code::NotPossible, "line 4, column 1: cannot stop b1: it is already down"),
         (
             "cut b2-b1:fetch\nroll b2 max=20s",
             Code::NotSettled,
-            "line 4, column 1: still unsettled: the replica of t-0 is not in the isr; it was waited for during 20s",
+            "line 4, column 1: still unsettled: the replica of t-0 is not in the isr; gave up after 20s",
         ),
         (
             "rule truncation-by-epoch off\nrun 1s\nexpect finding I-10 I-12",
@@ -175,7 +175,7 @@ fn what_a_run_refuses_has_a_code_and_a_place() {
         (
             "step b2>b1:fetch",
             Code::NotPossible,
-            "line 3, column 1: step is not possible here; no message is held on this connection",
+            "line 3, column 1: cannot let a message through: no message is held on this connection",
         ),
     ];
     for (lines, code, sentence) in table {

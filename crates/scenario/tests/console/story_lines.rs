@@ -102,7 +102,7 @@ fn mistakes_are_found_without_running_and_say_their_cause() {
         ("kafka-acls.sh --list", Code::NotModelled, "kafka-acls is not modelled"),
         ("kafka-configs --describe --entity-type users", Code::NotModelled, "settings of users"),
         ("kafka-server-stop --node-id 9", Code::UnknownBroker, "this cluster has"),
-        ("kafka-transactions describe", Code::MissingArgument, "is needed"),
+        ("kafka-transactions describe", Code::MissingArgument, "is required"),
     ] {
         let mistakes = Story::mistakes(&format!("{STORY}\n  {line}"));
         assert_eq!(Vec::from_iter(mistakes.iter().map(|error| (error.code, error.line))), [(code, 5)], "{line}");

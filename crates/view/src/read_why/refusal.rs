@@ -4,8 +4,14 @@ use replication::base::error_code::ErrorCode;
 use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::why::{ProducerFault, Why};
 use replication::message::application::{Completion, SendOutcome};
+use replication::message::fetch::FetchPartition;
+use replication::message::{Body, Connection, Envelope, Request};
+use replication::node::Node;
+use simulation::act::Direction;
+use simulation::cluster::Cluster;
 use simulation::history::{History, Observed, Position};
 use simulation::ledger::Ledger;
+use simulation::network::Content;
 use simulation::observe::Change;
 use simulation::track::MomentKind;
 
@@ -77,8 +83,29 @@ fn told(history: &mut History, position: Position, node: Option<&str>) -> Option
         asked.is_some_and(|asked| node.is_none_or(|node| asking.node(asked) == node))
     };
     let change = observed.changes.iter().find(of_node)?;
+    let sent_epoch = epoch_in_fetch(&history.world_at(position - 1).cluster, change);
     let ledger = Ledger::new(&world, history.track());
-    asking.refused(&ledger, &observed, change)
+    asking.refused(&ledger, &observed, change, sent_epoch)
+}
+
+/// The leader epoch in the Fetch that `change` refuses, read from the state before the refusal. The sender's own epoch may
+/// have risen since it sent the request.
+fn epoch_in_fetch(before: &Cluster, change: &Change) -> Option<i32> {
+    let Change::FetchAnswered { broker, reader, partition, .. } = change else { return None };
+    let to = NodeId::Broker(*broker);
+    let is_theirs = |connection: Connection| connection.from == *reader && connection.to == to;
+    let epoch = |asked: &[FetchPartition]| asked.iter().find(|one| one.partition == *partition)?.current_leader_epoch;
+    let Node::Broker(process) = before.node(to)? else { return None };
+    let mut parked = process.fetches.iter().filter(|(_, fetch)| is_theirs(fetch.requester.connection));
+    let links = before.network.links().filter(|link| is_theirs(link.connection));
+    let arriving = links.flat_map(|link| &link.lane(Direction::Request).parcels).find_map(|parcel| {
+        let Content::Message(Envelope { connection, body: Body::Request(Request::Fetch(fetch)), .. }) = &parcel.content
+        else {
+            return None;
+        };
+        epoch(&before.asked_by(*connection, fetch))
+    });
+    parked.find_map(|(_, fetch)| epoch(&process.awaited_by(fetch))).or(arriving).map(|epoch| epoch.0)
 }
 
 fn fault_view(fault: ProducerFault) -> ProducerFaultView {
@@ -108,7 +135,13 @@ impl Asking<'_> {
         }
     }
 
-    fn refused(self, ledger: &Ledger<'_>, observed: &Observed, change: &Change) -> Option<Chain> {
+    fn refused(
+        self,
+        ledger: &Ledger<'_>,
+        observed: &Observed,
+        change: &Change,
+        sent_epoch: Option<i32>,
+    ) -> Option<Chain> {
         let from = self.refuses(change)?;
         match change {
             Change::ProduceAnswered { broker, partition, base_offset, error, .. } => {
@@ -126,13 +159,13 @@ impl Asking<'_> {
                     ErrorCode::OutOfOrderSequenceNumber
                     | ErrorCode::InvalidProducerEpoch
                     | ErrorCode::InvalidTxnState => self.producer_fault(observed, *partition),
-                    _ => self.because_of(*error, from, *broker, *partition),
+                    _ => self.because_of(*error, from, *broker, *partition, None),
                 });
                 Some(chain)
             }
             Change::FetchAnswered { broker, partition, error, .. } => {
                 let mut chain = one(self.refusal_of("Fetch", from, *broker, *partition, *error));
-                chain.extend(self.because_of(*error, from, *broker, *partition));
+                chain.extend(self.because_of(*error, from, *broker, *partition, sent_epoch));
                 Some(chain)
             }
             Change::ProposalRefused { broker, partition, error } => {
@@ -204,10 +237,17 @@ impl Asking<'_> {
         chain
     }
 
-    fn because_of(self, error: ErrorCode, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
+    fn because_of(
+        self,
+        error: ErrorCode,
+        from: NodeId,
+        broker: BrokerId,
+        id: TopicPartition,
+        sent: Option<i32>,
+    ) -> Chain {
         match error {
             ErrorCode::NotLeaderOrFollower => self.does_not_lead(from, broker, id),
-            ErrorCode::FencedLeaderEpoch | ErrorCode::UnknownLeaderEpoch => self.spoke_of_epoch(from, broker, id),
+            ErrorCode::FencedLeaderEpoch | ErrorCode::UnknownLeaderEpoch => self.epochs_differ(from, broker, id, sent),
             _ => Chain::new(),
         }
     }
@@ -235,24 +275,23 @@ impl Asking<'_> {
         chain
     }
 
-    fn spoke_of_epoch(self, from: NodeId, broker: BrokerId, id: TopicPartition) -> Chain {
+    /// `sent` is the leader epoch in the request.
+    fn epochs_differ(self, from: NodeId, broker: BrokerId, id: TopicPartition, sent: Option<i32>) -> Chain {
         let epoch_of = |broker| held(self.cluster, broker, id).map_or(-1, |held| held.leader_epoch.0);
         let brokers = epoch_of(broker);
-        let Some(follower) = from.broker() else {
-            let record = self.image.partitions.get(&id);
-            return one(Because::AsksForMetadata {
-                node: self.node(from),
-                leader: record.and_then(|record| record.leader).map(|leader| leader.0),
-            });
-        };
-        let mut chain = one(Because::SpokeOfEpoch {
-            node: self.node(from),
-            partition: self.name(id),
-            epoch: epoch_of(follower),
-            broker: broker.0,
-            brokers,
+        let caught_up = from.broker().is_some_and(|follower| epoch_of(follower) == brokers);
+        let mut chain = sent.map_or_else(Chain::new, |epoch| {
+            let (node, partition) = (self.node(from), self.name(id));
+            one(Because::SpokeOfEpoch { node, partition, epoch, broker: broker.0, brokers, caught_up })
         });
-        chain.extend(self.behind(follower, broker, id));
+        match from.broker() {
+            Some(_) if caught_up => {}
+            Some(follower) => chain.extend(self.behind(follower, broker, id)),
+            None => {
+                let leader = self.image.partitions.get(&id).and_then(|record| record.leader).map(|leader| leader.0);
+                chain.extend(one(Because::AsksForMetadata { node: self.node(from), leader }));
+            }
+        }
         chain
     }
 

@@ -321,3 +321,22 @@ fn with_the_controller_down_the_board_stands_and_leadership_is_told_to_hang_on_i
     let facts = becauses(&showing.why(&record(0)));
     assert!(matches!(facts[0], Because::RecordUndecided { .. }), "{facts:?}");
 }
+
+/// KIP-320: FENCED_LEADER_EPOCH means that the request's epoch is older than the broker's, UNKNOWN_LEADER_EPOCH newer.
+#[test]
+fn a_fetch_refused_for_its_epoch_names_the_epoch_that_it_carried() {
+    let mut fenced = 0;
+    for story in ["the_life_of_a_batch", "every_replica_down_then_back"] {
+        let mut showing = open(story);
+        for happened in showing.happened_between(0, u64::MAX, usize::MAX) {
+            let Event::Refused { error, .. } = &happened.event else { continue };
+            if error.ends_with("_LEADER_EPOCH") {
+                let facts = becauses(&showing.why(&Question::Refusal { position: happened.position }));
+                let Because::SpokeOfEpoch { epoch, brokers, .. } = facts[1] else { panic!("{facts:?}") };
+                assert!(if error == "FENCED_LEADER_EPOCH" { epoch < brokers } else { epoch > brokers }, "{facts:?}");
+                fenced += 1;
+            }
+        }
+    }
+    assert!(fenced > 1);
+}

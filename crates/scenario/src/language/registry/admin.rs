@@ -14,22 +14,23 @@ pub static COMMANDS: &[Spec] = &[ELECT, ELECT_EACH, REASSIGN, REASSIGN_PLAN, REA
 const ELECTION: Arg = required("election", Kind::Word(&["preferred", "unclean"]), "");
 const REPLICAS: Arg = required("replicas", Kind::Replicas, "the target replicas, the preferred leader first");
 const ADDITIONAL: Arg =
-    optional("additional", Kind::Bool, "false refuses it while another reassignment is under way; true when left out");
+    optional("additional", Kind::Bool, "false refuses it while another reassignment is under way; default: true");
 const FACTOR_CHANGE: Arg = optional(
     "allow-replication-factor-change",
     Kind::Bool,
-    "whether it may have more or fewer replicas than before; true when left out",
+    "whether it may have more or fewer replicas than before; default: true",
 );
 
 const ELECT: Spec = Spec {
     name: "elect",
     group: Group::Administration,
-    words: &[ELECTION, optional("partition", Kind::Partition, "every partition when left out")],
+    words: &[ELECTION, optional("partition", Kind::Partition, "default: every partition")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-leader-election: elects the preferred replica, or any live one for a partition without a leader.",
+    help: "Asks the controller for an election, like kafka-leader-election. `preferred` elects the first replica of the \
+           assignment; `unclean` elects any live replica of a partition without a leader.",
     example: "elect preferred orders-0",
-    menu: &[(MenuOf::Partition, "Elect a leader"), (MenuOf::Cluster, "Elect leaders everywhere")],
+    menu: &[(MenuOf::Partition, "Elect a leader"), (MenuOf::Cluster, "Elect all leaders")],
     lab: Lab::Runs,
     build: elect,
 };
@@ -51,7 +52,7 @@ fn elect(args: &mut Args<'_>) -> Built {
     };
     let partitions = Vec::from_iter(std::iter::from_fn(|| args.partition("partition").map(named)));
     let partitions = (!partitions.is_empty()).then_some(partitions);
-    ask_controller(args, "electing leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
+    ask_controller(args, "elect leaders", Request::ElectLeaders(ElectLeadersRequest { election, partitions }))
 }
 
 const REASSIGN: Spec = Spec {
@@ -60,7 +61,9 @@ const REASSIGN: Spec = Spec {
     words: &[OF_PARTITION],
     keys: &[REPLICAS, ADDITIONAL, FACTOR_CHANGE, ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-reassign-partitions --execute: added replicas copy the log, then removed ones go. With as= the tool refuses a broker that is down; without, an Admin client asks, which does not.",
+    help: "Changes which brokers hold the partition. As with kafka-reassign-partitions --execute, added replicas copy \
+           the log before removed ones are deleted. With as= the tool is modelled, which refuses a broker that is down; \
+           without it the Admin client, which does not.",
     example: "reassign orders-0 replicas=2,3",
     menu: &[(MenuOf::Partition, "Move to other brokers")],
     lab: Lab::Runs,
@@ -97,7 +100,7 @@ const REASSIGN_CANCEL: Spec = Spec {
     words: &[repeated("partition", Kind::Partition, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-reassign-partitions --cancel: back to the replicas it had before.",
+    help: "Returns to the previous replicas. It is kafka-reassign-partitions --cancel.",
     example: "reassign cancel orders-0",
     menu: &[(MenuOf::Partition, "Cancel the move")],
     lab: Lab::Runs,
@@ -116,16 +119,17 @@ const UNREGISTER: Spec = Spec {
     words: &[required("broker", Kind::Broker, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-cluster unregister: the controller forgets a broker. If it still runs, its heartbeats are refused until it restarts.",
+    help: "Removes the broker from the cluster's metadata. As after kafka-cluster unregister, a broker that still runs \
+           has its heartbeats refused until it restarts.",
     example: "unregister b3",
-    menu: &[(MenuOf::Broker, "Unregister (forget it)")],
+    menu: &[(MenuOf::Broker, "Unregister")],
     lab: Lab::Runs,
     build: unregister,
 };
 
 fn unregister(args: &mut Args<'_>) -> Built {
     let broker = given(args.broker("broker"));
-    ask_controller(args, "unregistering the broker", Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
+    ask_controller(args, "unregister the broker", Request::UnregisterBroker(UnregisterBrokerRequest { broker }))
 }
 
 /// A partition without replicas cancels its reassignment.
@@ -138,7 +142,7 @@ fn alter_reassignments(args: &mut Args<'_>, plan: Vec<(PartitionName, Option<Vec
         allow_replication_factor_change: args.bool("allow-replication-factor-change").unwrap_or(true),
         partitions: partitions.collect(),
     };
-    ask_controller(args, "moving the partition", Request::AlterPartitionReassignments(request))
+    ask_controller(args, "reassign the partition", Request::AlterPartitionReassignments(request))
 }
 
 fn named(name: PartitionName) -> NamedPartition {

@@ -16,13 +16,13 @@ pub const ANSWER_NAME: Arg =
     optional("as", Kind::Name, "names the answer for `expect` and `print`; a named request may be refused");
 pub const SERVERS: &[Arg] = &[repeated("process", Kind::Server, "")];
 pub const OF_PARTITION: Arg = required("partition", Kind::Partition, "");
-pub const WAIT: Arg = optional("max", Kind::Duration, "longest wait; one minute when left out");
+pub const WAIT: Arg = optional("max", Kind::Duration, "longest wait; default: one minute");
 pub const RECORD_COUNT: Arg = optional(
     "count",
     count(1, limits::RECORDS_AT_ONCE),
     "how many records; `{n}` in key and value is the number of each",
 );
-pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "number of the first record; 0 when left out");
+pub const RECORD_FIRST: Arg = optional("first", count(0, i64::MAX), "number of the first record; default: 0");
 
 /// Unwraps a required argument, which the parser has already checked.
 pub fn given<T>(value: Option<T>) -> T {

@@ -85,7 +85,7 @@ const TRACE_ALL: Spec = Spec {
     words: &[],
     keys: &[],
     extra: Extra::Nothing,
-    help: "The recorded output holds every step, not only moments.",
+    help: "Records every step in the output, not only the notable ones.",
     example: "trace all",
     menu: &[],
     lab: Lab::Refuses("real processes do not report each step"),

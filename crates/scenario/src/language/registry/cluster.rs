@@ -27,7 +27,7 @@ const CLUSTER: Spec = Spec {
         optional(
             "controllers",
             count(1, limits::CONTROLLERS),
-            "voters of a KRaft quorum, c1 onwards; when left out, a single c1 that commits at once",
+            "voters of a KRaft quorum, c1 onwards; default: a single c1 that commits at once",
         ),
         optional("controller-ids", Kind::Ids, "instead of controllers=: any numbers from 0"),
         optional(
@@ -35,10 +35,10 @@ const CLUSTER: Spec = Spec {
             Kind::Word(&["controller", "broker,controller", "controller,broker"]),
             "of the controllers; with both roles, c1 and b1 are one process",
         ),
-        optional("kraft.version", count(0, 1), "1 lets voters be added and removed; 0 when left out"),
-        optional("active", Kind::Text, "the controller that wins the first election; the first when left out"),
-        optional("quorum-epoch", count(1, 2_000_000_000), "the epoch of that election; 1 when left out"),
-        optional("seed", count(0, i64::MAX), "decides latencies and time-outs within their ranges; 1 when left out"),
+        optional("kraft.version", count(0, 1), "1 lets voters be added and removed; default: 0"),
+        optional("active", Kind::Text, "the controller that wins the first election; default: the first"),
+        optional("quorum-epoch", count(1, 2_000_000_000), "the epoch of that election; default: 1"),
+        optional("seed", count(0, i64::MAX), "decides latencies and time-outs within their ranges; default: 1"),
     ],
     extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
     help: "Starts a cluster and waits until every broker is unfenced. A story begins with this line.",
@@ -101,7 +101,7 @@ fn broker_ids(args: &mut Args<'_>) -> Result<Vec<i32>, StoryError> {
         }
         (Some(brokers), _) => Ok((1..=brokers as i32).collect()),
         (None, _) => {
-            let expected = format!("brokers=… is needed: {}", count(1, limits::BROKERS).describe());
+            let expected = format!("brokers=… is required: {}", count(1, limits::BROKERS).describe());
             Err(StoryError::new(Code::MissingArgument, args.at, "cluster", expected))
         }
     }
@@ -110,11 +110,11 @@ fn broker_ids(args: &mut Args<'_>) -> Result<Vec<i32>, StoryError> {
 const ADD_BROKER: Spec = Spec {
     name: "add-broker",
     group: Group::Processes,
-    words: &[optional("id", Kind::Text, "such as b4 or 1004; one above the highest when left out")],
-    keys: &[optional("rack", Kind::Racks, "one name")],
+    words: &[optional("id", Kind::Text, "such as b4 or 1004; default: one above the highest")],
+    keys: &[optional("rack", Kind::Racks, "the name of one rack")],
     extra: Extra::Nothing,
-    help: "Starts one more broker, with the cluster's settings and an empty disk. It gets replicas only from new partitions \
-           and reassignments.",
+    help: "Starts an empty broker. It has the cluster's settings, and gets replicas only from new partitions and \
+           reassignments.",
     example: "add-broker b4 rack=a",
     menu: &[(MenuOf::Cluster, "Add a broker")],
     lab: Lab::Refuses("the lab sets up all its brokers at the start"),

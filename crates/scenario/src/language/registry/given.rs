@@ -45,8 +45,8 @@ const GIVEN_PARTITION: Spec = Spec {
     words: &[required("name", Kind::Text, "such as payments-0; numbers may be skipped")],
     keys: &[
         required("replicas", Kind::Replicas, "the preferred leader first"),
-        optional("leader", Kind::Text, "a broker id or none; the first of the ISR when left out"),
-        optional("isr", Kind::Ids, "all replicas when left out"),
+        optional("leader", Kind::Text, "a broker id or none; default: the first of the ISR"),
+        optional("isr", Kind::Ids, "default: all replicas"),
         optional("elr", Kind::Ids, "eligible leader replicas"),
         optional("last-known-elr", Kind::Ids, "the last leader of a partition that has none"),
         optional("adding", Kind::Ids, "replicas that a running reassignment adds"),
@@ -157,8 +157,8 @@ fn restore(args: &mut Args<'_>) -> Built {
 }
 
 const REPLICA: &[Arg] = &[
-    required("broker", Kind::Broker, "whose replica"),
-    optional("partition", Kind::Partition, "all that the broker follows when left out"),
+    required("broker", Kind::Broker, "the broker that has the replica"),
+    optional("partition", Kind::Partition, "default: all that the broker follows"),
 ];
 
 const HOLD_REPLICA: Spec = Spec {
@@ -167,8 +167,8 @@ const HOLD_REPLICA: Spec = Spec {
     words: REPLICA,
     keys: &[],
     extra: Extra::Nothing,
-    help: "A follower stops fetching one partition while its broker goes on with the others. It stands for a backlog or a \
-           throttle, and outlasts a restart. It ends if the replica becomes the leader.",
+    help: "Stops one follower from fetching. Its broker continues with other partitions. This models a backlog or a \
+           throttle: it outlasts a restart, and ends if the replica becomes the leader.",
     example: "hold-replica b3 orders-0",
     menu: &[(MenuOf::Partition, "Hold a replica back")],
     lab: NOT_HELD,
@@ -177,7 +177,7 @@ const HOLD_REPLICA: Spec = Spec {
 
 const RELEASE_REPLICA: Spec = Spec {
     name: "release-replica",
-    help: "A follower that was held back fetches again, and catches up.",
+    help: "Lets a held follower fetch again.",
     example: "release-replica b3 orders-0",
     menu: &[(MenuOf::Partition, "Let a replica catch up")],
     build: |args| hold(args, false),

@@ -32,7 +32,7 @@ const SUBSCRIBE: Spec = Spec {
     words: &[repeated("topic", Kind::Topic, "")],
     keys: &[BY],
     extra: Extra::Nothing,
-    help: "A consumer joins its group and reads the partitions that it is given. It replaces an earlier subscription.",
+    help: "Joins the group and reads the assigned partitions. It replaces an earlier subscription.",
     example: "subscribe orders by=worker",
     menu: &[(MenuOf::Consumer, "Subscribe")],
     lab: Lab::Runs,
@@ -45,7 +45,7 @@ const SUBSCRIBE: Spec = Spec {
 const UNSUBSCRIBE: Spec = Spec {
     name: "unsubscribe",
     words: &[],
-    help: "A consumer gives up its partitions and leaves its group, without a commit.",
+    help: "Gives up its partitions and leaves the group, without a commit.",
     example: "unsubscribe by=worker",
     menu: &[(MenuOf::Consumer, "Leave its group")],
     build: |args| Ok(Command::Group(GroupCommand::Unsubscribe { by: member(args, "by")? })),
@@ -56,7 +56,7 @@ const STOP_POLLING: Spec = Spec {
     name: "stop-polling",
     words: &[Arg { name: "consumer", ..BY }],
     keys: &[],
-    help: "The application is busy and does not call poll(). Heartbeats go on until max.poll.interval.ms is over.",
+    help: "Simulates a busy application. Heartbeats continue until max.poll.interval.ms has passed.",
     example: "stop-polling worker",
     menu: &[(MenuOf::Consumer, "Stop calling poll()")],
     build: |args| Ok(Command::Group(GroupCommand::Polling { by: member(args, "consumer")?, on: false })),
@@ -127,9 +127,9 @@ const LIST: Spec = Spec {
 
 const DESCRIBE: Spec = Spec {
     name: "groups describe",
-    words: &[optional("group", Kind::Text, "every group when left out")],
+    words: &[optional("group", Kind::Text, "default: every group")],
     keys: &[
-        optional("show", Kind::Word(&["offsets", "members", "state"]), "offsets when left out"),
+        optional("show", Kind::Word(&["offsets", "members", "state"]), "default: offsets"),
         optional("verbose", Kind::Bool, "adds epochs and assignments"),
     ],
     help: "Prints what kafka-consumer-groups --describe prints.",
@@ -152,15 +152,20 @@ const RESET_OFFSETS: Spec = Spec {
     group: Group::Administration,
     words: &[
         GROUP,
-        optional("of", Kind::Text, "topics or partitions, with commas between; all that have an offset when left out"),
+        optional("of", Kind::Text, "topics or partitions, separated by commas; default: all that have an offset"),
     ],
     keys: &[
         optional("to", Kind::Text, "earliest, latest, current or an offset"),
-        optional("shift-by", count(i32::MIN as i64, i32::MAX as i64), "instead of to=: so many records on, or back"),
+        optional(
+            "shift-by",
+            count(i32::MIN as i64, i32::MAX as i64),
+            "instead of to=: forward by this many records, or back if negative",
+        ),
         optional("by-duration", Kind::Duration, "instead of to=: to the first record that is at most this old"),
-        optional("execute", Kind::Bool, "true commits them and waits for that; a dry run when left out"),
+        optional("execute", Kind::Bool, "true commits them and waits for that; default: a dry run"),
     ],
-    help: "kafka-consumer-groups --reset-offsets. Kafka refuses it while the group has members.",
+    help: "Moves the group's committed offsets. As with kafka-consumer-groups --reset-offsets, the group must have no \
+           members.",
     example: "groups reset-offsets billing orders to=earliest execute=true",
     menu: &[(MenuOf::Group, "Reset its offsets")],
     build: reset_offsets,

@@ -24,7 +24,7 @@ const BEGIN: Spec = Spec {
 
 fn begin(args: &mut Args<'_>) -> Built {
     if std::mem::replace(&mut args.declared.begun, true) {
-        return Err(StoryError::new(Code::NotPossible, args.at, "begin", "a story begins once"));
+        return Err(StoryError::new(Code::NotPossible, args.at, "begin again", "a story has only one begin"));
     }
     Ok(Command::Begin)
 }
@@ -71,7 +71,7 @@ const FOCUS: Spec = Spec {
 
 fn require_caption(args: &Args<'_>, command: &str) -> Result<(), StoryError> {
     if args.declared.captions.is_empty() {
-        return Err(StoryError::new(Code::NotPossible, args.at, command, "it belongs to the `say` before it"));
+        return Err(StoryError::new(Code::NotPossible, args.at, format!("use {command}"), "no `say` comes before it"));
     }
     Ok(())
 }
@@ -126,7 +126,7 @@ const PACE: Spec = Spec {
     name: "pace",
     group: Group::Narration,
     words: &[required("pace", Kind::Word(&["event", "steady"]), "")],
-    keys: &[optional("per-second", Kind::Duration, "of steady pace: model time per second; 1s when left out")],
+    keys: &[optional("per-second", Kind::Duration, "of steady pace: model time per second; default: 1s")],
     extra: Extra::Nothing,
     help: "How fast the page plays from here on: by events, or at a steady rate.",
     example: "pace steady per-second=5ms",

@@ -41,7 +41,7 @@ pub fn setup(args: &mut Args<'_>, brokers: &[i32]) -> Result<Setup, StoryError> 
                 Code::MissingArgument,
                 args.at,
                 "cluster",
-                "controllers=… is needed for a quorum",
+                "controllers=… is required for a quorum",
             ));
         }
     };
@@ -74,11 +74,11 @@ fn controller_id(args: &mut Args<'_>, name: &str) -> Result<Option<(i32, At)>, S
 }
 
 fn quorum<'a>(args: &'a mut Args<'_>) -> Result<&'a mut DeclaredQuorum, StoryError> {
-    let expected = "it needs a quorum: add controllers=3 to the cluster line";
+    let expected = "it needs a quorum; add controllers=3 to the cluster line";
     args.declared
         .quorum
         .as_deref_mut()
-        .ok_or_else(|| StoryError::new(Code::NotPossible, args.at, args.command.name, expected))
+        .ok_or_else(|| StoryError::new(Code::NotPossible, args.at, format!("run {}", args.command.name), expected))
 }
 
 const CONTROLLER: Arg = required("controller", Kind::Server, "a controller, by id, role or alias");
@@ -122,7 +122,7 @@ fn alias(args: &mut Args<'_>) -> Built {
 const ADD_CONTROLLER: Spec = Spec {
     name: "add-controller",
     group: Group::Processes,
-    words: &[optional("id", Kind::Text, "such as c4; one above the highest when left out")],
+    words: &[optional("id", Kind::Text, "such as c4; default: one above the highest")],
     keys: &[],
     extra: Extra::Nothing,
     help: "Starts one more controller with an empty disk. It is an observer until `add-voter`. Needs kraft.version=1.",
@@ -139,7 +139,8 @@ fn add_controller(args: &mut Args<'_>) -> Built {
     let (id, at) = named.unwrap_or((taken().max().map_or(1, |highest| highest.saturating_add(1)), at));
     let refusal = |code, expected: &str| Err(StoryError::new(code, at, format!("c{id}"), expected));
     if !quorum.dynamic {
-        return refusal(Code::NotPossible, "static voters cannot change: add kraft.version=1 to the cluster line");
+        let cause = "the voters are static; add kraft.version=1 to the cluster line";
+        return Err(StoryError::new(Code::NotPossible, at, format!("add c{id}"), cause));
     }
     if taken().any(|other| *other == id) {
         return refusal(Code::NameTaken, "every node has an id of its own");
@@ -157,7 +158,7 @@ const ADD_VOTER: Spec = Spec {
     words: &[CONTROLLER],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-metadata-quorum add-controller: makes a controller that has caught up a voter, with its present disk.",
+    help: "Makes a controller that has caught up a voter. It is kafka-metadata-quorum add-controller.",
     example: "add-voter c3",
     menu: &[(MenuOf::Controller, "Add to the voters")],
     lab: Lab::Runs,
@@ -166,7 +167,8 @@ const ADD_VOTER: Spec = Spec {
 
 const REMOVE_VOTER: Spec = Spec {
     name: "remove-voter",
-    help: "kafka-metadata-quorum remove-controller: a voter becomes an observer. A leader resigns once that is committed.",
+    help: "Turns a voter into an observer. As with kafka-metadata-quorum remove-controller, a leader resigns once that \
+           is committed.",
     example: "remove-voter c3",
     menu: &[(MenuOf::Controller, "Remove from the voters")],
     build: |args| change_voter(args, false),
@@ -182,7 +184,7 @@ fn change_voter(args: &mut Args<'_>, add: bool) -> Built {
 const DESCRIBE_QUORUM: Spec = Spec {
     name: "describe-quorum",
     group: Group::Checking,
-    words: &[optional("report", Kind::Word(&["status", "replication"]), "status when left out")],
+    words: &[optional("report", Kind::Word(&["status", "replication"]), "default: status")],
     keys: &[optional("human-readable", Kind::Bool, "with replication: times as `12 ms ago`")],
     extra: Extra::Nothing,
     help: "Prints what kafka-metadata-quorum describe prints. If separate controllers share ids with brokers, which Kafka does \
@@ -202,7 +204,7 @@ fn describe_quorum(args: &mut Args<'_>) -> Built {
                 Code::ConfigConflict,
                 args.at,
                 "human-readable",
-                "it goes with replication only",
+                "it applies to the replication report only",
             ));
         }
         _ => Report::Status,

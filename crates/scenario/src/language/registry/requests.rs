@@ -20,10 +20,10 @@ pub static COMMANDS: &[Spec] = &[
 ];
 
 const LEADER_EPOCH: Arg =
-    optional("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; not checked when left out");
+    optional("epoch", count(0, i32::MAX as i64), "leader epoch the client believes in; default: not checked");
 const PRODUCER_EPOCH: Kind = count(0, i16::MAX as i64);
-const REQUEST_NAME: Arg = optional("as", Kind::Name, "names the answer for `expect`; `answer` when left out");
-const ISOLATION: Arg = optional("isolation", Kind::Isolation, "read_uncommitted when left out");
+const REQUEST_NAME: Arg = optional("as", Kind::Name, "names the answer for `expect`; default: `answer`");
+const ISOLATION: Arg = optional("isolation", Kind::Isolation, "default: read_uncommitted");
 const TO_NODE: Arg = required("node", Kind::Broker, "the broker to ask");
 
 const REQUEST_PRODUCE: Spec = Spec {
@@ -31,18 +31,18 @@ const REQUEST_PRODUCE: Spec = Spec {
     group: Group::Clients,
     words: &[TO_NODE, OF_PARTITION],
     keys: &[
-        optional("acks", Kind::Text, "0, 1, all, or any other number; all when left out"),
+        optional("acks", Kind::Text, "0, 1, all, or any other number; default: all"),
         optional("key", Kind::Text, ""),
-        optional("value", Kind::Text, "the key's text when left out"),
+        optional("value", Kind::Text, "default: the key's text"),
         RECORD_COUNT,
         RECORD_FIRST,
-        optional("timeout", Kind::Duration, "how long the broker may park it; 30s when left out"),
+        optional("timeout", Kind::Duration, "how long the broker may park it; default: 30s"),
         optional("producer-id", count(0, i64::MAX), "makes the batch idempotent"),
-        optional("producer-epoch", PRODUCER_EPOCH, "with a producer id; 0 when left out"),
-        optional("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; 0 when left out"),
-        optional("transactional", Kind::Bool, "part of a transaction of that producer; false when left out"),
-        optional("timestamp", count(0, i64::MAX), "of its records, in ms; the present model time when left out"),
-        optional("corrupt", Kind::Bool, "the batch has a wrong checksum; false when left out"),
+        optional("producer-epoch", PRODUCER_EPOCH, "with a producer id; default: 0"),
+        optional("sequence", count(0, i32::MAX as i64), "of the first record, with a producer id; default: 0"),
+        optional("transactional", Kind::Bool, "part of a transaction of that producer; default: false"),
+        optional("timestamp", count(0, i64::MAX), "of its records, in ms; default: the present model time"),
+        optional("corrupt", Kind::Bool, "the batch has a wrong checksum; default: false"),
         REQUEST_NAME,
     ],
     extra: Extra::Nothing,
@@ -87,13 +87,13 @@ const REQUEST_WRITE_TXN_MARKERS: Spec = Spec {
     words: &[TO_NODE, OF_PARTITION],
     keys: &[
         required("producer-id", count(0, i64::MAX), "whose transaction ends"),
-        optional("producer-epoch", PRODUCER_EPOCH, "0 when left out"),
+        optional("producer-epoch", PRODUCER_EPOCH, "default: 0"),
         required("result", Kind::Word(&["commit", "abort"]), ""),
-        optional("coordinator-epoch", count(0, i32::MAX as i64), "of the transaction coordinator; 0 when left out"),
+        optional("coordinator-epoch", count(0, i32::MAX as i64), "of the transaction coordinator; default: 0"),
         optional(
             "transaction-version",
             count(0, 2),
-            "with 2 the epoch has to be newer than that of the records; 2 when left out",
+            "with 2 the epoch has to be newer than that of the records; default: 2",
         ),
         REQUEST_NAME,
     ],
@@ -130,14 +130,14 @@ const REQUEST_FETCH: Spec = Spec {
         LEADER_EPOCH,
         ISOLATION,
         optional("reader", Kind::Word(&["consumer", "debugging"]), "debugging reads to the log end, from any replica"),
-        optional("wait", Kind::Duration, "how long the broker may park it; 0 when left out"),
+        optional("wait", Kind::Duration, "how long the broker may park it; default: 0"),
         optional(
             "last-fetched-epoch",
             count(0, i32::MAX as i64),
             "epoch of the record before the offset, to detect divergence",
         ),
         optional("rack", Kind::Text, "the client.rack of the reader"),
-        optional("min-bytes", count(0, i32::MAX as i64), "1 when left out"),
+        optional("min-bytes", count(0, i32::MAX as i64), "default: 1"),
         REQUEST_NAME,
     ],
     extra: Extra::Nothing,
@@ -167,8 +167,8 @@ const REQUEST_DELETE_RECORDS: Spec = Spec {
     group: Group::Clients,
     words: &[TO_NODE, OF_PARTITION],
     keys: &[
-        optional("before", count(0, i64::MAX), "records below this offset go; all that are committed when left out"),
-        optional("timeout", Kind::Duration, "how long the broker may wait for the other replicas; 30s when left out"),
+        optional("before", count(0, i64::MAX), "records below this offset go; default: all that are committed"),
+        optional("timeout", Kind::Duration, "how long the broker may wait for the other replicas; default: 30s"),
         REQUEST_NAME,
     ],
     extra: Extra::Nothing,
@@ -249,7 +249,7 @@ fn numbered(args: &mut Args<'_>) -> Result<(Option<Numbered>, bool), StoryError>
     ];
     let alone = given.iter().find(|(is_given, _)| *is_given && id.is_none());
     if let Some((_, name)) = alone {
-        let expected = "it goes with producer-id=";
+        let expected = "it requires producer-id=";
         return Err(StoryError::new(Code::ConfigConflict, args.at, *name, expected));
     }
     let numbered = id.map(|id| Numbered {

@@ -25,9 +25,9 @@ const CONFIG_TOPIC: Spec = Spec {
     words: &[required("topic", Kind::Topic, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
-    help: "Changes settings of a topic, through the controller; an empty value deletes one.",
+    help: "Changes settings of a topic. They go through the controller; an empty value restores the default.",
     example: "config topic orders min.insync.replicas=2",
-    menu: &[(MenuOf::Topic, "Change a setting")],
+    menu: &[(MenuOf::Topic, "Settings")],
     lab: Lab::Runs,
     build: config_topic,
 };
@@ -43,9 +43,10 @@ const CONFIG_CLUSTER: Spec = Spec {
     words: &[],
     keys: &[ANSWER_NAME],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
-    help: "Changes the cluster-wide default of topic settings, through the controller; an empty value deletes one.",
+    help: "Changes the defaults for all topics. They go through the controller; an empty value restores Kafka's \
+           default.",
     example: "config cluster unclean.leader.election.enable=true",
-    menu: &[(MenuOf::Cluster, "Change a setting")],
+    menu: &[(MenuOf::Cluster, "Settings")],
     lab: Lab::Runs,
     build: |args| alter_configs(args, ConfigResource::Cluster),
 };
@@ -56,9 +57,10 @@ const CONFIG_PROCESS: Spec = Spec {
     words: SERVER,
     keys: &[],
     extra: Extra::Settings(&[BrokerConfig::SETTINGS, ControllerConfig::SETTINGS]),
-    help: "Changes static settings of one process. Kafka needs a restart for that; here they apply the next time they are read.",
+    help: "Changes settings of one process. Kafka needs a restart for that; here they apply the next time they are \
+           read.",
     example: "config process b1 replica.lag.time.max.ms=5000",
-    menu: &[(MenuOf::Broker, "Change a setting")],
+    menu: &[(MenuOf::Broker, "Settings")],
     lab: Lab::Refuses("a real process reads its static settings when it starts"),
     build: config_process,
 };
@@ -78,9 +80,9 @@ const CONFIG_PRODUCER: Spec = Spec {
     words: &[required("producer", Kind::Producer, "")],
     keys: &[],
     extra: Extra::Settings(&[ProducerConfig::SETTINGS]),
-    help: "Changes settings of a producer. In Kafka its application would close it and make another; here it goes on as it is.",
+    help: "Changes settings of a producer. Kafka needs a new producer for that; here the same one continues.",
     example: "config producer shop linger.ms=0",
-    menu: &[(MenuOf::Producer, "Change a setting")],
+    menu: &[(MenuOf::Producer, "Settings")],
     lab: Lab::Refuses("a real client reads its settings when it starts"),
     build: config_producer,
 };
@@ -123,9 +125,10 @@ const CONFIG_CONSUMER: Spec = Spec {
     words: &[required("consumer", Kind::Consumer, "")],
     keys: &[],
     extra: Extra::Settings(&[ConsumerConfig::SETTINGS]),
-    help: "Changes settings of a consumer. In Kafka its application would close it and make another; here it goes on from where it is.",
+    help: "Changes settings of a consumer. Kafka needs a new consumer for that; here the same one continues from its \
+           position.",
     example: "config consumer reporting client.rack=b",
-    menu: &[(MenuOf::Consumer, "Change a setting")],
+    menu: &[(MenuOf::Consumer, "Settings")],
     lab: Lab::Refuses("a real client reads its settings when it starts"),
     build: config_consumer,
 };
@@ -182,7 +185,7 @@ fn given_settings(args: &Args<'_>) -> Result<Vec<(String, String)>, StoryError> 
     if args.extra.is_empty() {
         let known = args.command.extra.settings();
         let names = choices(known.iter().map(|setting| setting.name));
-        let example = format!("a setting=value is needed; settings are {names}");
+        let example = format!("a setting=value is required; settings are {names}");
         return Err(StoryError::new(Code::MissingArgument, args.at, args.command.name, example));
     }
     Ok(args.extra.iter().map(|(name, text, ..)| (name.clone(), text.clone())).collect())
@@ -193,5 +196,5 @@ fn alter_configs(args: &mut Args<'_>, resource: ConfigResource) -> Built {
     apply_settings(args, |name, text| if text.is_empty() { Ok(()) } else { TopicConfig::default().set(name, text) })?;
     let settings = given_settings(args)?.into_iter();
     let configs = settings.map(|(name, value)| (name.into(), (!value.is_empty()).then(|| value.into()))).collect();
-    ask_controller(args, "changing the settings", Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
+    ask_controller(args, "change the settings", Request::AlterConfigs(AlterConfigsRequest { resource, configs }))
 }

@@ -26,12 +26,12 @@ pub static COMMANDS: &[Spec] = &[
 ];
 
 const EXCLUDE_INTERNAL: Arg = optional("exclude-internal", Kind::Bool, "leaves out Kafka's own topics");
-const TRUE_PRINTS: &str = "true prints it; false when left out";
+const TRUE_PRINTS: &str = "true prints it; default: false";
 
 const DESCRIBE: Spec = Spec {
     name: "describe",
     group: Group::Checking,
-    words: &[optional("topic", Kind::Topic, "every topic when left out")],
+    words: &[optional("topic", Kind::Topic, "default: every topic")],
     keys: &[
         optional(
             "only",
@@ -48,7 +48,7 @@ const DESCRIBE: Spec = Spec {
         optional(
             "from",
             Kind::Broker,
-            "who is asked, and answers from its own metadata; the controller's newest is printed when left out",
+            "the broker that answers from its own metadata; default: the controller's metadata",
         ),
     ],
     extra: Extra::Nothing,
@@ -73,7 +73,7 @@ const DESCRIBE_CONFIGS: Spec = Spec {
     group: Group::Checking,
     words: &[
         required("type", Kind::Word(&["topics", "brokers", "broker-defaults"]), ""),
-        optional("name", Kind::Text, "a topic's name or a broker's number; all of the type when left out"),
+        optional("name", Kind::Text, "a topic's name or a broker's number; default: all of the type"),
     ],
     keys: &[optional("all", Kind::Bool, "true lists unchanged settings too, as far as the model has them")],
     extra: Extra::Nothing,
@@ -111,13 +111,13 @@ const LIST_TOPICS: Spec = Spec {
 const GET_OFFSETS: Spec = Spec {
     name: "get-offsets",
     group: Group::Checking,
-    words: &[optional("of", Kind::Thing, "a topic or a partition; every partition when left out")],
+    words: &[optional("of", Kind::Thing, "a topic or a partition; default: every partition")],
     keys: &[
         optional(
             "time",
             Kind::Text,
             "latest, earliest, max-timestamp, earliest-local, latest-tiered, earliest-pending-upload, their numbers -1 to -6, \
-             or a timestamp in ms; latest when left out",
+             or a timestamp in ms; default: latest",
         ),
         EXCLUDE_INTERNAL,
     ],
@@ -223,7 +223,7 @@ const REASSIGN_VERIFY: Spec = Spec {
 const PRINT: Spec = Spec {
     name: "print",
     group: Group::Checking,
-    words: &[required("name", Kind::Name, "of a producer, a consumer, or what was asked of the controller")],
+    words: &[required("name", Kind::Name, "a producer, a consumer, or a request named with as=")],
     keys: &[
         optional("print.timestamp", Kind::Bool, TRUE_PRINTS),
         optional("print.partition", Kind::Bool, TRUE_PRINTS),
@@ -231,16 +231,13 @@ const PRINT: Spec = Spec {
         optional("print.epoch", Kind::Bool, TRUE_PRINTS),
         optional("print.headers", Kind::Bool, TRUE_PRINTS),
         optional("print.key", Kind::Bool, TRUE_PRINTS),
-        optional("print.value", Kind::Bool, "true when left out"),
+        optional("print.value", Kind::Bool, "default: true"),
         optional("max-messages", count(1, limits::RECORDS as i64), "the consumer exits after this many"),
     ],
     extra: Extra::Nothing,
     help: "Prints what a tool has printed so far: kafka-console-producer, kafka-console-consumer with its formatter, or the tool whose request was answered.",
     example: "print reporting print.key=true",
-    menu: &[
-        (MenuOf::Producer, "What kafka-console-producer prints"),
-        (MenuOf::Consumer, "What kafka-console-consumer prints"),
-    ],
+    menu: &[(MenuOf::Producer, "Show in the console"), (MenuOf::Consumer, "Show in the console")],
     lab: Lab::Runs,
     build: print,
 };
@@ -274,7 +271,7 @@ fn print(args: &mut Args<'_>) -> Built {
             let clients = args.declared.clients.iter();
             let clients = clients.filter(|(_, client)| **client != Client::Admin);
             let names = clients.map(|(name, _)| name).chain(&args.declared.requests);
-            let expected = format!("one can print {}", choices(names));
+            let expected = format!("it can print {}", choices(names));
             Err(StoryError::new(Code::UnknownSubject, at, quoted(&name), expected))
         }
     }

@@ -21,12 +21,13 @@ const TOPIC: Spec = Spec {
     words: &[required("name", Kind::NewTopic, "")],
     keys: &[
         optional("assignment", Kind::Assignment, ""),
-        optional("partitions", count(1, limits::PARTITIONS), "num.partitions when left out"),
-        optional("replication-factor", count(1, limits::BROKERS), "default.replication.factor when left out"),
+        optional("partitions", count(1, limits::PARTITIONS), "default: num.partitions"),
+        optional("replication-factor", count(1, limits::BROKERS), "default: default.replication.factor"),
         ANSWER_NAME,
     ],
     extra: Extra::Settings(&[TopicConfig::SETTINGS]),
-    help: "Creates a topic. Before `begin` it waits until the cluster has settled; after `begin` it returns at once.",
+    help: "Creates a topic with its partitions and replicas. Before `begin` it waits until the cluster has settled; \
+           after `begin` it returns at once.",
     example: "topic payments assignment=1,2,3/2,3,1 min.insync.replicas=2",
     menu: &[(MenuOf::Cluster, "Create a topic")],
     lab: Lab::Runs,
@@ -44,7 +45,7 @@ fn topic(args: &mut Args<'_>) -> Built {
     let placement = match assignment {
         Some((Value::Assignment(assignment), at)) => {
             if partitions.is_some() || replication_factor.is_some() {
-                let expected = "an assignment says already how many partitions and replicas there are";
+                let expected = "give either an assignment, or partitions and replication-factor";
                 return Err(StoryError::new(Code::UnknownKey, at, "assignment", expected));
             }
             Placement::Assignment(assignment.iter().map(|ids| broker_ids(ids)).collect())
@@ -75,7 +76,7 @@ fn topic(args: &mut Args<'_>) -> Built {
     };
     declare_partitions(args, &name, count)?;
     let topics = vec![CreatableTopic { name: name.into(), placement, configs }];
-    ask_controller(args, "creating the topic", Request::CreateTopics(CreateTopicsRequest { topics }))
+    ask_controller(args, "create the topic", Request::CreateTopics(CreateTopicsRequest { topics }))
 }
 
 const CREATE_PARTITIONS: Spec = Spec {
@@ -83,11 +84,11 @@ const CREATE_PARTITIONS: Spec = Spec {
     group: Group::Administration,
     words: &[required("topic", Kind::Topic, ""), required("count", count(1, limits::PARTITIONS), "the new total")],
     keys: &[
-        optional("assignment", Kind::Assignment, "of the new partitions; the controller chooses when left out"),
+        optional("assignment", Kind::Assignment, "of the new partitions; default: chosen by the controller"),
         ANSWER_NAME,
     ],
     extra: Extra::Nothing,
-    help: "kafka-topics --alter --partitions: a topic gets more partitions. Records stay where they are.",
+    help: "Raises the number of partitions. As with kafka-topics --alter --partitions, records stay where they are.",
     example: "create-partitions orders 4",
     menu: &[(MenuOf::Topic, "Add partitions")],
     lab: Lab::Runs,
@@ -104,7 +105,7 @@ fn create_partitions(args: &mut Args<'_>) -> Built {
         _ => None,
     };
     let request = CreatePartitionsRequest { topic: topic.into(), count, assignments };
-    ask_controller(args, "adding partitions", Request::CreatePartitions(request))
+    ask_controller(args, "add partitions", Request::CreatePartitions(request))
 }
 
 /// The request may be refused, so partitions that were declared before stay declared.
@@ -121,7 +122,8 @@ const DELETE_TOPIC: Spec = Spec {
     words: &[required("topic", Kind::Topic, "")],
     keys: &[ANSWER_NAME],
     extra: Extra::Nothing,
-    help: "kafka-topics --delete: deletes a topic with its records and settings. Its name can be used again at once.",
+    help: "Deletes the topic with its records and settings. As after kafka-topics --delete, its name can be used again \
+           at once.",
     example: "delete-topic orders",
     menu: &[(MenuOf::Topic, "Delete the topic")],
     lab: Lab::Runs,
@@ -131,7 +133,7 @@ const DELETE_TOPIC: Spec = Spec {
 fn delete_topic(args: &mut Args<'_>) -> Built {
     let topic = given(args.text("topic"));
     args.declared.deleted_topics.insert(topic.clone());
-    ask_controller(args, "deleting the topic", Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
+    ask_controller(args, "delete the topic", Request::DeleteTopics(DeleteTopicsRequest { topic: topic.into() }))
 }
 
 /// Fails if `more` partitions would exceed the limit of all topics together.

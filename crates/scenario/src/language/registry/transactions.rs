@@ -28,9 +28,8 @@ pub static COMMANDS: &[Spec] = &[
 
 const OF_CONSUMER: Arg = required("of", Kind::Consumer, "a consumer with a group.id");
 const TRANSACTIONAL_ID: Arg = required("transactional-id", Kind::Text, "");
-const ON_BROKER: Arg = optional("broker", Kind::Broker, "asks this broker's replica; the leader when left out");
-const ANSWER_NAME: Arg =
-    optional("as", Kind::Name, "names the answer for `expect` and `print`; `answer` when left out");
+const ON_BROKER: Arg = optional("broker", Kind::Broker, "asks this broker's replica; default: the leader");
+const ANSWER_NAME: Arg = optional("as", Kind::Name, "names the answer for `expect` and `print`; default: `answer`");
 
 const BEGIN: Spec = Spec {
     name: "transaction begin",
@@ -85,7 +84,8 @@ const OFFSETS: Spec = Spec {
 const COPY: Spec = Spec {
     name: "transaction copy",
     keys: &[OF_CONSUMER, required("to", Kind::Topic, "")],
-    help: "Read-process-write: begins a transaction, sends what a consumer has read beyond its group's committed offsets to a topic, and adds its positions. Commit or abort it next.",
+    help: "Begins a read-process-write transaction. It sends what a consumer has read beyond its group's committed \
+           offsets to a topic, and adds the consumer's positions. Commit or abort it next.",
     example: "transaction copy payments of=reporting to=orders",
     menu: &[(MenuOf::Producer, "Copy a consumer's records in a transaction")],
     build: |args| {
@@ -112,7 +112,7 @@ fn producer(args: &mut Args<'_>) -> Result<String, StoryError> {
             "Cannot use transactional methods without enabling transactions by setting the transactional.id configuration property"
         }
     };
-    Err(StoryError::new(Code::NotPossible, args.at, format!("a transaction of {name}"), thrown))
+    Err(StoryError::new(Code::NotPossible, args.at, format!("use transactions with {name}"), thrown))
 }
 
 const LIST: Spec = Spec {
@@ -155,10 +155,10 @@ const DESCRIBE_PRODUCERS: Spec = Spec {
 const FIND_HANGING: Spec = Spec {
     name: "kafka-transactions find-hanging",
     keys: &[
-        optional("topic", Kind::Topic, "this or broker= is needed"),
+        optional("topic", Kind::Topic, "required unless broker= is given"),
         optional("partition", count(0, u16::MAX as i64), "of that topic"),
         ON_BROKER,
-        optional("max-transaction-timeout", count(0, i32::MAX as i64), "in minutes; 15 when left out"),
+        optional("max-transaction-timeout", count(0, i32::MAX as i64), "in minutes; default: 15"),
     ],
     help: "Prints the open transactions that have been idle for longer than the time-out and that no coordinator will end.",
     example: "kafka-transactions find-hanging topic=orders",

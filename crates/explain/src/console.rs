@@ -1,0 +1,51 @@
+//! What the fields and lines of a tool's output mean.
+
+use serde::Serialize;
+use tools::annotate::{Span, annotate};
+
+use crate::Message;
+
+/// A command, and what it has printed.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct Printed {
+    /// As one would type it, without the cluster's address.
+    pub command: String,
+    /// Each line ends with a line feed.
+    pub output: String,
+    /// The same output in pieces.
+    pub spans: Vec<OutputSpan>,
+    /// How many earlier lines are omitted.
+    pub left_out: u32,
+    /// False while the command is still running.
+    pub done: bool,
+}
+
+/// A piece of a tool's output.
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct OutputSpan {
+    pub text: String,
+    pub meaning: Option<Message>,
+}
+
+pub fn explain(view::printed::Printed { command, output, left_out, done }: view::printed::Printed) -> Printed {
+    Printed { command, spans: spans(&output), output, left_out, done }
+}
+
+pub fn spans(output: &str) -> Vec<OutputSpan> {
+    let explain =
+        |Span { text, meaning, values }| OutputSpan { text, meaning: meaning.map(|kind| describe(kind, &values)) };
+    annotate(output).into_iter().map(explain).collect()
+}
+
+/// `kind` and `values` are those of a `Span`.
+pub fn describe(kind: &str, values: &[String]) -> Message {
+    if let [topic, partition, offset] = values {
+        return message!("console-offset", topic, partition, offset);
+    }
+    let value = values.first().filter(|value| !value.is_empty());
+    let first = value.and_then(|list| list.split(',').next());
+    message!("console-meaning", kind = kind.replace(' ', "-"), value, first)
+}

@@ -1,0 +1,67 @@
+//! An act of the story or the user as a line of the event log.
+
+use replication::base::config::ConfigResource;
+use replication::message::Request;
+use replication::message::admin::ElectionType;
+use scenario::language::command::{Command, Line};
+use scenario::language::group::GroupCommand;
+use view::act::{command_name, links};
+
+use crate::narration::act::{link, setting};
+use crate::{Message, ToArg};
+
+/// Whether the act's immediate effect is an event that says the same.
+pub fn has_own_event(line: &Line) -> bool {
+    use Command::*;
+    matches!(line.command, Crash(_) | Start(_) | Pause(_) | Resume(_) | Cut(_) | Heal(_) | Hold(_) | Slow { .. })
+}
+
+/// The sentence is chosen by the command's name. `name` is what it acts on, and `value` its main argument.
+pub fn describe(line: &Line, processes: &[String]) -> Message {
+    if let Some(tool) = &line.tool {
+        return message!("event-tool-run", program = tool.program());
+    }
+    let nothing = None::<bool>;
+    let pair = |name: &dyn ToArg, value: &dyn ToArg| (name.to_arg(), value.to_arg());
+    let (name, value) = match &line.command {
+        Command::SlowDisk { per_append: by, .. } | Command::Slow { by, .. } => pair(&nothing, by),
+        Command::Step { count, .. } => pair(&nothing, count),
+        Command::Rate { every, .. } => pair(&nothing, every),
+        Command::Rule { rule, on } => pair(&rule.name(), on),
+        Command::Retention { partition, below, .. } => pair(&partition.to_string(), below),
+        Command::Consume { partition, .. } | Command::Request { partition, .. } => {
+            pair(&partition.to_string(), &nothing)
+        }
+        Command::HoldReplica { partition, .. } => pair(&partition.as_ref().map(ToString::to_string), &nothing),
+        Command::Configure { settings, .. } => {
+            pair(&nothing, &Vec::from_iter(settings.iter().map(|(name, value)| setting(name, value))))
+        }
+        Command::Group(GroupCommand::Subscribe { topics, .. }) => pair(topics, &nothing),
+        Command::Group(GroupCommand::ResetOffsets(reset)) => pair(&reset.group, &nothing),
+        Command::Group(GroupCommand::Delete { group }) => pair(group, &nothing),
+        Command::Admin(admin) => match &admin.request {
+            Request::CreateTopics(request) => pair(&request.topics.first().map(|topic| &*topic.name), &nothing),
+            Request::CreatePartitions(request) => pair(&&*request.topic, &request.count),
+            Request::DeleteTopics(request) => pair(&&*request.topic, &nothing),
+            Request::ElectLeaders(request) => pair(&nothing, &(request.election == ElectionType::Unclean)),
+            Request::AlterPartitionReassignments(request) => {
+                let names = Vec::from_iter(request.partitions.iter().map(|one| one.partition.to_string()));
+                let target = request.partitions.first().and_then(|one| one.replicas.as_ref());
+                pair(&names, &target.map(view::name::numbers))
+            }
+            Request::AlterConfigs(request) => {
+                let topic = if let ConfigResource::Topic(topic) = &request.resource { Some(&**topic) } else { None };
+                let all =
+                    request.configs.iter().map(|(name, value)| setting(name, value.as_deref().unwrap_or_default()));
+                pair(&topic, &Vec::from_iter(all))
+            }
+            _ => pair(&nothing, &nothing),
+        },
+        _ => pair(&nothing, &nothing),
+    };
+    let command = command_name(line);
+    let command = if command.starts_with("request ") { "request".into() } else { command.replace(' ', "-") };
+    let nodes = Vec::from_iter(processes.iter().map(|node| message!("narration-process", node)));
+    let link = links(&line.command).map(|links| link(links, processes));
+    message!("event-acted", command, nodes, link, name, value)
+}

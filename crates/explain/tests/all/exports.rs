@@ -1,0 +1,68 @@
+use explain::{Catalog, export};
+use view::session_view::{SessionView, story_text};
+
+/// The diagram of a whole story, with the participants' names in place of their aliases.
+fn diagram(story: &str, routine: bool) -> Vec<String> {
+    let (catalog, mut session) = (Catalog::english(), SessionView::open(story).unwrap());
+    let timeline = session.timeline(0);
+    let lines = export::diagram(&mut session, timeline.begin.position, timeline.end.position, routine);
+    let (participants, rows) = lines.split_at(lines.partition_point(|line| line.statement.starts_with("participant")));
+    let named = rows.iter().map(|row| {
+        let aliases = participants.iter().enumerate().rev();
+        let name = |text: String, (index, one): (usize, &export::DiagramLine)| {
+            text.replace(&format!("n{index}"), &format!("[{}]", catalog.format(&one.text)))
+        };
+        aliases.fold(row.statement.clone(), name) + &catalog.format(&row.text)
+    });
+    named.collect()
+}
+
+#[test]
+fn a_note_stands_over_the_process_that_its_sentence_is_about() {
+    let mut checked = 0;
+    for story in ["the_active_controller_crashes", "the_life_of_a_batch"] {
+        for line in diagram(&story_text(story).unwrap(), false) {
+            let Some((over, note)) = line.strip_prefix("Note over [").and_then(|rest| rest.split_once("]: ")) else {
+                continue;
+            };
+            let sentence = note.split_once("  ").map_or(note, |(_, sentence)| sentence).to_lowercase();
+            let words = Vec::from_iter(sentence.split(' ').skip_while(|word| word.ends_with(':')).take(2));
+            match words[..] {
+                ["broker" | "controller", _] => assert_eq!(words.join(" "), over, "{line}"),
+                ["the", "controller"] => assert!(over.starts_with("controller"), "{line}"),
+                _ => continue,
+            }
+            checked += 1;
+        }
+    }
+    assert!(checked > 30, "{checked}");
+}
+
+#[test]
+fn a_decision_stands_over_the_controller_that_was_active_then() {
+    let story = "cluster brokers=3 controllers=3\ntopic t assignment=1,2,3\nbegin\ncrash b3\nrun 12s\ncrash c1\nrun 6s";
+    let lines = diagram(story, false);
+    let fenced = lines.iter().find(|line| line.contains("fenced broker 3")).unwrap();
+    assert!(fenced.starts_with("Note over [controller 1]: "), "{fenced}");
+}
+
+/// KIP-996: a round of pre-votes comes before the votes.
+#[test]
+fn a_vote_says_which_kind_it_is_and_how_it_went() {
+    let lines = diagram("cluster brokers=1 controllers=3\nbegin\ncrash c1\nrun 8s", false);
+    let first = |label: &str| lines.iter().position(|line| line.ends_with(label)).unwrap_or_else(|| panic!("{label}"));
+    let order = ["Pre-vote requested", "Pre-vote granted", "Vote for epoch 2 requested", "Vote for epoch 2 granted"];
+    assert!(order.map(first).is_sorted(), "{lines:#?}");
+}
+
+#[test]
+fn nothing_reaches_a_dead_broker_and_routine_requests_are_drawn_on_request() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b1\nproduce t k\nrun 12s";
+    let is_routine = |line: &String| line.contains(": Metadata") || line.contains(": ApiVersions");
+    for routine in [false, true] {
+        let lines = diagram(story, routine);
+        assert!(!lines.iter().any(|line| line.contains(">>[broker 1]")), "{lines:#?}");
+        assert!(lines.iter().any(|line| line.contains("-x[broker 1]") && line.ends_with("(not delivered)")));
+        assert_eq!(lines.iter().any(is_routine), routine);
+    }
+}
