@@ -84,7 +84,7 @@ fn every_mistake_of_a_story_has_its_place() {
         "{}",
         lines[0]
     );
-    assert!(lines[1].starts_with("mine: line 5, column 12: leadr cannot be asked"), "{}", lines[1]);
+    assert!(lines[1].starts_with("mine: line 5, column 12: this subject has no fact leadr"), "{}", lines[1]);
     assert!(lines[2].starts_with("mine: line 6, Act: {\"do\":\"crush\"}: unknown variant"), "{}", lines[2]);
 }
 

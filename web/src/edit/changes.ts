@@ -3,7 +3,19 @@
 import type { ConfigListing, ConfigScope, ConfigView } from '../engine/view';
 import { quoted } from '../text/story_line';
 
-export type Whose = Readonly<Record<ConfigScope, string>>;
+/** The settings that are shown first, with their common values. Those of a fixed set of values need none. */
+export const commonSettings: Readonly<Record<string, readonly string[]>> = {
+  'topic min.insync.replicas': ['1', '2', '3'],
+  'topic unclean.leader.election.enable': [],
+  'broker replica.lag.time.max.ms': ['5000', '10000', '30000'],
+  'controller broker.session.timeout.ms': ['3000', '9000', '18000'],
+  'controller auto.leader.rebalance.enable': [],
+  'producer acks': [],
+  'producer enable.idempotence': [],
+  'producer linger.ms': ['0', '5', '100'],
+  'consumer isolation.level': [],
+  'consumer auto.offset.reset': ['earliest', 'latest', 'none'],
+};
 
 export const scopes: readonly ConfigScope[] = ['topic', 'broker', 'controller', 'producer', 'consumer'];
 

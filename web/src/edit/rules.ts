@@ -4,8 +4,9 @@ import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { RuleListing, StoryError } from '../engine/view';
 import type { Store } from '../model/store';
+import { inputValue } from '../panel/controls';
+import { errorNote } from '../panel/menu_form';
 import { ruleWords } from '../text/edit';
-import { mistake } from '../text/menu';
 import { matches } from './changes';
 
 export class Rules {
@@ -25,14 +26,12 @@ export class Rules {
       matches(this.#words, name, says, without, source),
     );
     const search = (event: Event) => {
-      this.#words = (event.target as HTMLInputElement).value;
+      this.#words = inputValue(event);
       this.#redraw();
     };
     return html`<p class="edit-about">${ruleWords.about}</p>
-      <div class="edit-ways">
-        <label class="field edit-search"><span>${ruleWords.search}</span>
-          <input type="search" .value=${live(this.#words)} maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${search} /></label>
-      </div>
+      <div class="edit-ways"><input type="search" class="input" aria-label=${ruleWords.search} placeholder=${ruleWords.search}
+        .value=${live(this.#words)} maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${search} /></div>
       ${found.length === 0 ? html`<p class="quiet">${ruleWords.none}</p>` : nothing}
       <ul class="edit-rules">${found.map((rule) => this.#rule(rule, !off.includes(rule.name), store))}</ul>`;
   }
@@ -48,11 +47,10 @@ export class Rules {
       <button type="button" class="switch" role="switch" aria-checked=${isOn} aria-label=${ruleWords.state(name)} aria-describedby="rule-${name}" @click=${turn}>
         <span class="knob" aria-hidden="true">${isOn ? ruleWords.on : ruleWords.off}</span></button>
       <div id="rule-${name}">
-        <p><code class="edit-rule">${name}</code></p>
-        <p>${says}</p>
-        <p class="quiet">${without}</p>
-        <p class="quiet"><small>${ruleWords.source(source, since)}</small></p>
-        ${fault === null ? nothing : html`<p class="error" role="alert">${mistake(fault)}</p>`}
+        <p class="edit-rule">${says}</p>
+        <p>${without}</p>
+        <p class="quiet hint"><code>${name}</code> · ${ruleWords.source(source, since)}</p>
+        ${errorNote(fault)}
       </div>
     </li>`;
   }

@@ -1,5 +1,4 @@
-// The settings tab: each setting with its current value, and a form to change it. Input stays until it is applied, and
-// errors are shown beside it.
+// The settings tab: common settings first, the others folded. Input stays until it is applied, and errors are shown beside it.
 
 import { live } from 'lit/directives/live.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
@@ -9,10 +8,19 @@ import { changedHead } from '../model/branch';
 import type { Written } from '../model/run';
 import type { ConfigOf } from '../model/state';
 import type { Store } from '../model/store';
-import { boundsOf, settingWords, whoseName } from '../text/edit';
-import { mistake } from '../text/menu';
-import { sentenceCase } from '../text/quantity';
-import { isFixed, isSet, lineNow, matches, owners, scopes, starterOf, valuesOf, type Whose } from './changes';
+import { button, choices, fold, inputValue, select } from '../panel/controls';
+import { errorNote } from '../panel/menu_form';
+import { valueField } from '../panel/value_field';
+import { boundsOf, whoseName, settingWords as words } from '../text/edit';
+import { commonSettings, isFixed, isSet, lineNow, matches, owners, scopes, starterOf, valuesOf } from './changes';
+
+/** One setting of one topic or process. `key` identifies the pair. */
+interface Row {
+  listing: ConfigListing;
+  of: string;
+  key: string;
+  store: Store;
+}
 
 /** Why a value was rejected. `written` is the changed story, if running that is what failed. */
 interface Fault {
@@ -26,7 +34,7 @@ export class Settings {
   #listings: readonly ConfigListing[] = [];
   #query = '';
   #scope: ConfigScope | 'all' = 'all';
-  #whose: Partial<Whose> = {};
+  #whose: Partial<Record<ConfigScope, string>> = {};
   /** Input not yet applied, by setting and owner. */
   #entered = new Map<string, string>();
   #faults = new Map<string, Fault>();
@@ -50,106 +58,112 @@ export class Settings {
   draw(store: Store): TemplateResult {
     if (this.#listings.length === 0) this.#listings = store.engine.configs();
     const views = store.read((run) => run.configs()) ?? [];
-    const shown = scopes.filter((scope) => this.#scope === 'all' || this.#scope === scope);
-    const found = this.#listings.filter(({ name, meaning }) => matches(this.#query, name, meaning));
-    const groups = shown.map((scope) => ({ scope, listings: found.filter((listing) => listing.scope === scope) }));
-    return html`<p class="edit-about">${settingWords.about}</p>
-      <div class="edit-ways">
-        <label class="field edit-search"><span>${settingWords.search}</span>
-          <input type="search" .value=${live(this.#query)} maxlength="80" spellcheck="false" autocapitalize="off" data-first
-            @input=${(event: Event) =>
-              this.#change(() => {
-                this.#query = entered(event);
-              })} /></label>
-        <div class="edit-scopes" role="group" aria-label=${settingWords.whose}>
-          ${(['all', ...scopes] as const).map(
-            (scope) => html`<button type="button" class="quiet-button" aria-pressed=${scope === this.#scope}
-              @click=${() =>
-                this.#change(() => {
-                  this.#scope = scope;
-                })}>${settingWords.scopes[scope]}</button>`,
-          )}
-        </div>
+    const isInScope = ({ scope }: ConfigListing) => this.#scope === 'all' || this.#scope === scope;
+    const found = this.#listings.filter((one) => isInScope(one) && matches(this.#query, one.name, one.meaning));
+    const filters = (['all', ...scopes] as const).map((scope) => [scope, words.scopes[scope]] as const);
+    const search = (event: Event) => {
+      this.#query = inputValue(event);
+      this.#show();
+    };
+    const filter = (scope: ConfigScope | 'all') => {
+      this.#scope = scope;
+      this.#show();
+    };
+    return html`<div class="edit-ways">
+        ${choices(words.scope, filters, [this.#scope], filter)}
+        <input type="search" class="input" aria-label=${words.search} placeholder=${words.search} .value=${live(this.#query)}
+          maxlength="80" spellcheck="false" autocapitalize="off" data-first @input=${search} />
       </div>
       <p class="edit-said" role="status">${this.#status}</p>
-      ${found.length === 0 ? html`<p class="quiet">${settingWords.none}</p>` : nothing}
-      ${groups.map(({ scope, listings }) => (listings.length === 0 ? nothing : this.#group(scope, listings, views, store)))}`;
+      ${found.length === 0 ? html`<p class="quiet">${words.none}</p>` : nothing}
+      ${scopes.map((scope) =>
+        this.#group(
+          scope,
+          found.filter((one) => one.scope === scope),
+          views,
+          store,
+        ),
+      )}`;
   }
 
-  #group(
-    scope: ConfigScope,
-    listings: readonly ConfigListing[],
-    views: readonly ConfigView[],
-    store: Store,
-  ): TemplateResult {
+  #group(scope: ConfigScope, listings: readonly ConfigListing[], views: readonly ConfigView[], store: Store): unknown {
+    if (listings.length === 0) return nothing;
     const all = owners(views, scope);
-    const wanted = this.#whose[scope];
-    const of = wanted !== undefined && all.includes(wanted) ? wanted : this.#defaultOwner(scope, all);
-    const choose = (event: Event) =>
-      this.#change(() => {
-        this.#whose = { ...this.#whose, [scope]: entered(event) };
-      });
+    // At first a topic rather than the cluster's default, but all brokers rather than one.
+    const of = all.find((one) => one === this.#whose[scope]) ?? (scope === 'topic' ? all[1] : undefined) ?? all[0];
+    const title = html`<h3 id="settings-${scope}">${words.scopes[scope]}</h3>`;
+    if (of === undefined)
+      return html`<div class="edit-group-head">${title}<p class="quiet">${words.nobody(scope)}</p></div>`;
+    const choose = (owner: string) => {
+      this.#whose = { ...this.#whose, [scope]: owner };
+      this.#show();
+    };
+    const folded = this.#query === '' ? listings.filter(({ name }) => !(`${scope} ${name}` in commonSettings)) : [];
+    const row = (listing: ConfigListing) =>
+      this.#setting({ listing, of, key: `${scope} ${of} ${listing.name}`, store }, views);
     return html`<section class="edit-group" aria-labelledby="settings-${scope}">
       <div class="edit-group-head">
-        <h3 id="settings-${scope}">${settingWords.scopes[scope]}</h3>
-        ${
-          of === undefined
-            ? html`<p class="quiet">${settingWords.nobody[scope]}</p>`
-            : html`<label class="field"><span class="unseen">${settingWords.whose}</span>
-                <select class="edit-whose" @change=${choose}>
-                  ${all.map((one) => html`<option value=${one} .selected=${one === of}>${whoseName(scope, one)}</option>`)}
-                </select></label>
-              <p class="quiet">${scope === 'topic' ? settingWords.dynamic : settingWords.atStart}</p>`
-        }
+        ${title}${select(
+          words.owner(scope),
+          all.map((one) => [one, whoseName(scope, one)]),
+          of,
+          choose,
+        )}
+        <p class="quiet">${scope === 'topic' ? words.dynamic : words.atStart}</p>
       </div>
-      ${of === undefined ? nothing : html`<ul class="edit-settings">${listings.map((listing) => this.#setting(listing, of, views, store))}</ul>`}
+      ${listings.filter((listing) => !folded.includes(listing)).map(row)}
+      ${folded.length === 0 ? nothing : fold(words.others(folded.length, scope), folded.map(row))}
     </section>`;
   }
 
-  /** The owner selected at first: a topic rather than the cluster's default, all brokers rather than one. */
-  #defaultOwner(scope: ConfigScope, all: readonly string[]): string | undefined {
-    return scope === 'topic' ? (all.find((of) => of !== '') ?? all[0]) : all[0];
-  }
-
-  #setting(listing: ConfigListing, of: string, views: readonly ConfigView[], store: Store): TemplateResult {
-    const { scope, name, default: initial, unit } = listing;
-    const key = `${scope} ${of} ${name}`;
-    const requested = this.#requested(key, store);
+  #setting(row: Row, views: readonly ConfigView[]): TemplateResult {
+    const { listing, of, key } = row;
+    const { scope, name, unit } = listing;
+    const requested = this.#requested(row);
     const values = requested === undefined ? valuesOf(views, listing, of) : [requested];
-    const [only] = values.length === 1 ? values : [];
-    const value = this.#entered.get(key) ?? only ?? '';
-    const isEdited = this.#entered.has(key) && this.#entered.get(key) !== (only ?? '');
-    const fault = this.#faults.get(key);
-    const id = `setting-${key.replaceAll(' ', '-')}`;
-    const enter = (text: string) =>
-      this.#change(() => {
-        this.#entered.set(key, text);
-        this.#faults.delete(key);
-      });
+    const current = values.length === 1 ? (values[0] ?? '') : '';
+    const value = this.#entered.get(key) ?? current;
+    const isEdited = value !== current;
+    const isExplicit = isSet(views, listing, of);
+    const enter = (text: string) => {
+      this.#entered.set(key, text);
+      this.#faults.delete(key);
+      this.#show();
+    };
     const submit = (event: Event) => {
       event.preventDefault();
-      if (isEdited) this.#apply(listing, of, value, key, store);
+      if (!isEdited) return;
+      if (listing.dynamic) this.#applyNow(row, value);
+      else this.#applyFromStart(row, value);
     };
-    return html`<li><form class="edit-setting ${isEdited ? 'other' : ''}" autocomplete="off" @submit=${submit}>
-      <div class="edit-what"><label for=${id}><code class="edit-name">${name}</code></label>
-        ${isSet(views, listing, of) ? html`<span class="edit-mark">${settingWords.isSet}</span>` : nothing}</div>
-      <div class="edit-value">${this.#control(listing, id, value, only === undefined, isFixed(listing, of), enter)}
-        <span class="quiet">${unit}</span></div>
-      <div class="edit-meaning">${listing.meaning}
-        <span class="quiet">${sentenceCase([boundsOf(listing), settingWords.defaultIs(initial)].filter(Boolean).join(', '))}.
-          ${only === undefined ? settingWords.differ(values) : nothing}
-          ${requested === undefined ? nothing : settingWords.underWay}</span></div>
-      ${this.#buttons(listing, of, value, isEdited, isSet(views, listing, of) && scope === 'topic', key, store)}
-      ${
-        fault === undefined
-          ? nothing
-          : html`<div class="edit-fault"><p class="error" role="alert">${mistake(fault.error)}</p>${this.#recoveryButton(fault, name, key, store)}</div>`
-      }
-    </form></li>`;
+    const presets = commonSettings[`${scope} ${name}`] ?? [];
+    const field = {
+      label: name,
+      presets,
+      choices: presets.length > 0 ? [] : listing.choices,
+      fallback: values.length > 1 ? '' : listing.default,
+    };
+    const facts = [`${words.defaultIs(listing.default)} ${unit}`.trim(), boundsOf(listing)].filter(Boolean).join(', ');
+    const fault = this.#faults.get(key);
+    return html`<form class="edit-setting" autocomplete="off" @submit=${submit}>
+      <div><code class="edit-name">${name}</code> ${isExplicit ? html`<span class="edit-mark">${words.isSet}</span>` : nothing}
+        <p>${listing.meaning} <span class="quiet">${facts}. ${values.length > 1 ? words.differ(values) : nothing}
+          ${requested === undefined ? nothing : words.underWay}</span></p></div>
+      ${isFixed(listing, of) ? html`<code>${value}</code>` : valueField(field, value, enter)}
+      <div class="edit-done">${errorNote(fault?.error)}${this.#recovery(row, fault)}${
+        isEdited
+          ? html`<button type="submit" class="primary">${listing.dynamic ? words.now : words.again}</button>
+            ${listing.dynamic || lineNow(listing, of, value) === null ? nothing : button(words.fromHere, () => this.#applyNow(row, value), words.fromHereHint)}`
+          : isExplicit && listing.dynamic
+            ? button(words.toDefault, () => this.#applyNow(row, ''))
+            : nothing
+      }</div>
+    </form>`;
   }
 
   /** The value that was sent to the controller at the very time shown. It cannot have arrived, as no time has passed. */
-  #requested(key: string, { state: { shown } }: Store): string | undefined {
+  #requested({ key, store }: Row): string | undefined {
+    const { shown } = store.state;
     const sent = this.#sent.get(key);
     const isUnderWay = shown?.timeline.acts.some(
       ({ line, position, time }) => line === sent?.line && position <= shown.position && time === shown.board.time,
@@ -157,118 +171,61 @@ export class Settings {
     return isUnderWay ? sent?.value : undefined;
   }
 
-  #control(
-    { kind, choices, default: initial }: ConfigListing,
-    id: string,
-    value: string,
-    differ: boolean,
-    fixed: boolean,
-    enter: (text: string) => void,
-  ): TemplateResult {
-    if (kind === 'choice')
-      return html`<select id=${id} @change=${(event: Event) => enter(entered(event))}>
-        ${differ ? html`<option value="" .selected=${value === ''}></option>` : nothing}
-        ${[...new Set([...choices, value])].map((choice) => html`<option .selected=${choice === value}>${choice}</option>`)}
-      </select>`;
-    return html`<input id=${id} .value=${live(value)} placeholder=${initial} spellcheck="false" autocapitalize="off"
-      inputmode=${kind === 'number' ? 'numeric' : 'text'} enterkeyhint="done" ?readonly=${fixed}
-      @input=${(event: Event) => enter(entered(event))} />`;
-  }
-
-  #buttons(
-    listing: ConfigListing,
-    of: string,
-    value: string,
-    isEdited: boolean,
-    canReset: boolean,
-    key: string,
-    store: Store,
-  ): TemplateResult | typeof nothing {
-    const line = lineNow(listing, of, value);
-    const button = (name: string, go: () => void, hint = '') =>
-      html`<button type="button" class="quiet-button" title=${hint} @click=${go}>${name}</button>`;
-    if (!isEdited)
-      return canReset
-        ? html`<div class="edit-done">${button(settingWords.toDefault, () => this.#apply(listing, of, '', key, store))}</div>`
-        : nothing;
-    return html`<div class="edit-done">
-      <button type="submit" class="primary">${listing.dynamic ? settingWords.now : settingWords.again}</button>
-      ${listing.dynamic || line === null ? nothing : button(settingWords.fromHere, () => this.#applyNow(line, key, store), settingWords.fromHereHint)}
-    </div>`;
-  }
-
-  #apply(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
-    if (!listing.dynamic) {
-      this.#applyFromStart(listing, of, value, key, store);
-      return;
-    }
+  #applyNow({ listing, of, key, store }: Row, value: string): void {
     const line = lineNow(listing, of, value) ?? '';
-    this.#sent.set(key, { value, line });
-    this.#applyNow(line, key, store);
-  }
-
-  #applyNow(line: string, key: string, store: Store): void {
+    if (listing.dynamic) this.#sent.set(key, { value, line });
     const error = store.act(line);
-    this.#change(() => {
-      if (error !== null) this.#faults.set(key, { error, written: null });
-      else this.#finish(key, settingWords.done(line));
-    });
+    this.#finish(key, error && { error, written: null }, words.done(listing.name, value));
   }
 
-  /** Reruns the story with the value in its setup. Its `expect` lines may no longer hold. */
-  #applyFromStart(listing: ConfigListing, of: string, value: string, key: string, store: Store): void {
-    const written = store.read((run) => run.written());
-    if (written === null) return;
+  /** Reruns the story with the value in its setup. */
+  #applyFromStart(row: Row, value: string): void {
+    const { listing, of, key, store } = row;
     try {
-      const text = store.read(() =>
-        store.engine.withSetting(written.text, starterOf(listing, of), listing.name, value),
-      );
-      if (text !== null) void this.#rerun({ ...written, text }, listing.name, key, store);
+      const changed = store.read((run) => {
+        const written = run.written();
+        return {
+          ...written,
+          text: store.engine.withSetting(written.text, starterOf(listing, of), listing.name, value),
+        };
+      });
+      if (changed !== null) void this.#rerun(row, changed);
     } catch (error) {
       if (!isStoryError(error)) throw error;
-      this.#change(() => this.#faults.set(key, { error, written: null }));
+      this.#finish(key, { error, written: null }, '');
     }
   }
 
-  async #rerun(written: Written, name: string, key: string, store: Store): Promise<void> {
+  /** The story's `expect` lines may no longer hold. It then runs without them. */
+  async #rerun({ listing, key, store }: Row, written: Written): Promise<void> {
     const head = changedHead(store.state.story);
     let error = await store.rerun(written, head, 'here');
-    let said = settingWords.rerun(name);
-    if (error?.code === 'expectation-failed') {
+    const isChecked = error?.code !== 'expectation-failed';
+    if (!isChecked) {
       const text = store.read(() => store.engine.withoutExpectations(written.text)) ?? written.text;
       error = await store.rerun({ ...written, text }, head, 'here');
-      said = settingWords.rerunUnchecked(name);
     }
-    this.#change(() => {
-      if (error === null) this.#finish(key, said);
-      else this.#faults.set(key, { error, written });
-    });
+    this.#finish(key, error && { error, written }, words.rerun(listing.name, isChecked));
   }
 
   /** What to offer after a failed rerun. The user's own actions may be what no longer fits. */
-  #recoveryButton({ error, written }: Fault, name: string, key: string, store: Store): TemplateResult | typeof nothing {
-    if (written === null) return nothing;
-    const alone = () => this.#rerun({ text: written.text, byHand: '' }, name, key, store);
-    return html`${
-      written.byHand === ''
-        ? html`<button type="button" class="quiet-button" @click=${() => this.#asText(written.text, error)}>${settingWords.asText}</button>`
-        : html`<button type="button" class="quiet-button" @click=${alone}>${settingWords.withoutActs}</button>`
-    }`;
+  #recovery(row: Row, fault: Fault | undefined): TemplateResult | typeof nothing {
+    if (!fault?.written) return nothing;
+    const { text, byHand } = fault.written;
+    if (byHand === '') return button(words.asText, () => this.#asText(text, fault.error));
+    return button(words.withoutActs, () => this.#rerun(row, { text, byHand: '' }));
   }
 
-  #finish(key: string, said: string): void {
-    this.#entered.delete(key);
-    this.#faults.delete(key);
-    this.#status = said;
+  #finish(key: string, fault: Fault | null, success: string): void {
+    if (fault === null) {
+      this.#entered.delete(key);
+      this.#faults.delete(key);
+    } else this.#faults.set(key, fault);
+    this.#show(fault === null ? success : '');
   }
 
-  #change(change: () => void): void {
-    this.#status = '';
-    change();
+  #show(status = ''): void {
+    this.#status = status;
     this.#redraw();
   }
-}
-
-function entered(event: Event): string {
-  return (event.target as HTMLInputElement | HTMLSelectElement).value;
 }

@@ -93,13 +93,14 @@ export class MetricCharts {
       this.#store?.send({ want: 'go', position: peak.position });
     };
     return html`<li>
-      <h3 title=${mbean}>${name}</h3>
+      <div class="chart-head"><h3 title=${mbean}>${name}</h3>
+        <strong>${words.now(changes.findLast((change) => change.time <= time)?.value ?? null)}</strong></div>
       <p class="quiet">${say(meaning)}</p>
       <svg viewBox="0 0 100 1" preserveAspectRatio="none" role="img" aria-label=${words.changes(changes)}>
         <path d=${bars.join('')} /><path class="chart-now" d="M${Math.min(100, x(time))} 0V1" />
       </svg>
       <div class="chart-axis"><span>0 s</span>
-        <button type="button" class="plain" @click=${goToPeak}>${words.peak(peak.value ?? 0, peak.time)}</button>
+        ${peak.value ? html`<button type="button" class="plain" @click=${goToPeak}>${words.peak(peak.value, peak.time)}</button>` : words.flat}
         <span>${clock(end.time)} s</span></div>
     </li>`;
   }

@@ -76,11 +76,7 @@ export class Acting {
       this.#presenter.ask();
       return;
     }
-    this.#presenter.set({
-      draft: { ...entered, key: nextDraft(draft).key },
-      draftError: null,
-      tab: 'happened',
-    });
+    this.#presenter.set({ draft: { ...entered, key: nextDraft(draft).key }, draftError: null });
     this.#playing.play('forwards');
   }
 

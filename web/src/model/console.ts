@@ -1,8 +1,8 @@
-// The console: which of Kafka's tools is looked at and with what, and the story line that prints it.
+// The console's view: a tool with its options, and the story line that prints its output.
 
 import type { ActMark, Board } from '../engine/view';
+import type { Tool } from '../text/console';
 import { quoted } from '../text/story_line';
-import { type Tool, tools } from '../text/tools';
 
 export interface OpenConsole {
   tool: Tool;
@@ -15,49 +15,7 @@ export interface OpenConsole {
   said: string | null;
 }
 
-/** What each tool may be asked for besides, as the story line writes it; the first is its default. */
-export const options: Readonly<Record<Tool, readonly string[]>> = {
-  describe: [
-    '',
-    'only=under-replicated-partitions',
-    'only=unavailable-partitions',
-    'only=under-min-isr-partitions',
-    'only=at-min-isr-partitions',
-    'only=topics-with-overrides',
-    'exclude-internal=true',
-  ],
-  'get-offsets': ['', 'time=earliest', 'time=max-timestamp', 'time=earliest-local', 'time=latest-tiered'],
-  'reassign list': [],
-  'reassign verify': [],
-  'reassign generate': [],
-  'groups describe': ['', 'show=members', 'show=state'],
-  'kafka-transactions list': [],
-  'describe-quorum': ['', 'replication'],
-  producer: [],
-  consumer: [
-    '',
-    'print.key=true',
-    'print.partition=true print.offset=true print.key=true',
-    'print.timestamp=true print.partition=true print.offset=true print.epoch=true print.headers=true print.key=true',
-  ],
-  ran: [],
-  typed: [],
-};
-
 export const closedBefore: OpenConsole = { tool: 'describe', topic: null, client: null, option: '', said: null };
-
-/** Tools that there is anything for: clients to look at, a plan to verify. */
-export function toolsOf(board: Board, acts: readonly ActMark[]): readonly Tool[] {
-  const there: Partial<Record<Tool, boolean>> = {
-    'reassign verify': hasReassigned(acts),
-    'groups describe': board.groups !== undefined,
-    'kafka-transactions list': board.producers.some(({ transaction }) => transaction),
-    'describe-quorum': board.quorum !== undefined,
-    producer: board.producers.length > 0,
-    consumer: board.consumers.length > 0,
-  };
-  return tools.filter((tool) => there[tool] ?? true);
-}
 
 export function clientsOf(board: Board, tool: Tool): readonly string[] {
   const clients = tool === 'producer' ? board.producers : tool === 'consumer' ? board.consumers : [];
@@ -99,6 +57,6 @@ export function printingLine(
 }
 
 /** Whether there is a plan to verify. The engine collects it from the acts so far. */
-function hasReassigned(acts: readonly ActMark[]): boolean {
+export function hasReassigned(acts: readonly ActMark[]): boolean {
   return acts.some(({ command }) => command === 'reassign' || command === 'reassign plan');
 }

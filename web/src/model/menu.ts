@@ -1,7 +1,8 @@
 // Builds a thing's menu from the engine's list of commands, and turns a chosen entry into a story line.
 
-import type { ArgListing, Board, CommandListing, SettingListing } from '../engine/view';
+import type { ActMark, ArgKind, ArgListing, Board, CommandListing } from '../engine/view';
 import { quoted } from '../text/story_line';
+import { formDefaults, replacedBy } from './form_defaults';
 import { makesSense } from './menu_rules';
 import { topicsOf } from './partition_name';
 import { nodeOf, type Several, type Target } from './target';
@@ -13,15 +14,18 @@ interface Subject {
   name: string;
 }
 
+/** An argument or a setting that the user may fill in. */
 export interface Field {
   name: string;
-  /** Describes the expected input. */
-  describe: string;
   help: string;
+  /** All valid values, if they are a fixed set. */
   choices: readonly string[];
-  must: boolean;
-  /** The default value. */
+  presets: readonly string[];
   initial: string;
+  /** Kafka's default, for a setting. */
+  fallback: string;
+  /** Others are folded. */
+  isCommon: boolean;
 }
 
 export interface Offer {
@@ -37,7 +41,6 @@ export interface Offer {
   /** The arguments that follow from the subject or the choice. */
   filled: Readonly<Record<string, string>>;
   fields: readonly Field[];
-  settings: readonly SettingListing[];
 }
 
 export interface Section {
@@ -49,6 +52,7 @@ export interface Section {
 export interface Known {
   board: Board;
   partitions: readonly string[];
+  acts: readonly ActMark[];
 }
 
 export interface Menu {
@@ -57,13 +61,8 @@ export interface Menu {
   connections: readonly Connection[];
 }
 
-/**
- * Names of form fields that are no argument: which setting, and its value; which way, and what travels there. `asked` is an
- * argument that only a story has use for.
- */
-export const own = { setting: 'setting', value: 'setting value', way: 'way', purpose: 'purpose', asked: 'as' } as const;
-
-export type Way = 'both' | 'there' | 'back';
+/** The keys in `Entered` of a connection menu's direction and kind of traffic. */
+export const own = { way: 'way', purpose: 'purpose' } as const;
 
 export function menuOf(known: Known, commands: readonly CommandListing[], target: Target, entered: Entered): Menu {
   const { board } = known;
@@ -81,37 +80,33 @@ export type Entered = Readonly<Record<string, string>>;
 
 export const enteredKey = (offer: string, field: string): string => `${offer} | ${field}`;
 
-export function enteredOr(entered: Entered, offer: Offer, field: Field): string {
-  return entered[enteredKey(offer.key, field.name)] ?? field.initial;
+export function fieldValue(entered: Entered, { key }: Offer, { name, initial }: Field): string {
+  const isReplaced = replacedBy[name]?.some((other) => entered[enteredKey(key, other)]);
+  return isReplaced ? '' : (entered[enteredKey(key, name)] ?? initial);
 }
 
 /** The story line for a menu entry. */
-export function lineOf({ key, command, filled, fields, settings }: Offer, entered: Entered): string {
-  const given = (name: string) => entered[enteredKey(key, name)];
-  const value = ({ name }: ArgListing) =>
-    (filled[name] ?? given(name) ?? fields.find((field) => field.name === name)?.initial ?? '').trim();
+export function lineOf(offer: Offer, entered: Entered): string {
+  const { command, filled, fields } = offer;
+  const values = {
+    ...Object.fromEntries(fields.map((one) => [one.name, fieldValue(entered, offer, one).trim()])),
+    ...filled,
+  };
   // An argument that may be positional or named is written named.
-  const only = command.words.filter(({ name }) => !command.keys.some((key) => key.name === name));
-  const words = only.flatMap((arg) => (arg.many ? value(arg).split(' ') : value(arg))).filter((word) => word !== '');
-  const keys = command.keys.filter((arg) => value(arg) !== '').map((arg) => `${arg.name}=${quoted(value(arg))}`);
-  const setting = given(own.setting) ?? initialSetting(command, settings);
-  const change = setting === '' ? [] : [`${setting}=${quoted((given(own.value) ?? '').trim())}`];
-  return [command.name, ...words.map(quoted), ...keys, ...change].join(' ');
+  const positional = command.words.filter(({ name }) => !command.keys.some((key) => key.name === name));
+  const words = positional.flatMap(({ name, many }) => (many ? values[name]?.split(' ') : values[name]) ?? []);
+  const keys = [...command.keys, ...command.settings].flatMap(({ name }) =>
+    values[name] ? `${name}=${quoted(values[name])}` : [],
+  );
+  return [command.name, ...words.filter(Boolean).map(quoted), ...keys].join(' ');
 }
 
-/** A command that only changes settings preselects the first. For other commands a setting is optional. */
-export function initialSetting(command: CommandListing, settings: readonly SettingListing[]): string {
-  const alone =
-    command.keys.every(({ name }) => name === own.asked) && !command.words.some(({ name }) => name === 'name');
-  return alone ? (settings[0]?.name ?? '') : '';
+/** Whether the entry runs at once, without a form. */
+export function isPlain({ fields }: Offer): boolean {
+  return !fields.some(({ isCommon }) => isCommon);
 }
 
-/** Whether the entry needs no form and runs at once. */
-export function isPlain({ fields, settings }: Offer): boolean {
-  return fields.length === 0 && settings.length === 0;
-}
-
-// ── who is asked ──
+// ── subjects ──
 
 function subjectsOf(board: Board, target: Target, entered: Entered): Subject[] {
   const broker = (id: number): Subject[] => named('broker', board.brokers.find((broker) => broker.id === id)?.node);
@@ -154,7 +149,7 @@ function named(of: string, name: string | undefined): Subject[] {
 }
 
 /** `b1-b2`, `b1>b2`, `b1>b2:fetch`, or the process alone for all its connections. */
-export function connectionName({ from, to }: { from: string; to: string | null }, entered: Entered): string {
+function connectionName({ from, to }: { from: string; to: string | null }, entered: Entered): string {
   if (to === null) return from;
   const way = entered[own.way] ?? 'both';
   const purpose = entered[own.purpose] ?? '';
@@ -176,7 +171,7 @@ function connectionsOf(board: Board, target: Target): Connection[] {
   return ends.map((to): Connection => ({ kind: 'connection', from: node, to }));
 }
 
-// ── what can be done to it ──
+// ── entries ──
 
 function offersOf(known: Known, commands: readonly CommandListing[], subject: Subject): Offer[] {
   const { board } = known;
@@ -204,10 +199,8 @@ function offersOfSeveral(known: Known, commands: readonly CommandListing[], { no
     const only = those.length < nodes.length ? those : [];
     const open = [...command.words, ...command.keys].filter((arg) => arg !== word);
     const filled = { [word.name]: subject.name };
-    const fields = open.map((arg) => field(known, arg));
-    return [
-      { key: `${command.name} several`, label, choice: '', only, command, subject, filled, fields, settings: [] },
-    ];
+    const fields = fieldsOf(known, command, subject, open);
+    return [{ key: `${command.name} several`, label, choice: '', only, command, subject, filled, fields }];
   });
 }
 
@@ -219,11 +212,12 @@ function accepts(board: Board, command: CommandListing, { of, name }: Subject): 
 
 function offers(known: Known, command: CommandListing, label: string, subject: Subject): Offer[] {
   const filled = filledBy(known.board, command, subject);
+  // Only a story has use for `as=`, which names the response.
   const open = [...command.words, ...command.keys].filter(
     ({ name }, i, all) =>
-      name !== own.asked && filled[name] === undefined && all.findIndex((arg) => arg.name === name) === i,
+      name !== 'as' && filled[name] === undefined && all.findIndex((arg) => arg.name === name) === i,
   );
-  const offer = { label, only: [], command, subject, filled, settings: command.settings };
+  const offer = { label, only: [], command, subject, filled };
   const key = `${command.name} ${subject.of} ${subject.of === 'connection' ? '' : subject.name}`;
   const [only] = open;
   if (open.length === 1 && only?.must && only.choices.length > 0) {
@@ -235,7 +229,7 @@ function offers(known: Known, command: CommandListing, label: string, subject: S
       fields: [],
     }));
   }
-  return [{ ...offer, key, choice: '', fields: open.map((arg) => field(known, arg)) }];
+  return [{ ...offer, key, choice: '', fields: fieldsOf(known, command, subject, open) }];
 }
 
 /** The arguments that the subject fills: matched by type, and for clients by the argument's name. */
@@ -265,14 +259,25 @@ function filledBy(board: Board, command: CommandListing, { of, name }: Subject):
   return filled;
 }
 
-function field({ board, partitions }: Known, { name, kind, describe, help, choices, must }: ArgListing): Field {
-  const there = {
-    broker: () => board.brokers.map(({ node }) => node),
-    topic: () => topicsOf(partitions),
-    partition: () => [...partitions],
-    producer: () => board.producers.map(({ node }) => node),
-    consumer: () => board.consumers.map(({ node }) => node),
-  }[kind as string];
-  const all = there?.() ?? choices;
-  return { name, describe, help, choices: all, must, initial: must ? (all[0] ?? '') : '' };
+function fieldsOf(known: Known, command: CommandListing, subject: Subject, args: readonly ArgListing[]): Field[] {
+  const { board, partitions } = known;
+  const defaults = formDefaults(known, command.name, subject.name);
+  const nodes = (all: readonly { node: string }[]) => all.map(({ node }) => node);
+  const existing: Partial<Record<ArgKind, readonly string[]>> = {
+    broker: nodes(board.brokers),
+    topic: topicsOf(partitions),
+    partition: partitions,
+    producer: nodes(board.producers),
+    consumer: nodes(board.consumers),
+  };
+  const field = (name: string, help: string, choices: readonly string[], isRequired: boolean, fallback = ''): Field => {
+    const [initial = isRequired ? (choices[0] ?? '') : '', ...presets] = defaults[name]?.map(String) ?? [];
+    return { name, help, choices, presets, initial, fallback, isCommon: isRequired || name in defaults };
+  };
+  return [
+    ...args.map(({ name, help, describe, kind, choices, must }) =>
+      field(name, help || describe, existing[kind] ?? choices, must),
+    ),
+    ...command.settings.map((setting) => field(setting.name, setting.meaning, setting.choices, false, setting.default)),
+  ];
 }

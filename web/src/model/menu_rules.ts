@@ -67,3 +67,11 @@ function ofVoter({ quorum }: Board, controller: string): Offered {
     'remove-voter': member?.isVoter === true,
   };
 }
+
+const RARE =
+  `lose-disk, unregister, config process, config cluster, retention, hold-replica, release-replica, reassign cancel,
+  reassign list, delete-topic, describe, get-offsets, console-producer, print, hold, release, step, reset, transaction copy,
+  add-controller`.split(/,\s+/);
+
+/** Whether a menu keeps the entry under "More actions". A new command is shown until it is listed here. */
+export const isRare = (command: string, choice: string): boolean => RARE.includes(command) || choice === 'unclean';

@@ -12,13 +12,16 @@ interface Situation {
   timeline: Pick<Timeline, 'acts' | 'partitions'>;
 }
 
-/** The name of a client that was closed stays taken, so the acts are searched too. */
-function freeName({ board, timeline }: Situation, stem: string): string {
-  const clients = [...board.producers, ...board.consumers].map(({ node }) => node);
-  const taken = new Set([...clients, ...timeline.acts.flatMap(({ processes }) => processes)]);
+export function freeName(stem: string, taken: readonly string[]): string {
   let number = 1;
-  while (taken.has(`${stem}-${number}`)) number += 1;
+  while (taken.includes(`${stem}-${number}`)) number += 1;
   return `${stem}-${number}`;
+}
+
+/** The name of a client that was closed stays taken, so the acts are searched too. */
+export function freeClientName({ board, acts }: { board: Board; acts: Timeline['acts'] }, stem: string): string {
+  const clients = [...board.producers, ...board.consumers].map(({ node }) => node);
+  return freeName(stem, [...clients, ...acts.flatMap(({ processes }) => processes)]);
 }
 
 /** Like free play's other clients, so that its messages can be seen. */
@@ -30,7 +33,7 @@ export function addMember(situation: Situation, group?: GroupView): string | nul
   const read = topicsOf(group?.offsets.map(({ partition }) => partition) ?? []);
   const topics = read.length > 0 ? read : topicsOf(timeline.partitions.filter((name) => !isInternal(name))).slice(0, 1);
   if (topics.length === 0) return null;
-  const name = freeName(situation, 'member');
+  const name = freeClientName({ board, ...timeline }, 'member');
   const peer = board.consumers.find(({ node }) => node === group?.members[0]?.node);
   const settings = [
     `group.id=${quoted(group?.name ?? 'billing')}`,
@@ -42,6 +45,6 @@ export function addMember(situation: Situation, group?: GroupView): string | nul
 }
 
 export function addTransactionalProducer(situation: Situation): string {
-  const name = freeName(situation, 'writer');
+  const name = freeClientName({ board: situation.board, ...situation.timeline }, 'writer');
   return `producer ${name} transactional.id=${name}\n${slowed(situation, name)}transaction begin ${name}`;
 }

@@ -3,15 +3,15 @@
 import { type Engine, isStoryError, type PartlyOpen, type Question, type Seen, type Session } from '../engine/engine';
 import type {
   Answer,
-  ExplainedLedger,
-  ExplainedMetric,
   Arg,
   DiagramLine,
-  Printed,
+  ExplainedLedger,
+  ExplainedMetric,
   Inspected,
   LogLine,
   Narration,
   NextTimer,
+  Printed,
   Suggestion,
 } from '../engine/explain';
 import { nothingSeen } from '../engine/sight';

@@ -7,8 +7,8 @@ import type {
   ExplainedMetric,
   Inspected,
   LogLine,
-  Printed,
   Narration,
+  Printed,
   Suggestion,
 } from '../engine/explain';
 import type {

@@ -3,14 +3,14 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { OutputSpan, Printed } from '../engine/explain';
-import { clientsOf, type OpenConsole, options, toolsOf } from '../model/console';
+import { clientsOf, hasReassigned, type OpenConsole } from '../model/console';
 import type { Send } from '../model/intent';
-import type { State } from '../model/state';
-import { consoleWords, optionName } from '../text/console';
+import { topicsOf } from '../model/partition_name';
+import type { Shown, State } from '../model/state';
+import { type Tool, toolNames, toolOptions, consoleWords as words } from '../text/console';
 import { say } from '../text/messages';
 import { page } from '../text/page';
-import type { Tool } from '../text/tools';
-import { icon } from './icon';
+import { asOptions, button, choices, closeButton, select } from './controls';
 
 export function consolePanel({ shown, console: open }: State, send: Send): TemplateResult {
   if (shown === null || open === null) return html``;
@@ -20,10 +20,10 @@ export function consolePanel({ shown, console: open }: State, send: Send): Templ
   return html`<section class="console ${isTyped ? 'typing' : ''}" part="console" aria-labelledby="console-title" @click=${says} @focusin=${says}>
     <div class="console-head">
       <h3 id="console-title">${page.console}</h3>
-      ${choices(open, shown, send)}
-      <button type="button" class="quiet-button" @click=${(event: Event) => copy(event, send)}>${consoleWords.copy}</button>
-      <button type="button" class="plain icon-button" aria-label=${consoleWords.close} @click=${() => send({ want: 'close-console' })}>${icon('close')}</button>
+      ${button(words.copy, (event) => copy(event, send))}
+      ${closeButton(words.close, () => send({ want: 'close-console' }))}
     </div>
+    ${toolBar(open, shown, send)}
     ${isTyped ? nothing : liveOutput(runs, open.tool === 'ran')}
     <p class="meaning" role="status">${open.said ?? (isTyped ? '' : hint(open.tool, runs))}</p>
     <div class="terminal"></div>
@@ -31,74 +31,55 @@ export function consolePanel({ shown, console: open }: State, send: Send): Templ
 }
 
 function liveOutput(runs: readonly Printed[], isTranscript: boolean): TemplateResult {
-  return html`${isTranscript ? nothing : html`<code class="prompt">${runs[0]?.command ?? ''}</code>`}
-    <pre class="output" tabindex="0" role="group" aria-label=${consoleWords.output}>${runs.map(
-      ({ command, spans, done }) => [
-        isTranscript ? html`<b class="ran">${command}</b>${'\n'}` : nothing,
-        ...explainedOutput(spans),
-        isTranscript && !done ? html`<i class="quiet">${consoleWords.waiting}</i>${'\n'}` : nothing,
-      ],
-    )}</pre>`;
+  return html`${isTranscript ? nothing : html`<code class="prompt">$ ${runs[0]?.command ?? ''}</code>`}
+    <pre class="output" tabindex="0" role="group" aria-label=${words.output}>${runs.map(({ command, spans, done }) => [
+      isTranscript ? html`<b class="ran">${command}</b>${'\n'}` : nothing,
+      ...explainedOutput(spans),
+      isTranscript && !done ? html`<i class="quiet">${words.waiting}</i>${'\n'}` : nothing,
+    ])}</pre>`;
 }
 
 function hint(tool: Tool, runs: readonly Printed[]): string {
   const isEmpty = tool === 'ran' ? runs.length === 0 : runs.every(({ output }) => output === '');
-  if (isEmpty) return consoleWords.nothing[tool] ?? consoleWords.nothingAtAll;
-  const cut = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => consoleWords.leftOut(leftOut));
-  return [consoleWords.hintOf[tool] ?? consoleWords.hint, ...cut].join(' ');
+  if (isEmpty) return words.nothing[tool] ?? words.nothingAtAll;
+  const cut = runs.filter(({ leftOut }) => leftOut > 0).map(({ leftOut }) => words.leftOut(leftOut));
+  return [words.hintOf[tool] ?? words.hint, ...cut].join(' ');
 }
 
-function choices(open: OpenConsole, { board, timeline, position }: NonNullable<State['shown']>, send: Send) {
-  const acts = timeline.acts.filter((act) => act.position <= position);
+/** These are buttons; the other tools are in a list. */
+const COMMON: readonly Tool[] = ['describe', 'get-offsets', 'groups describe', 'typed'];
+
+/** The tools that have something to show, and the options of the chosen one. */
+function toolBar(open: OpenConsole, { board, timeline, position }: Shown, send: Send): TemplateResult {
   const ask = (change: Partial<OpenConsole>) => send({ want: 'console', of: { ...open, ...change, said: null } });
-  const topics = [...new Set(board.partitions.map(({ topic }) => topic))];
+  const isAvailable: Partial<Record<Tool, boolean>> = {
+    'reassign verify': hasReassigned(timeline.acts.filter((act) => act.position <= position)),
+    'groups describe': board.groups !== undefined,
+    'kafka-transactions list': board.producers.some(({ transaction }) => transaction),
+    'describe-quorum': board.quorum !== undefined,
+    producer: board.producers.length > 0,
+    consumer: board.consumers.length > 0,
+  };
+  const tools = (Object.entries(toolNames) as [Tool, string][]).filter(([tool]) => isAvailable[tool] ?? true);
+  const choose = (tool: Tool | '') => ask({ tool: tool || 'describe', option: '', client: null });
+  const others = tools.filter(([tool]) => !COMMON.includes(tool));
+  const topics = ['describe', 'get-offsets', 'reassign generate'].includes(open.tool)
+    ? topicsOf(timeline.partitions)
+    : [];
   const clients = clientsOf(board, open.tool);
-  const ofTool = options[open.tool];
-  return html`${select(
-    consoleWords.tool,
-    toolsOf(board, acts).map((tool) => [tool, consoleWords.tools[tool]]),
-    open.tool,
-    (tool) => ask({ tool: tool as Tool, option: '', client: null }),
-  )}${
-    open.tool === 'describe' || open.tool === 'get-offsets' || open.tool === 'reassign generate'
-      ? select(
-          consoleWords.topic,
-          [['', consoleWords.everyTopic], ...topics.map((topic): [string, string] => [topic, topic])],
-          open.topic ?? '',
-          (topic) => ask({ topic: topic === '' ? null : topic }),
-        )
-      : nothing
-  }${
-    clients.length > 0
-      ? select(
-          consoleWords.client,
-          clients.map((name) => [name, name]),
-          open.client ?? clients[0] ?? '',
-          (client) => ask({ client }),
-        )
-      : nothing
-  }${
-    ofTool.length > 0
-      ? select(
-          consoleWords.option,
-          ofTool.map((option) => [option, optionName(open.tool, option)]),
-          open.option,
-          (option) => ask({ option }),
-        )
-      : nothing
-  }`;
-}
-
-function select(
-  label: string,
-  entries: readonly (readonly [string, string])[],
-  chosen: string,
-  choose: (value: string) => void,
-): TemplateResult {
-  return html`<span class="field"><select aria-label=${label}
-      @change=${(event: Event) => choose((event.target as HTMLSelectElement).value)}>
-      ${entries.map(([value, name]) => html`<option value=${value} .selected=${value === chosen}>${name}</option>`)}
-    </select></span>`;
+  const options = Object.entries(toolOptions[open.tool] ?? {});
+  return html`<div class="console-tools">
+    ${choices(
+      words.tool,
+      tools.filter(([tool]) => COMMON.includes(tool)),
+      [open.tool],
+      choose,
+    )}
+    ${select(words.otherTool, [['', words.moreTools], ...others], COMMON.includes(open.tool) ? '' : open.tool, choose)}
+    ${topics.length > 1 ? select(words.topic, [['', words.everyTopic], ...asOptions(topics)], open.topic ?? '', (topic) => ask({ topic: topic || null })) : nothing}
+    ${clients.length > 1 ? select(words.client, asOptions(clients), open.client ?? clients[0] ?? '', (client) => ask({ client })) : nothing}
+    ${options.length > 0 ? select(words.option, options, open.option, (option) => ask({ option })) : nothing}
+  </div>`;
 }
 
 /** No whitespace between the spans: together they are the exact output. */
@@ -124,9 +105,9 @@ async function copy(event: Event, send: Send): Promise<void> {
   const text = parts.map((part) => (part.matches('b') ? `$ ${part.textContent}\n` : part.textContent)).join('');
   try {
     await navigator.clipboard.writeText(text);
-    send({ want: 'console-says', words: consoleWords.copied });
+    send({ want: 'console-says', words: words.copied });
   } catch {
     getSelection()?.selectAllChildren(output);
-    send({ want: 'console-says', words: consoleWords.notCopied });
+    send({ want: 'console-says', words: words.notCopied });
   }
 }

@@ -9,8 +9,8 @@ import { hasOverview, offersOverview } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page } from '../text/page';
+import { toolsButtonOf } from './controls';
 import { pictureSwitches } from './picture_switches';
-import { toolsButtonOf } from './tools_button';
 
 /** Moving in time changes nothing in it, so it is drawn only when one of its inputs has changed. */
 export function header(state: State, send: Send): unknown {

@@ -7,7 +7,7 @@ import type { Send } from '../model/intent';
 import { embeddedWords } from '../text/embedded';
 import { glossary } from '../text/glossary';
 import { type HelpRow, helpKeys, helpWords, page } from '../text/page';
-import { icon } from './icon';
+import { closeButton, fold } from './controls';
 import { leftOutPart } from './left_out';
 
 export function help(open: boolean, send: Send): TemplateResult {
@@ -28,19 +28,16 @@ export function help(open: boolean, send: Send): TemplateResult {
 function content(send: Send): TemplateResult {
   return html`<div class="help-head">
       <h2 id="help-title" tabindex="-1" autofocus>${helpWords.title}</h2>
-      <button type="button" class="plain" aria-label=${page.close} @click=${() => send({ want: 'help', open: false })}>${icon('close')}</button>
+      ${closeButton(page.close, () => send({ want: 'help', open: false }))}
     </div>
     <p>${page.whatItIs}</p>
     <p>${helpWords.intro}</p>
     ${hasPageBeside ? [pageLink('conformance.html', helpWords.conformance), pageLink('gallery.html', embeddedWords.gallery)] : nothing}
     <h3>${helpWords.everywhere}</h3>
     ${keys(helpKeys.everywhere)}
-    <h3>${helpWords.onBoard}</h3>
-    ${keys(helpKeys.onBoard)}
-    <h3>${helpWords.inTimeBar}</h3>
-    ${keys(helpKeys.inTimeBar)}
-    <h3>${helpWords.terms}</h3>
-    <dl class="terms">${glossary.map(({ term, definition }) => html`<dt>${term}</dt><dd>${definition}</dd>`)}</dl>
+    ${fold(helpWords.onBoard, keys(helpKeys.onBoard))}
+    ${fold(helpWords.inTimeBar, keys(helpKeys.inTimeBar))}
+    ${fold(helpWords.terms, html`<dl class="terms">${glossary.map(({ term, definition }) => html`<dt>${term}</dt><dd>${definition}</dd>`)}</dl>`)}
     ${leftOutPart()}`;
 }
 

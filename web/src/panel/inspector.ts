@@ -1,14 +1,15 @@
 // The inspector: the selected thing's state under Kafka's names, with a button for its menu.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import type { Field, Inspection } from '../engine/explain';
+import type { ExplainedMetric, Field, Inspection } from '../engine/explain';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
 import { definitionOf, type Entry } from '../text/glossary';
+import { menuWords } from '../text/menu';
 import { say } from '../text/messages';
+import { metricWords } from '../text/metrics';
 import { inspectorWords, page } from '../text/page';
-import { icon } from './icon';
-import { metrics } from './metrics';
+import { button, fold, placeOf } from './controls';
 import { term, withTerms } from './terms';
 import { asks } from './why';
 
@@ -16,45 +17,44 @@ export function inspector({ shown, selected }: State, off: string, send: Send): 
   if (shown === null || selected === null) return nothing;
   const { inspection = null, questions = [] } = shown.inspected ?? {};
   const isGone = shown.inspected !== null && inspection === null;
-  const actions = (event: Event) => {
-    const { left, top, right, bottom } = (event.currentTarget as Element).getBoundingClientRect();
-    send({ want: 'menu', target: selected, at: { left, top, right, bottom } });
-  };
+  const actions = html`<button type="button" class="quiet-button" aria-haspopup="dialog"
+    @click=${(event: Event) => send({ want: 'menu', target: selected, at: placeOf(event) })}>${menuWords.actions} …</button>`;
   return html`<section class="inspector ${off}" part="inspector" aria-labelledby="inspector-title">
-    <div class="inspector-head">
-      <h3 id="inspector-title">${say(inspection?.title ?? page.inspector)}</h3>
-      ${
-        isGone
-          ? nothing
-          : html`<button type="button" class="quiet-button" aria-haspopup="dialog" @click=${actions}>${inspectorWords.actions}</button>`
-      }
-      <button type="button" class="plain icon-button" aria-label=${inspectorWords.close} title=${inspectorWords.close}
-        @click=${() => send({ want: 'select', thing: null })}>${icon('close')}</button>
+    <h3 id="inspector-title">${say(inspection?.title ?? page.tabs.inspector)}</h3>
+    <div class="inspector-actions">
+      ${isGone ? nothing : actions}${button(menuWords.clearSelection, () => send({ want: 'select', thing: null }))}
     </div>
-    ${inspection === null ? html`<p class="quiet">${isGone ? inspectorWords.gone : inspectorWords.needsEngine}</p>` : [asks(questions, send), content(inspection), metrics(shown.metrics)]}
+    ${inspection === null ? html`<p class="quiet">${isGone ? inspectorWords.gone : inspectorWords.needsEngine}</p>` : [content(inspection, asks(questions, send)), metrics(shown.metrics)]}
   </section>`;
 }
 
 /** Field names and the first occurrence of each glossary term open a definition. */
-function content({ notes, sections }: Inspection): TemplateResult {
+function content({ notes, sections }: Inspection, questions: unknown): TemplateResult {
   const seen = new Set(sections.flatMap(({ fields }) => fields.flatMap(({ name }) => definitionOf(say(name)) ?? [])));
-  return html`${notes.map((note) => html`<p class="inspector-note">${withTerms(say(note), seen)}</p>`)}
+  return html`${notes.map((note) => html`<p class="inspector-note">${withTerms(say(note), seen)}</p>`)}${questions}
     ${sections.map(({ title, fields }) => html`${title === null ? nothing : html`<h4>${say(title)}</h4>`}${facts(fields, seen)}`)}`;
 }
 
 function facts(fields: readonly Field[], seen: Set<Entry>): TemplateResult | typeof nothing {
   if (fields.length === 0) return nothing;
   return html`<dl class="facts">
-    ${fields.map(({ name, value, meaning }) => html`<div><dt><code>${named(say(name))}</code></dt><dd><code>${say(value)}</code><span class="quiet">${withTerms(say(meaning), seen)}</span></dd></div>`)}
+    ${fields.map(({ name, value, meaning }) => fact(named(say(name)), say(value), withTerms(say(meaning), seen)))}
   </dl>`;
 }
 
-function named(name: string): TemplateResult | (string | TemplateResult)[] {
+function named(name: string): TemplateResult | string {
   const entry = definitionOf(name);
-  return entry === undefined ? breakable(name) : term(name, entry);
+  return entry === undefined ? name : term(name, entry);
 }
 
-/** A long name may be broken after its dots, and nowhere else. */
-function breakable(name: string): (string | TemplateResult)[] {
-  return name.split(/(?<=\.)/).map((part) => html`${part}<wbr />`);
+/** What a broker or controller reports to JMX. */
+function metrics(reported: readonly ExplainedMetric[]): TemplateResult | typeof nothing {
+  if (reported.length === 0) return nothing;
+  const row = ({ mbean, name, value, meaning }: ExplainedMetric, i: number) =>
+    html`${mbean === reported[i - 1]?.mbean ? nothing : html`<h4>${mbean}</h4>`}<dl class="facts">${fact(name, String(value), say(meaning))}</dl>`;
+  return fold(metricWords.title, html`<p class="quiet hint">${metricWords.note}</p>${reported.map(row)}`);
+}
+
+function fact(name: unknown, value: string, meaning: unknown): TemplateResult {
+  return html`<div><dt><code>${name}</code></dt><dd><code>${value}</code><span class="quiet">${meaning}</span></dd></div>`;
 }

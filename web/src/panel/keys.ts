@@ -2,7 +2,7 @@
 
 import type { Intent, Send } from '../model/intent';
 import type { State } from '../model/state';
-import { toolsButtonOf } from './tools_button';
+import { toolsButtonOf } from './controls';
 
 const CLICKER: Record<string, 'next' | 'back'> = {
   PageDown: 'next',

@@ -12,7 +12,7 @@ import { drawn, IN_SIGHT } from '../model/lanes';
 import type { Shown, State } from '../model/state';
 import { remOf } from '../render/sheet';
 import { runName } from '../text/branch';
-import { brokers, clock, duration } from '../text/quantity';
+import { brokers, clock } from '../text/quantity';
 import {
   actSaid,
   clientSaid,
@@ -279,49 +279,17 @@ function folds(course: Course): SVGTemplateResult[] {
     });
 }
 
-/** The share of the width that an axis label needs, in wide and narrow layouts. */
-const LABEL = { roomy: 0.075, narrow: 0.17 } as const;
-
-interface AxisLabel {
-  /** Where its middle is, as a share of the width. */
-  at: number;
-  text: string;
-}
-
-/** The lengths of the longest waits and, where there is room between them, times. */
+/** Times since the story began, at even distances. They are uneven in time, because waits are shortened. */
 function axis(course: Course): SVGTemplateResult[] {
-  const waits = course.legs
-    .filter(({ gait }) => gait === 'fold')
-    .sort((a, b) => b.to.time - b.from.time - (a.to.time - a.from.time))
-    .slice(0, 40)
-    .map(({ starts, ends, from, to }) => ({
-      at: (starts + ends) / 2 / course.length,
-      text: duration(to.time - from.time),
-    }));
-  const times = Array.from({ length: TICKS }, (_, i) => {
-    const place = placeAt(course, (i / TICKS) * course.length);
-    const text = place === undefined ? '' : `${clock(place.time)}${i === 0 ? ' s' : ''}`;
-    return { at: i === 0 ? 0 : i / TICKS + LABEL.roomy / 2, text };
-  });
-  const wanted = [...times.slice(0, 1), ...waits, ...times.slice(1)];
-  const narrow = thatFit(wanted, [], LABEL.narrow);
-  const all = thatFit(wanted, narrow, LABEL.roomy);
-  return all.map(({ at, text }) => {
-    const kind = [at === 0 ? 'first' : '', narrow.some((label) => label.at === at) ? '' : 'roomy'];
-    return svg`<text class="tick ${kind.join(' ')}" x=${percent(at)} y=${remOf(12)}>${text}</text>`;
-  });
-}
-
-/** Keeps the labels that overlap neither each other nor the ends. Earlier ones win. */
-function thatFit(wanted: readonly AxisLabel[], there: readonly AxisLabel[], width: number): AxisLabel[] {
-  const shown = [...there];
-  for (const label of wanted) {
-    const hasRoom = label.at === 0 || (label.at > width / 2 && label.at < 1 - width / 2 + 0.02);
-    const middle = (one: AxisLabel) => (one.at === 0 ? width / 2 : one.at);
-    const isNew = shown.every((one) => Math.abs(middle(one) - middle(label)) >= width && one.text !== label.text);
-    if (hasRoom && isNew) shown.push(label);
-  }
-  return shown;
+  const labels = Array.from({ length: TICKS }, (_, i) => placeAt(course, (i / TICKS) * course.length)).map((place) =>
+    place === undefined ? '' : `${clock(place.time)} s`,
+  );
+  return labels.flatMap((label, i) =>
+    label === labels[i - 1]
+      ? []
+      : svg`<svg class="tick ${i % 2 === 0 ? '' : 'roomy'}" x=${percent(i / TICKS)} overflow="visible">
+          <line y2=${remOf(12)} /><text x=${remOf(3)} y=${remOf(12)}>${label}</text></svg>`,
+  );
 }
 
 function percent(share: number): string {

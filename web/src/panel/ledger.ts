@@ -21,11 +21,9 @@ import {
   ledgerWords as words,
 } from '../text/ledger';
 import { say } from '../text/messages';
-import { page } from '../text/page';
-import { icon } from './icon';
+import { choices, closeButton, toolsButtonOf } from './controls';
 import { costs } from './ledger_costs';
 import { withTerms } from './terms';
-import { toolsButtonOf } from './tools_button';
 
 export function ledgerPanel({ shown, ledger: open, diskLayer }: State, send: Send): TemplateResult {
   const ledger = shown?.ledger ?? null;
@@ -39,15 +37,11 @@ export function ledgerPanel({ shown, ledger: open, diskLayer }: State, send: Sen
 }
 
 function head({ summary }: ExplainedLedger, open: OpenLedger, send: Send): TemplateResult {
-  const part = (part: OpenLedger['part'], name: string) =>
-    html`<button type="button" class="quiet-button" aria-pressed=${open.part === part} @click=${() => send({ want: 'ledger-part', part })}>${name}</button>`;
   return html`<div class="ledger-head">
     <h3 id="ledger-title" tabindex="-1" ${ref(takeFocus)}>${words.title}</h3>
     <p class="quiet ledger-summary">${say(summary)}</p>
-    <div class="ledger-parts" role="group" aria-label=${words.part}>
-      ${part('records', words.records)}${part('costs', words.costs)}
-    </div>
-    <button type="button" class="plain icon-button" aria-label=${words.close} @click=${(event: Event) => close(event, send)}>${icon('close')}</button>
+    ${choices(words.part, words.parts, [open.part], (part) => send({ want: 'ledger-part', part }))}
+    ${closeButton(words.close, (event) => close(event, send))}
   </div>`;
 }
 
@@ -140,7 +134,7 @@ function legend(diskLayer: boolean, send: Send): TemplateResult {
     ${sample({ offset: null, flushed: false }, words.onNone)}
     <span class="sample copy down"><span class="broker" aria-hidden="true">1</span> ${words.down}</span>
     <label class="layer"><input type="checkbox" .checked=${live(diskLayer)} @change=${() => send({ want: 'disk-layer', shown: !diskLayer })} />
-      ${page.diskLayer}: ${words.alsoOnBoard}</label>
+      ${words.showFlushed}</label>
   </div>`;
 }
 

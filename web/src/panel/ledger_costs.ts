@@ -2,8 +2,10 @@
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { BrokerCost, Costs } from '../engine/view';
-import { whole, ledgerWords as words } from '../text/ledger';
+import { ledgerWords as words } from '../text/ledger';
 import { duration, plural } from '../text/quantity';
+import { thousands } from '../text/trouble';
+import { fold } from './controls';
 
 export function costs(costs: Costs): TemplateResult {
   return html`<div class="costs">${waited(costs)}${bytes(costs)}${replicas(costs)}</div>`;
@@ -12,7 +14,7 @@ export function costs(costs: Costs): TemplateResult {
 function waited({ waited }: Costs): TemplateResult {
   const row = ({ acks, records, least, median, most }: Costs['waited'][number]) => html`<tr>
     <th scope="row"><code>${acks}</code></th>
-    ${[whole(records), duration(least), duration(median), duration(most)].map(number)}
+    ${[thousands(records), duration(least), duration(median), duration(most)].map(number)}
   </tr>`;
   return html`<div>
     ${
@@ -41,7 +43,7 @@ function bytes({ brokers }: Costs): TemplateResult {
     <table>
       <caption>${words.bytes}</caption>
       <thead><tr>${[words.broker, ...columns.map(([name]) => name)].map(column)}</tr></thead>
-      <tbody>${brokers.map((cost) => html`<tr><th scope="row">${cost.broker}</th>${columns.map(([, of]) => number(whole(cost[of])))}</tr>`)}</tbody>
+      <tbody>${brokers.map((cost) => html`<tr><th scope="row">${cost.broker}</th>${columns.map(([, of]) => number(thousands(cost[of])))}</tr>`)}</tbody>
     </table>
     <p class="quiet">${words.bytesNote}</p>
   </div>`;
@@ -49,14 +51,14 @@ function bytes({ brokers }: Costs): TemplateResult {
 
 function replicas({ replicas, replicasFolded }: Costs): TemplateResult {
   if (replicas.length === 0) return html``;
-  return html`<details>
-    <summary>${words.replicas}</summary>
-    <table>
+  return fold(
+    words.replicas,
+    html`<table>
       <thead><tr>${[words.partition, words.broker, words.size, words.flushed].map(column)}</tr></thead>
-      <tbody>${replicas.map(({ partition, broker, bytes, flushed }) => html`<tr><th scope="row">${partition}</th>${[String(broker), whole(bytes), whole(flushed)].map(number)}</tr>`)}</tbody>
+      <tbody>${replicas.map(({ partition, broker, bytes, flushed }) => html`<tr><th scope="row">${partition}</th>${[String(broker), thousands(bytes), thousands(flushed)].map(number)}</tr>`)}</tbody>
     </table>
-    ${replicasFolded === 0 ? nothing : html`<p class="quiet">+ ${plural(replicasFolded, 'replica')}</p>`}
-  </details>`;
+    ${replicasFolded === 0 ? nothing : html`<p class="quiet">+ ${plural(replicasFolded, 'replica')}</p>`}`,
+  );
 }
 
 /** The first column holds row headers, the others numbers. */

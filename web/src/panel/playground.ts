@@ -1,7 +1,6 @@
 // The page as a function of the state. It leaves a slot for the stage, which draws itself.
 
 import { ref } from 'lit/directives/ref.js';
-import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { lastAct } from '../model/branch';
 import type { Send, Tab } from '../model/intent';
@@ -11,11 +10,11 @@ import { frameWords } from '../text/frame';
 import { page, storyTitle } from '../text/page';
 import { partLoading } from '../text/trouble';
 import { caption } from './caption';
+import { closeButton, tabList } from './controls';
 import { header } from './header';
-import { icon } from './icon';
 import { anywhereKey } from './keys';
 import { notKafkaNote } from './not_kafka';
-import { onDemand, panelsStyle } from './on_demand';
+import { onDemand } from './on_demand';
 import { positions } from './positions';
 import { produce } from './produce';
 import { progress } from './progress';
@@ -83,55 +82,33 @@ export function loading(words = page.loading()): TemplateResult {
   return html`<p class="loading" role="status">${words}</p>`;
 }
 
-/** The side panels: stacked where there is room, otherwise behind tabs. */
+/** The side panel: one tab at a time. All are drawn, because printing shows more than one. */
 function side(state: State, send: Send): TemplateResult {
-  const { shown, tab } = state;
+  const { shown, tab, selected } = state;
   if (shown === null) return html``;
-  const tabs: { tab: Tab; name: string }[] = [
-    { tab: 'happened', name: page.whatHappened },
-    ...(state.selected === null ? [] : [{ tab: 'inspector' as const, name: page.inspector }]),
-    { tab: 'why', name: page.why },
-    { tab: 'produce', name: page.produce },
-  ];
+  const tabs = (['happened', 'why', 'inspector', 'produce'] as const).filter(
+    (one) => one !== 'inspector' || selected !== null,
+  );
   const off = (name: Tab) => (name === tab ? '' : 'off');
-  return html`<section class="side ${looks(state)}" part="side" aria-label=${page.side}>
-    <button type="button" class="plain icon-button side-close" aria-label=${frameWords.closeDetails} @click=${() => send({ want: 'details', open: false })}>${icon('close')}</button>
+  return html`<section class="side on-${tab}" part="side" aria-label=${page.side}>
     <div class="tab-line">
-    <div class="tabs" role="tablist" @keydown=${(event: KeyboardEvent) => tabKey(event, tabs, tab, send)}>
-      ${tabs.map(
-        (
-          one,
-        ) => html`<button type="button" role="tab" aria-selected=${one.tab === tab} tabindex=${one.tab === tab ? 0 : -1}
-          @click=${() => send({ want: 'tab', tab: one.tab })}>${one.name}</button>`,
+      ${tabList(
+        page.side,
+        tabs.map((one) => [one, page.tabs[one]]),
+        tab,
+        (tab) => send({ want: 'tab', tab }),
       )}
-    </div>
+      ${closeButton(frameWords.closeDetails, () => send({ want: 'details', open: false }))}
     </div>
     <div class="side-scroll" ${ref(toTop(state))}>
-      ${repeat(inOrder(tab), String, (one) => {
-        if (one === 'inspector') return inspector(state.selected !== null, state, off(one), send);
-        if (one === 'happened') return whatHappened(state, off(one), send);
-        return why(state, off(one), send);
-      })}
+      ${produce(state, off('produce'), send)}
+      ${whatHappened(state, off('happened'), send)}
+      ${why(state, off('why'), send)}
+      ${inspector(selected !== null, state, off('inspector'), send)}
     </div>
-    ${past(state.branches.length > 1 || lastAct(shown.timeline) !== undefined, state, send)}
     ${positions(state, off('why'))}
-    ${produce(state, off('produce'), send)}
+    ${past(state.branches.length > 1 || lastAct(shown.timeline) !== undefined, state, send)}
   </section>`;
-}
-
-/** Classes that replace `:has()` selectors, which the browser would re-evaluate on every change in the side panels. */
-function looks({ tab, selected }: State): string {
-  const isLong = tab === 'why' || tab === 'inspector';
-  const isInspecting = selected !== null && panelsStyle() !== null;
-  return `${isLong ? 'long' : ''} ${tab === 'produce' ? 'producing' : ''} ${isInspecting ? 'inspecting' : ''}`;
-}
-
-type Section = 'inspector' | 'happened' | 'why';
-
-/** In the stacked layout the active section comes first. */
-function inOrder(tab: Tab): Section[] {
-  const sections: Section[] = ['inspector', 'happened', 'why'];
-  return [...sections.filter((one) => one === tab), ...sections.filter((one) => one !== tab)];
 }
 
 const lookedAt = new WeakMap<Element, unknown[]>();
@@ -145,14 +122,4 @@ function toTop({ tab, selected, asked }: State): (element: Element | undefined) 
     lookedAt.set(element, now);
     if (before?.some((one, i) => one !== now[i])) element.scrollTop = 0;
   };
-}
-
-function tabKey(event: KeyboardEvent, tabs: { tab: Tab }[], now: Tab, send: Send): void {
-  const by = event.key === 'ArrowRight' ? 1 : event.key === 'ArrowLeft' ? -1 : 0;
-  const next = tabs[tabs.findIndex(({ tab }) => tab === now) + by];
-  if (by === 0 || next === undefined) return;
-  event.preventDefault();
-  send({ want: 'tab', tab: next.tab });
-  const bar = event.currentTarget as HTMLElement;
-  (bar.children[tabs.indexOf(next)] as HTMLElement).focus();
 }

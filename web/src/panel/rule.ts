@@ -7,7 +7,7 @@ import type { Place, Send } from '../model/intent';
 import type { State } from '../model/state';
 import { page } from '../text/page';
 import { ruleWords } from '../text/rule';
-import { icon } from './icon';
+import { closeButton, placeNear } from './controls';
 
 /** The shared popover for rules. */
 export function rulePopover(state: State, send: Send): TemplateResult {
@@ -24,7 +24,7 @@ function content(rule: EventRule, { rules, shown }: State): TemplateResult {
   const parts = rule.switches.flatMap((name) => rules.switches.find((listing) => listing.name === name) ?? []);
   const close = (event: Event) => ((event.currentTarget as Element).closest('[popover]') as HTMLElement).hidePopover();
   return html`<div class="rule-head"><strong>${ruleWords.title}</strong>
-      <button type="button" class="plain icon-button" aria-label=${page.close} @click=${close}>${icon('close')}</button></div>
+      ${closeButton(page.close, close)}</div>
     ${says(rule)}
     ${
       parts.length === 0
@@ -51,14 +51,10 @@ function showAt(place: Place | null): (element: Element | undefined) => void {
   };
 }
 
-function show(popover: HTMLElement, { left, top, bottom }: Place): void {
+function show(popover: HTMLElement, anchor: Place): void {
   if (!popover.isConnected || popover.matches(':popover-open')) return;
   popover.showPopover();
-  const size = popover.getBoundingClientRect();
-  const x = Math.max(8, Math.min(left, innerWidth - size.width - 8));
-  const y = bottom + size.height + 8 <= innerHeight ? bottom + 4 : top - size.height - 4;
-  popover.style.setProperty('left', `${x}px`);
-  popover.style.setProperty('top', `${Math.max(8, y)}px`);
+  placeNear(popover, anchor);
   const root = popover.getRootNode() as ShadowRoot;
   const opener = root.activeElement as HTMLElement | null;
   popover.querySelector('button')?.focus({ preventScroll: true });

@@ -5,14 +5,12 @@ import type { Send } from '../model/intent';
 import type { State } from '../model/state';
 import { nodeOf } from '../model/target';
 import { menuWords } from '../text/menu';
+import { button, placeOf } from './controls';
 
 export function selection({ shown, selected, also, adding }: State, send: Send): TemplateResult | typeof nothing {
   if (shown === null || selected === null || (also.length === 0 && !adding)) return nothing;
   const nodes = [selected, ...also].flatMap((thing) => nodeOf(shown.board, thing) ?? []);
-  const act = (event: Event) => {
-    const { left, top, right, bottom } = (event.currentTarget as Element).getBoundingClientRect();
-    send({ want: 'menu', target: { kind: 'several', nodes }, at: { left, top, right, bottom } });
-  };
+  const act = (event: Event) => send({ want: 'menu', target: { kind: 'several', nodes }, at: placeOf(event) });
   return html`<div class="selection" part="selection" role="group" aria-label=${menuWords.several(nodes)}>
     <p role="status"><strong>${menuWords.several(nodes)}</strong> ${adding ? menuWords.chooseMore : nothing}</p>
     ${
@@ -20,6 +18,6 @@ export function selection({ shown, selected, also, adding }: State, send: Send):
         ? nothing
         : html`<button type="button" class="primary" aria-haspopup="dialog" @click=${act}>${menuWords.actOnAll}</button>`
     }
-    <button type="button" class="quiet-button" @click=${() => send({ want: 'select', thing: null })}>${menuWords.giveUp}</button>
+    ${button(menuWords.clearSelection, () => send({ want: 'select', thing: null }))}
   </div>`;
 }

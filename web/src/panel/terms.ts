@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit/html.js';
 import { type Entry, markTerms } from '../text/glossary';
+import { placeNear, placeOf } from './controls';
 
 export function withTerms(text: string, seen?: Set<Entry>): (string | TemplateResult)[] {
   const parts = markTerms(text, seen).map(({ text, entry }) => (entry === undefined ? text : term(text, entry)));
@@ -25,17 +26,11 @@ export function definitionPopover(): TemplateResult {
 }
 
 function open(event: Event, entry: Entry): void {
-  const button = event.currentTarget as HTMLElement;
-  const root = button.getRootNode() as ShadowRoot;
+  const root = (event.currentTarget as HTMLElement).getRootNode() as ShadowRoot;
   const popover = root.getElementById('definition');
   if (popover === null) return;
   (popover.querySelector('strong') as HTMLElement).textContent = entry.term;
   (popover.querySelector('p') as HTMLElement).textContent = entry.definition;
   popover.showPopover();
-  const at = button.getBoundingClientRect();
-  const size = popover.getBoundingClientRect();
-  const left = Math.max(8, Math.min(at.left, innerWidth - size.width - 8));
-  const top = at.bottom + size.height + 8 > innerHeight ? at.top - size.height - 4 : at.bottom + 4;
-  popover.style.setProperty('left', `${left}px`);
-  popover.style.setProperty('top', `${Math.max(8, top)}px`);
+  placeNear(popover, placeOf(event));
 }

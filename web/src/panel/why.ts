@@ -23,7 +23,7 @@ export function why({ shown, selected, asked }: State, off: string, send: Send):
   const away =
     (selected !== null || asked !== null) && !isPlain(question) && !others.some((one) => isPlain(one.question));
   return html`<section class="why ${off}" part="why" aria-labelledby="why-title">
-    <h3 id="why-title" tabindex="-1" ${ref(focusWhenAsked(asked))}>${answer === null ? page.why : say(answer.title)}</h3>
+    <h3 id="why-title" tabindex="-1" ${ref(focusWhenAsked(asked))}>${answer === null ? page.tabs.why : say(answer.title)}</h3>
     ${partition === null ? nothing : html`<p class="quiet about"><code>${partition}</code></p>`}
     ${chain.length === 0 ? html`<p class="quiet">${page.nothingToAsk}</p>` : links(chain, causes(chain) > LONG, new Set())}
     ${asks(others, send)}

@@ -1,8 +1,8 @@
 // A console session without its DOM. The engine's shell runs the commands; this keeps the transcript and the history, and
 // repeats the shell's changes to the run through the store, like any other action.
 
-import type { Shell, ShellPlace } from '../engine/shell';
 import type { OutputSpan } from '../engine/explain';
+import type { Shell, ShellPlace } from '../engine/shell';
 import type {
   ActMark,
   Completion,

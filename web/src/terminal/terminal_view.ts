@@ -5,6 +5,7 @@ import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import type { ConsoleEditor } from '../engine/view';
 import { closedBefore } from '../model/console';
 import type { Store } from '../model/store';
+import { button } from '../panel/controls';
 import { terminalWords as words } from '../text/terminal';
 import { Prompt } from './prompt';
 import { Terminal } from './terminal';
@@ -99,8 +100,7 @@ export class TerminalView {
       <label>${editor.name}
         <textarea rows="4" spellcheck="false" autocapitalize="off" .value=${live(editor.text)} @input=${type}></textarea>
       </label>
-      <button type="button" class="quiet-button" @click=${save}>${editor.pending === null ? words.save : words.saveAndRun}</button>
-      <button type="button" class="quiet-button" @click=${cancel}>${words.cancel}</button>
+      ${button(editor.pending === null ? words.save : words.saveAndRun, save)}${button(words.cancel, cancel)}
     </div>`;
   }
 }

@@ -3,21 +3,21 @@
 import { clock, plural } from './quantity';
 
 export const branchWords = {
-  runs: (count: number) => `${plural(count, 'run')} of this cluster; this one:`,
+  runs: (count: number) => `${plural(count, 'run')}. Showing:`,
   changed: (title: string) => `${title === '' ? 'A story' : title}, changed`,
-  asTold: 'as told',
+  asTold: 'original',
   /** The original run has no such action. */
-  first: 'as the story tells it',
+  first: 'the story without your actions',
   /** Where a run parts from another. */
-  parts: (from: string, time: number) => `parts from “${from}” at ${clock(time)} s`,
-  more: (acts: number) => (acts === 0 ? '' : `, ${plural(acts, 'act')} more`),
-  ofStory: (title: string) => `of another story: ${title}`,
+  parts: (from: string, time: number) => `branches from “${from}” at ${clock(time)} s`,
+  more: (acts: number) => (acts === 0 ? '' : `, then ${plural(acts, 'more action')}`),
+  ofStory: (title: string) => `from another story: ${title}`,
   name: (name: string) => `Name of the run “${name}”`,
   here: 'on screen',
   goTo: 'Go to it',
   goToNamed: (name: string) => `Go to “${name}” at the same time`,
   compare: 'Compare with',
-  compareTitle: 'Shows the other run at the same time; again, and it is this one. Key: \\ in the time bar',
+  compareTitle: 'Switches between the two runs at the same time. Key: \\ in the time bar',
   undo: 'Undo',
   redo: 'Redo',
 } as const;

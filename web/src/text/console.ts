@@ -1,58 +1,82 @@
 // The console's labels. What a field of an output means comes from the engine.
 
-import type { Tool } from './tools';
+/**
+ * The console's views, by the story line that prints them. `typed` is the terminal's transcript; `ran` lists all
+ * administrative requests of the run.
+ */
+export const toolNames = {
+  describe: 'Topics',
+  'get-offsets': 'Offsets',
+  'groups describe': 'Groups',
+  typed: 'Terminal',
+  'describe-quorum': 'Quorum',
+  'kafka-transactions list': 'Transactions',
+  consumer: 'Console consumer',
+  producer: 'Console producer',
+  'reassign list': 'Running reassignments',
+  'reassign verify': 'Verify the reassignment',
+  'reassign generate': 'Propose a reassignment',
+  ran: 'Admin commands so far',
+} as const;
+
+export type Tool = keyof typeof toolNames;
+
+/** Each tool's options as a story line writes them, with their labels. The first is the default. */
+export const toolOptions: Partial<Record<Tool, Readonly<Record<string, string>>>> = {
+  describe: {
+    '': 'all partitions',
+    'only=under-replicated-partitions': 'under-replicated',
+    'only=unavailable-partitions': 'without a leader',
+    'only=under-min-isr-partitions': 'under min ISR',
+    'only=at-min-isr-partitions': 'at min ISR',
+    'only=topics-with-overrides': 'topics with overrides',
+    'exclude-internal=true': 'no internal topics',
+  },
+  'get-offsets': {
+    '': 'latest',
+    'time=earliest': 'earliest',
+    'time=max-timestamp': 'max-timestamp',
+    'time=earliest-local': 'earliest-local',
+    'time=latest-tiered': 'latest-tiered',
+  },
+  'groups describe': { '': 'offsets', 'show=members': 'members', 'show=state': 'state' },
+  'describe-quorum': { '': 'status', replication: 'replication' },
+  consumer: {
+    '': 'values',
+    'print.key=true': 'keys and values',
+    'print.partition=true print.offset=true print.key=true': 'with offsets',
+    'print.timestamp=true print.partition=true print.offset=true print.epoch=true print.headers=true print.key=true':
+      'all fields',
+  },
+};
 
 export const consoleWords = {
   tool: 'Tool',
-  tools: {
-    typed: 'What you typed',
-    describe: 'kafka-topics --describe',
-    'get-offsets': 'kafka-get-offsets',
-    'reassign list': 'kafka-reassign-partitions --list',
-    'reassign verify': 'kafka-reassign-partitions --verify',
-    'reassign generate': 'kafka-reassign-partitions --generate',
-    'groups describe': 'kafka-consumer-groups --describe',
-    'kafka-transactions list': 'kafka-transactions list',
-    'describe-quorum': 'kafka-metadata-quorum describe',
-    producer: 'kafka-console-producer',
-    consumer: 'kafka-console-consumer',
-    ran: 'What was run so far',
-  } satisfies Record<Tool, string>,
+  otherTool: 'Other tools',
+  moreTools: 'More …',
   topic: 'Topic',
-  everyTopic: 'every topic',
+  everyTopic: 'all topics',
   client: 'Client',
   option: 'Option',
   copy: 'Copy',
   copied: 'Copied.',
   notCopied: 'The browser does not let this page copy. The text is selected: copy it with the keyboard.',
-  hint: 'This output follows the run. Select a field to see what it means.',
+  hint: 'This output is live. Select a field to see what it means.',
   hintOf: {
-    producer: 'A producer of this run, as if it were the tool. It prints nothing for records that were sent.',
-    consumer: 'A consumer of this run, as if it were the tool.',
-    ran: 'Each command that administrators gave, by the story or by hand, and what its tool printed.',
+    producer: 'What kafka-console-producer would print for this producer: only retries and failures.',
+    consumer: 'What kafka-console-consumer would print for this consumer.',
+    ran: 'Every administrative command of this run, with its output.',
   } as Partial<Record<Tool, string>>,
   nothing: {
-    describe: 'Nothing is printed: no partition or topic is meant.',
-    'get-offsets': 'Nothing is printed: no partition has such an offset.',
-    producer: 'Nothing is printed: no record has failed, none was sent again.',
-    consumer: 'Nothing is printed: no record was read yet.',
+    describe: 'No output: no partition or topic matches.',
+    'get-offsets': 'No output: no partition has such an offset.',
+    producer: 'No output: no record has failed or been retried.',
+    consumer: 'No output: no record has been read yet.',
     ran: 'Nobody has run a command yet. Type one below, or use a menu: elect a leader, move a partition, create a topic.',
   } as Partial<Record<Tool, string>>,
-  nothingAtAll: 'Nothing is printed.',
-  waiting: 'waits for its answer …',
-  leftOut: (lines: number) => (lines === 1 ? 'One earlier line is left out.' : `${lines} earlier lines are left out.`),
+  nothingAtAll: 'No output.',
+  waiting: 'waiting for the response …',
+  leftOut: (lines: number) => (lines === 1 ? 'One earlier line is omitted.' : `${lines} earlier lines are omitted.`),
   output: 'Output',
   close: 'Close the console',
 } as const;
-
-/** An option's name on Kafka's command line. */
-export function optionName(tool: Tool, option: string): string {
-  if (tool === 'describe-quorum') return `--${option || 'status'}`;
-  if (tool === 'groups describe') return `--${option.replace('show=', '') || 'offsets'}`;
-  if (option === '')
-    return { describe: 'all partitions', 'get-offsets': '--time latest', consumer: 'values' }[tool as string] ?? '';
-  if (tool === 'consumer')
-    return option.replaceAll('print.', '').replaceAll('=true', '').split(' ').join(', ').concat(', value');
-  const [name, value] = option.split('=');
-  return name === 'time' ? `--time ${value}` : name === 'only' ? `--${value}` : `--${name}`;
-}

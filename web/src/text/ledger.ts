@@ -7,25 +7,27 @@ export const ledgerWords = {
   title: 'Durability ledger',
   close: 'Close the ledger',
   part: 'What to show',
-  records: 'Records',
-  costs: 'Costs',
+  parts: [
+    ['records', 'Records'],
+    ['costs', 'Costs'],
+  ],
   caption: 'One row per record that was handed to send(), the newest first',
   record: 'Record',
   producer: 'Producer',
   acks: 'acks',
-  place: 'At',
-  told: 'Its producer was told',
-  copies: 'On brokers',
+  place: 'Partition @ offset',
+  told: 'Producer was told',
+  copies: 'Copies, by broker',
   fate: 'State',
   noneYet: 'No record has been sent yet.',
   chain: (record: string) => `What became of ${record}`,
   inPageCache: 'in the page cache',
-  onDisk: 'forced to disk',
-  onNone: 'not there',
+  onDisk: 'flushed to disk',
+  onNone: 'no copy',
   down: 'process down',
-  alsoOnBoard: 'mark it on the stage',
+  showFlushed: 'Show flushed data on the stage',
   waited: 'From send() to the answer',
-  waitedNote: 'Since the story began. With acks=0 the record is called done when it is sent.',
+  waitedNote: 'Since the story began. With acks=0 a record counts as done once it is sent.',
   nobodyWaited: 'No record has been acknowledged since the story began.',
   shortest: 'shortest',
   median: 'median',
@@ -33,15 +35,15 @@ export const ledgerWords = {
   counted: 'records',
   bytes: 'Record batches, in bytes',
   bytesNote:
-    'On disk is what lies there now; of that, forced to disk. Since the story began: produced is what producers sent to it, copied in and out is replication, read is what consumers got of it. Requests and answers around the batches are not counted.',
+    'Stored and flushed are current sizes; the other columns count since the story began. Protocol overhead is not included.',
   broker: 'broker',
-  stored: 'on disk',
-  flushed: 'forced',
+  stored: 'stored',
+  flushed: 'flushed',
   fromProducers: 'produced',
   fromLeaders: 'copied in',
   toFollowers: 'copied out',
-  toConsumers: 'read',
-  replicas: 'Each replica',
+  toConsumers: 'consumed',
+  replicas: 'Size of each replica',
   partition: 'partition',
   size: 'bytes',
 } as const;
@@ -90,11 +92,11 @@ export function toldWord({ told }: LedgerRow): string {
     case 'acknowledged':
       return `success, after ${duration(told.after)}`;
     case 'unasked':
-      return 'nothing, by anyone';
+      return 'nothing (acks=0)';
     case 'failed':
       return `${told.error}, after ${duration(told.after)}`;
     case 'timed-out':
-      return `time-out, after ${duration(told.after)}`;
+      return `timeout, after ${duration(told.after)}`;
     case 'unknown':
       return 'nothing: connection lost';
   }
@@ -109,9 +111,4 @@ export function copyTitle({ broker, process, offset, flushed }: LedgerCopy): str
 function processNote(process: ProcessState): string {
   if (process === 'down') return `, ${ledgerWords.down}`;
   return process === 'paused' ? ', process paused' : '';
-}
-
-/** 1234567 → 1,234,567 */
-export function whole(count: number): string {
-  return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }

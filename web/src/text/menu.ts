@@ -1,47 +1,73 @@
 // Texts of the action menus. The entries' labels come from the engine's command list.
 
-import type { StoryError } from '../engine/view';
 import { listed, nodeName, sentenceCase, titleName } from './quantity';
 
 export const menuWords = {
   actions: 'Actions',
-  settings: 'Settings',
-  settingsHelp: "Every setting by Kafka's name: its value, default, bounds, and what it does.",
-  rules: 'Rules of Kafka',
-  rulesHelp: 'What goes wrong without each of them: switch one off and see.',
-  storyText: 'Story text',
-  storyTextHelp: 'The run as a text: change it, run it again, open one of your own.',
+  more: 'More actions',
   connections: 'Connections',
   allConnections: 'all its connections',
   toOther: (node: string) => `with ${nodeName(node)}`,
-  connection: (from: string, to: string) => `Connection of ${nodeName(from)} and ${nodeName(to)}`,
-  allOf: (node: string) => `All connections of ${nodeName(node)}`,
+  connection: (from: string, to: string | null) =>
+    to === null ? `All connections of ${nodeName(from)}` : `Between ${nodeName(from)} and ${nodeName(to)}`,
   several: (nodes: readonly string[]) => listed(nodes.map(titleOrName)),
   only: (nodes: readonly string[]) => `${listed(nodes.map(titleOrName))} only`,
-  selectMore: 'Select others as well',
-  selectMoreHelp: 'What is done next is done to all of them, in one line.',
-  chooseMore: 'Choose the others on the stage.',
+  selectMore: ['Select others as well', 'The next action then applies to all of them.'],
+  chooseMore: 'Now choose the others.',
   actOnAll: 'Act on all of them',
-  giveUp: 'Give up the selection',
-  nothingToDo: 'Nothing can be done to this one.',
+  clearSelection: 'Clear selection',
+  nothingToDo: 'No action is available for this.',
   back: 'Back',
   close: 'Close',
-  lineIs: 'As a line of the story:',
-  needed: 'needed',
-  leftOut: 'left out',
-  setting: 'Setting',
-  noSetting: 'none',
-  value: 'Value',
-  defaultIs: (value: string) => (value === '' ? "Kafka's default is empty." : `Kafka's default is ${value}.`),
-  way: 'Which way',
-  ways: (from: string, to: string) => ({
-    both: 'both ways',
-    there: `${nodeName(from)} to ${nodeName(to)} only`,
-    back: `${nodeName(to)} to ${nodeName(from)} only`,
-  }),
-  purpose: 'What travels there',
-  everything: 'everything',
+  storyLine: 'Story line:',
+  options: 'More options',
+  optionsOf: (action: string) => `Options for “${action}”`,
+  presets: 'Common values',
+  brokers: 'Brokers',
+  way: 'Direction',
+  ways: (from: string, to: string) =>
+    [
+      ['both', 'both ways'],
+      ['there', `${from} → ${to}`],
+      ['back', `${to} → ${from}`],
+    ] as const,
+  purpose: 'Traffic',
+  allTraffic: 'all traffic',
+  member: ['Add a group member', 'Members of a group share the partitions.'],
+  transactional: ['Add a transactional producer', 'Send records, then commit or abort.'],
+  runAgain: 'Controllers (runs the story again)',
+  controllers: (count: number, combined: boolean) => `${count}${combined ? ' in the brokers' : ''}`,
+  elections: {
+    preferred: 'The first replica of the assignment leads again.',
+    unclean: 'If there is no leader, any live replica may lead. Records may be lost.',
+  } as Readonly<Record<string, string>>,
 } as const;
+
+/** Labels of form fields, by command and argument or by argument alone. Others show their name. */
+const fieldLabels: Readonly<Record<string, string>> = {
+  by: 'Extra latency',
+  'consume by': 'Consumer',
+  'consume from': 'Start at',
+  'create-partitions count': 'New number of partitions',
+  'groups reset-offsets of': 'Topics or partitions',
+  'transaction copy of': 'Consumer',
+  'transaction copy to': 'Target topic',
+  'per-second': 'Records per second',
+  below: 'Delete below offset',
+  max: 'Time limit',
+  wait: 'Wait for',
+  to: 'New offset',
+};
+
+/** Kafka's settings keep their spelling. */
+export function fieldLabel(command: string, name: string): string {
+  const isSetting = name.includes('.') || name === 'acks' || name === 'retries';
+  return (
+    fieldLabels[`${command} ${name}`] ??
+    fieldLabels[name] ??
+    (isSetting ? name : sentenceCase(name.replaceAll('-', ' ')))
+  );
+}
 
 /** Broker 1, broker 2 and broker 3: the first with a capital. */
 function titleOrName(node: string, i: number): string {
@@ -58,7 +84,8 @@ export function offerLabel(label: string, choice: string): string {
   return choice === '' ? label : `${label}: ${choice}`;
 }
 
-/** A story error as a sentence, without its line and column. */
-export function mistake({ reason }: Pick<StoryError, 'reason'>): string {
-  return `${sentenceCase(reason)}${/[.!?]$/.test(reason) ? '' : '.'}`;
+/** Engine texts such as the reason of an error begin in lower case. A setting's name at the start stays so. */
+export function asSentence(text: string): string {
+  const start = /^\S*[._=]\S/.test(text) ? text : sentenceCase(text);
+  return /[.!?]$/.test(text) ? start : `${start}.`;
 }

@@ -9,7 +9,6 @@ export const page = {
     `Loading the engine …${acts === 0 ? '' : acts === 1 ? ' Your action waits for it.' : ` ${acts} actions wait for it.`}`,
   opening: 'Computing the run …',
   stopOpening: 'Stop',
-  story: 'Story',
   ownStory: 'A story of this page',
   storyText: 'Story text',
   idleMessages: 'heartbeats and idle fetches',
@@ -22,19 +21,17 @@ export const page = {
   console: 'Console',
   ledger: 'Ledger',
   metrics: 'Metrics',
-  inspector: 'Inspector',
+  tabs: { happened: 'Events', why: 'Why', inspector: 'Inspector', produce: 'Produce' },
   nextStep: 'Next step',
   next: (what: string) => `Next: ${what}`,
   orNow: (what: string) => `Or at once: ${what}`,
   more: 'More',
   nextStory: 'Next story',
   playOn: 'Play on',
-  board: 'The cluster',
   side: 'Explanation and actions',
   whatHappened: 'What happened',
-  earlier: (lines: number) => (lines === 1 ? '1 line before' : `${lines} lines before`),
+  goToEvent: 'Go to this moment (seconds since the start)',
   nothingYet: 'Nothing yet. The story begins here.',
-  why: 'Why',
   whyRefused: 'Why was this refused?',
   nothingToAsk: 'Select a record, a replica or a waiting request to ask about it.',
   askAboutHighWatermark: 'Ask about the high watermark',
@@ -78,24 +75,23 @@ export const produceWords = {
   key: 'Key',
   value: 'Value',
   partition: 'Partition',
-  auto: (aim: number | null) => (aim === null ? 'auto' : `auto ${aim}`),
-  autoHint: 'the key chooses',
+  auto: 'by key',
   aim: (key: string, aim: number | null) =>
     key === ''
       ? "Without a key the producer stays with one partition for a batch's worth of bytes."
       : aim === null
         ? ''
         : `Partition ${aim} by the key's murmur2 hash.`,
-  more: 'Partition, headers, several at a rate',
-  count: 'How many',
+  more: 'Many records, headers',
+  count: 'Number of records',
   rate: 'Per second',
   rateHint: 'all at once',
   headers: 'Headers',
   headersHint: 'source:order-service,trace:7',
-  moreHint: 'A key that ends in a number counts on; {n} in the value is the number of each.',
+  moreHint: 'A number at the end of the key is incremented. {n} in the value becomes that number.',
   acks: 'acks',
   acksHint: {
-    '0': 'Waits for nothing, learns nothing.',
+    '0': 'Does not wait for a response.',
     '1': "Waits for the leader's write only.",
     all: 'Waits for every in-sync replica.',
   },
@@ -121,11 +117,11 @@ export const helpWords = {
   title: 'Help',
   intro:
     "On the stage each row is a broker with its copy of the log, a box per record. The flag is the high watermark: filled boxes before it are committed, outlined ones after it are not. A box has the colour of its leader epoch. An arrow is a follower asking the leader for an offset. Internals adds a line under each follower's log that says how far the leader knows it to be.",
-  conformance: 'How far this is Kafka: compared with a real cluster, story by story',
-  everywhere: 'Anywhere in the playground',
-  onBoard: 'On the stage and the overview',
-  inTimeBar: 'In the time bar',
-  terms: 'Terms',
+  conformance: 'How the model compares with a real Kafka cluster',
+  everywhere: 'Keys that work anywhere',
+  onBoard: 'Keys on the stage and the overview',
+  inTimeBar: 'Keys in the time bar',
+  terms: 'Glossary',
 } as const;
 
 export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly HelpRow[]> = {
@@ -133,37 +129,37 @@ export const helpKeys: Record<'everywhere' | 'onBoard' | 'inTimeBar', readonly H
     { keys: ['PageDown', '→'], does: 'the next step of the story (on the full page)' },
     { keys: ['PageUp', '←'], does: 'the step before (on the full page)' },
     { keys: [','], does: 'one step back' },
-    { keys: ['.'], does: 'one step on' },
+    { keys: ['.'], does: 'one step forward' },
     { keys: ['Ctrl Z'], does: 'undo your last action; its run is kept as a branch' },
     { keys: ['Ctrl Shift Z'], does: 'redo' },
     { keys: ['?'], does: 'this help' },
     { keys: ['Esc'], does: 'close what is open, clear the selection' },
   ],
   onBoard: [
-    { keys: ['←', '→', '↑', '↓'], does: 'to the thing beside' },
-    { keys: ['Home', 'End'], does: 'to the first broker, to the last replica' },
+    { keys: ['←', '→', '↑', '↓'], does: 'move to the next item' },
+    { keys: ['Home', 'End'], does: 'move to the first broker or the last replica' },
     {
       keys: ['Enter'],
-      does: 'what can be done to a broker, a partition or a client; inspects a replica, then goes in among its records',
+      does: 'open the menu of a broker, partition or client; on a replica, inspect it and then move among its records',
     },
     {
       keys: ['Shift Enter'],
-      does: 'selects a broker beside those that are selected, to act on all of them; so does a shift click',
+      does: 'add a broker to the selection, like Shift and a click',
     },
     { keys: ['Drag'], does: 'a connection aside: the further, the longer its messages take' },
     {
       keys: ['Shift F10'],
-      does: 'the menu of anything, like a right click or a long press',
+      does: 'open the menu of any item, like a right click or a long press',
     },
   ],
   inTimeBar: [
     { keys: ['Space'], does: 'play, pause' },
-    { keys: ['←', '→'], does: 'one step back or on' },
-    { keys: ['Shift ←', 'Shift →'], does: 'to the moment before or after' },
+    { keys: ['←', '→'], does: 'one step back or forward' },
+    { keys: ['Shift ←', 'Shift →'], does: 'the previous or next event' },
     { keys: ['[', ']'], does: 'slower, faster' },
-    { keys: ['\\'], does: 'the run that was on screen last, at the same time; again, and it is this one' },
-    { keys: ['Tab', '←', '→', 'Enter'], does: 'on a lane: to the mark or band beside, and to its place in the run' },
-    { keys: ['Home', 'End'], does: 'to the start, to the end of what was played' },
+    { keys: ['\\'], does: 'switch between this run and the last one shown' },
+    { keys: ['Tab', '←', '→', 'Enter'], does: 'on a lane: move between marks, and go to one' },
+    { keys: ['Home', 'End'], does: 'go to the start or the end' },
   ],
 };
 
@@ -175,8 +171,6 @@ export const whyWords = {
 };
 
 export const inspectorWords = {
-  actions: 'Actions',
-  close: 'Clear selection',
-  gone: 'This is not on the stage at this moment. Step to a moment when it is.',
+  gone: 'This does not exist at the moment shown. Step to a moment when it does.',
   needsEngine: 'The details appear when the engine has loaded.',
 };

@@ -4,8 +4,8 @@ export const ruleWords = {
   /** The sign after a sentence. */
   open: 'The rule behind this',
   title: 'The rule',
-  source: 'Decided in Kafka by',
-  without: 'Switched off, in this page only:',
+  source: 'In Kafka’s source:',
+  without: 'Parts that you can switch off under Settings:',
   since: (version: string) => `since ${version}`,
   isOff: 'It is switched off here.',
 } as const;

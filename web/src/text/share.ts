@@ -7,32 +7,32 @@ import type { TroubleText } from './trouble';
 export const linkTrouble = {
   damaged: {
     title: 'This link is damaged.',
-    text: 'It was cut off or changed on its way, so it cannot be read. Right would be the whole address, from #v1. to its last letter.',
+    text: 'It was cut off or altered, so it cannot be read. Copy the whole address, from #v1. to its last character.',
     way: 'first-story',
   },
   tooLong: {
     title: 'This link is too long.',
-    text: 'It holds more than a story may have. What it says was not read.',
+    text: 'It exceeds the size limit for a story, and was not read.',
     way: 'first-story',
   },
   newer: (version: number) => ({
     title: 'This link is newer than this page.',
-    text: `It has form ${version}, and this page reads form 1. Loading the page again brings the newest one.`,
+    text: `It has format ${version}, and this page reads format 1. Reload to get the newest page.`,
     way: 'first-story',
   }),
   unreadable: (field: string) => ({
     title: 'This link cannot be read.',
-    text: `Found something else than a link holds in its part ${field}. It was not made by Highwater, or changed since.`,
+    text: `Its field ${field} is invalid. The link was altered, or was not made by Highwater.`,
     way: 'first-story',
   }),
   noUnpacking: {
     title: 'This browser cannot unpack links.',
-    text: 'A link is compressed; the browser has no DecompressionStream. One of the last years has.',
+    text: 'Links are compressed, and this browser lacks DecompressionStream. Use a recent browser.',
     way: 'first-story',
   },
   storyUnknown: (name: string) => ({
     title: `There is no story called ${name} here.`,
-    text: 'The link names it. It was made with an engine that has it.',
+    text: 'The link was made with a version that has this story.',
     way: 'first-story',
   }),
   broken: (message: string) => ({
@@ -92,14 +92,13 @@ export const shareWords = {
     diagram: 'Sequence',
   },
   about: {
-    link: 'Opens this story at this moment, with everything you did in it. It holds the story and your acts, not what came of them: whoever opens it plays the run again. Nothing is stored anywhere but in the link.',
+    link: 'Opens this story at this moment, with everything you did in it. The link contains the story and your actions; nothing is stored on a server.',
     embed: 'Plays from this moment in your own page. Until it has loaded, readers see its picture.',
     story:
-      'The whole run as a story: the lines that happened and what you did. It can be edited, kept in a file, and played by the command line.',
-    picture: 'This moment as an SVG that needs nothing beside it.',
-    text: 'What happened between two times, as the log tells it.',
-    diagram:
-      'The messages between two times in the language of Mermaid, which GitHub and many documentation tools draw.',
+      'The whole run as story text, including your actions. You can edit it, save it, and run it on the command line.',
+    picture: 'This moment as a self-contained SVG.',
+    text: 'The event log between two times.',
+    diagram: 'The messages between two times as a Mermaid diagram, which GitHub and many documentation tools render.',
   },
   content: {
     link: 'The link',
@@ -130,7 +129,7 @@ export const shareWords = {
         .replace(/^-|-$/g, '') || 'highwater'
     }.svg`,
   preview: 'What it looks like',
-  dark: 'On dark paper',
+  dark: 'Dark background',
   from: 'From',
   to: 'To',
   seconds: 's',
@@ -141,7 +140,7 @@ export const shareWords = {
   tooLong: 'This run is too long for a link. Its story can be copied instead.',
   nothing: 'Nothing happened between these times.',
   ownStory: 'A story of my own',
-  length: (letters: number) => `${letters} letters`,
+  length: (letters: number) => `${letters} characters`,
 } as const;
 
 export const embedFormWords = {

@@ -16,5 +16,5 @@ export function crowd({ kind, count, lasts }: { kind: string; count: number; las
 export const stoppedWords = {
   goThere: 'Go there',
   nothingAtAll: 'Playing stopped: nothing is scheduled any more. Start a process, or produce a record.',
-  atItsEnd: "Playing stopped: a run is at most an hour of the cluster's time, or a million steps, long.",
+  atItsEnd: 'Playing stopped: a run is limited to one hour of simulated time, or a million steps.',
 } as const;

@@ -6,19 +6,16 @@ export const lineWords = {
   isr: 'ISR',
   offsets: 'HW / LEO',
   clients: 'clients',
-  acts: 'acts',
-  actsAndFindings: 'acts, findings',
+  acts: 'actions',
+  actsAndFindings: 'actions, alerts',
   legend: 'Lane signs',
   legendTitle: 'What the lanes show',
-  show: 'Show the lanes',
-  hide: 'Hide the lanes',
   leaderLane: (partition: string) => `Who leads ${partition}`,
   isrLane: (partition: string) => `Who is in the ISR of ${partition}`,
   clientLane: (partition: string) => `What clients did and were told in ${partition}`,
-  actLane: 'What was done, what parted, and rules that were broken',
+  actLane: 'Actions, branches and violated invariants',
   others: 'Other partitions',
   open: (partition: string) => `Show ${partition} in full`,
-  end: 'the end',
 } as const;
 
 export interface Interval {
@@ -48,7 +45,7 @@ const signs: Record<string, (records: string) => string> = {
   sent: (records) => `A producer sent ${records}`,
   acknowledged: (records) => `A producer was told that ${records} are stored`,
   refused: () => 'A broker refused records; the producer may try again',
-  failed: (records) => `A call failed for good${records === '' ? '' : `, ${records}`}`,
+  failed: (records) => `A call failed permanently${records === '' ? '' : `, ${records}`}`,
   read: (records) => `A consumer read ${records}`,
 };
 
@@ -73,7 +70,7 @@ export function findingSaid(finding: {
 }
 
 export function forkSaid(name: string, time: number): string {
-  return `Here “${name}” parts, ${clock(time)} s.`;
+  return `The run “${name}” branches off at ${clock(time)} s.`;
 }
 
 /** A partition's lane in one sentence, for screen readers. */
@@ -106,7 +103,7 @@ export function readout(
 
 /** Each with the kind of sign that stands beside it. */
 export const legend: readonly { sign: string; says: string }[] = [
-  { sign: 'leader', says: 'who leads, in the color of its leader epoch, as on the stage' },
+  { sign: 'leader', says: 'who leads, in the color of its leader epoch' },
   { sign: 'nobody', says: 'no leader' },
   { sign: 'isr', says: 'the in-sync replicas' },
   { sign: 'offsets', says: 'high watermark, and log end offset (dotted) where it is ahead' },
@@ -114,11 +111,11 @@ export const legend: readonly { sign: string; says: string }[] = [
   { sign: 'acknowledged', says: 'acknowledged to the producer' },
   { sign: 'read', says: 'records read by a consumer' },
   { sign: 'refused', says: 'refused by a broker' },
-  { sign: 'failed', says: 'failed for good' },
+  { sign: 'failed', says: 'failed permanently' },
   { sign: 'by-hand', says: 'what you did' },
   { sign: 'told', says: 'what the story did' },
-  { sign: 'fork', says: 'another run parts here' },
-  { sign: 'finding', says: 'a rule that must hold did not' },
-  { sign: 'shrunk', says: 'of other partitions: the ISR is smaller than it was' },
-  { sign: 'wait', says: 'a wait that is passed over, with its length' },
+  { sign: 'fork', says: 'another run branches off' },
+  { sign: 'finding', says: 'an invariant was violated' },
+  { sign: 'shrunk', says: 'another partition, whose ISR has shrunk' },
+  { sign: 'wait', says: 'a long wait, which playback shortens' },
 ];

@@ -23,11 +23,11 @@ export interface TroubleText {
 /** The parts of the page that are downloaded when they are needed. */
 const partNames = {
   story: 'the story',
-  link: 'the reader of links',
+  link: 'the link reader',
   editor: 'the editor',
-  share: 'the dialog for sharing',
+  share: 'the Share dialog',
   finder: 'the story finder',
-  metrics: 'the charts of metrics',
+  metrics: 'the metric charts',
   cluster: 'Your cluster',
   planner: 'the planner',
   console: 'the console',
@@ -62,7 +62,7 @@ export function troubleText(trouble: Trouble): TroubleText {
     case 'no-webassembly':
       return {
         title: 'This browser does not run WebAssembly.',
-        text: "The cluster is simulated by a WebAssembly module. A browser of the last years runs it, unless its settings or this page's content security policy forbid it: the policy needs 'wasm-unsafe-eval'.",
+        text: "The cluster is simulated by a WebAssembly module. Any recent browser runs it, unless its settings or this page's content security policy forbid it: the policy needs 'wasm-unsafe-eval'.",
         way: null,
       };
     case 'engine-did-not-load':
@@ -74,7 +74,7 @@ export function troubleText(trouble: Trouble): TroubleText {
     case 'story-unknown':
       return {
         title: `There is no story called ${trouble.name}.`,
-        text: `These there are: ${trouble.names.join(', ')}.`,
+        text: `Available stories: ${trouble.names.join(', ')}.`,
         way: 'first-story',
       };
     case 'story-broken':
@@ -117,7 +117,7 @@ export const faultWords = {
   reproduces: 'This link reproduces it:',
   copy: 'Copy link',
   copied: 'Copied.',
-  notCopied: 'Selected: copy it with the keys of your system.',
+  notCopied: 'The link is selected. Copy it with the keyboard.',
 } as const;
 
 export function thousands(count: number): string {

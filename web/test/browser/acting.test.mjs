@@ -9,11 +9,13 @@ import {
   desktop,
   entry,
   menu,
+  openTab,
   openTool,
   phone,
   playToRest,
   playUntilLogged,
   slider,
+  unfold,
   withDetails,
 } from './controls.mjs';
 import { of, openSite, withPage } from './site.mjs';
@@ -62,13 +64,13 @@ test('a menu is walked by arrows, and closes where it was opened', async () => {
     await page.keyboard.press('ArrowDown');
     assert.match(await focused(page), /^entry Stop/);
     await page.keyboard.press('End');
-    assert.match(await focused(page), /all its connections/);
+    assert.match(await focused(page), /Connections/);
     await page.keyboard.press('Escape');
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await focused(page), /^st-who broker 2/);
     await page.locator('.st-panel').first().focus();
     await page.keyboard.press('Shift+F10');
-    await entry(page, /^Elect a leader: unclean/).waitFor();
+    await entry(page, /^Elect a leader: preferred/).waitFor();
   });
 });
 
@@ -76,7 +78,7 @@ test('a mistake stands beside the form, and what was entered stays', async () =>
   await withDetails(site, desktop, async (page) => {
     await broker(page, 1).click();
     await entry(page, /Slow its disk/).click();
-    await page.keyboard.type('soon');
+    await menu(page).locator('input').fill('soon');
     await page.keyboard.press('Enter');
     await menu(page)
       .getByRole('alert')
@@ -86,18 +88,48 @@ test('a mistake stands beside the form, and what was entered stays', async () =>
     await page.keyboard.press('Escape');
     await entry(page, /Slow its disk/).click();
     assert.equal(await menu(page).locator('input').inputValue(), 'soon');
-    await menu(page).locator('input').fill('200ms');
-    await page.keyboard.press('Enter');
+    await control(menu(page), '20ms').click();
+    await control(menu(page), 'Slow its disk').click();
     await menu(page).waitFor({ state: 'hidden' });
-    assert.match(await of(page, 'text'), /slow-disk b1 by=200ms/);
+    assert.match(await of(page, 'text'), /slow-disk b1 by=20ms/);
+  });
+});
+
+test('the common forms are accepted with their defaults, by Enter alone', async () => {
+  await withDetails(site, desktop, async (page) => {
+    const openers = {
+      cluster: () => openTool(page, 'Cluster'),
+      broker: () => broker(page, 2).click(),
+      partition: () => page.locator('.st-partition').first().click(),
+      producer: () => page.locator('.st-client[data-kind=producer] [role=button]').first().click(),
+      consumer: () => page.locator('.st-client[data-kind=consumer] [role=button]').first().click(),
+    };
+    for (const [kind, name, line] of [
+      ['cluster', 'Create a topic', 'topic topic-1 partitions=1 replication-factor=3'],
+      ['cluster', 'Add a producer', 'producer producer-1'],
+      ['cluster', 'Add a consumer', 'consumer consumer-1'],
+      ['broker', 'Slow its disk', 'slow-disk b2 by=200ms'],
+      ['partition', 'Add partitions', 'create-partitions orders.placed 3'],
+      ['partition', 'Move to other brokers', 'reassign orders.placed-0 replicas=1,2,3'],
+      ['producer', 'Send records', 'produce orders.placed key="k{n}" count=1 from=order-service'],
+      ['consumer', 'Commit its offset', 'commit orders.placed-0 by=reporting'],
+    ]) {
+      await openers[kind]();
+      await entry(page, new RegExp(`^${name}`)).click();
+      await page.keyboard.press('Enter');
+      await menu(page).waitFor({ state: 'hidden' });
+      assert.ok((await of(page, 'text')).includes(`\n${line}\n`), line);
+      await page.getByRole('button', { name: /^Undo/ }).click();
+    }
   });
 });
 
 test('a connection is cut one way, from its own menu', async () => {
   await withDetails(site, desktop, async (page) => {
     await broker(page, 2).click();
+    await unfold(page, 'Connections');
     await entry(page, 'with broker 1').click();
-    await menu(page).getByLabel('Which way').selectOption({ label: 'broker 2 to broker 1 only' });
+    await entry(page, 'b2 → b1').click();
     await entry(page, /^Cut/).click();
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /cut b2>b1/);
@@ -151,7 +183,7 @@ test('acting in the past keeps the future, and one can go back to it', async () 
     await page.locator('.branches summary').getByText('crash b3').click();
     const away = await of(page, 'text');
     assert.match(away, /crash b3/);
-    await page.getByRole('button', { name: 'Go to “as told” at the same time' }).click();
+    await page.getByRole('button', { name: 'Go to “original” at the same time' }).click();
     assert.equal(await of(page, 'text'), told);
     await page.getByRole('button', { name: 'Compare with crash b3, 0.000 s' }).click();
     assert.match(await of(page, 'text'), /crash b3/);
@@ -175,6 +207,8 @@ test('the console prints what kafka-topics prints, explains each field, and copi
       .locator('.meaning')
       .getByText(/acks=all waits for these/)
       .waitFor();
+    const isWhole = await page.locator('.output').evaluate((pre) => pre.scrollWidth <= pre.clientWidth);
+    assert.ok(isWhole, 'long lines wrap');
     await control(page, 'Copy').click();
     await page.locator('.meaning').getByText('Copied.').waitFor();
     assert.equal(await page.evaluate(() => navigator.clipboard.readText()), output);
@@ -193,14 +227,15 @@ test('the console shows other tools, and what was run by hand with the answer', 
           document.querySelector('highwater-playground').shadowRoot.querySelector('.output')?.textContent === text,
         text,
       );
-    await choose('Tool', 'kafka-reassign-partitions --list');
+    await choose('Other tools', 'Running reassignments');
     await shows('No partition reassignments found.\n');
-    await choose('Tool', 'kafka-get-offsets');
+    await control(page, 'Offsets').click();
     assert.match(await output.textContent(), /^orders\.placed:0:\d+\norders\.placed:1:\d+\n$/);
-    await choose('Option', '--time earliest');
+    await choose('Option', 'earliest');
     await shows('orders.placed:0:0\norders.placed:1:0\n');
-    await choose('Tool', 'What was run so far');
+    await choose('Other tools', 'Admin commands so far');
     await page.locator('.st-partition').first().click();
+    await unfold(page);
     await entry(page, /Elect a leader: unclean/).click();
     await playToRest(page);
     await slider(page).press('End');
@@ -223,7 +258,7 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
     await page
       .locator('.why h3')
       .getByText(/Why does broker 1 lead/)
-      .waitFor();
+      .waitFor({ state: 'attached' });
     await page
       .locator('.inspector')
       .getByRole('button', { name: /Is broker 1 in the ISR/ })
@@ -233,6 +268,7 @@ test('what is selected is inspected: broker, controller, replica, record, waitin
       .getByText(/Why is broker 1 in the ISR/)
       .waitFor();
     await page.locator('.st-record').last().click();
+    await openTab(page, 'Inspector');
     await inspector.getByText('partitionLeaderEpoch').waitFor();
     await control(page, 'Internals').click();
     await control(page.locator('.st-internals'), /^controller 1/).click();

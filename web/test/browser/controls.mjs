@@ -57,6 +57,31 @@ export async function openDetails(within) {
 }
 
 /**
+ * Opens a tab of the side panel, which has to be open.
+ * @param {Page | Locator} within
+ * @param {'Events' | 'Why' | 'Inspector' | 'Produce'} name
+ */
+export const openTab = (within, name) => within.getByRole('tab', { name, exact: true }).click();
+
+/**
+ * Sends a record from the produce form.
+ * @param {Page | Locator} within
+ * @param {string} [key]
+ */
+export async function sendFromForm(within, key) {
+  await openTab(within, 'Produce');
+  if (key !== undefined) await within.locator('[name=key]').fill(key);
+  await control(within, 'Send').click();
+}
+
+/**
+ * Opens a fold of the open menu.
+ * @param {Page | Locator} within
+ * @param {string} [name]
+ */
+export const unfold = (within, name = 'More actions') => menu(within).locator('summary').getByText(name).click();
+
+/**
  * Like `withPage`, with the engine loaded and the details open.
  * @param {object} site
  * @param {object} options
@@ -104,7 +129,7 @@ export async function runText(page, text) {
 }
 
 /**
- * Plays until "What happened" has a line with these words.
+ * Plays until the event log has a line with these words.
  * @param {Page} page
  * @param {string | RegExp} words
  */

@@ -56,7 +56,7 @@ test('free play gets three controllers, which vote, go on without one and stop w
     await engineThere(page);
     const scripts = await page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
     assert.doesNotMatch(scripts.join(), /staging/);
-    await fromClusterMenu(page, /^3 controllers$/);
+    await fromClusterMenu(page, /^3$/);
     await control(page, 'Crash: controller 1').click();
     await playUntil(page, page.locator('.st-label').getByText('vote for me', { exact: true }));
     await playUntil(page, headline(page, /Controller [23] is active/));

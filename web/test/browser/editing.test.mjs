@@ -19,21 +19,20 @@ const button = (page, name) => dialog(page).getByRole('button', { name, exact: t
 const text = (page) => dialog(page).getByRole('textbox', { name: 'Story text' });
 const state = (page, words) => dialog(page).getByRole('status').getByText(words).waitFor();
 
-async function fromCluster(page, what) {
-  await openTool(page, 'Cluster');
-  await entry(page, what).click();
+async function openSettings(page) {
+  await openTool(page, 'Settings');
   await dialog(page).waitFor();
 }
 
 test('a setting of a topic is changed at the moment one sees, and goes back to its default', async () => {
   await withDetails(site, desktop, async (page) => {
     await page.locator('.st-partition').first().click();
-    await entry(page, /^Change a setting/).click();
+    await entry(page, /^Settings/).click();
     const min = dialog(page).getByLabel('min.insync.replicas');
     assert.equal(await min.inputValue(), '1');
-    await min.fill('2');
-    await button(page, 'Change it now').click();
-    await state(page, 'Done at this moment: config topic orders.placed min.insync.replicas=2');
+    await button(page, '2').click();
+    await button(page, 'Apply').click();
+    await state(page, 'Set min.insync.replicas to 2.');
     assert.match(await of(page, 'text'), /\nbegin\n[\s\S]*config topic orders\.placed min\.insync\.replicas=2\n/);
     assert.equal(await min.inputValue(), '2');
     await page.keyboard.press('Escape');
@@ -46,8 +45,8 @@ test('a setting of a topic is changed at the moment one sees, and goes back to i
     await playUntil(page, page.locator('.st-internals').getByText('min.insync.replicas 2'));
     await control(page, 'Internals').click();
     await page.locator('.st-partition').first().click();
-    await entry(page, /^Change a setting/).click();
-    await button(page, 'Back to its default').click();
+    await entry(page, /^Settings/).click();
+    await button(page, 'Reset to default').click();
     assert.match(await of(page, 'text'), /config topic orders\.placed min\.insync\.replicas=\n/);
   });
 });
@@ -57,7 +56,7 @@ test('a setting that is read at the start makes the run anew, at the same time; 
     await slider(page).press('Shift+ArrowRight');
     const clock = await page.locator('.clock').textContent();
     const told = await of(page, 'text');
-    await fromCluster(page, /^Settings/);
+    await openSettings(page);
     await dialog(page).getByLabel('Search settings').fill('lag time');
     assert.equal(await dialog(page).locator('.edit-setting').count(), 1);
     const lag = dialog(page).getByLabel('replica.lag.time.max.ms');
@@ -69,25 +68,25 @@ test('a setting that is read at the start makes the run anew, at the same time; 
       .waitFor();
     assert.equal(await lag.inputValue(), '0');
     await lag.fill('10000');
-    await button(page, 'Run again with it').click();
-    await state(page, /The run was made anew with another replica\.lag\.time\.max\.ms/);
+    await button(page, 'Apply and rerun').click();
+    await state(page, /The story was rerun with the new replica\.lag\.time\.max\.ms/);
     assert.match(await of(page, 'text'), /^cluster brokers=3 racks=a,b,c seed=10 replica\.lag\.time\.max\.ms=10000/m);
     await page.keyboard.press('Escape');
     assert.equal((await page.locator('.clock').textContent()).split(' ')[0], clock.split(' ')[0]);
     await page.locator('.branches summary').click();
-    await page.getByRole('button', { name: /^Go to “as told”/ }).click();
+    await page.getByRole('button', { name: /^Go to “original”/ }).click();
     assert.equal(await of(page, 'text'), told);
   });
 });
 
 test('what the story expects of its run does not stand in the way of another setting', async () => {
   await withDetails(site, desktop, async (page) => {
-    await fromCluster(page, /^Settings/);
+    await openSettings(page);
     await dialog(page)
       .getByLabel(/^\s*linger\.ms/)
       .fill('50');
-    await button(page, 'Run again with it').click();
-    await state(page, /without what the story expects of it/);
+    await button(page, 'Apply and rerun').click();
+    await state(page, /without its expect lines/);
     assert.match(await of(page, 'text'), /^producer order-service .*linger\.ms=50/m);
   });
 });
@@ -95,10 +94,11 @@ test('what the story expects of its run does not stand in the way of another set
 test('a consumer reads on with another isolation, which only the model can', async () => {
   await withDetails(site, desktop, async (page) => {
     await page.locator('.st-client[data-kind=consumer] [role=button]').first().click();
-    await entry(page, /^Change a setting/).click();
-    await dialog(page).getByLabel('isolation.level').selectOption('read_committed');
-    await button(page, 'Only from here on').click();
-    await state(page, /config consumer reporting isolation\.level=read_committed/);
+    await entry(page, /^Settings/).click();
+    await button(page, 'read_committed').click();
+    await button(page, 'Apply from here on').click();
+    await state(page, 'Set isolation.level to read_committed.');
+    assert.match(await of(page, 'text'), /config consumer reporting isolation\.level=read_committed/);
     await dialog(page)
       .locator('.edit-setting', { hasText: 'isolation.level' })
       .getByText('set', { exact: true })
@@ -108,7 +108,8 @@ test('a consumer reads on with another isolation, which only the model can', asy
 
 test('a rule of Kafka is switched off and on; a note stands over everything meanwhile', async () => {
   await withDetails(site, desktop, async (page) => {
-    await fromCluster(page, /^Rules of Kafka/);
+    await openSettings(page);
+    await dialog(page).getByRole('tab', { name: 'Rules of Kafka' }).click();
     await dialog(page).getByLabel('Search rules').fill('101');
     const rule = dialog(page).getByRole('switch', { name: 'Rule truncation-by-epoch' });
     assert.equal(await dialog(page).getByRole('switch').count(), 1);
@@ -127,12 +128,14 @@ test('a rule of Kafka is switched off and on; a note stands over everything mean
 test('by touch: settings, rules and the text on a phone, each control large enough', async () => {
   await withPage(site, phone, async (page) => {
     await page.locator('.tools-button').tap();
-    await control(page, 'Cluster').tap();
-    await entry(page, /^Settings/).tap();
+    await control(page, 'Settings').tap();
     await dialog(page).getByRole('button', { name: 'Producer', exact: true }).tap();
+    await dialog(page)
+      .getByText(/more producer settings/)
+      .tap();
     await dialog(page).getByLabel('retries').fill('7');
-    await button(page, 'Only from here on').tap();
-    await state(page, /config producer order-service retries=7/);
+    await button(page, 'Apply from here on').tap();
+    await state(page, 'Set retries to 7.');
     await dialog(page).getByRole('tab', { name: 'Rules of Kafka' }).tap();
     const rule = dialog(page).getByRole('switch').first();
     assert.ok((await rule.boundingBox()).height >= 43.5);
@@ -152,9 +155,9 @@ for (const colorScheme of ['light', 'dark']) {
   test(`axe has nothing serious to say of settings, rules and text, ${colorScheme}`, async () => {
     await withDetails(site, { ...desktop, colorScheme }, async (page) => {
       const check = async (where) => assert.equal(await seriousViolations(page), '', where);
-      await fromCluster(page, /^Settings/);
+      await openSettings(page);
       await dialog(page).getByLabel('min.insync.replicas').fill('0');
-      await button(page, 'Change it now').click();
+      await button(page, 'Apply').click();
       await dialog(page).getByRole('alert').waitFor();
       await check('settings');
       await dialog(page).getByRole('tab', { name: 'Rules of Kafka' }).click();
@@ -162,7 +165,7 @@ for (const colorScheme of ['light', 'dark']) {
       await check('rules');
       await dialog(page).getByRole('tab', { name: 'Story text' }).click();
       await text(page).fill('cluster brokers=0');
-      await state(page, 'One mistake');
+      await state(page, '1 error');
       await check('text');
       await page.keyboard.press('Escape');
       await check('the note');

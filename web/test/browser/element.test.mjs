@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { downloads } from '../../../tools/budget/bytes.mjs';
 import { playUntil } from './clock.mjs';
-import { chooseStory, control, desktop, openDetails, playUntilLogged, slider } from './controls.mjs';
+import { chooseStory, control, desktop, openDetails, playUntilLogged, sendFromForm, slider } from './controls.mjs';
 import { engineThere, of, openEmbed, openPage, openSite, shown } from './site.mjs';
 
 const { onDemand } = downloads();
@@ -286,7 +286,7 @@ test('a story plays before the engine is there, which takes over where it stands
   await playUntil(page, async () => (await of(page, 'position')) === begin);
   await slider(page).press('Shift+ArrowRight');
   const place = await of(page, 'position');
-  await control(page, 'Send').click();
+  await sendFromForm(page);
   await page.getByText('Loading the engine').waitFor();
   assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], [place, undefined]);
   arrive();
@@ -352,7 +352,7 @@ for (const [what, files] of [
     await slider(page).press('Shift+ArrowRight');
     const place = await of(page, 'position');
     assert.equal(await page.getByRole('alert').count(), 0);
-    await control(page, 'Send').click();
+    await sendFromForm(page);
     await page.getByRole('alert').getByText('The engine could not be loaded.').waitFor();
     assert.equal(await of(page, 'position'), place);
     await page.unroute(files);
@@ -392,7 +392,7 @@ test('a browser without WebAssembly plays the stories, and is told what it canno
   await page.goto(site.firstStory);
   await openDetails(page);
   await slider(page).press('Shift+ArrowRight');
-  await control(page, 'Send').click();
+  await sendFromForm(page);
   assert.match(await page.getByRole('alert').textContent(), /does not run WebAssembly/);
   await control(page, 'Close').click();
   await chooseStory(page, 'unclean_election_loses_committed_records');
@@ -445,8 +445,7 @@ test('when the engine stops on a mistake of ours, every element of the page is b
   await second.evaluate((element) => element.seek(element.position + 5));
   const before = await second.evaluate(({ position, digest }) => [position, digest]);
   await openDetails(first);
-  await first.locator('[name=key]').fill('ord-7');
-  await control(first, 'Send').click();
+  await sendFromForm(first, 'ord-7');
   await playUntil(page, first.getByText('The engine stopped on a mistake of ours'));
   assert.match(await first.evaluate((element) => element.text), /key=ord-7/);
   assert.deepEqual(await second.evaluate(({ position, digest }) => [position, digest]), before);

@@ -5,7 +5,19 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { build } from 'vite';
-import { broker, control, desktop, editor, entry, headline, openDetails, openTool, slider } from './controls.mjs';
+import {
+  broker,
+  control,
+  desktop,
+  editor,
+  entry,
+  headline,
+  openDetails,
+  openTool,
+  sendFromForm,
+  slider,
+  unfold,
+} from './controls.mjs';
 import { engineThere, openEmbed, openPage, openSite, shown } from './site.mjs';
 
 let site;
@@ -104,9 +116,10 @@ test('every part of version 0.1.0 can still be styled', async () => {
   await styled(...always);
   await slider(page).press('End');
   await slider(page).press('Home');
-  await control(page, 'Send').click();
+  await sendFromForm(page);
   await styled(...afterActing);
   await broker(page, 1).click();
+  await unfold(page);
   await entry(page, /^Select others as well/).click();
   await styled(...afterSelecting);
   for (const name of tools) {

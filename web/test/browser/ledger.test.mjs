@@ -99,7 +99,7 @@ test('on a phone the ledger takes the place of the tabs, with time in reach', as
     assert.equal(wide, 0, 'nothing scrolls sideways');
     assert.deepEqual(await faults(page), []);
     await ledger(page).getByRole('button', { name: 'Close the ledger' }).tap();
-    await page.getByRole('tab', { name: 'What happened' }).waitFor();
+    await page.getByRole('tab', { name: 'Events' }).waitFor();
     await page.waitForFunction(() => document.activeElement.shadowRoot?.activeElement?.textContent === 'Tools');
   });
 });

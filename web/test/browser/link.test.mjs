@@ -67,7 +67,7 @@ test('a link opens at its moment, with what was done and what was selected', asy
     assert.equal(await of(page, 'position'), acted.position);
     assert.match(await of(page, 'text'), /cut b3-b1\n[\s\S]*heal b3-b1\nproduce orders\.placed key=k9/);
     await openDetails(page);
-    await page.getByRole('button', { name: /You did: cut b3-b1/ }).waitFor();
+    await page.getByRole('button', { name: /Your command at .*: cut b3-b1/ }).waitFor();
     assert.equal(await trouble(page).count(), 0);
   });
   const selected = byAbout('selected record');

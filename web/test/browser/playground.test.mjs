@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
-import { control, desktop, phone, playToRest, playUntilLogged, slider, withDetails } from './controls.mjs';
+import { control, desktop, openTab, phone, playToRest, playUntilLogged, slider, withDetails } from './controls.mjs';
 import { of, openSite } from './site.mjs';
 
 let site;
@@ -61,11 +61,11 @@ for (const [acks, told] of [
 ]) {
   test(`a record produced with acks=${acks} is appended, and its producer is told what acks=${acks} promises`, async () => {
     await withDetails(site, desktop, async (page) => {
+      await openTab(page, 'Produce');
       await page.locator('[name=key]').fill('ord-7');
       await page.locator('[name=value]').fill('a "quoted" value');
-      await page.getByText('Partition, headers, several at a rate').click();
-      await page.locator('select[name=partition]').selectOption('0');
-      await page.getByRole('radio', { name: acks, exact: true }).check({ force: true });
+      await control(page.locator('.produce .partition'), '0').click();
+      await control(page.locator('.produce .acks'), acks).click();
       await page.locator('[name=value]').press('Enter');
       await playUntilLogged(page, told);
       await playUntil(page, async () => /appended offset 42\./.test(await page.locator('.happened').textContent()));
@@ -84,6 +84,7 @@ test('everything is reached and done by keyboard alone', async () => {
           ? ''
           : `${inner.localName}.${inner.className} ${inner.getAttribute('aria-label') ?? inner.getAttribute('name') ?? ''}`;
       });
+    await openTab(page, 'Produce');
     await control(page, 'Free play').focus();
     const reached = [];
     for (let i = 0; i < 90; i++) {
@@ -179,6 +180,7 @@ test('on a phone the tabs show one panel at a time, and produce sends', async ()
     await page.getByRole('tab', { name: 'Produce' }).tap();
     assert.ok(await page.locator('[name=key]').isVisible());
     await control(page, 'Send').tap();
+    await openTab(page, 'Events');
     await playUntilLogged(page, /because every in-sync replica has it/);
   });
 });

@@ -27,6 +27,7 @@ test('beside the board it is whole and stays in its place at every moment of a s
   await page.goto(`${site.address}?story=unclean_election_loses_committed_records`);
   await shown(page);
   await page.getByRole('button', { name: 'Details', exact: true }).click();
+  await page.getByRole('tab', { name: 'Why' }).click();
   const slider = page.getByLabel('Place in the run');
   const tops = new Set();
   let [moments, before] = [0, -1];

@@ -23,27 +23,27 @@ function withForm(work) {
   return withPage(site, desktop, async (page) => {
     await engineThere(page);
     await openTool(page, 'Produce');
-    await page.getByText('Partition, headers, several at a rate').click();
+    await page.getByText('Many records, headers').click();
     await work(page);
   });
 }
 
 test('the form aims at a topic and partition of the run on screen', () =>
   withForm(async (page) => {
-    await field(page, 'partition').selectOption('1');
+    await control(form(page).locator('.partition'), '1').click();
     await runText(page, storyWith('topic orders.placed partitions=1'));
     await send(page);
     assert.match(await of(page, 'text'), /\nproduce orders\.placed key=\S+ value=\S+ acks=all/);
 
     await runText(page, storyWith('topic invoices\ntopic orders'));
     await page.getByRole('heading', { name: 'Produce to invoices' }).waitFor();
-    assert.equal(await field(page, 'topic').inputValue(), 'invoices');
+    assert.equal(await form(page).locator('select').inputValue(), 'invoices');
     await send(page);
     assert.match(await of(page, 'text'), /\nproduce invoices /);
 
     await page.locator('.branches summary').click();
     await page
-      .getByRole('button', { name: /^Go to “as told”/ })
+      .getByRole('button', { name: /^Go to “original”/ })
       .first()
       .click();
     await page.getByRole('heading', { name: 'Produce to orders.placed' }).waitFor();
@@ -72,7 +72,7 @@ test('keys count on with their leading zeros', () =>
     await field(page, 'count').fill('3');
     await send(page);
     assert.equal(await field(page, 'key').inputValue(), 'order-011');
-    await playUntilLogged(page, /was told offset/);
+    await playUntilLogged(page, /woriginal offset/);
     await openTool(page, 'Ledger');
     for (const key of ['order-008', 'order-009', 'order-010'])
       await page.locator('.ledger').getByRole('button', { name: key }).waitFor();

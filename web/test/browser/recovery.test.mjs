@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playUntil } from './clock.mjs';
-import { broker, control, crashBroker, desktop, openDetails, openTool, slider } from './controls.mjs';
+import { broker, control, crashBroker, desktop, openDetails, openTool, sendFromForm, slider } from './controls.mjs';
 import { engineThere, of, openPage, openSite, shown } from './site.mjs';
 
 let site;
@@ -71,8 +71,7 @@ test('a panic of the engine: three elements are built again, each with its acts 
   await page.evaluate(() => {
     globalThis.armed = true;
   });
-  await broken.locator('[name=key]').fill('ord-7');
-  await control(broken, 'Send').click();
+  await sendFromForm(broken, 'ord-7');
   await playUntil(page, broken.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/));
   await broken.getByText(/^Your run was rebuilt up to step [\d,]+, with what you did before\.$/).waitFor();
   assert.match(await broken.evaluate((element) => element.text), /key=ord-7/);
@@ -108,8 +107,7 @@ test('a panic at a line: the run is as it was before it, and a link to copy has 
   await page.evaluate(() => {
     globalThis.armed = true;
   });
-  await page.locator('[name=key]').fill('ord-8');
-  await control(page, 'Send').click();
+  await sendFromForm(page, 'ord-8');
   await page.getByText(/^The engine stopped on a mistake of ours at step [\d,]+\.$/).waitFor();
   assert.equal(await of(page, 'text'), before);
   await page.getByRole('button', { name: 'Copy link' }).click();

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
-import { broker, control, desktop, entry, menu, phone, withDetails } from './controls.mjs';
+import { broker, control, desktop, entry, menu, openTab, phone, unfold, withDetails } from './controls.mjs';
 import { of, openSite, withPage } from './site.mjs';
 
 let site;
@@ -15,6 +15,7 @@ after(() => site.close());
 test('several brokers are chosen one by one, and one line acts on all of them', async () => {
   await withDetails(site, desktop, async (page) => {
     await broker(page, 1).click();
+    await unfold(page);
     await entry(page, /^Select others as well/).click();
     await broker(page, 3).click();
     await page.locator('.selection').getByText('Broker 1 and broker 3').waitFor();
@@ -27,7 +28,7 @@ test('several brokers are chosen one by one, and one line acts on all of them', 
     await control(page, 'Act on all of them').click();
     await entry(page, /^Start/).click();
     assert.match(await of(page, 'text'), /\nstart b1 b3\n/);
-    await page.locator('.selection').getByRole('button', { name: 'Give up the selection' }).click();
+    await page.locator('.selection').getByRole('button', { name: 'Clear selection' }).click();
     await page.locator('.selection').waitFor({ state: 'detached' });
   });
 });
@@ -54,6 +55,7 @@ test('by keyboard alone two brokers are chosen and stopped', async () => {
   await withDetails(site, desktop, async (page) => {
     await broker(page, 1).focus();
     await page.keyboard.press('Enter');
+    await unfold(page);
     await entry(page, /^Select others as well/).press('Enter');
     await broker(page, 1).focus();
     await page.keyboard.press('ArrowDown');
@@ -68,6 +70,7 @@ test('by keyboard alone two brokers are chosen and stopped', async () => {
 test('by touch two brokers are chosen and slowed', async () => {
   await withPage(site, phone, async (page) => {
     await broker(page, 1).tap();
+    await unfold(page);
     await entry(page, /^Select others as well/).tap();
     const second = broker(page, 2);
     await second.evaluate((element) => element.scrollIntoView({ block: 'center' }));
@@ -76,7 +79,7 @@ test('by touch two brokers are chosen and slowed', async () => {
     await act.evaluate((element) => element.scrollIntoView({ block: 'center' }));
     await act.tap();
     await entry(page, /^Slow its disk/).tap();
-    await menu(page).getByRole('textbox', { name: /^by/ }).fill('20ms');
+    await menu(page).getByRole('textbox', { name: 'Extra latency' }).fill('20ms');
     await page.keyboard.press('Enter');
     await menu(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /\nslow-disk b1 b2 by=20ms\n/);
@@ -85,7 +88,8 @@ test('by touch two brokers are chosen and slowed', async () => {
 
 test('the form says where the key leads, and sends many with headers at a rate', async () => {
   await withDetails(site, desktop, async (page) => {
-    await page.getByText('Partition, headers, several at a rate').click();
+    await openTab(page, 'Produce');
+    await page.getByText('Many records, headers').click();
     // Kafka's own vectors: murmur2 of 21 is -973932308, of abc 479470107; the sign goes, the rest is taken modulo 2.
     for (const [key, partition] of [
       ['21', 0],
@@ -95,7 +99,7 @@ test('the form says where the key leads, and sends many with headers at a rate',
       await page.locator('.produce').getByText(`Partition ${partition} by the key's murmur2 hash.`).waitFor();
     }
     await page.getByRole('textbox', { name: 'Key' }).fill('ord-7');
-    await page.getByRole('textbox', { name: 'How many' }).fill('3');
+    await page.getByRole('textbox', { name: 'Number of records' }).fill('3');
     await page.getByRole('textbox', { name: 'Per second' }).fill('100');
     await page.getByRole('textbox', { name: 'Headers' }).fill('source:test');
     await page.keyboard.press('Enter');
@@ -106,14 +110,14 @@ test('the form says where the key leads, and sends many with headers at a rate',
     await page
       .getByRole('heading', { name: 'Your 3 records go to orders.placed with acks=all, one every 10 ms.' })
       .waitFor();
-    await page.getByRole('textbox', { name: 'How many' }).fill('many');
+    await page.getByRole('textbox', { name: 'Number of records' }).fill('many');
     await page.keyboard.press('Enter');
     await page
       .locator('.produce')
       .getByRole('alert')
       .getByText(/cannot read many/)
       .waitFor();
-    assert.equal(await page.getByRole('textbox', { name: 'How many' }).inputValue(), 'many');
+    assert.equal(await page.getByRole('textbox', { name: 'Number of records' }).inputValue(), 'many');
   });
 });
 

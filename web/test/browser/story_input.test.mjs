@@ -72,7 +72,7 @@ test('pasted or opened as a file, in any common form and encoding, it is the sam
     for (const [name, buffer] of Object.entries(files)) {
       await openTool(page, 'Story text');
       await page.locator('.edit input[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer });
-      await page.getByText(`${name} is here as text.`).waitFor();
+      await page.getByText(`${name} is loaded,`).waitFor();
       await control(page, 'Run it').click();
       assert.equal(await digestAtTheEnd(page), clean, name);
     }

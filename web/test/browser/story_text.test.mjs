@@ -27,16 +27,17 @@ test('by keyboard alone the text is changed, its mistake found and mended, and r
     await page.keyboard.insertText(
       '# Mine.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b9\nproduce t k1 acks=1\nrun 20ms\n',
     );
-    await state(page, 'One mistake');
+    await state(page, '1 error');
     await page.keyboard.press('Control+Enter');
     assert.equal(await text(page).evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd)), 'b9');
+    assert.deepEqual(await dialog(page).locator('.is-error').allTextContents(), ['b9']);
     await page.keyboard.type('b');
     assert.deepEqual(await dialog(page).locator('.editor-proposals li').allTextContents(), ['b1', 'b2', 'b3']);
     await page.keyboard.press('Control+Space');
     await page.keyboard.press('Tab');
     await page.keyboard.press('Enter');
     assert.match(await text(page).inputValue(), /\ncrash b2 \n/);
-    await state(page, /Nothing wrong/);
+    await state(page, /No syntax errors/);
     await page.keyboard.press('Control+Enter');
     await dialog(page).waitFor({ state: 'hidden' });
     assert.match(await of(page, 'text'), /^# Mine\.\ncluster brokers=3\ntopic t assignment=1,2,3\nbegin\ncrash b2 \n/);
@@ -51,13 +52,13 @@ test('a mistake that only running finds is shown at its place, and what was type
     const wrong = 'cluster brokers=2\ntopic t assignment=1\nbegin\nexpect t-0 leader=2\n';
     await text(page).fill(wrong);
     await button(page, 'Run it').click();
-    await state(page, 'This came up while it was run:');
+    await state(page, 'The run failed:');
     await dialog(page).getByRole('button', { name: 'line 4, column 1' }).click();
     assert.equal(await text(page).evaluate((area) => area.selectionStart), wrong.indexOf('expect'));
     await page.keyboard.press('Escape');
     await openTool(page, 'Story text');
     assert.equal(await text(page).inputValue(), wrong);
-    await button(page, 'Back to the run you see').click();
+    await button(page, 'Discard changes').click();
     assert.match(await text(page).inputValue(), /^# Three records in one batch/);
   });
 });
@@ -68,9 +69,9 @@ test('a file is opened, by choosing it and by dropping it; one that is too large
     const file = (name, content) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
     const input = dialog(page).locator('input[type=file]');
     await input.setInputFiles(file('mine.story', 'cluster brokers=2\n'));
-    await state(page, 'mine.story is here as text. It is not run yet.');
+    await state(page, 'mine.story is loaded, and has not been run yet.');
     await input.setInputFiles(file('large.story', 'x'.repeat(4_194_305)));
-    await state(page, /large\.story has 4,194,305 bytes; a file of up to 4,194,304 bytes is read/);
+    await state(page, /large\.story has 4,194,305 bytes; the limit is 4,194,304/);
     assert.equal(await text(page).inputValue(), 'cluster brokers=2\n');
     const dropped = await page.evaluateHandle(() => {
       const transfer = new DataTransfer();

@@ -99,11 +99,11 @@ test('outcomes, acts and bands are marks that lead to their places', async () =>
       await mark(name).click({ force: true });
       return seconds(page);
     };
-    const told = await go(/^A producer was told that 1 record is stored, 0\.\d+ s\.$/);
+    const told = await go(/^A producer woriginal that 1 record is stored, 0\.\d+ s\.$/);
     assert.ok(told > 0 && told < 0.2, String(told));
     await page
       .locator('.log')
-      .getByText(/was told offset 0/)
+      .getByText(/woriginal offset 0/)
       .waitFor();
     const refused = await go(/^A broker refused records/);
     assert.ok(refused > 40, String(refused));
@@ -114,7 +114,7 @@ test('outcomes, acts and bands are marks that lead to their places', async () =>
       .waitFor();
     const failed = await go(/^A call failed for good, 1 record/);
     assert.ok(failed >= refused);
-    const act = await go(/^The story did: crash b2/);
+    const act = await go(/^Story command at .*: crash b2/);
     assert.ok(act < refused && act > told);
     // A band is clicked like the place under the pointer, and by keyboard leads to where it begins.
     const band = page.getByRole('button', { name: /^ISR 1, from/ });
@@ -136,9 +136,9 @@ test('a finding is a flag, and what is done by hand a pin, with the place where 
     await crashBroker(page, 2);
     await control(page, 'Pause').click();
     await slider(page).press('End');
-    await page.getByRole('button', { name: /^You did: crash b2, 0\.000 s\.$/ }).click({ force: true });
+    await page.getByRole('button', { name: /^Your command at 0\.000 s: crash b2$/ }).click({ force: true });
     assert.equal(await seconds(page), 0);
-    await page.getByRole('button', { name: 'Here “as told” parts, 0.000 s.' }).waitFor({ state: 'attached' });
+    await page.getByRole('button', { name: 'Here “original” parts, 0.000 s.' }).waitFor({ state: 'attached' });
   });
 });
 
@@ -196,11 +196,11 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
       .waitFor();
     await tabTo(/^A producer sent 3 records/);
     await page.keyboard.press('ArrowRight');
-    assert.match(await focused(), /^A producer was told that 3 records are stored/);
+    assert.match(await focused(), /^A producer woriginal that 3 records are stored/);
     await page.keyboard.press(' ');
     await page
       .locator('.log')
-      .getByText(/was told offsets 42–44/)
+      .getByText(/woriginal offsets 42–44/)
       .waitFor();
     // Time keys work from a mark as well.
     const told = await of(page, 'position');
@@ -225,7 +225,7 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
     await page.keyboard.press('\\');
     assert.equal(await seconds(page), time);
     assert.notEqual(await of(page, 'text'), crashed);
-    await page.locator('.branches summary').getByText('as told').waitFor();
+    await page.locator('.branches summary').getByText('original').waitFor();
     await page.keyboard.press('\\');
     assert.equal(await of(page, 'text'), crashed);
     assert.equal(await seconds(page), time);
@@ -240,7 +240,7 @@ test('a run that was left is there again when another story was opened in betwee
     await element.evaluate((element) => element.setAttribute('story', 'replication_factor_one'));
     await page.waitForFunction((text) => document.querySelector('highwater-playground').text !== text, crashed);
     await element.evaluate((element) => element.setAttribute('story', 'the_life_of_a_batch'));
-    await page.locator('.branches summary').getByText('as told').click();
+    await page.locator('.branches summary').getByText('original').click();
     await page.getByRole('button', { name: /^Go to “crash b3/ }).click();
     assert.ok((await of(page, 'text')).startsWith(crashed.split('\nrun to')[0]));
   });

@@ -21,12 +21,7 @@ async function goTo(page, words) {
   const lines = page.locator('.happened');
   await slider(page).press('End');
   for (let i = 0; i < 80; i++) {
-    if ((await lines.textContent()).match(words)) {
-      // Older lines are folded.
-      const folded = lines.locator('.earlier:not([open]) summary');
-      if ((await folded.count()) > 0) await folded.click();
-      return;
-    }
+    if ((await lines.textContent()).match(words)) return;
     await slider(page).press('Shift+ArrowLeft');
   }
   assert.fail(`no line says ${words}`);
@@ -107,7 +102,7 @@ test('a term opens its meaning by key, and is read with its line', async () => {
   });
 });
 
-test('beside the board a long answer stands first, folded between where it begins and what it comes down to', async () => {
+test('beside the stage a long answer is shown from its top, folded between where it begins and what it comes down to', async () => {
   const story =
     '<body style="margin:0"><highwater-playground style="height:800px" at="real" story="isolated_leader_is_a_zombie_until_it_learns"></highwater-playground></body>';
   const { page, problems } = await openEmbed(site, story, desktop);
@@ -129,7 +124,7 @@ test('beside the board a long answer stands first, folded between where it begin
   );
   assert.deepEqual(scrollers, []);
   const [side, answer] = await Promise.all([page.locator('.side').boundingBox(), why.boundingBox()]);
-  assert.ok(answer.y - side.y < 20, 'it is seen from its beginning');
+  assert.ok(answer.y - side.y < 70, 'it is seen from its beginning');
   await why
     .getByText(/^\d+ steps between$/)
     .nth(1)

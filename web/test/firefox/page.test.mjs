@@ -88,6 +88,7 @@ test('the main path of the page', async () => {
   await until(async () => (await of('position')) === position, 'one step back');
   assert.equal(await of('digest'), digest);
 
+  await firefox.click(within('[role=tab][data-name=Produce]'));
   await firefox.press(within('[name=key]'), 'x');
   await firefox.click(button('Send'));
   await until(

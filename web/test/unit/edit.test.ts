@@ -83,7 +83,7 @@ describe('another value', () => {
   });
 
   it('has bounds where Kafka has some', () => {
-    expect(boundsOf(minIsr)).toBe('from 1');
+    expect(boundsOf(minIsr)).toBe('at least 1');
     expect(boundsOf(setting('controller', 'x', '1', { least: '0', most: '1' }))).toBe('0 to 1');
     expect(boundsOf(rack)).toBe('');
   });

@@ -69,7 +69,7 @@ describe('a row of the ledger', () => {
   it('keeps disk, page cache and brokers that are down apart', () => {
     const copies = [copy(1, 1, { flushed: true }), copy(2, 1, { leads: true }), copy(3, 1, { process: 'down' })];
     expect(copies.map(copyTitle)).toEqual([
-      'broker 1: forced to disk',
+      'broker 1: flushed to disk',
       'broker 2: in the page cache',
       'broker 3: in the page cache, process down',
     ]);
@@ -84,9 +84,7 @@ describe('a row of the ledger', () => {
   it('names an error, and says with acks=0 that nobody told the producer anything', () => {
     const failed = { kind: 'failed', error: 'NETWORK_EXCEPTION', at: 0, after: 6_724 } as const;
     expect(toldWord({ ...onOneBroker, told: failed })).toBe('NETWORK_EXCEPTION, after 6.7 ms');
-    expect(toldWord({ ...onOneBroker, told: { kind: 'unasked', at: 625_000, after: 5_000 } })).toBe(
-      'nothing, by anyone',
-    );
+    expect(toldWord({ ...onOneBroker, told: { kind: 'unasked', at: 625_000, after: 5_000 } })).toBe('nothing (acks=0)');
   });
 
   it('says that a record is there twice', () => {

@@ -3,7 +3,7 @@ import type { ArgListing, Board, CommandListing, ProcessState } from '../../src/
 import { enteredKey, isPlain, lineOf, menuOf, type Offer, own } from '../../src/model/menu';
 import { numbersOf, topicsOf } from '../../src/model/partition_name';
 import { type Target, targetOf } from '../../src/model/target';
-import { mistake } from '../../src/text/menu';
+import { asSentence } from '../../src/text/menu';
 import { produced, start } from '../fixtures/boards';
 
 const arg = (
@@ -43,7 +43,13 @@ const command = (
 const server = arg('process', 'server', true, [], true);
 const broker = arg('broker', 'broker', true, [], true);
 const commands = [
-  command('topic', ['cluster'], [arg('name', 'text', true)], [], ['min.insync.replicas']),
+  command(
+    'topic',
+    ['cluster'],
+    [arg('name', 'text', true)],
+    ['assignment', 'partitions', 'replication-factor'].map((name) => arg(name, 'text', false)),
+    ['min.insync.replicas'],
+  ),
   command(
     'produce',
     ['partition', 'producer'],
@@ -68,7 +74,7 @@ const commands = [
 const partitions = start.partitions.map(({ name }) => name);
 
 function offers(target: Target, board: Board = start, entered = {}): Offer[] {
-  return menuOf({ board, partitions }, commands, target, entered).sections.flatMap(({ offers }) => offers);
+  return menuOf({ board, partitions, acts: [] }, commands, target, entered).sections.flatMap(({ offers }) => offers);
 }
 
 function offer(name: string, target: Target, choice = ''): Offer {
@@ -110,7 +116,7 @@ describe('a menu', () => {
   it('offers partitions and topics that are not in sight on the board as well', () => {
     const partitions = ['orders.placed-0', 'orders.placed-1', 'a-b-0', 'a-b-63'];
     const consumer: Target = { kind: 'consumer', node: start.consumers[0]?.node ?? '' };
-    const offered = menuOf({ board: start, partitions }, commands, consumer, {}).sections[0]?.offers ?? [];
+    const offered = menuOf({ board: start, partitions, acts: [] }, commands, consumer, {}).sections[0]?.offers ?? [];
     const commit = offered.find(({ command }) => command.name === 'commit');
     expect(commit?.fields.map(({ name, choices }) => [name, choices])).toEqual([['partition', partitions]]);
     expect(topicsOf(partitions)).toEqual(['orders.placed', 'a-b']);
@@ -118,7 +124,7 @@ describe('a menu', () => {
   });
 
   it('leads to the connections with every other process', () => {
-    const { connections } = menuOf({ board: start, partitions }, commands, b1, {});
+    const { connections } = menuOf({ board: start, partitions, acts: [] }, commands, b1, {});
     expect(connections.map(({ to }) => to)).toEqual(expect.arrayContaining(['b2', 'b3', 'c1', 'order-service', null]));
     expect(connections.some(({ to }) => to === 'b1')).toBe(false);
   });
@@ -149,7 +155,7 @@ describe('a line', () => {
   it('says the subject by itself', () => {
     expect(lineOf(offer('crash', b1), {})).toBe('crash b1');
     const producer: Target = { kind: 'producer', node: 'order-service' };
-    expect(lineOf(offer('produce', producer), {})).toBe('produce orders.placed from=order-service');
+    expect(lineOf(offer('produce', producer), {})).toBe('produce orders.placed key="k{n}" from=order-service');
   });
 
   it('holds what was entered, within quotes where it must be, and once', () => {
@@ -174,13 +180,14 @@ describe('a line', () => {
     expect(cut && lineOf(cut, {})).toBe('cut b1');
   });
 
-  it('changes one setting, or none where none is needed; an empty value deletes it', () => {
-    const config = offer('config topic', p0);
-    const value = { [enteredKey(config.key, own.value)]: '2' };
-    expect(lineOf(config, value)).toBe('config topic orders.placed min.insync.replicas=2');
-    expect(lineOf(config, {})).toBe('config topic orders.placed min.insync.replicas=""');
+  it('has defaults, which give way to an assignment, and only the settings that were chosen', () => {
     const topic = offer('topic', { kind: 'cluster' });
-    expect(lineOf(topic, { [enteredKey(topic.key, 'name')]: 't' })).toBe('topic t');
+    expect(lineOf(topic, {})).toBe('topic topic-1 partitions=1 replication-factor=3');
+    const entered = {
+      [enteredKey(topic.key, 'assignment')]: '1,2',
+      [enteredKey(topic.key, 'min.insync.replicas')]: '2',
+    };
+    expect(lineOf(topic, entered)).toBe('topic topic-1 assignment=1,2 min.insync.replicas=2');
   });
 });
 
@@ -197,7 +204,7 @@ it('what can be done to a message or a waiting request is done to its connection
 });
 
 it('an error beside a form is a sentence', () => {
-  expect(mistake({ reason: 'unknown broker b9; this cluster has b1, b2, b3' })).toBe(
+  expect(asSentence('unknown broker b9; this cluster has b1, b2, b3')).toBe(
     'Unknown broker b9; this cluster has b1, b2, b3.',
   );
 });

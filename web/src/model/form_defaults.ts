@@ -1,0 +1,62 @@
+// The fields that an action's form shows first, with their common values. All other optional fields are folded.
+
+import type { Known } from './menu';
+import { numbersOf, topicsOf } from './partition_name';
+import { freeClientName, freeName } from './recipes';
+
+/** The value to begin with, then the values to offer as buttons. */
+type Defaults = readonly [initial: string | number, ...presets: (string | number)[]];
+
+/** A default does not apply once one of these other fields is filled in. */
+export const replacedBy: Readonly<Record<string, readonly string[]>> = {
+  partitions: ['assignment'],
+  'replication-factor': ['assignment'],
+  to: ['shift-by', 'by-duration'],
+};
+
+/** By field name. `subject` is the partition, topic or process whose menu has the command. */
+export function formDefaults(known: Known, command: string, subject: string): Readonly<Record<string, Defaults>> {
+  const { board, partitions } = known;
+  const partition = board.partitions.find(({ name }) => name === subject);
+  const copies = [1, 2, 3, 4, 5].slice(0, board.brokers.length);
+  switch (command) {
+    case 'slow':
+    case 'slow-disk':
+      return { by: ['200ms', '0ms', '20ms', '200ms', '2s'] };
+    case 'topic':
+      return {
+        name: [freeName('topic', topicsOf(partitions))],
+        partitions: [1, 1, 2, 3, 6],
+        'replication-factor': [Math.min(3, copies.length), ...copies],
+        'min.insync.replicas': ['', ...copies.slice(0, 3)],
+      };
+    case 'create-partitions': {
+      const count = numbersOf(partitions, subject).length;
+      return { count: [count + 1, count + 1, count + 2, 2 * count + 2] };
+    }
+    case 'producer':
+    case 'console-producer':
+      return { name: [freeClientName(known, command)], acks: [''] };
+    case 'consumer':
+      return { name: [freeClientName(known, command)], 'group.id': [''], 'isolation.level': [''] };
+    case 'produce':
+      return { key: ['k{n}'], count: [1, 1, 10, 100], acks: [''] };
+    case 'rate':
+      return { 'per-second': [10, 0, 1, 10, 100] };
+    case 'consume':
+      return { from: ['', 'earliest', 'latest', 'saved'] };
+    case 'commit':
+      return { partition: [board.consumers.find(({ node }) => node === subject)?.partitions[0]?.partition ?? ''] };
+    case 'reassign':
+      return { replicas: [partition?.assigned.join(',') ?? ''] };
+    case 'retention':
+      return { below: [Math.max(0, ...(partition?.replicas.map(({ highWatermark }) => highWatermark ?? 0) ?? []))] };
+    case 'hold-replica':
+    case 'release-replica':
+      return { broker: [`b${partition?.assigned.find((id) => id !== partition.leader) ?? partition?.leader}`] };
+    case 'groups reset-offsets':
+      return { to: ['earliest', 'earliest', 'latest'] };
+    default:
+      return {};
+  }
+}

@@ -1,0 +1,96 @@
+// The small controls that all panels are made of.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import type { Place } from '../model/intent';
+import { icon } from './icon';
+
+export type Options<Value extends string> = readonly (readonly [value: Value, label: string])[];
+
+export const asOptions = <Value extends string>(values: readonly Value[]): Options<Value> =>
+  values.map((value) => [value, value]);
+
+export const inputValue = (event: Event): string => (event.target as HTMLInputElement | HTMLSelectElement).value;
+
+/** Where the control that handles the event is on screen. */
+export function placeOf(event: Event): Place {
+  const { left, top, right, bottom } = (event.currentTarget as Element).getBoundingClientRect();
+  return { left, top, right, bottom };
+}
+
+/** The Tools button of the playground that contains `node`. Panels opened from it give the focus back to it. */
+export function toolsButtonOf(node: EventTarget | null): HTMLElement | null {
+  return ((node as Node).getRootNode() as ShadowRoot).querySelector('.tools-button');
+}
+
+export function button(label: unknown, click: (event: Event) => void, title?: string): TemplateResult {
+  return html`<button type="button" class="quiet-button" title=${title ?? nothing} @click=${click}>${label}</button>`;
+}
+
+export function closeButton(label: string, close: (event: Event) => void): TemplateResult {
+  return html`<button type="button" class="plain icon-button" aria-label=${label} title=${label} @click=${close}>${icon('close')}</button>`;
+}
+
+/** A row of buttons, of which those in `chosen` are pressed. */
+export function choices<Value extends string>(
+  label: string,
+  options: Options<Value>,
+  chosen: readonly string[],
+  choose: (value: Value) => void,
+): TemplateResult {
+  return html`<div class="choices" role="group" aria-label=${label}>${options.map(
+    ([value, name]) =>
+      html`<button type="button" aria-pressed=${chosen.includes(value)} @click=${() => choose(value)}>${name}</button>`,
+  )}</div>`;
+}
+
+export function select<Value extends string>(
+  label: string,
+  options: Options<Value>,
+  chosen: string,
+  choose: (value: Value) => void,
+): TemplateResult {
+  return html`<select class="input" aria-label=${label} @change=${(event: Event) => choose(inputValue(event) as Value)}>
+    ${options.map(([value, name]) => html`<option value=${value} .selected=${value === chosen}>${name}</option>`)}
+  </select>`;
+}
+
+/** Content that is hidden until its summary is clicked. */
+export function fold(summary: string, content: unknown): TemplateResult {
+  return html`<details class="folded"><summary>${summary}</summary><div>${content}</div></details>`;
+}
+
+/** Tabs that the arrow keys move between. */
+export function tabList<Tab extends string>(
+  label: string,
+  tabs: Options<Tab>,
+  chosen: Tab,
+  turn: (tab: Tab) => void,
+): TemplateResult {
+  const key = (event: KeyboardEvent) => {
+    const index =
+      tabs.findIndex(([tab]) => tab === chosen) + ({ ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? Number.NaN);
+    const next = (event.currentTarget as HTMLElement).children[index] as HTMLElement | undefined;
+    if (next === undefined) return;
+    event.preventDefault();
+    next.click();
+    next.focus();
+  };
+  return html`<div class="tabs" role="tablist" aria-label=${label} @keydown=${key}>${tabs.map(
+    ([
+      tab,
+      name,
+    ]) => html`<button type="button" role="tab" aria-selected=${tab === chosen} tabindex=${tab === chosen ? 0 : -1}
+      data-name=${name} @click=${() => turn(tab)}>${name}</button>`,
+  )}</div>`;
+}
+
+/** Puts an open popover or dialog below its anchor, or else above it, or else beside it. */
+export function placeNear(element: HTMLElement, anchor: Place): void {
+  const { width, height } = element.getBoundingClientRect();
+  const fitting = [anchor.bottom + 4, anchor.top - 4 - height].find(
+    (top) => top >= 8 && top + height <= innerHeight - 8,
+  );
+  const left = fitting === undefined ? anchor.right + 8 : anchor.left;
+  element.style.setProperty('--left', `${Math.max(8, Math.min(left, innerWidth - width - 8))}px`);
+  element.style.setProperty('--top', `${fitting ?? Math.max(8, innerHeight - height - 8)}px`);
+}

@@ -1,0 +1,32 @@
+// A value that is chosen by a button or typed, in the action forms and the settings.
+
+import { live } from 'lit/directives/live.js';
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { menuWords } from '../text/menu';
+import { asOptions, choices, inputValue, select } from './controls';
+
+export interface ValueField {
+  label: string;
+  /** All valid values, if they are a fixed set. */
+  choices: readonly string[];
+  /** Common values of a field that takes others too. */
+  presets: readonly string[];
+  /** What applies while the field is empty. */
+  fallback: string;
+}
+
+/** With more choices than this, a field is a drop-down list. */
+const MOST_BUTTONS = 4;
+
+export function valueField(field: ValueField, value: string, enter: (value: string) => void): TemplateResult {
+  const { label, presets, fallback } = field;
+  const chosen = value || fallback;
+  if (field.choices.length > MOST_BUTTONS)
+    return select(label, asOptions([...new Set([chosen, ...field.choices])]), chosen, enter);
+  if (field.choices.length > 0) return choices(label, asOptions(field.choices), [chosen], enter);
+  return html`<div class="value-field">
+    ${presets.length === 0 ? nothing : choices(menuWords.presets, asOptions(presets), [chosen], enter)}
+    <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false" autocapitalize="off"
+      enterkeyhint="done" @input=${(event: Event) => enter(inputValue(event))} />
+  </div>`;
+}
