@@ -4,7 +4,6 @@ import { repeat } from 'lit/directives/repeat.js';
 import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Broker, Choices, NewTopic, Overview } from '../engine/plan';
 import { clusterWords } from '../text/cluster';
-import { recipeWords } from '../text/recipe_words';
 import { button, errorNote } from './controls';
 import type { Inquiry, Result } from './inquiry';
 
@@ -55,7 +54,7 @@ function controllerChoice(inquiry: Inquiry, { controllers: chosen }: Choices): T
   return html`<label class="row choice"><strong>${clusterWords.controllers}</strong>
     <select @change=${choose}>${quorums.map(
       (one) =>
-        html`<option .selected=${one?.count === chosen?.count && one?.combined === chosen?.combined}>${one === null ? words.asPasted : recipeWords.controllers(one.count, one.combined)}</option>`,
+        html`<option .selected=${one?.count === chosen?.count && one?.combined === chosen?.combined}>${one === null ? words.asPasted : words.quorumSize(one.count, one.combined)}</option>`,
     )}</select></label>`;
 }
 

@@ -51,7 +51,7 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
       }
       ${input('key')}${input('value')}
       <div class="field acks"><span aria-hidden="true">${words.acks}</span>
-        ${choices(words.acks, asOptions(['0', '1', 'all']), [draft.acks], (acks) => change({ acks }))}
+        ${choices(words.acks, asOptions<Draft['acks']>(['0', '1', 'all']), [draft.acks], (acks) => change({ acks }))}
         <p class="quiet hint">${words.acksHint[draft.acks]}</p></div>
       ${numbers.length > 1 ? partition : nothing}
       ${numbers.length > 1 && draft.partition === 'auto' ? html`<p class="quiet hint">${words.aim(draft.key, shown?.aim ?? null)}</p>` : nothing}

@@ -81,7 +81,7 @@ export class Terminal {
   }
 
   annotate(output: string): OutputSpan[] {
-    return this.#call((shell) => shell.annotate(output)) ?? [{ text: output, meaning: null, values: [] }];
+    return this.#call((shell) => shell.annotate(output)) ?? [{ text: output, meaning: null }];
   }
 
   /** Runs what was typed or pasted. */

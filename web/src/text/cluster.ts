@@ -3,6 +3,8 @@
 import type { Fault, NoteKind, Role } from '../engine/plan';
 import { frameWords } from './frame';
 
+import { plural } from './quantity';
+
 export const clusterWords = {
   name: frameWords.yourCluster,
   invitation: 'Bring your cluster, and ask what would happen.',
@@ -96,6 +98,8 @@ export const clusterWords = {
     remove: (what: string) => `Remove ${what}`,
     of: (field: string, what: string) => `${field} of ${what}`,
     idTaken: 'Another broker has this id.',
+    quorumSize: (count: number, combined: boolean) =>
+      `${plural(count, 'controller')}${combined ? ' inside the brokers' : ''}`,
     asPasted: 'as pasted, or one that never fails',
     done: 'Done',
   },

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { LedgerCopy, LedgerRow } from '../../src/engine/view';
 import { recordOf } from '../../src/model/ledger';
-import { copyTitle, fateWord, placeOf, recordName, toldWord, whole } from '../../src/text/ledger';
+import { copyTitle, fateWord, placeOf, recordName, toldWord } from '../../src/text/ledger';
+import { thousands } from '../../src/text/trouble';
 
 const copy = (broker: number, offset: number | null, more: Partial<LedgerCopy> = {}): LedgerCopy => ({
   broker,
@@ -99,5 +100,5 @@ describe('a row of the ledger', () => {
 });
 
 it('byte counts are grouped', () => {
-  expect([whole(0), whole(999), whole(1_000), whole(1_234_567)]).toEqual(['0', '999', '1,000', '1,234,567']);
+  expect([0, 999, 1_000, 1_234_567].map(thousands)).toEqual(['0', '999', '1,000', '1,234,567']);
 });
