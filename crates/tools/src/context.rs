@@ -91,8 +91,8 @@ pub enum Effect {
     Query(Option<Tool>),
     /// It changes the cluster. One story line may do the same.
     Change(Option<String>),
-    /// It starts a client with this story line, and closes it again.
-    Client(String),
+    /// It starts a client with this story line, and closes it again. It creates `topic` if that does not exist.
+    Client { start: String, topic: Option<String> },
 }
 
 /// Where a command runs.

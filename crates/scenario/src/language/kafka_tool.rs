@@ -55,9 +55,15 @@ fn build(tool: CommandLine, text: &str, at: (u32, u32), declared: &mut Declared)
         Effect::Change(None) => {
             (Group::Administration, Lab::Refuses("no single story command does the same"), Command::KafkaTool)
         }
-        Effect::Client(start) => {
+        Effect::Client { start, topic } => {
             let lab = Lab::Refuses("the lab's clients are small ones of its own, not Kafka's console");
-            (Group::Clients, lab, parse(&start)?.command)
+            let command = parse(&start)?.command;
+            if let Some((topic, cluster)) = topic.zip(declared.cluster.as_ref())
+                && (declared.deleted_topics.remove(&topic) || !declared.topics.contains_key(&topic))
+            {
+                declared.topics.insert(topic, cluster.num_partitions);
+            }
+            (Group::Clients, lab, command)
         }
     };
     Ok(Line { at, text: text.into(), group, lab, command, tool: Some(Arc::new(tool)) })

@@ -62,6 +62,14 @@ fn later_lines_can_name_what_a_tool_has_made_and_the_brokers_know_of_it() {
     );
 }
 
+/// Kafka's default is auto.create.topics.enable=true, with num.partitions=1.
+#[test]
+fn later_lines_can_name_a_topic_that_the_console_consumer_has_created() {
+    let lines = "kafka-console-consumer --topic fresh --timeout-ms 100\nproduce fresh k\nsettle\nexpect fresh-0 hw=1\n";
+    run(&story(&format!("{lines}delete-topic fresh\nrun 1s\n{lines}"))).unwrap();
+    assert_eq!(Story::mistakes(&format!("{STORY}\n{lines}consume fresh-1")).len(), 1);
+}
+
 #[test]
 fn a_change_that_fails_during_set_up_fails_the_story() {
     let error =

@@ -194,7 +194,7 @@ impl Consumer {
         options.integer("partition")?;
         let name = context.free_name("console-consumer");
         let line = format!("consumer {name}{}", settings.story_words());
-        context.announce(Effect::Client(line.clone()))?;
+        context.announce(Effect::Client { start: line.clone(), topic: options.get("topic").map(String::from) })?;
         let partitions = partitions_to_read(&filter, options, context)?;
         let has_group = settings.get("group.id").is_some();
         let commits = has_group && settings.is_true("enable.auto.commit", true);
