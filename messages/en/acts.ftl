@@ -10,64 +10,64 @@ narration-other-text = From here on it goes its own way.
 
 ## Processes. $nodes is a list of their names.
 
-narration-crash = You crashed { AND($nodes) }.
+narration-crash = You crashed { NODE($nodes) }.
 narration-crash-text = { COUNT($nodes) ->
     [1] Nobody is told. The controller fences a broker when its session ends,
    *[other] Nobody is told. The controller fences each broker when its session ends,
 } broker.session.timeout.ms after the last heartbeat.
-narration-stop = You stopped { AND($nodes) }: controlled shutdown.
+narration-stop = You stopped { NODE($nodes) }: controlled shutdown.
 narration-stop-text = { COUNT($nodes) ->
     [1] The controller moves leaderships away before it goes.
    *[other] The controller moves leaderships away before they go.
 } Watch how briefly the partitions are without a leader.
-narration-start = You started { AND($nodes) }.
+narration-start = You started { NODE($nodes) }.
 narration-start-text = { COUNT($nodes) ->
     [1] It registers with the controller, and copies what its replicas lack. Then it may join their ISRs.
    *[other] They register with the controller, and copy what their replicas lack. Then they may join the ISRs.
 }
-narration-roll = You restarted { AND($nodes) }.
+narration-roll = You restarted { NODE($nodes) }.
 narration-roll-text = { COUNT($nodes) ->
     [1] It is stopped, started and waited for.
    *[other] One after another, each is stopped, started and waited for.
 } Watch the leaderships go, and whether they come back.
-narration-pause = You paused { AND($nodes) }.
+narration-pause = You paused { NODE($nodes) }.
 narration-pause-text = A long garbage collection looks like this. { COUNT($nodes) ->
     [1] Connections stay open; when its session ends the controller fences it.
    *[other] Connections stay open; when their sessions end the controller fences them.
 }
-narration-resume = You resumed { AND($nodes) }.
+narration-resume = You resumed { NODE($nodes) }.
 narration-resume-text = { COUNT($nodes) ->
     [1] It still believes what it believed before. Watch how it learns what has changed.
    *[other] They still believe what they believed before. Watch how they learn what has changed.
 }
-narration-power-loss = { CAPITALIZE(AND($nodes)) } lost power, and all that was not flushed.
+narration-power-loss = { CAPITAL_NODE($nodes) } lost power, and all that was not flushed.
 narration-power-loss-text = Kafka flushes almost nothing by itself: the other replicas are what keeps records. { COUNT($nodes) ->
     [1] Watch where its log ends when it is back.
    *[other] Watch where their logs end when they are back.
 }
 narration-lose-disk = { COUNT($nodes) ->
-    [1] { CAPITALIZE(AND($nodes)) } lost its disk. Nothing is left.
-   *[other] { CAPITALIZE(AND($nodes)) } lost their disks. Nothing is left.
+    [1] { CAPITAL_NODE($nodes) } lost its disk. Nothing is left.
+   *[other] { CAPITAL_NODE($nodes) } lost their disks. Nothing is left.
 }
 narration-lose-disk-text = { COUNT($nodes) ->
     [1] Started again, it has to copy everything from the leaders.
    *[other] Started again, they have to copy everything from the leaders.
 } Watch whether there is one.
-narration-isolate = You isolated { AND($nodes) }.
+narration-isolate = You isolated { NODE($nodes) }.
 narration-isolate-text = { COUNT($nodes) ->
     [1] No other broker and no controller can be reached; clients still reach it. If it led, it goes on believing so:
    *[other] No other broker and no controller can be reached; clients still reach them. Where they led, they go on
         believing so:
 } watch what the records are worth.
 narration-slow-disk = { $by ->
-    [0] The disk of { AND($nodes) } is not slowed any more.
-   *[other] Each append of { AND($nodes) } takes { DURATION($by) } longer now.
+    [0] The disk of { NODE($nodes) } is not slowed any more.
+   *[other] Each append of { NODE($nodes) } takes { DURATION($by) } longer now.
 }
 narration-slow-text = { $by ->
     [0] Watch whoever fell behind catch up.
    *[other] Watch who falls behind because of it, and who has to wait.
 }
-narration-close = You closed { AND($nodes) }.
+narration-close = You closed { NODE($nodes) }.
 narration-client-text = What it has written or saved stays as it is.
 narration-controller-text = Records do not pass through a controller, but no leader or ISR changes without an active one.
 
@@ -216,8 +216,8 @@ narration-followed = { $name ->
    *[other] { $name }
 }
 narration-hold-replica = { $held ->
-    [true] { CAPITALIZE(NODE($node)) } no longer fetches { narration-followed }.
-   *[false] { CAPITALIZE(NODE($node)) } may fetch { narration-followed } again.
+    [true] { CAPITAL_NODE($node) } no longer fetches { narration-followed }.
+   *[false] { CAPITAL_NODE($node) } may fetch { narration-followed } again.
 }
 narration-hold-replica-text = { $held ->
     [true] A follower that has lacked records for replica.lag.time.max.ms is taken out of the ISR.
@@ -312,17 +312,17 @@ narration-txn-ready-text = It can begin a transaction.
 narration-no-majority = The controllers have no majority.
 narration-no-majority-text = { $majority } of { $voters } must reach each other. Brokers that lead go on serving, but no leader,
     ISR or topic can change.
-narration-controller-active = { CAPITALIZE(NODE($node)) } is active, in epoch { $epoch }.
+narration-controller-active = { CAPITAL_NODE($node) } is active, in epoch { $epoch }.
 narration-controller-active-text = { COUNT($nodes) ->
     [0] The others copy its metadata log if they can reach it.
-    [1] { CAPITALIZE(AND($nodes)) } is missing, and the quorum goes on.
-   *[other] { CAPITALIZE(AND($nodes)) } are missing, and the quorum goes on.
+    [1] { CAPITAL_NODE($nodes) } is missing, and the quorum goes on.
+   *[other] { CAPITAL_NODE($nodes) } are missing, and the quorum goes on.
 } A change counts once { $majority } of { $voters } voters have it.
-narration-won = { CAPITALIZE(NODE($node)) } has won epoch { $epoch }.
+narration-won = { CAPITAL_NODE($node) } has won epoch { $epoch }.
 narration-won-text = It becomes active once a majority has copied the record that says so.
-narration-candidate = { CAPITALIZE(NODE($node)) } asks for votes in epoch { $epoch }.
+narration-candidate = { CAPITAL_NODE($node) } asks for votes in epoch { $epoch }.
 narration-candidate-text = It needs { $majority }, its own included. Nobody votes for a log that is behind its own.
-narration-prospective = { CAPITALIZE(NODE($node)) } asks whether the others would vote for it.
+narration-prospective = { CAPITAL_NODE($node) } asks whether the others would vote for it.
 narration-prospective-text = This pre-vote changes nothing yet. A voter that still counts on its leader says no.
 narration-no-commit = No controller can commit a change yet.
 narration-no-commit-text = Voters that do not hear from a leader elect a new one. Brokers go on serving meanwhile.

@@ -4,6 +4,15 @@ n-records = { $records ->
     [one] { $records } record
    *[other] { $records } records
 }
+records-named = { COUNT($names) ->
+    [1] record { $names }
+   *[other] records { AND($names) }
+}
+records-between = { $count } records from { $first } to { $last }
+records-at = { $named ->
+    [none] { OFFSETS($first, $count) }
+   *[other] { $named } ({ OFFSETS($first, $count) })
+}
 n-members = { $members ->
     [one] { $members } member
    *[other] { $members } members

@@ -5,29 +5,29 @@
 ## Acts
 
 event-tool-run = An operator ran { $program }.
-event-actors = { CAPITALIZE(AND($nodes)) }
+event-actors = { CAPITAL_NODE($nodes) }
 # $command is the name of a story command, $name what it acts on, and $value its main argument.
 event-acted = { $command ->
     [crash] { event-actors } crashed.
     [stop] { event-actors } got SIGTERM, which begins a controlled shutdown.
     [close] { event-actors } called close().
     [start] { event-actors } started.
-    [roll] A restart of { AND($nodes) } began.
+    [roll] A restart of { NODE($nodes) } began.
     [pause] { event-actors } paused.
     [resume] { event-actors } resumed.
     [power-loss] { event-actors } lost power, and everything that was not flushed.
-    [lose-disk] The disk of { AND($nodes) } was wiped.
+    [lose-disk] The disk of { NODE($nodes) } was wiped.
     [slow-disk] { $value ->
-        [0] The disk of { AND($nodes) } is no longer slowed.
-       *[other] Each append of { AND($nodes) } now takes { DURATION($value) } longer.
+        [0] The disk of { NODE($nodes) } is no longer slowed.
+       *[other] Each append of { NODE($nodes) } now takes { DURATION($value) } longer.
     }
-    [retention] Retention ran on { AND($nodes) } for the records of { $name } below offset { $value }.
+    [retention] Retention ran on { NODE($nodes) } for the records of { $name } below offset { $value }.
     [hold-replica] { event-actors } stopped fetching { narration-followed }.
     [release-replica] { event-actors } may fetch { narration-followed } again.
     [add-broker] { event-actors } was added to the cluster.
     [add-controller] { event-actors } was added as an observer.
-    [alias] The story gave { AND($nodes) } an alias.
-    [isolate] The network between { AND($nodes) } and the other brokers and controllers was cut.
+    [alias] The story gave { NODE($nodes) } an alias.
+    [isolate] The network between { NODE($nodes) } and the other brokers and controllers was cut.
     [cut] The network was cut { $link }.
     [heal] The network was healed { $link }.
     [slow] { $value ->
@@ -42,9 +42,9 @@ event-acted = { $command ->
     }
     [lose] The next message { $link } will be lost.
     [reset] The connections { $link } were reset.
-    [producer] The producer { AND($nodes) } was added.
-    [console-producer] The console producer { AND($nodes) } was added.
-    [consumer] The consumer { AND($nodes) } was added.
+    [producer] The producer { NODE($nodes) } was added.
+    [console-producer] The console producer { NODE($nodes) } was added.
+    [consumer] The consumer { NODE($nodes) } was added.
     [rate] { $value ->
         [none] { $nodes } paused its sending.
        *[other] { $nodes } now sends a record every { DURATION($value) }.
@@ -55,7 +55,7 @@ event-acted = { $command ->
     [unsubscribe] { $nodes } unsubscribed.
     [stop-polling] { $nodes } stopped calling poll().
     [resume-polling] { $nodes } calls poll() again.
-    [request] A single request about { $name } was sent to { AND($nodes) }.
+    [request] A single request about { $name } was sent to { NODE($nodes) }.
     [transaction-init] { $nodes } called initTransactions().
     [transaction-begin] { $nodes } called beginTransaction().
     [transaction-commit] { $nodes } called commitTransaction().
@@ -74,9 +74,9 @@ event-acted = { $command ->
     [reassign] An operator asked to move { $name } to the replicas { $value }.
     [reassign-plan] An operator asked to move { AND($name) }.
     [reassign-cancel] An operator asked to cancel the move of { AND($name) }.
-    [unregister] An operator asked to unregister { AND($nodes) }.
-    [add-voter] An operator asked to add { AND($nodes) } to the voters.
-    [remove-voter] An operator asked to remove { AND($nodes) } from the voters.
+    [unregister] An operator asked to unregister { NODE($nodes) }.
+    [add-voter] An operator asked to add { NODE($nodes) } to the voters.
+    [remove-voter] An operator asked to remove { NODE($nodes) } from the voters.
     [config-topic] An operator asked to set { AND($value) } for { $name }.
     [config-cluster] An operator asked to set { AND($value) } for the whole cluster.
     [config-process] { event-configured }
@@ -88,7 +88,7 @@ event-acted = { $command ->
     }
    *[other] The story ran its command “{ $command }”.
 }
-event-configured = An operator set { AND($value) } for { AND($nodes) }.
+event-configured = An operator set { AND($value) } for { NODE($nodes) }.
 event-election-asked = { $value ->
     [true] An operator asked for an unclean election.
    *[false] An operator asked for a preferred-leader election.
@@ -103,13 +103,13 @@ event-given = { COUNT($keys) ->
 }
 event-given-at-rate = { $producer } is given { n-records } for { $topic }, { $rate } a second.
 
-## Producing
+## Producing. $what names records: "record G", or with its place in a log "record G (offset 6)".
 
-event-produce-sent = { $producer } sent { n-records } to broker { $to } with acks={ $acks }.
-event-appended = Broker { $broker } appended { OFFSETS($base_offset, $count) }. LEO { $base_offset } → { $log_end_offset },
+event-produce-sent = { $producer } sent { $what } to broker { $to } with acks={ $acks }.
+event-appended = Broker { $broker } appended { $what }. LEO { $base_offset } → { $log_end_offset },
     high watermark stays at { $high_watermark }.
 event-acknowledged = { $acks ->
-    [0] { $producer } counts { n-records } as sent. With acks=0 no broker ever answers.
+    [0] { $producer } counts { $what } as sent. With acks=0 no broker ever answers.
     [1] { $records ->
         [1] { event-acknowledged-after }, because the leader wrote it (acks=1).
        *[other] { event-acknowledged-after }, because the leader wrote them (acks=1).
@@ -120,12 +120,12 @@ event-acknowledged = { $acks ->
     }
 }
 event-acknowledged-after = { $base_offset ->
-    [none] { $producer } was told that { n-records } succeeded, { DURATION($after) } after it sent
-   *[other] { $producer } was told { OFFSETS($base_offset, $records) }, { DURATION($after) } after it sent
+    [none] { $producer } was told that { $what } succeeded, { DURATION($after) } after it sent
+   *[other] { $producer } was told { OFFSETS($base_offset, $records) } for { $what }, { DURATION($after) } after it sent
 }
 event-send-failed = { $ever_sent ->
-    [true] { $producer } gave up on { n-records }. { error-explained } The batch had been sent, so it may still be stored.
-   *[false] { $producer } gave up on { n-records }. { error-explained } The batch never left the client.
+    [true] { $producer } gave up on { $what }. { error-explained } The batch had been sent, so it may still be stored.
+   *[false] { $producer } gave up on { $what }. { error-explained } The batch never left the client.
 }
 event-duplicate-recognised = Broker { $broker } already had sequence number { $sequence } of this producer: { n-records }, at
     offset { $base_offset }. It wrote nothing, and answers as it did the first time.
@@ -141,7 +141,7 @@ event-answered = { $error ->
 
 ## Replicating
 
-event-copied = Broker { $broker } appended { OFFSETS($base_offset, $count) }, copied from broker { $leader }.
+event-copied = Broker { $broker } appended { $what }, copied from broker { $leader }.
     Broker { $leader } does not know yet.
 event-fetched-first = Broker { $broker } fetched from offset { $fetch_offset }: its first fetch in this epoch.
     Now broker { $leader } knows how far it is.
@@ -151,16 +151,16 @@ event-fetched-less = Broker { $broker } fetched from offset { $fetch_offset }. T
     than before: { $knew } → { $fetch_offset }.
 event-fetch-answered = { $records ->
     [0] Broker { $leader } answered { broker-list } with no records and its high watermark, { $high_watermark }.
-   *[other] Broker { $leader } answered { broker-list } with { OFFSETS($base_offset, $records) } and its high watermark, { $high_watermark }.
+   *[other] Broker { $leader } answered { broker-list } with { $what } and its high watermark, { $high_watermark }.
 }
 event-high-watermark-moved = { $committed ->
     [0] High watermark { $from } → { $to }.
-    [1] High watermark { $from } → { $to }: { OFFSETS($from, $committed) } is committed, and consumers may read it.
-   *[other] High watermark { $from } → { $to }: { OFFSETS($from, $committed) } are committed, and consumers may read them.
+    [1] High watermark { $from } → { $to }: { $what } is committed, and consumers may read it.
+   *[other] High watermark { $from } → { $to }: { $what } are committed, and consumers may read them.
 }
 event-high-watermark-heard = Broker { $broker } heard of the high watermark: { $from } → { $to }.
 event-truncated = Broker { $broker } truncated its log: LEO { $from } → { $to }. Its leader's log does not have
-    { OFFSETS($to, $count) } of that epoch.
+    { $what } of that epoch.
 
 ## The ISR and leadership
 
@@ -225,11 +225,11 @@ event-broker-unfenced = The controller unfenced broker { $broker }. It may serve
 event-broker-unregistered = The controller unregistered broker { $broker }. It can no longer lead or join an ISR, and it stays
     in the assignments until its replicas are reassigned.
 event-controlled-shutdown-began = Broker { $broker } asked to shut down. The controller moves its leaderships away first.
-event-process-started = { CAPITALIZE(NODE($node)) } started.
-event-process-crashed = { CAPITALIZE(NODE($node)) } crashed. Nobody else knows yet.
-event-process-stopped = { CAPITALIZE(NODE($node)) } stopped.
-event-process-paused = { CAPITALIZE(NODE($node)) } paused, as in a long garbage collection. It keeps its state and handles no messages.
-event-process-resumed = { CAPITALIZE(NODE($node)) } resumed. It reads what is waiting in its sockets before its overdue timers fire.
+event-process-started = { CAPITAL_NODE($node) } started.
+event-process-crashed = { CAPITAL_NODE($node) } crashed. Nobody else knows yet.
+event-process-stopped = { CAPITAL_NODE($node) } stopped.
+event-process-paused = { CAPITAL_NODE($node) } paused, as in a long garbage collection. It keeps its state and handles no messages.
+event-process-resumed = { CAPITAL_NODE($node) } resumed. It reads what is waiting in its sockets before its overdue timers fire.
 event-link-cut = The connection from { NODE($from) } to { NODE($to) } was cut. Messages wait until it is healed or closed.
 event-link-healed = The connection from { NODE($from) } to { NODE($to) } was healed.
 event-link-held = Messages from { NODE($from) } to { NODE($to) } are held on their way.
@@ -238,7 +238,7 @@ event-finding = The invariant { $invariant } was violated: { $text }
 
 ## Consumers and groups
 
-event-consumer-read = { $consumer } read { OFFSETS($from, $count) }. Its position: { $from } → { $position }.
+event-consumer-read = { $consumer } read { $what }. Its position: { $from } → { $position }.
 event-consumer-saved = { $consumer } saved offset { $offset }. After a restart it resumes from there.
 event-position-truncated = { $consumer } went back: position { $from } → { $to }. The new leader does not have the records it
     had read there.
@@ -308,37 +308,37 @@ event-txn-not-verified = Broker { $broker } could not confirm that { $partition 
 ## The controller quorum
 
 event-quorum-role-changed = { $role ->
-    [prospective] { CAPITALIZE(NODE($controller)) } heard from no leader and asked for pre-votes. Its epoch stays { $epoch }.
-    [candidate] { CAPITALIZE(NODE($controller)) } stood for election in epoch { $epoch } and voted for itself.
-    [leader] { CAPITALIZE(NODE($controller)) } won epoch { $epoch }. It is not active until a majority has its first record.
-    [resigned] { CAPITALIZE(NODE($controller)) } gave up the leadership of epoch { $epoch }.
-    [unattached] { CAPITALIZE(NODE($controller)) } moved to epoch { $epoch }, in which it knows no leader.
-    [observer] { CAPITALIZE(NODE($controller)) } followed the leader of epoch { $epoch }, without a vote.
-   *[follower] { CAPITALIZE(NODE($controller)) } followed the leader of epoch { $epoch }.
+    [prospective] { CAPITAL_NODE($controller) } heard from no leader and asked for pre-votes. Its epoch stays { $epoch }.
+    [candidate] { CAPITAL_NODE($controller) } stood for election in epoch { $epoch } and voted for itself.
+    [leader] { CAPITAL_NODE($controller) } won epoch { $epoch }. It is not active until a majority has its first record.
+    [resigned] { CAPITAL_NODE($controller) } gave up the leadership of epoch { $epoch }.
+    [unattached] { CAPITAL_NODE($controller) } moved to epoch { $epoch }, in which it knows no leader.
+    [observer] { CAPITAL_NODE($controller) } followed the leader of epoch { $epoch }, without a vote.
+   *[follower] { CAPITAL_NODE($controller) } followed the leader of epoch { $epoch }.
 }
 event-vote-answered = { $verdict ->
-    [granted] { CAPITALIZE(NODE($voter)) } gave { NODE($candidate) } { event-vote }.
-    [has-leader] { CAPITALIZE(NODE($voter)) } refused { NODE($candidate) } { event-vote }: it still has a leader.
-    [already-voted] { CAPITALIZE(NODE($voter)) } refused { NODE($candidate) } { event-vote }: it has already voted in this epoch.
-    [log-behind] { CAPITALIZE(NODE($voter)) } refused { NODE($candidate) } { event-vote }: its own log is more up to date.
-   *[other] { CAPITALIZE(NODE($voter)) } refused { NODE($candidate) } { event-vote }.
+    [granted] { CAPITAL_NODE($voter) } gave { NODE($candidate) } { event-vote }.
+    [has-leader] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }: it still has a leader.
+    [already-voted] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }: it has already voted in this epoch.
+    [log-behind] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }: its own log is more up to date.
+   *[other] { CAPITAL_NODE($voter) } refused { NODE($candidate) } { event-vote }.
 }
 event-vote = { $pre_vote ->
     [true] its pre-vote
    *[false] its vote for epoch { $epoch }
 }
-event-controller-activated = { CAPITALIZE(NODE($controller)) } became the active controller in epoch { $epoch }.
+event-controller-activated = { CAPITAL_NODE($controller) } became the active controller in epoch { $epoch }.
     Every unfenced broker got a fresh session.
 event-metadata-appended = { $as_leader ->
-    [true] { CAPITALIZE(NODE($controller)) } wrote { OFFSETS($from, $count) } of the metadata log.
-   *[false] { CAPITALIZE(NODE($controller)) } copied { OFFSETS($from, $count) } of the metadata log.
+    [true] { CAPITAL_NODE($controller) } wrote { OFFSETS($from, $count) } of the metadata log.
+   *[false] { CAPITAL_NODE($controller) } copied { OFFSETS($from, $count) } of the metadata log.
 }
-event-metadata-committed = { CAPITALIZE(NODE($controller)) } committed the metadata log below offset { $to }.
-event-metadata-truncated = { CAPITALIZE(NODE($node)) } truncated its metadata log: { $from } → { $to }. The leader does not have those records.
+event-metadata-committed = { CAPITAL_NODE($controller) } committed the metadata log below offset { $to }.
+event-metadata-truncated = { CAPITAL_NODE($node) } truncated its metadata log: { $from } → { $to }. The leader does not have those records.
 event-voters-changed = { $added ->
-    [true] { CAPITALIZE(NODE($controller)) } wrote a voter set with { NODE($voter) }.
-   *[false] { CAPITALIZE(NODE($controller)) } wrote a voter set without { NODE($voter) }.
+    [true] { CAPITAL_NODE($controller) } wrote a voter set with { NODE($voter) }.
+   *[false] { CAPITAL_NODE($controller) } wrote a voter set without { NODE($voter) }.
 } It counts at once, before it is committed.
 event-controller-found = Broker { $broker } learnt that { NODE($controller) } leads the quorum.
-event-not-controller = { CAPITALIZE(NODE($asker)) } got NOT_CONTROLLER from { NODE($controller) }. It will ask again.
-event-raft-halted = { CAPITALIZE(NODE($node)) } halted. What the quorum told it contradicts its own disk.
+event-not-controller = { CAPITAL_NODE($asker) } got NOT_CONTROLLER from { NODE($controller) }. It will ask again.
+event-raft-halted = { CAPITAL_NODE($node) } halted. What the quorum told it contradicts its own disk.

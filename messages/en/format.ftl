@@ -4,7 +4,9 @@
 ###   CLOCK($micros)                  12.500, seconds since the story began
 ###   OFFSETS($first, $count)         offset 42 · offsets 42–44
 ###   NODE($name)                     b1 → broker 1, c1 → controller 1; a client keeps its name
-###   CAPITALIZE($text)               broker 1 → Broker 1
+###   NODE($names)                    broker 1, broker 2 and producer
+###   CAPITAL_NODE($name)             the same at the start of a sentence: Broker 1; a client still keeps its name
+###   CAPITALIZE($text)               brokers 1 and 2 → Brokers 1 and 2; never for text that starts with a user's word
 ###   $list                           1, 2, 3 · none
 ###   AND($list)                      1, 2 and 3
 ###   JOIN($list, separator: "; ")    1; 2; 3

@@ -13,7 +13,7 @@ means-simulated-time = Simulated time.
 
 ## Brokers
 
-inspect-process = { CAPITALIZE(NODE($node)) }
+inspect-process = { CAPITAL_NODE($node) }
 inspect-leads-nothing = Broker { $broker } leads nothing.
 inspect-leads = Broker { $broker } leads { inspect-partition-list }.
 inspect-partition-list = { COUNT($names) ->
@@ -90,20 +90,20 @@ means-quorum-high-watermark = A majority has everything below, as far as it know
 inspect-metadata-changes = Newest changes in its metadata log
 label-offsets = { OFFSETS($offset, $records) }
 value-epoch = epoch { $epoch }
-means-change-elected = { CAPITALIZE(NODE($subject)) } leads the quorum.
+means-change-elected = { CAPITAL_NODE($subject) } leads the quorum.
 means-change-voters = The voters are { $subject }.
-means-change-registered = { CAPITALIZE(NODE($subject)) } is registered.
-means-change-unregistered = { CAPITALIZE(NODE($subject)) } is unregistered.
-means-change-fenced = { CAPITALIZE(NODE($subject)) } is fenced.
-means-change-unfenced = { CAPITALIZE(NODE($subject)) } is unfenced.
-means-change-stopping = { CAPITALIZE(NODE($subject)) } is in controlled shutdown.
+means-change-registered = { CAPITAL_NODE($subject) } is registered.
+means-change-unregistered = { CAPITAL_NODE($subject) } is unregistered.
+means-change-fenced = { CAPITAL_NODE($subject) } is fenced.
+means-change-unfenced = { CAPITAL_NODE($subject) } is unfenced.
+means-change-stopping = { CAPITAL_NODE($subject) } is in controlled shutdown.
 means-change-topic = Topic { $subject } is created.
 means-change-deleted = Topic { $subject } is deleted.
 means-change-leader = A partition's leader is { NODE($subject) }.
 means-change-isr = A partition's ISR is { $subject }.
 means-change-replicas = Replicas of { $subject } are assigned.
 means-change-config = A setting changes.
-means-change-producer-ids = { CAPITALIZE(NODE($subject)) } gets a block of producer ids.
+means-change-producer-ids = { CAPITAL_NODE($subject) } gets a block of producer ids.
 
 ## Partitions
 
@@ -160,7 +160,7 @@ means-epoch-checkpoint = Where each leader epoch begins in this log. Replicas co
 
 ## Records
 
-inspect-record-title = Offset { $offset } of { $partition }
+inspect-record-title = { CAPITALIZE($record) } of { $partition }
 inspect-record = { $committed ->
     [none] The copy on broker { $broker }, whose process is down.
     [true] The copy on broker { $broker }. It is below the high watermark this replica knows, { $high_watermark }: committed.

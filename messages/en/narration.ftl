@@ -23,7 +23,7 @@ narration-dropped-from-elr = Broker { $broker } is back, but may not lead.
 narration-dropped-from-elr-why = It did not stop cleanly and may have lost records, so it has dropped out of the eligible
     leader replicas (ELR).
 narration-crashed-leader = You crashed the leader. No new one is named yet.
-narration-crashed-several = You crashed { AND($nodes) }. No new leader is named yet.
+narration-crashed-several = You crashed { NODE($nodes) }. No new leader is named yet.
 narration-leader-down = The leader, broker { $broker }, is down. No new one is named yet.
 narration-session-runs = The controller misses its heartbeats, and waits until its session ends.
 narration-no-controller = Only the controller can name one, and it is not running.
@@ -184,26 +184,26 @@ narration-change-elected = { $why ->
     [unclean] { narration-was-elected } in an unclean election: no replica in the ISR or the ELR was available.
    *[other] { narration-was-elected }. Broker { $other } had to give way: { narration-departure }.
 }
-narration-was-elected = { CAPITALIZE(NODE($node)) } was elected leader of { $partitions }
-narration-change-controller = { CAPITALIZE(NODE($node)) } became the active controller: a majority of the voters elected it.
+narration-was-elected = { CAPITAL_NODE($node) } was elected leader of { $partitions }
+narration-change-controller = { CAPITAL_NODE($node) } became the active controller: a majority of the voters elected it.
 narration-change-truncated = { $why ->
-    [truncation] { CAPITALIZE(NODE($node)) } cut { OFFSETS($first, $count) } off { $partitions }, to match the leader's log.
-    [power-loss] { CAPITALIZE(NODE($node)) } lost { OFFSETS($first, $count) } of { $partitions } with its power: nothing had
+    [truncation] { CAPITAL_NODE($node) } cut { OFFSETS($first, $count) } off { $partitions }, to match the leader's log.
+    [power-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } with its power: nothing had
         flushed that part.
-   *[disk-loss] { CAPITALIZE(NODE($node)) } lost { OFFSETS($first, $count) } of { $partitions } with its disk.
+   *[disk-loss] { CAPITAL_NODE($node) } lost { OFFSETS($first, $count) } of { $partitions } with its disk.
 }
-narration-change-metadata-truncated = { CAPITALIZE(NODE($node)) } cut the end off its metadata log, to match its leader's.
+narration-change-metadata-truncated = { CAPITAL_NODE($node) } cut the end off its metadata log, to match its leader's.
 narration-change-send-failed = A send of { $node } failed with { error-explained }
 narration-change-produce-refused = Broker { $other } refused records of { $node } for { $partitions } with { error-explained }
 narration-change-request-refused = A request was answered with { error-explained }
 narration-change-call-failed = A call of { $node } failed with { $error }.
 narration-change-proposal-refused = The controller refused the ISR that { NODE($node) } proposed for { $partitions } with
     { error-explained }
-narration-change-left-isr = { CAPITALIZE(NODE($node)) } left the ISR of { $partitions }: { narration-departure }.
-narration-change-left-elr = { CAPITALIZE(NODE($node)) } dropped out of the ELR of { $partitions }: it had not stopped cleanly.
+narration-change-left-isr = { CAPITAL_NODE($node) } left the ISR of { $partitions }: { narration-departure }.
+narration-change-left-elr = { CAPITAL_NODE($node) } dropped out of the ELR of { $partitions }: it had not stopped cleanly.
 narration-change-joined-isr = { $why ->
-    [available] { CAPITALIZE(NODE($node)) } joined the ISR of { $partitions }, as its new leader.
-   *[other] { CAPITALIZE(NODE($node)) } joined the ISR of { $partitions }: its fetch showed that it had caught up.
+    [available] { CAPITAL_NODE($node) } joined the ISR of { $partitions }, as its new leader.
+   *[other] { CAPITAL_NODE($node) } joined the ISR of { $partitions }: its fetch showed that it had caught up.
 }
 narration-change-created = { $node ->
     [none] The controller created { $partitions }, without a leader.
@@ -222,7 +222,7 @@ narration-try-crash = { $name ->
     [none] crash the leader
    *[other] crash the leader of { $name }
 }
-narration-try-start = start { AND($nodes) } again
+narration-try-start = start { NODE($nodes) } again
 narration-try-risk = risk a record with acks=1
 narration-try-crash-now = crash the leader now
 narration-try-crash-followers = { $name ->

@@ -1,9 +1,9 @@
-### The questions of Why.
+### The questions of Why. $record is "record G (offset 6)", or "offset 6" where no name is known.
 
 ## Before the answer is known. $partition is `none` where the list of questions concerns only one partition.
 
-ask-record = Is offset { $offset } committed, and why?
-ask-readable = May { $consumer } read offset { $offset }, and why?
+ask-record = Is { $record } committed, and why?
+ask-readable = May { $consumer } read { $record }, and why?
 ask-acknowledgement = What was its producer told, and why?
 ask-loss = Is it lost, or where is it stored?
 ask-high-watermark = { $partition ->
@@ -42,16 +42,17 @@ ask-last-refusal = Why was the last request of { NODE($node) } refused?
 
 ## As the heading of an answer
 
-asked-committed = Why is offset { $offset } committed?
-asked-not-committed = Why is offset { $offset } not committed?
-asked-whether-committed = Is offset { $offset } committed?
-asked-where-offset = Where is offset { $offset }?
+asked-committed = Why is { $record } committed?
+asked-not-committed = Why is { $record } not committed?
+asked-whether-committed = Is { $record } committed?
+asked-where-offset = Where is { $record }?
 asked-has-read = Has { $consumer } read offset { $offset }?
-asked-may-read = May { $consumer } read offset { $offset }?
-asked-not-told = Why has the producer heard nothing yet?
-asked-told = What was the producer told?
-asked-fate = What became of this record?
-asked-where-record = Where is this record?
+asked-may-read = May { $consumer } read { $record }?
+asked-not-told = Why has the producer heard nothing of { $record } yet?
+asked-told = What was the producer told about { $record }?
+asked-fate = What became of { $record }?
+asked-where-record = Where is { $record }?
+asked-this-record = this record
 asked-high-watermark = { $broker ->
     [none] Why is the high watermark { $high_watermark }?
    *[other] Why is broker { $broker }'s high watermark { $high_watermark }?

@@ -1,19 +1,19 @@
 ### The answers of Why. Each line is a fact that can be checked on the screen; the last says what will change it.
 
-## Records
+## Records. $record is "record G (offset 6)", or "offset 6" where no name is known.
 
-why-record-committed = Offset { $offset } is below the high watermark, { $high_watermark }: it is committed, and consumers may read it.
-why-record-not-committed = Offset { $offset } is not below the high watermark, { $high_watermark }: it is not committed, and
+why-record-committed = { CAPITALIZE($record) } is below the high watermark, { $high_watermark }: it is committed, and consumers may read it.
+why-record-not-committed = { CAPITALIZE($record) } is not below the high watermark, { $high_watermark }: it is not committed, and
     consumers may not read it.
-why-record-not-there = The leader's log does not have offset { $offset }: it ends at { $log_end_offset }.
+why-record-not-there = The leader's log does not have { $record }: it ends at { $log_end_offset }.
 why-record-deleted = The log of { $partition } begins at { $log_start_offset }: offset { $offset } was deleted, by retention or on request.
 why-record-not-stable = { $consumer } has isolation.level=read_committed, so it stops at the last stable offset,
     { $last_stable_offset }. The transaction that begins there is open, or its marker is not committed yet.
-    Offset { $offset } waits behind it.
-why-record-undecided = No broker acts as leader of { $partition }, so it is not known whether offset { $offset } is committed,
+    { CAPITALIZE($record) } waits behind it.
+why-record-undecided = No broker acts as leader of { $partition }, so it is not known whether { $record } is committed,
     and nobody can read it.
-why-record-not-readable = { $consumer } may not read offset { $offset }: it is not below the high watermark, { $high_watermark }.
-why-record-readable = Offset { $offset } is below the high watermark, { $high_watermark }: it may be read. { $position ->
+why-record-not-readable = { $consumer } may not read { $record }: it is not below the high watermark, { $high_watermark }.
+why-record-readable = { CAPITALIZE($record) } is below the high watermark, { $high_watermark }: it may be read. { $position ->
     [none] { $consumer } has no position yet.
    *[other] { $consumer } is at { $position }.
 }
@@ -109,22 +109,22 @@ why-told-with-divergence = Broker { $leader } already sent { $high_watermark }, 
 why-request-not-arrived = { $api } from { NODE($from) } to { NODE($to) } was sent { DURATION($ago) } ago and has not arrived.
 why-response-not-arrived = The answer to { $api }, from { NODE($from) } to { NODE($to) }, was sent { DURATION($ago) } ago and has not arrived.
 why-on-its-way = { $api } from { NODE($from) } to { NODE($to) } is on its way and arrives in { DURATION($arrives_in) }.
-why-asked = { CAPITALIZE(NODE($from)) } sent { $api } to { NODE($to) } { DURATION($ago) } ago. There is no answer yet.
+why-asked = { CAPITAL_NODE($from) } sent { $api } to { NODE($to) } { DURATION($ago) } ago. There is no answer yet.
 why-waits-in-socket = { $api } has arrived and waits in the socket of { NODE($node) }, unread.
 why-behind = { $before ->
     [one] { $api } is queued behind { $before } message on the same connection.
    *[other] { $api } is queued behind { $before } messages on the same connection.
 } They arrive in order.
-why-answers-one-at-a-time = { CAPITALIZE(NODE($node)) } reads the next request of a connection when it has answered the one
+why-answers-one-at-a-time = { CAPITAL_NODE($node) } reads the next request of a connection when it has answered the one
     before: { $answers_first } first, then { $api }.
 why-link-slow-by = The connection from { NODE($from) } to { NODE($to) } is slow: { DURATION($by) } are added to each message.
 why-link-slow = The connection from { NODE($from) } to { NODE($to) } is slow.
 why-link-cut = The connection from { NODE($from) } to { NODE($to) } is cut: what is sent waits until it is healed, or until one side gives up.
 why-link-held = The connection from { NODE($from) } to { NODE($to) } is held: nothing arrives until it is released.
-why-gives-up = { CAPITALIZE(NODE($node)) } gives up in { DURATION($ends_in) } ({ $setting }) and closes the connection.
+why-gives-up = { CAPITAL_NODE($node) } gives up in { DURATION($ends_in) } ({ $setting }) and closes the connection.
 why-tries-again = { $setting ->
-    [none] { CAPITALIZE(NODE($node)) } tries again in { DURATION($ends_in) }.
-   *[other] { CAPITALIZE(NODE($node)) } tries again in { DURATION($ends_in) } ({ $setting }).
+    [none] { CAPITAL_NODE($node) } tries again in { DURATION($ends_in) }.
+   *[other] { CAPITAL_NODE($node) } tries again in { DURATION($ends_in) } ({ $setting }).
 }
 
 ## Fetching
@@ -253,12 +253,12 @@ why-preferred-check = { $ends_in ->
 
 ## Processes and sessions
 
-why-process-starting = { CAPITALIZE(NODE($node)) } is starting and serves nothing yet.
-why-process-running = { CAPITALIZE(NODE($node)) } is running.
-why-process-fenced = { CAPITALIZE(NODE($node)) } is running, but the controller has fenced it.
-why-process-stopping = { CAPITALIZE(NODE($node)) } is in controlled shutdown.
-why-process-paused = { CAPITALIZE(NODE($node)) } is paused, until somebody resumes it.
-why-process-down = { CAPITALIZE(NODE($node)) } is down, until somebody starts it.
+why-process-starting = { CAPITAL_NODE($node) } is starting and serves nothing yet.
+why-process-running = { CAPITAL_NODE($node) } is running.
+why-process-fenced = { CAPITAL_NODE($node) } is running, but the controller has fenced it.
+why-process-stopping = { CAPITAL_NODE($node) } is in controlled shutdown.
+why-process-paused = { CAPITAL_NODE($node) } is paused, until somebody resumes it.
+why-process-down = { CAPITAL_NODE($node) } is down, until somebody starts it.
 why-cannot-start = Broker { $broker } is down, and exits again at each start: replica.fetch.wait.max.ms must not be above { $setting }.
 why-broker-not-registered = Broker { $broker } is not registered with the controller.
 why-fenced = The controller has fenced broker { $broker }. It last heard from it { DURATION($ago) } ago.
@@ -346,8 +346,8 @@ why-does-not-lead = { $leader ->
        *[false] Broker { $broker } did not lead { $partition }. As far as it knew, broker { $leader } did, in epoch { $epoch }.
     }
 }
-why-spoke-of-epoch = { CAPITALIZE(NODE($node)) } sent epoch { $epoch } of { $partition }; broker { $broker } was in epoch { $broker_epoch }.{ $caught_up ->
-    [true] { " " }{ CAPITALIZE(NODE($node)) } learnt of that epoch only after it had sent the request.
+why-spoke-of-epoch = { CAPITAL_NODE($node) } sent epoch { $epoch } of { $partition }; broker { $broker } was in epoch { $broker_epoch }.{ $caught_up ->
+    [true] { " " }{ CAPITAL_NODE($node) } learnt of that epoch only after it had sent the request.
    *[false] { "" }
 }
 why-high-watermark-too-late = It was written at offset { $offset }, and the high watermark of { $partition }, { $high_watermark },
@@ -463,32 +463,32 @@ n-voters = { $voters ->
     [one] { $voters } voter
    *[other] { $voters } voters
 }
-why-quorum-active = { CAPITALIZE(NODE($node)) } is the active controller, in epoch { $epoch }. It reaches { $reached } of
+why-quorum-active = { CAPITAL_NODE($node) } is the active controller, in epoch { $epoch }. It reaches { $reached } of
     { n-voters }, itself included, and a commit takes { $needed }.
 why-quorum-no-majority = The controllers have no majority: { $reached } of { n-voters } can work together, and it takes
     { $needed }. Until then no leader is elected, no ISR changes and nothing is created.
 why-quorum-electing = No controller can decide at the moment. A majority of the voters can talk, and has yet to elect one.
 why-quorum-follows = { $is_voter ->
-    [true] { CAPITALIZE(NODE($node)) } follows { NODE($leader) } in epoch { $epoch }.
-   *[false] { CAPITALIZE(NODE($node)) } follows { NODE($leader) } in epoch { $epoch }, as an observer without a vote.
+    [true] { CAPITAL_NODE($node) } follows { NODE($leader) } in epoch { $epoch }.
+   *[false] { CAPITAL_NODE($node) } follows { NODE($leader) } in epoch { $epoch }, as an observer without a vote.
 }
 why-quorum-leads = { $is_active ->
-    [true] { CAPITALIZE(NODE($node)) } won the election of epoch { $epoch } and acts as the controller.
-   *[false] { CAPITALIZE(NODE($node)) } won the election of epoch { $epoch }. It is not active until a majority has its first record.
+    [true] { CAPITAL_NODE($node) } won the election of epoch { $epoch } and acts as the controller.
+   *[false] { CAPITAL_NODE($node) } won the election of epoch { $epoch }. It is not active until a majority has its first record.
 }
 why-quorum-asks-for-votes = { $pre_vote ->
-    [true] { CAPITALIZE(NODE($node)) } asks for pre-votes in epoch { $epoch }.
-   *[false] { CAPITALIZE(NODE($node)) } asks for votes in epoch { $epoch }.
+    [true] { CAPITAL_NODE($node) } asks for pre-votes in epoch { $epoch }.
+   *[false] { CAPITAL_NODE($node) } asks for votes in epoch { $epoch }.
 } { $refused ->
     [one] It has { $granted } of the { $needed } it needs, and { $refused } refusal.
    *[other] It has { $granted } of the { $needed } it needs, and { $refused } refusals.
 }
-why-quorum-resigned = { CAPITALIZE(NODE($node)) } led epoch { $epoch } and has resigned.
-why-quorum-knows-no-leader = { CAPITALIZE(NODE($node)) } knows no leader of the quorum, and asks the controllers for one.
+why-quorum-resigned = { CAPITAL_NODE($node) } led epoch { $epoch } and has resigned.
+why-quorum-knows-no-leader = { CAPITAL_NODE($node) } knows no leader of the quorum, and asks the controllers for one.
 why-quorum-on-another-disk = The voter set names a disk that it no longer has. It has no vote until it is removed and added again.
 why-quorum-uncommitted = { $records ->
-    [one] { CAPITALIZE(NODE($node)) } has { $records } uncommitted record in its metadata log.
-   *[other] { CAPITALIZE(NODE($node)) } has { $records } uncommitted records in its metadata log.
+    [one] { CAPITAL_NODE($node) } has { $records } uncommitted record in its metadata log.
+   *[other] { CAPITAL_NODE($node) } has { $records } uncommitted records in its metadata log.
 }
 why-quorum-times-out = { $role ->
     [leader] In { DURATION($ends_in) } { NODE($node) } resigns, unless a majority fetches first.
@@ -497,7 +497,7 @@ why-quorum-times-out = { $role ->
     [resigned] In { DURATION($ends_in) } { NODE($node) } moves to the next epoch, unless it hears of a successor first.
    *[other] In { DURATION($ends_in) } { NODE($node) } gives up this round, unless it is decided first.
 }
-why-quorum-answer-waits = { CAPITALIZE(NODE($node)) } holds its answer to { $api } until the metadata log is committed up to
+why-quorum-answer-waits = { CAPITAL_NODE($node) } holds its answer to { $api } until the metadata log is committed up to
     { $offset }. The high watermark is { $high_watermark }.
-why-quorum-knows-old-leader = { CAPITALIZE(NODE($node)) } still believes that { NODE($leader) } is the active controller.
+why-quorum-knows-old-leader = { CAPITAL_NODE($node) } still believes that { NODE($leader) } is the active controller.
     Its fetches of the metadata log have yet to find the new one.

@@ -28,7 +28,7 @@ impl Session {
 
     /// `why`, as messages. Null if the question is malformed.
     pub fn answer(&mut self, question: JsValue) -> JsValue {
-        out(&request::question(question).map(|question| explain::why::answer(&question, &self.showing.why(&question))))
+        out(&request::question(question).map(|question| explain::why::ask(&mut self.showing, &question)))
     }
 
     /// Null if the selection is malformed.

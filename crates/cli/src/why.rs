@@ -2,7 +2,7 @@
 
 use explain::Catalog;
 use explain::inspector::Selection;
-use explain::why::{Step, answer, questions_about};
+use explain::why::{Step, ask, questions_about};
 use scenario::language::value::{duration, print_duration};
 use scenario::story::Story;
 use view::board::Board;
@@ -55,7 +55,7 @@ pub fn run(args: &Args) -> Result<(), String> {
     outln!("At {}, step {position}.", print_duration(time.max(0) as u64));
     let mut answered = 0;
     for question in questions {
-        let answer = answer(&question, &session.why(&question));
+        let answer = ask(&mut session, &question);
         if !answer.chain.is_empty() {
             let partition = explain::why::partition_of(&question).map_or(String::new(), |name| format!("{name}: "));
             outln!("\n{partition}{}", catalog.format(&answer.title));

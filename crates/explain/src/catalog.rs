@@ -147,11 +147,12 @@ impl FluentType for List {
 type Function = fn(&Words, &[FluentValue<'_>], &FluentArgs<'_>) -> Option<FluentValue<'static>>;
 
 /// `messages/en/format.ftl` describes them.
-const FUNCTIONS: [(&str, Function); 8] = [
+const FUNCTIONS: [(&str, Function); 9] = [
     ("DURATION", |words, values, _| Some(words.duration(number(values.first()?)?).into())),
     ("CLOCK", |_, values, _| Some(clock(number(values.first()?)?).into())),
     ("OFFSETS", |words, values, _| Some(words.offsets(number(values.first()?)?, number(values.get(1)?)?).into())),
-    ("NODE", |words, values, _| Some(words.node(text(values.first()?)?).into())),
+    ("NODE", |words, values, _| Some(words.nodes(values.first()?, false)?.into())),
+    ("CAPITAL_NODE", |words, values, _| Some(words.nodes(values.first()?, true)?.into())),
     ("CAPITALIZE", |_, values, _| Some(capitalize(text(values.first()?)?).into())),
     ("COUNT", |_, values, _| Some(list(values.first()?)?.len().into())),
     ("AND", |words, values, _| Some(words.and(list(values.first()?)?).into())),
@@ -216,12 +217,19 @@ impl Words {
         self.say("format-offsets", [("first", first.into()), ("last", last.into()), ("count", count.into())])
     }
 
-    fn node(&self, node: &str) -> String {
-        match Subject::process(node) {
-            Subject::Broker { .. } => self.say("format-broker", [("id", node[1..].into())]),
-            Subject::Controller { .. } => self.say("format-controller", [("id", node[1..].into())]),
-            _ => node.to_string(),
-        }
+    /// `value` is the name of a process, or a list of names.
+    fn nodes(&self, value: &FluentValue<'_>, starts_sentence: bool) -> Option<String> {
+        let names = list(value).map(<[String]>::to_vec).or_else(|| Some(vec![text(value)?.into()]))?;
+        let words = names.into_iter().enumerate().map(|(index, name)| {
+            let id = match Subject::process(&name) {
+                Subject::Broker { .. } => "format-broker",
+                Subject::Controller { .. } => "format-controller",
+                _ => return name,
+            };
+            let words = self.say(id, [("id", name[1..].into())]);
+            if starts_sentence && index == 0 { capitalize(&words) } else { words }
+        });
+        Some(self.and(&Vec::from_iter(words)))
     }
 
     fn and(&self, items: &[String]) -> String {

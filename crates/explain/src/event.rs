@@ -7,7 +7,7 @@ use simulation::observe::field::{Fields, Value};
 use view::event::{Event, Given, Happened, Learnt, OutOfSyncView};
 
 use crate::message::acks_arg;
-use crate::{Arg, Message, ToArg};
+use crate::{Arg, Message, ToArg, records};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
 #[serde(rename_all = "camelCase")]
@@ -59,7 +59,7 @@ fn share_a_line(a: &Event, b: &Event) -> bool {
 
 fn line(run: &[Happened]) -> LogLine {
     let (first, last) = (&run[0], &run[run.len() - 1]);
-    let message = describe(&first.event, &run[1..]).about_its_arguments();
+    let message = describe(&first.event, &first.records, &run[1..]).about_its_arguments();
     LogLine {
         position: first.position,
         last_position: last.position,
@@ -72,23 +72,25 @@ fn line(run: &[Happened]) -> LogLine {
 }
 
 pub fn message(event: &Event) -> Message {
-    describe(event, &[]).about_its_arguments()
+    describe(event, &[], &[]).about_its_arguments()
 }
 
-/// `merged` are the later events that share the line. Every message names its partition, also where the English does not.
-fn describe(event: &Event, merged: &[Happened]) -> Message {
+/// `names` are those of its records, and `merged` the later events that share the line. Every message names its partition,
+/// also where the English does not.
+fn describe(event: &Event, names: &[String], merged: &[Happened]) -> Message {
     match event {
         Event::Acted { given: Some(given), .. } => records_given(given, merged),
         Event::Acted { parsed, processes, .. } => act::describe(parsed, processes),
         Event::ProduceSent { producer, to, partition, records, acks } => {
-            message!("event-produce-sent", producer, to, partition, records, acks)
+            message!("event-produce-sent", producer, to, partition, what = records::counted(names, *records), acks)
         }
         Event::Appended { broker, partition, base_offset, log_end_offset, high_watermark, .. } => {
-            let count = log_end_offset - base_offset;
-            message!("event-appended", broker, partition, base_offset, count, log_end_offset, high_watermark)
+            let what = records::at(names, *base_offset, log_end_offset - base_offset);
+            message!("event-appended", broker, partition, base_offset, what, log_end_offset, high_watermark)
         }
         Event::Copied { broker, partition, leader, base_offset, log_end_offset } => {
-            message!("event-copied", broker, partition, leader, base_offset, count = log_end_offset - base_offset)
+            let what = records::at(names, *base_offset, log_end_offset - base_offset);
+            message!("event-copied", broker, partition, leader, what)
         }
         Event::Fetched { broker, leader, partition, fetch_offset, knew, learnt } => match learnt {
             Learnt::First => message!("event-fetched-first", broker, leader, partition, fetch_offset),
@@ -102,19 +104,29 @@ fn describe(event: &Event, merged: &[Happened]) -> Message {
                     brokers.insert(brokers.partition_point(|known| *known < broker), broker);
                 }
             }
-            message!("event-fetch-answered", leader, brokers, partition, base_offset, records, high_watermark)
+            let what = records::at(names, *base_offset, (*records).into());
+            message!("event-fetch-answered", leader, brokers, partition, what, records, high_watermark)
         }
         Event::HighWatermarkMoved { broker, partition, from, to, leader: true, committed } => {
-            message!("event-high-watermark-moved", broker, partition, from, to, committed)
+            let what = records::at(names, *from, (*committed).into());
+            message!("event-high-watermark-moved", broker, partition, from, to, committed, what)
         }
         Event::HighWatermarkMoved { broker, partition, from, to, .. } => {
             message!("event-high-watermark-heard", broker, partition, from, to)
         }
         Event::Acknowledged { producer, partition, base_offset, records, acks, after } => {
-            message!("event-acknowledged", producer, partition, base_offset, records, acks = acks_arg(acks), after)
+            let (what, acks) = (records::counted(names, *records), acks_arg(acks));
+            message!("event-acknowledged", producer, partition, base_offset, records, what, acks, after)
         }
         Event::SendFailed { producer, partition, records, error, ever_sent } => {
-            message!("event-send-failed", producer, partition, records, error, ever_sent)
+            message!(
+                "event-send-failed",
+                producer,
+                partition,
+                what = records::counted(names, *records),
+                error,
+                ever_sent
+            )
         }
         Event::DuplicateRecognised { broker, partition, sequence, last_sequence, base_offset, .. } => {
             // Sequence numbers wrap from `i32::MAX` to 0.
@@ -127,7 +139,14 @@ fn describe(event: &Event, merged: &[Happened]) -> Message {
         }
         Event::Answered { client, api, from, error, .. } => message!("event-answered", client, api, from, error),
         Event::ConsumerRead { consumer, partition, from, position } => {
-            message!("event-consumer-read", consumer, partition, from, position, count = position - from)
+            message!(
+                "event-consumer-read",
+                consumer,
+                partition,
+                from,
+                position,
+                what = records::at(names, *from, position - from)
+            )
         }
         Event::ConsumerSaved { consumer, partition, offset } => {
             message!("event-consumer-saved", consumer, partition, offset)
@@ -167,12 +186,12 @@ fn describe(event: &Event, merged: &[Happened]) -> Message {
         Event::LinkHeld { from, to } => message!("event-link-held", from, to),
         Event::LinkSlowed { from, to, latency } => message!("event-link-slowed", from, to, latency),
         Event::Finding { invariant, partition, text } => message!("event-finding", invariant, partition, text),
-        Event::Plain(event) => plain(&event.0),
+        Event::Plain(event) => plain(&event.0, names),
     }
 }
 
 /// The id is `event-` plus the kind, and the arguments are the fields. Fluent cannot calculate, so a few kinds get more.
-fn plain(event: &Fields<Value>) -> Message {
+fn plain(event: &Fields<Value>, names: &[String]) -> Message {
     let arg = |value: &Value| match value {
         Value::Bool(flag) => flag.to_arg(),
         Value::Number(number) => number.to_arg(),
@@ -187,7 +206,8 @@ fn plain(event: &Fields<Value>) -> Message {
     let number = |name| if let Some(Arg::Number(number)) = message.arg(name) { *number } else { 0 };
     let is_filled = |name| message.text_arg(name).is_some_and(|text| !text.is_empty());
     let derived = match event.kind {
-        "truncated" | "metadata-appended" => vec![("count", (number("from") - number("to")).abs().to_arg())],
+        "truncated" => vec![("what", records::at(names, number("to"), number("from") - number("to")).to_arg())],
+        "metadata-appended" => vec![("count", (number("from") - number("to")).abs().to_arg())],
         "partitions-added" => vec![("last", (number("first") + number("count") - 1).to_arg())],
         "config-changed" => {
             vec![("is_set", message.text_arg("value").is_some().to_arg()), ("is_topic", is_filled("resource").to_arg())]

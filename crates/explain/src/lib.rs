@@ -15,6 +15,7 @@ pub mod ledger;
 pub mod loss;
 pub mod metric;
 pub mod narration;
+mod records;
 mod subject;
 pub mod timer;
 pub mod why;

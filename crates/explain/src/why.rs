@@ -6,12 +6,14 @@ mod question;
 mod quorum;
 mod transaction;
 
+use replication::base::id::RecordId;
 use serde::Serialize;
+use view::record_name::Names;
+use view::session_view::SessionView;
 use view::why::{Cause, Question};
 
-use crate::Message;
+use crate::{Message, records};
 
-pub use cause::message;
 pub use question::{SuggestedQuestion, partition_of, questions_about};
 
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -31,14 +33,59 @@ pub struct Step {
     pub branches: Vec<Vec<Step>>,
 }
 
-pub fn answer(question: &Question, chain: &[Cause]) -> Answer {
-    Answer { title: question::heading(question, chain.first().map(|cause| &cause.because)), chain: steps(chain) }
+/// Answers at the session's current position.
+pub fn ask(view: &mut SessionView, question: &Question) -> Answer {
+    let chain = view.why(question);
+    let history = view.session().history();
+    let names = Names::new(history);
+    let own = match question {
+        Question::Acknowledgement { producer, n } | Question::Loss { producer, n } => {
+            history.world().cluster.client_named(producer).map(|producer| names.of(RecordId { producer, n: *n }))
+        }
+        _ => None,
+    };
+    // A refusal is explained by the state at its time, and the offset may hold another record by now.
+    let is_past = matches!(question, Question::Refusal { .. } | Question::LastRefusal { .. });
+    let names = Some(&names).filter(|_| !is_past);
+    let records = Records { names, partition: partition_of(question), own: own.filter(|name| !name.is_empty()) };
+    phrase(question, &chain, &records)
 }
 
-fn steps(chain: &[Cause]) -> Vec<Step> {
+/// Phrases a chain of causes without a session, and so with offsets in place of names.
+pub fn answer(question: &Question, chain: &[Cause]) -> Answer {
+    phrase(question, chain, &Records::default())
+}
+
+fn phrase(question: &Question, chain: &[Cause], records: &Records<'_>) -> Answer {
+    let title = question::heading(question, chain.first().map(|cause| &cause.because), records);
+    Answer { title, chain: steps(chain, records) }
+}
+
+fn steps(chain: &[Cause], records: &Records<'_>) -> Vec<Step> {
     let step = |cause: &Cause| Step {
-        message: message(&cause.because),
-        branches: cause.branches.iter().map(|branch| steps(&branch.chain)).collect(),
+        message: cause::message(&cause.because, records),
+        branches: cause.branches.iter().map(|branch| steps(&branch.chain, records)).collect(),
     };
     chain.iter().map(step).collect()
+}
+
+/// Names the records of one answer.
+#[derive(Default)]
+struct Records<'a> {
+    names: Option<&'a Names<'a>>,
+    /// The question's partition.
+    partition: Option<&'a String>,
+    /// The name of the record that the question gives by its producer.
+    own: Option<String>,
+}
+
+impl Records<'_> {
+    fn at(&self, partition: Option<&String>, offset: i64) -> Message {
+        let name = partition.or(self.partition).and_then(|partition| self.names?.at(partition, offset));
+        records::at(name.as_slice(), offset, 1)
+    }
+
+    fn own(&self) -> Message {
+        records::named(self.own.as_slice(), 1).unwrap_or_else(|| message!("asked-this-record"))
+    }
 }

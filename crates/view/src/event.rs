@@ -16,6 +16,10 @@ pub struct Happened {
     pub event: Event,
     /// The name of the rule that it follows, an `EventRule`.
     pub rule: &'static str,
+    /// The names of the records that it is about: of up to three all, and otherwise the first and the last. Empty if one of
+    /// those has no name.
+    #[serde(skip)]
+    pub records: Vec<String>,
 }
 
 /// Brokers by number, partitions by name, offsets as numbers.

@@ -13,6 +13,7 @@ pub mod consequence;
 pub mod console;
 pub mod editing;
 pub mod event;
+mod event_records;
 pub mod event_rule;
 pub mod group_fact;
 pub mod health;

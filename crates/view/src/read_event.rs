@@ -17,21 +17,24 @@ use simulation::queries::Role;
 use simulation::world::World;
 
 use crate::event::{Event, Learnt, OutOfSyncView, PlainEvent};
+use crate::event_records::{Mention, mentioned};
 use crate::health;
 use crate::internal;
 use crate::name::{self, numbers};
 use crate::read_board::{acks, held};
 use crate::read_message::{error_name, response_fields};
 
-/// The events of one step with the names of their rules, given the world after it. A step that only keeps things going has none.
-pub fn events(observed: &Observed, after: &World) -> Vec<(Event, &'static str)> {
+/// The events of one step with the names of their rules and their records, given the world after it. A step that only keeps things going has none.
+pub fn events(observed: &Observed, after: &World) -> Vec<(Event, &'static str, Vec<Mention>)> {
     let reading = Reading { observed, after: &after.cluster, ghosts: &after.ghosts };
     let unused = internal::unused(&after.cluster);
     observed
         .changes
         .iter()
         .filter(|change| !matches!(change.moment(), Some((_, Some(partition))) if unused.contains(&partition)))
-        .filter_map(|change| Some((reading.event(change)?, change.rule(&after.cluster)?.name)))
+        .filter_map(|change| {
+            Some((reading.event(change)?, change.rule(&after.cluster)?.name, mentioned(change, after)))
+        })
         .collect()
 }
 

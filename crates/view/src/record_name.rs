@@ -3,6 +3,7 @@
 //! Letters are given in the order of the acts that send, so a record keeps its name whatever happens later.
 
 use replication::base::id::{ClientId, RecordId};
+use replication::base::offset::Offset;
 use replication::log::record::Record;
 use replication::message::Request;
 use replication::message::application::{Command, RecordToSend};
@@ -12,6 +13,8 @@ use simulation::history::History;
 use simulation::ledger::places;
 use simulation::world::World;
 
+use crate::event_records::record_in;
+use crate::name::find_partition;
 use crate::record_status::record_at;
 
 /// Characters of a key that make a name.
@@ -76,8 +79,12 @@ impl Source<'_> {
 impl<'a> Names<'a> {
     /// Of the records sent up to the history's position.
     pub fn new(history: &'a History) -> Self {
+        Names::up_to(history, history.position())
+    }
+
+    pub fn up_to(history: &'a History, position: u64) -> Self {
         let (mut series, mut letters) = (Vec::new(), 0);
-        for (position, choice) in history.choices().range(..history.position()) {
+        for (position, choice) in history.choices().range(..position) {
             let mut add = |producer, source: Source<'a>| {
                 let has_keys = source.key(RecordId { producer, n: 0 }, 0).is_some();
                 let first_letter = letters;
@@ -134,6 +141,19 @@ impl<'a> Names<'a> {
             return None;
         }
         key.and_then(from_key).or_else(|| self.find(id).map(|(series, index)| letters(series.first_letter + index)))
+    }
+
+    /// Of the record at an offset of the leader's log. If no leader has one there, of the record that all other logs agree on.
+    pub fn at(&self, partition: &str, offset: i64) -> Option<String> {
+        let (cluster, offset) = (&self.world.cluster, Offset(offset));
+        let id = find_partition(cluster.metadata()?, partition)?;
+        let leader = crate::read_why::acting_leader(cluster, cluster.metadata()?, id);
+        let in_log = |broker| record_in(cluster.log(broker, id)?.batch_at(offset)?, offset);
+        let agreed = || {
+            let mut all = cluster.brokers().filter_map(|(broker, _)| in_log(broker));
+            all.next().filter(|first| all.all(|other| other.id == first.id))
+        };
+        self.of_record(leader.and_then(in_log).or_else(agreed)?)
     }
 
     /// Also of a record that no log holds.

@@ -1,5 +1,7 @@
 //! The API of a session for the page: board, events, explanations and time line.
 
+use std::cell::LazyCell;
+
 use replication::base::map::Map;
 use replication::base::time::SimTime;
 use replication::client::partitioner::partition_for_key;
@@ -24,6 +26,7 @@ use crate::config::{ConfigView, set_in};
 use crate::consequence::{self, Consequence, Losses};
 use crate::console::Cursor;
 use crate::event::{Event, Given, Happened};
+use crate::event_records::named;
 use crate::internal::Places;
 use crate::lane::{Columns, Lanes};
 use crate::ledger::Ledger;
@@ -36,6 +39,7 @@ use crate::read_ledger::{Carried, ledger};
 use crate::read_schedule::scheduled;
 use crate::read_timeline::{mark, timeline};
 use crate::read_why::{Past, why};
+use crate::record_name::Names;
 use crate::record_status::annotate;
 use crate::seen::Seen;
 use crate::story::{StoryError, StoryListing};
@@ -57,7 +61,7 @@ pub struct SessionView {
     /// Bytes transferred before the story's `begin`.
     carried: Carried,
     /// Events by position, of steps asked for lately.
-    read: Map<u64, Vec<(Event, &'static str)>>,
+    read: Map<u64, Vec<Happened>>,
     /// What was looked up for answers.
     past: Past,
     consequences: consequence::Reader,
@@ -210,10 +214,8 @@ impl SessionView {
             let some = positions.drain(..positions.len().min(wanted));
             let some: Vec<(u64, i64)> = some.collect();
             self.read_events(some.iter().map(|(position, _)| *position));
-            for (position, time) in some {
-                let at =
-                    |(event, rule): &(Event, &'static str)| Happened { position, time, rule, event: event.clone() };
-                happened.extend(self.read.get(&position).into_iter().flatten().rev().map(at));
+            for (position, _) in some {
+                happened.extend(self.read.get(&position).into_iter().flatten().rev().cloned());
             }
         }
         if let Some(time) = cut(&happened) {
@@ -228,19 +230,15 @@ impl SessionView {
     pub fn happened_between(&mut self, from: u64, to: u64, count: usize) -> Vec<Happened> {
         let from = from.max(self.session.begin().position);
         let moments = self.session.history().track().moments_up_to(to).filter(|moment| moment.position > from);
-        let mut positions = Vec::from_iter(moments.map(|moment| (moment.position, self.clock.time(moment.at))));
+        let mut positions = Vec::from_iter(moments.map(|moment| moment.position));
         positions.dedup();
         let mut happened = Vec::new();
         for batch in positions.chunks(BACK) {
             if happened.len() >= count {
                 break;
             }
-            self.read_events(batch.iter().rev().map(|(position, _)| *position));
-            for &(position, time) in batch {
-                for (event, rule) in self.read.get(&position).into_iter().flatten() {
-                    happened.push(Happened { position, time, rule, event: event.clone() });
-                }
-            }
+            self.read_events(batch.iter().rev().copied());
+            happened.extend(batch.iter().filter_map(|position| self.read.get(position)).flatten().cloned());
         }
         happened.truncate(count);
         happened
@@ -252,19 +250,30 @@ impl SessionView {
             self.read.clear();
         }
         let unread: Vec<u64> = positions.rev().filter(|position| !self.read.contains_key(position)).collect();
-        let mut read: Vec<(u64, Vec<(Event, &'static str)>)> = Vec::with_capacity(unread.len());
+        let mut read = Vec::with_capacity(unread.len());
         self.session.history_mut().steps_at(&unread, &mut |observed, after| {
-            read.push((observed.step.number, events(&observed, after)));
+            read.push((observed.step.number, self.clock.time(observed.step.at), events(&observed, after)));
         });
-        for (position, events) in read {
-            let mut list = Vec::from_iter(self.act_at(position).map(|act| (act, BY_HAND.name)));
-            list.extend(events);
+        for (position, time, events) in read {
+            let happened = |event, rule, records| Happened { position, time, event, rule, records };
+            let mut list = Vec::from_iter(self.act_at(position).map(|act| happened(act, BY_HAND.name, Vec::new())));
+            let names = LazyCell::new(|| Names::up_to(self.session.history(), position));
+            for (event, rule, mentions) in events {
+                list.push(happened(
+                    event,
+                    rule,
+                    if mentions.is_empty() { Vec::new() } else { named(&mentions, &names) },
+                ));
+            }
+            drop(names);
             let found = self.session.history().track().findings().iter();
             let here: Vec<Finding> =
                 found.filter(|(at, _)| *at == position).map(|(_, finding)| finding.clone()).collect();
             if !here.is_empty() {
                 let after = self.session.history_mut().world_at(position);
-                list.extend(here.iter().map(|finding| (finding_event(finding, &after), MUST_HOLD.name)));
+                list.extend(
+                    here.iter().map(|finding| happened(finding_event(finding, &after), MUST_HOLD.name, Vec::new())),
+                );
             }
             self.read.insert(position, list);
         }

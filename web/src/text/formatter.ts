@@ -44,22 +44,31 @@ export function createFormatter(sources: readonly string[]): (value: Arg) => str
         const [first, count] = [numberOf(values[0]), numberOf(values[1])];
         return format({ id: 'format-offsets', args: { first, count, last: first + count - 1 } });
       },
-      NODE([node = '']) {
-        const [, letter, id] = String(node).match(/^([bc])(\d+)$/) ?? [];
-        return id === undefined
-          ? node
-          : format({ id: letter === 'b' ? 'format-broker' : 'format-controller', args: { id } });
-      },
+      NODE: ([names]) => nodes(names, false),
+      CAPITAL_NODE: ([names]) => nodes(names, true),
       CAPITALIZE: ([text]) => sentenceCase(String(text)),
       COUNT: ([list]) => new PlainNumber(itemsOf(list).length),
-      AND([list]) {
-        const [others, last = ''] = [itemsOf(list).slice(0, -1), itemsOf(list).at(-1)];
-        return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
-      },
+      AND: ([list]) => and(itemsOf(list)),
       JOIN: ([list], { separator }) => itemsOf(list).join(String(separator)),
     },
   });
   for (const source of sources) bundle.addResource(new FluentResource(source));
+
+  function and(items: string[]): string {
+    const [others, last = ''] = [items.slice(0, -1), items.at(-1)];
+    return others.length === 0 ? last : format({ id: 'format-and', args: { others, last } });
+  }
+
+  /** `value` is the name of a process, or a list of names. */
+  function nodes(value: FluentValue | undefined, startsSentence: boolean): string {
+    const words = (value instanceof List ? value.value : [String(value)]).map((name, index) => {
+      const [, letter, id] = name.match(/^([bc])(\d+)$/) ?? [];
+      if (id === undefined) return name;
+      const words = format({ id: letter === 'b' ? 'format-broker' : 'format-controller', args: { id } });
+      return startsSentence && index === 0 ? sentenceCase(words) : words;
+    });
+    return and(words);
+  }
 
   function format({ id, args = {} }: Message): string {
     const pattern = bundle.getMessage(id)?.value;

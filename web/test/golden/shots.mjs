@@ -112,8 +112,8 @@ async function why(site) {
     .getByRole('button', { name: /^Offset 44, / })
     .first()
     .press('Enter');
-  await page.getByRole('region', { name: /^Why is offset 44 / }).waitFor();
-  await page.getByRole('region', { name: /^Why is offset 44 / }).scrollIntoViewIfNeeded();
+  await page.getByRole('region', { name: /^Why is record ord-1044 \(offset 44\) / }).waitFor();
+  await page.getByRole('region', { name: /^Why is record ord-1044 \(offset 44\) / }).scrollIntoViewIfNeeded();
   await settled(page);
   const picture = await page.screenshot();
   await page.close();

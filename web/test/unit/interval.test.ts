@@ -58,7 +58,9 @@ describe('an interval of the first story', () => {
     const lines = text.split('\n');
     expect(lines[0]).toBe('The life of a batch');
     expect(text).toMatch(/\n\nOne follower is not enough\.\nacks=all waits for every replica in the ISR\./);
-    expect(text).toMatch(/\n\d+\.\d{3} {2}orders\.placed-0: High watermark 42 → 45: offsets 42–44 are committed/);
+    expect(text).toMatch(
+      /\n\d+\.\d{3} {2}orders\.placed-0: High watermark 42 → 45: records .* \(offsets 42–44\) are committed/,
+    );
     const times = lines.flatMap((line) => line.match(/^(\d+\.\d{3}) {2}/)?.[1] ?? []).map(Number);
     expect(times.length).toBeGreaterThan(20);
     expect(times).toEqual(times.toSorted((a, b) => a - b));

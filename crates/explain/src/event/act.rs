@@ -61,7 +61,6 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
     };
     let command = command_name(line);
     let command = if command.starts_with("request ") { "request".into() } else { command.replace(' ', "-") };
-    let nodes = Vec::from_iter(processes.iter().map(|node| message!("narration-process", node)));
     let link = links(&line.command).map(|links| link(links, processes));
-    message!("event-acted", command, nodes, link, name, value)
+    message!("event-acted", command, nodes = processes, link, name, value)
 }

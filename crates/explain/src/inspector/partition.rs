@@ -80,7 +80,11 @@ pub(super) fn replica(partition: &PartitionView, replica: &ReplicaView, now: i64
 
 pub(super) fn record(partition: &str, replica: &ReplicaView, record: &RecordView) -> Inspection {
     let RecordView { offset, committed, producer, n, .. } = record;
-    let mut out = Inspection::new(&message!("inspect-record-title", offset, partition));
+    let mut out = Inspection::new(&message!(
+        "inspect-record-title",
+        record = crate::records::at(record.name.as_slice(), *offset, 1),
+        partition
+    ));
     out.note(message!("inspect-record", broker = replica.broker, committed, high_watermark = replica.high_watermark));
     out.notes.extend(record.nature.map(|nature| match nature {
         RecordNature::Open => message!("inspect-in-open-transaction"),

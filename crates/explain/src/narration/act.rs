@@ -69,12 +69,8 @@ fn refused(text: Message) -> Caption {
     Caption::new(Rank::Refused, message!("narration-request-refused"), text, &[])
 }
 
-pub fn process_list(situation: &Situation<'_>) -> Vec<Message> {
-    situation.processes.iter().map(|node| message!("narration-process", node)).collect()
-}
-
 fn of_process(situation: &Situation<'_>, command: &Command) -> Option<Caption> {
-    let nodes = process_list(situation);
+    let nodes = &situation.processes;
     let kinds = Vec::from_iter(situation.processes.iter().map(|node| Subject::process(node)));
     let is_broker = kinds.iter().any(|kind| matches!(kind, Subject::Broker { .. }));
     let is_client = kinds.iter().all(|kind| matches!(kind, Subject::Client { .. }));

@@ -11,8 +11,8 @@ use view::board::{PartitionView, ProcessState, ReplicaRole, ReplicaView, Standin
 use view::consequence::{Kind, Reason};
 
 use super::caption::{Caption, Rank};
+use super::record;
 use super::situation::{Situation, broker_of, is_internal};
-use super::{act, record};
 use crate::Message;
 
 /// `None` if the act has not affected the partition.
@@ -88,7 +88,7 @@ fn leader_down(situation: &Situation<'_>, broker: i32, is_crash: bool) -> Captio
     let is_one = situation.processes.len() == 1;
     let headline = match (is_own_doing, is_one) {
         (true, true) => message!("narration-crashed-leader"),
-        (true, false) => message!("narration-crashed-several", nodes = act::process_list(situation)),
+        (true, false) => message!("narration-crashed-several", nodes = situation.processes),
         (false, _) => message!("narration-leader-down", broker),
     };
     let mut controllers = situation.board.controllers.iter();

@@ -34,7 +34,7 @@ pub fn caption(situation: &Situation<'_>, quorum: &QuorumView) -> Option<Caption
     }
     let epoch = quorum.members.iter().find(|member| member.node == *node)?.epoch;
     let missing = controllers.iter().filter(|controller| controller.state != ProcessState::Running);
-    let nodes = Vec::from_iter(missing.map(|controller| message!("narration-process", node = controller.node)));
+    let nodes = Vec::from_iter(missing.map(|controller| &controller.node));
     let text = message!("narration-controller-active-text", nodes, majority, voters);
     Some(Caption::new(Rank::ControllerActive, message!("narration-controller-active", node, epoch), text, &[]))
 }

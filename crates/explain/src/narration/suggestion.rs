@@ -1,7 +1,6 @@
 //! What is worth trying next in free play. Followed one after another, the suggestions show a failover, a lost record and
 //! a refusal. Each is run on a clone, and offered only if it reaches its goal there.
 
-use replication::base::config::Acks;
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
 use replication::base::why::Why;
 use scenario::language::command::Command;
@@ -63,7 +62,7 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
         world.cluster.acting_leader(id).is_some() && Ledger::new(world, track).fate(batch) == Fate::Lost
     };
     let suggestion = line(situation, message!("narration-try-crash-now"), format!("crash b{leader}"), &is_lost)?;
-    Some(Suggestion { pauses: record.acks == Acks::Leader && situation.losses.batches.is_empty(), ..suggestion })
+    Some(Suggestion { pauses: situation.losses.batches.is_empty(), ..suggestion })
 }
 
 pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {
@@ -136,8 +135,7 @@ fn restart(situation: &Situation<'_>, partition: &PartitionView, id: TopicPartit
 fn start(situation: &Situation<'_>, down: &[String], goal: Goal<'_>) -> Option<Suggestion> {
     let mut choices = down.chunks(1).chain((2..=down.len()).map(|count| &down[..count]));
     choices.find_map(|names| {
-        let nodes = Vec::from_iter(names.iter().map(|node| message!("narration-process", node)));
-        line(situation, message!("narration-try-start", nodes), format!("start {}", names.join(" ")), goal)
+        line(situation, message!("narration-try-start", nodes = names), format!("start {}", names.join(" ")), goal)
     })
 }
 

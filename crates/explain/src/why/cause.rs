@@ -3,35 +3,42 @@
 use view::board::{LinkState, ProcessState};
 use view::why::{Because, CountedAs, Ground, LostBy, Position, ProducerFaultView, Unelected};
 
-use super::{group, quorum, transaction};
+use super::{Records, group, quorum, transaction};
 use crate::loss::{self, Remedies, Remedy};
 use crate::message::{acks_arg, sentences};
 use crate::{Arg, Message};
 
-pub fn message(because: &Because) -> Message {
+pub(super) fn message(because: &Because, records: &Records<'_>) -> Message {
     let message = match because {
         Because::Transaction { fact } => transaction::message(fact),
         Because::RecordCommitted { partition, offset, high_watermark } => {
-            message!("why-record-committed", partition, offset, high_watermark)
+            message!("why-record-committed", partition, record = records.at(Some(partition), *offset), high_watermark)
         }
         Because::RecordNotCommitted { partition, offset, high_watermark } => {
-            message!("why-record-not-committed", partition, offset, high_watermark)
+            message!(
+                "why-record-not-committed",
+                partition,
+                record = records.at(Some(partition), *offset),
+                high_watermark
+            )
         }
         Because::RecordNotThere { partition, offset, log_end_offset } => {
-            message!("why-record-not-there", partition, offset, log_end_offset)
+            message!("why-record-not-there", partition, record = records.at(Some(partition), *offset), log_end_offset)
         }
         Because::RecordDeleted { partition, offset, log_start_offset } => {
             message!("why-record-deleted", partition, offset, log_start_offset)
         }
         Because::RecordNotStable { consumer, offset, last_stable_offset } => {
-            message!("why-record-not-stable", consumer, offset, last_stable_offset)
+            message!("why-record-not-stable", consumer, record = records.at(None, *offset), last_stable_offset)
         }
-        Because::RecordUndecided { partition, offset } => message!("why-record-undecided", partition, offset),
+        Because::RecordUndecided { partition, offset } => {
+            message!("why-record-undecided", partition, record = records.at(Some(partition), *offset))
+        }
         Because::RecordNotReadable { consumer, offset, high_watermark } => {
-            message!("why-record-not-readable", consumer, offset, high_watermark)
+            message!("why-record-not-readable", consumer, record = records.at(None, *offset), high_watermark)
         }
         Because::RecordReadable { consumer, offset, high_watermark, position } => {
-            message!("why-record-readable", consumer, offset, high_watermark, position)
+            message!("why-record-readable", consumer, record = records.at(None, *offset), high_watermark, position)
         }
         Because::NotToldYet { producer, acks, sent_ago } => followed_by(
             message!("why-not-told-yet", producer, sent_ago),

@@ -4,8 +4,9 @@ use serde::Serialize;
 use view::board::{Board, GroupView, MessageView};
 use view::why::{Because, Question};
 
-use crate::Message;
+use super::Records;
 use crate::inspector::Selection;
+use crate::{Message, records};
 
 /// Limits the questions about something that touches many partitions or messages.
 const MAX_PER_KIND: usize = 4;
@@ -23,10 +24,22 @@ pub fn questions_about(board: &Board, selection: &Selection) -> Vec<SuggestedQue
     let questions = questions(board, selection);
     let mut partitions = questions.iter().filter_map(partition_of);
     let name_partition = partitions.next().is_some_and(|first| partitions.any(|other| other != first));
+    let name = name_at_offset(board, selection);
     questions
         .into_iter()
-        .map(|question| SuggestedQuestion { title: title(&question, name_partition), question })
+        .map(|question| SuggestedQuestion { title: title(&question, name_partition, name.as_slice()), question })
         .collect()
+}
+
+/// A question about an offset is answered for the leader's record there, which a diverged copy does not have.
+fn name_at_offset(board: &Board, selection: &Selection) -> Option<String> {
+    let Selection::Record { partition, broker, offset } = selection else { return None };
+    let record_on = |broker| {
+        let (_, replica) = crate::inspector::replica(board, partition, broker)?;
+        replica.records.iter().find(|record| record.offset == *offset)
+    };
+    let leader = crate::inspector::replica(board, partition, *broker)?.0.leader;
+    leader.and_then(record_on).or_else(|| record_on(*broker))?.name.clone()
 }
 
 pub fn partition_of(question: &Question) -> Option<&String> {
@@ -161,12 +174,14 @@ fn about_partition(board: &Board, name: &str, all: &mut Vec<Question>) {
     all.extend(partition.assigned.iter().map(|broker| membership(name, *broker)));
 }
 
-/// The question before its answer is known.
-fn title(question: &Question, name_partition: bool) -> Message {
+/// The question before its answer is known. `name` is that of the record at its offset, if known.
+fn title(question: &Question, name_partition: bool, name: &[String]) -> Message {
     let partition = partition_of(question).filter(|_| name_partition);
     match question {
-        Question::Record { offset, .. } => message!("ask-record", offset),
-        Question::Readable { consumer, offset, .. } => message!("ask-readable", consumer, offset),
+        Question::Record { offset, .. } => message!("ask-record", record = records::at(name, *offset, 1)),
+        Question::Readable { consumer, offset, .. } => {
+            message!("ask-readable", consumer, record = records::at(name, *offset, 1))
+        }
         Question::Acknowledgement { .. } => message!("ask-acknowledgement"),
         Question::Loss { .. } => message!("ask-loss"),
         Question::HighWatermark { broker: None, .. } => message!("ask-high-watermark", partition),
@@ -191,23 +206,29 @@ fn title(question: &Question, name_partition: bool) -> Message {
 }
 
 /// The question, phrased to fit the first cause of its answer.
-pub(super) fn heading(question: &Question, first: Option<&Because>) -> Message {
+pub(super) fn heading(question: &Question, first: Option<&Because>, records: &Records<'_>) -> Message {
     use {Because as B, Question as Q};
     match (question, first) {
-        (Q::Record { offset, .. }, Some(B::RecordCommitted { .. })) => message!("asked-committed", offset),
-        (Q::Record { offset, .. }, Some(B::RecordNotThere { .. } | B::RecordDeleted { .. })) => {
-            message!("asked-where-offset", offset)
+        (Q::Record { offset, .. }, Some(B::RecordCommitted { .. })) => {
+            message!("asked-committed", record = records.at(None, *offset))
         }
-        (Q::Record { offset, .. }, Some(B::RecordUndecided { .. })) => message!("asked-whether-committed", offset),
-        (Q::Record { offset, .. }, _) => message!("asked-not-committed", offset),
+        (Q::Record { offset, .. }, Some(B::RecordNotThere { .. } | B::RecordDeleted { .. })) => {
+            message!("asked-where-offset", record = records.at(None, *offset))
+        }
+        (Q::Record { offset, .. }, Some(B::RecordUndecided { .. })) => {
+            message!("asked-whether-committed", record = records.at(None, *offset))
+        }
+        (Q::Record { offset, .. }, _) => message!("asked-not-committed", record = records.at(None, *offset)),
         (Q::Readable { consumer, offset, .. }, Some(B::ConsumerHasRead { .. })) => {
             message!("asked-has-read", consumer, offset)
         }
-        (Q::Readable { consumer, offset, .. }, _) => message!("asked-may-read", consumer, offset),
-        (Q::Acknowledgement { .. }, Some(B::NotToldYet { .. })) => message!("asked-not-told"),
-        (Q::Acknowledgement { .. }, _) => message!("asked-told"),
-        (Q::Loss { .. }, Some(B::StoredBy { .. })) => message!("asked-fate"),
-        (Q::Loss { .. }, _) => message!("asked-where-record"),
+        (Q::Readable { consumer, offset, .. }, _) => {
+            message!("asked-may-read", consumer, record = records.at(None, *offset))
+        }
+        (Q::Acknowledgement { .. }, Some(B::NotToldYet { .. })) => message!("asked-not-told", record = records.own()),
+        (Q::Acknowledgement { .. }, _) => message!("asked-told", record = records.own()),
+        (Q::Loss { .. }, Some(B::StoredBy { .. })) => message!("asked-fate", record = records.own()),
+        (Q::Loss { .. }, _) => message!("asked-where-record", record = records.own()),
         (Q::HighWatermark { .. } | Q::Leadership { .. }, Some(B::NoLeader { .. })) => message!("asked-no-leader"),
         (
             Q::HighWatermark { broker, .. },
@@ -233,6 +254,6 @@ pub(super) fn heading(question: &Question, first: Option<&Because>) -> Message {
         (Q::Session { broker }, Some(B::BrokerIsFenced { .. })) => message!("asked-fenced", broker),
         (Q::Session { broker }, Some(B::BrokerIsUnfenced { .. })) => message!("asked-not-fenced", broker),
         (Q::Metadata { broker }, Some(B::MetadataBehind { .. })) => message!("asked-metadata-behind", broker),
-        _ => title(question, false),
+        _ => title(question, false, &[]),
     }
 }

@@ -11,7 +11,8 @@ use simulation::observe::Change;
 use simulation::observe::field::{Fields, Value};
 use view::event::{Event, PlainEvent};
 
-const FUNCTIONS: [&str; 8] = ["DURATION", "CLOCK", "OFFSETS", "NODE", "CAPITALIZE", "COUNT", "AND", "JOIN"];
+const FUNCTIONS: [&str; 9] =
+    ["DURATION", "CLOCK", "OFFSETS", "NODE", "CAPITAL_NODE", "CAPITALIZE", "COUNT", "AND", "JOIN"];
 
 fn repository(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
@@ -61,6 +62,8 @@ impl Needs {
             InlineExpression::MessageReference { id, .. } => _ = self.messages.insert(id.name.into()),
             InlineExpression::FunctionReference { id, arguments } => {
                 assert!(FUNCTIONS.contains(&id.name), "there is no function {}", id.name);
+                let is_nested = matches!(arguments.positional[..], [InlineExpression::FunctionReference { .. }]);
+                assert!(id.name != "CAPITALIZE" || !is_nested, "this may change a user's name; use CAPITAL_NODE");
                 arguments.positional.iter().for_each(|argument| self.inline(argument));
             }
             InlineExpression::Placeable { expression } => self.expression(expression),

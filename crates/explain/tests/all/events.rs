@@ -4,7 +4,13 @@ use view::event::{Event, Happened, OutOfSyncView};
 use view::session_view::SessionView;
 
 fn lines(events: impl IntoIterator<Item = Event>) -> Vec<String> {
-    let happened = events.into_iter().map(|event| Happened { position: 7, time: 40_000, event, rule: "by-hand" });
+    let happened = events.into_iter().map(|event| Happened {
+        position: 7,
+        time: 40_000,
+        event,
+        rule: "by-hand",
+        records: Vec::new(),
+    });
     let catalog = Catalog::english();
     log(&Vec::from_iter(happened)).iter().map(|line| catalog.format(&line.message)).collect()
 }
@@ -150,4 +156,39 @@ fn every_command_of_a_menu_has_its_own_sentence() {
     for name in acts.map(|spec| spec.name.replace(' ', "-")).filter(|name| name != "produce") {
         assert!(sentences.contains(&format!("[{name}]")), "event-acted lacks {name}");
     }
+}
+
+/// The whole log of a story, joined by line feeds.
+fn log_of(story: &str) -> String {
+    let events = SessionView::open(story).unwrap().happened_between(0, u64::MAX, usize::MAX);
+    let catalog = Catalog::english();
+    Vec::from_iter(log(&events).iter().map(|line| catalog.format(&line.message))).join("\n")
+}
+
+#[test]
+fn records_are_named_as_on_the_stage_all_along_their_way() {
+    let log = log_of(
+        "cluster brokers=2\ntopic t assignment=1,2\nconsume t-0\nbegin
+        produce t value=v\nsettle\nproduce t value=v count=5\nsettle\nproduce t x\nproduce t y\nsettle
+        cut b1-b2\nproduce t old acks=1\nrun 1s\ncrash b1\nheal b1-b2\nrun 12s\nproduce t new\nrun 1s\nstart b1\nrun 3s",
+    );
+    for part in [
+        "producer sent record A to broker 1",
+        "Broker 1 appended record A (offset 0).",
+        "Broker 1 answered broker 2 with 5 records from B to F (offsets 1–5)",
+        "Broker 2 appended records x and y (offsets 6–7), copied",
+        "record A (offset 0) is committed",
+        "producer was told offset 0 for record A,",
+        "consumer read record A (offset 0).",
+        "Broker 2 appended record new (offset 8).",
+        "does not have record old (offset 8)",
+    ] {
+        assert!(log.contains(part), "{part}\n\n{log}");
+    }
+}
+
+#[test]
+fn a_client_keeps_its_name_at_the_start_of_a_sentence() {
+    let log = log_of("cluster brokers=1\nproducer billing\nbegin\npause billing\nresume billing\nstop billing\nrun 1s");
+    assert!(log.starts_with("billing paused") && !log.contains("Billing"), "{log}");
 }

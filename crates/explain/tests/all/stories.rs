@@ -2,7 +2,7 @@
 //! comparison of sources in `catalog.rs` cannot see.
 
 use explain::inspector::{Selection, inspect};
-use explain::why::{Step, answer};
+use explain::why::{Step, ask};
 use explain::{Catalog, Message};
 use scenario::catalog::STORIES;
 use view::board::Board;
@@ -63,7 +63,7 @@ fn every_event_answer_and_field_at_every_caption_is_a_whole_sentence() {
                     sentences.push(field.meaning);
                 }
                 for suggested in inspected.questions {
-                    let answer = answer(&suggested.question, &session.why(&suggested.question));
+                    let answer = ask(&mut session, &suggested.question);
                     sentences.extend([suggested.title, answer.title]);
                     flatten(answer.chain, &mut sentences);
                 }

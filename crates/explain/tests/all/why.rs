@@ -1,10 +1,11 @@
 use explain::Catalog;
-use explain::why::{answer, message};
+use explain::why::{answer, ask};
 use view::ledger::{LossCause, ProcessEnd, SettingValue};
+use view::session_view::SessionView;
 use view::why::{Because, Position, Question};
 
 fn say(because: Because) -> String {
-    Catalog::english().format(&message(&because))
+    Catalog::english().format(&answer(&Question::Quorum, &[because.into()]).chain[0].message)
 }
 
 #[test]
@@ -60,4 +61,22 @@ fn an_isr_shrink_says_what_becomes_of_the_high_watermark() {
     assert!(leaves(Some(45), false).ends_with("it is out of the ISR, and the high watermark moves to 45."));
     assert!(leaves(None, false).ends_with("it is out of the ISR."));
     assert!(leaves(None, true).ends_with("so the high watermark cannot advance."));
+}
+
+#[test]
+fn a_record_is_named_as_on_the_stage_and_a_reused_offset_gets_the_new_name() {
+    let story = "cluster brokers=2\ntopic t assignment=1,2\nbegin\ncut b1-b2\nproduce t old acks=1\nrun 1s
+        say a \"A.\" \"a\"\ncrash b1\nrun 12s\nproduce t new\nrun 2s\nsay b \"B.\" \"b\"";
+    let mut session = SessionView::open(story).unwrap();
+    let mut said = Vec::new();
+    for caption in session.timeline(0).captions {
+        session.seek(caption.position);
+        let answer = ask(&mut session, &Question::Record { partition: "t-0".into(), offset: 0 });
+        said.extend([&answer.title, &answer.chain[0].message].map(|message| Catalog::english().format(message)));
+    }
+    assert_eq!(
+        [&said[0], &said[2]],
+        ["Why is record old (offset 0) not committed?", "Why is record new (offset 0) committed?"]
+    );
+    assert!(said[3].starts_with("Record new (offset 0) is below the high watermark, 1"), "{said:?}");
 }

@@ -204,10 +204,7 @@ impl<'a> Asking<'a> {
 
     /// Who acts as leader: the one on record, or before the metadata has spread whoever believes it still is.
     fn leader(self, id: TopicPartition) -> Option<BrokerId> {
-        let record = self.image.partitions.get(&id)?;
-        let acts = |broker: &BrokerId| held(self.cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());
-        let on_record = record.leader.filter(acts);
-        on_record.or_else(|| record.replicas.iter().copied().find(acts))
+        acting_leader(self.cluster, self.image, id)
     }
 
     fn process(self, client: ClientId) -> Option<(&'a Node, &'a ProcessConfig)> {
@@ -229,4 +226,11 @@ fn branch(mut chain: Chain, branches: Vec<Chain>) -> Chain {
 
 fn one(because: Because) -> Chain {
     vec![because.into()]
+}
+
+/// The controller's leader if it acts as one, and otherwise any broker that still does.
+pub(crate) fn acting_leader(cluster: &Cluster, image: &MetadataImage, id: TopicPartition) -> Option<BrokerId> {
+    let record = image.partitions.get(&id)?;
+    let acts = |broker: &BrokerId| held(cluster, *broker, id).is_some_and(|p| p.as_leader().is_some());
+    record.leader.filter(acts).or_else(|| record.replicas.iter().copied().find(acts))
 }

@@ -16,7 +16,7 @@ use super::oracle::Fact;
 
 /// Sentences that state a rule of Kafka or say what to watch, and nothing about this run. So do those ending in `-text`
 /// that `holds` does not list.
-const RULES: [&str; 16] = [
+const RULES: [&str; 15] = [
     "wait-shortened",
     "leaderless-why",
     "dropped-from-elr-why",
@@ -31,7 +31,6 @@ const RULES: [&str; 16] = [
     "error",
     "error-detail",
     "sets-out",
-    "unanswered",
     "abort-by-tool",
 ];
 
@@ -44,6 +43,8 @@ pub struct Scene<'a> {
     pub command: &'a str,
     pub line: &'a str,
     pub facts: Vec<&'a Fact>,
+    /// The act's own request has ended without a response.
+    pub is_unanswered: bool,
     pub ledger: &'a Ledger,
     /// The rows of records that were not lost before the act.
     pub lost: Vec<&'a LedgerRow>,
@@ -550,6 +551,7 @@ impl Scene<'_> {
             "request-refused" => {
                 return Some(Verdict::Is(self.facts.iter().any(|fact| fact.kind == "request-refused")));
             }
+            "unanswered" | "unanswered-text" => return Some(Verdict::Is(self.is_unanswered)),
             "elect-in-vain" => {
                 return Some(Verdict::Is(self.facts.iter().all(|fact| fact.kind != "elected" || self.is_unused(fact))));
             }
@@ -589,7 +591,9 @@ impl Scene<'_> {
             "add-partitions" => partitions() == number(message, "count"),
             _ => true,
         };
-        Some(Verdict::Is((commands.is_empty() || commands.contains(&self.command)) && is_named && is_so))
+        Some(Verdict::Is(
+            (commands.is_empty() || commands.contains(&self.command)) && is_named && is_so && !self.is_unanswered,
+        ))
     }
 }
 

@@ -164,6 +164,7 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
 #[test]
 fn time_waits_for_the_reader_only_until_a_record_has_been_lost() {
     let mut user = User::new();
+    assert!(User::new().does("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
     assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
     user.follows("crash the leader now", 12).does("produce orders value=v from=producer-acks-1", 3);
     user.ends_with("Record H is safe.");
@@ -247,4 +248,12 @@ fn the_narration_is_the_same_however_one_got_to_a_position() {
     user.does("crash b1", 12);
     user.view.seek(before);
     assert_eq!(narration_at(&mut user.view, end), told);
+}
+
+/// An admin client gives up after default.api.timeout.ms, 60 s.
+#[test]
+fn a_request_without_an_answer_is_told_as_such_once_its_time_is_up() {
+    let mut user = User::new();
+    user.does("pause c1", 0).does("create-partitions orders 2", 61).ends_with("The request got no answer.");
+    assert!(!user.captions[0].contains("no answer"), "{:#?}", user.captions);
 }

@@ -6,7 +6,7 @@ use replication::base::id::{BrokerId, NodeId, TopicPartition};
 use replication::base::why::Why;
 use replication::log::metadata_record::PartitionRegistration;
 use replication::message::Api;
-use replication::message::application::{Answer, Completion, SendOutcome};
+use replication::message::application::{Answer, Command, Completion, SendOutcome};
 use simulation::act::{Act, Direction, Operation};
 use simulation::cluster::Cluster;
 use simulation::event::Happening;
@@ -19,7 +19,7 @@ use view::name;
 const SESSION: u64 = 9_000_000;
 
 /// A change that has to be told.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Fact {
     pub position: u64,
     /// The id of its message, after `narration-change-`.
@@ -34,9 +34,13 @@ pub struct Fact {
     pub offsets: Option<(i64, i64)>,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct Oracle {
     pub facts: Vec<Fact>,
+    /// The tag of the act's request, while it has no outcome.
+    pub open_request: Option<u32>,
+    /// The position at which that request ended without a response.
+    pub unanswered_at: Option<u64>,
     /// When a heartbeat of each broker last arrived.
     heartbeats: BTreeMap<BrokerId, u64>,
     /// Since their last registration.
@@ -51,6 +55,7 @@ impl Oracle {
     /// Replaces the facts with those of the steps after `from`, up to `to`.
     pub fn watch(&mut self, history: &History, from: u64, to: u64) {
         self.facts.clear();
+        (self.open_request, self.unanswered_at) = (None, None);
         let mut history = history.clone();
         let mut before = history.world_at(from).cluster;
         let mut replay = history.replay_from(from);
@@ -80,7 +85,15 @@ impl Oracle {
                 self.expired.insert(*broker);
             }
         }
+        if let Act::Operate(Operation::Command { command: Command::Request { tag, .. }, .. }) = act {
+            (self.open_request, self.unanswered_at) = (Some(*tag), None);
+        }
         for change in changes {
+            if let Change::Told { completion: Completion::Answered { tag, answer }, .. } = change
+                && self.open_request.take_if(|open| open == tag).is_some()
+            {
+                self.unanswered_at = matches!(answer, Answer::Disconnected).then_some(step.number);
+            }
             if let Change::IsrProposed { partition, from, to, .. } = change {
                 self.proposed_out.extend(from.iter().filter(|id| !to.contains(id)).map(|id| (*partition, *id)));
             }

@@ -5,7 +5,8 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use explain::narration::{Action, Suggestion, suggest};
+use explain::narration::{Action, Narration, Suggestion, suggest};
+use explain::{Arg, Message};
 use replication::base::id::TopicPartition;
 use simulation::observe::MomentKind;
 use view::command::CommandListing;
@@ -21,6 +22,8 @@ use super::{english, narration_at};
 const ACTS: usize = 7;
 /// How long the user watches after an act, in ms: within a round of replication, past it, past a session, past the lag time.
 const WAITS: [u64; 8] = [5, 120, 250, 1_500, 1_500, 11_000, 11_000, 48_000];
+/// Kafka's default.api.timeout.ms. The user waits that much longer for a request that seems to be stuck.
+const API_TIMEOUT: u64 = 60_000;
 /// After an act, the positions that are checked at most.
 const POSITIONS: usize = 16;
 
@@ -68,7 +71,7 @@ struct Coverage {
 #[test]
 fn every_sentence_is_true_and_no_change_is_untold() {
     let (offered, mut coverage) = (offered(), Coverage::default());
-    let failures = Vec::from_iter(seeds().filter_map(|seed| play(seed, &offered, &mut coverage).err()));
+    let failures = Vec::from_iter(seeds().filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
     let Coverage { commands, sentences, positions, suggestions } = &coverage;
     let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
     println!(
@@ -89,9 +92,49 @@ fn every_sentence_is_true_and_no_change_is_untold() {
         }
     }
     assert!(seeds().count() < 2000 || unused.is_empty(), "never done: {unused:?}");
+    assert!(seeds().count() < 2000 || sentences.contains("unanswered"), "no request went unanswered");
 }
 
-fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage) -> Result<(), String> {
+/// Three faults that the page once had are put into the narration, and each must fail a seed for its own reason.
+#[test]
+fn the_checks_catch_false_and_missing_sentences() {
+    fn message(id: &'static str, name: &'static str, value: Arg) -> Message {
+        Message { id: id.into(), args: vec![(name, value)], subjects: Vec::new() }
+    }
+    fn broker_number(change: &Message) -> Option<Arg> {
+        Some(Arg::Number(words(change, "node").pop()?[1..].parse().ok()?))
+    }
+    let new_partition_as_failover: Fault = |narration| {
+        let Some(created) = narration.changes.iter().find(|it| short_id(it) == "change-created") else { return };
+        narration.partition = words(created, "partitions").pop();
+        narration.headline = vec![message("narration-elected", "broker", broker_number(created).unwrap_or(Arg::None))];
+        narration.text.clear();
+    };
+    let other_leader_as_follower: Fault = |narration| {
+        if short_id(headline(narration)[0]) == "crashed-leader" && narration.partition.as_deref() != Some("orders-0") {
+            narration.partition = Some("orders-0".into());
+            narration.headline = vec![message("narration-unnoticed", "brokers", Arg::List(Vec::new()))];
+            narration.text.clear();
+        }
+    };
+    let silent_shrink: Fault = |narration| narration.changes.retain(|change| words(change, "why") != ["lagged"]);
+    let offered = offered();
+    for (fault, first_seed, problem) in [
+        (new_partition_as_failover, 32, "false: Message { id: \"narration-elected\""),
+        (other_leader_as_follower, 10, "the headline does not tell of the leader"),
+        (silent_shrink, 33, "untold: "),
+    ] {
+        // Starting at a seed that is known to catch the fault keeps the test quick.
+        let mut seeds = first_seed..first_seed + 200;
+        let failure = seeds.find_map(|seed| play(seed, &offered, &mut Coverage::default(), fault).err());
+        assert!(failure.as_ref().is_some_and(|failure| failure.contains(problem)), "{problem}: {failure:?}");
+    }
+}
+
+/// Changes a narration before it is checked.
+type Fault = fn(&mut Narration);
+
+fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage, fault: Fault) -> Result<(), String> {
     let dice = &mut Dice::new(seed);
     let story = story(dice);
     let view = &mut SessionView::open(&story).unwrap_or_else(|error| panic!("{story}\n{}", error.message));
@@ -106,14 +149,20 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage) -> Resul
                 break (command, line, end.position);
             }
         };
-        let end = view.run_on(1000 * dice.pick(&WAITS).unwrap()).end.position;
+        let wait = dice.pick(&WAITS).unwrap();
+        let (mut end, before) = (view.run_on(1000 * wait).end.position, oracle.clone());
         oracle.watch(view.session().history(), position, end);
+        if oracle.open_request.is_some() && wait > 10_000 {
+            (end, oracle) = (view.run_on(1000 * API_TIMEOUT).end.position, before);
+            oracle.watch(view.session().history(), position, end);
+        }
         let moments = view.session().history().track().moments_from(acted);
         let mut positions =
             Vec::from_iter(moments.map(|moment| moment.position).chain(oracle.facts.iter().map(|fact| fact.position)));
         positions = (0..POSITIONS).filter_map(|_| dice.pick(&positions)).chain([acted, end]).collect();
         for at in BTreeSet::from_iter(positions).into_iter().filter(|at| *at > position) {
-            let narration = narration_at(view, at);
+            let mut narration = narration_at(view, at);
+            fault(&mut narration);
             let ledger = view.ledger(usize::MAX);
             let world = view.session().history().world();
             let lost_now = lost(view);
@@ -128,6 +177,7 @@ fn play(seed: u64, offered: &[CommandListing], coverage: &mut Coverage) -> Resul
                 command: &command,
                 line: &line,
                 facts: oracle.facts.iter().filter(|fact| fact.position <= at).collect(),
+                is_unanswered: oracle.unanswered_at.is_some_and(|ended| ended <= at),
                 ledger: &ledger,
                 lost: ledger.rows.iter().filter(is_new).collect(),
             };

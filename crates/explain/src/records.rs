@@ -1,0 +1,23 @@
+//! Phrases that name records as the stage does, with their offsets.
+
+use crate::Message;
+
+/// "record G", "records G and H" or "6 records from A to F". `names` are those of `Happened::records`. `None` if they do
+/// not tell the records apart.
+pub fn named(names: &[String], count: i64) -> Option<Message> {
+    let (first, last) = (names.first()?, names.last()?);
+    match names.len() as i64 == count {
+        true => Some(message!("records-named", names)),
+        false => (first != last).then(|| message!("records-between", count, first, last)),
+    }
+}
+
+/// "record G (offset 6)", or without names "offset 6".
+pub fn at(names: &[String], first: i64, count: i64) -> Message {
+    message!("records-at", named = named(names, count), first, count)
+}
+
+/// "record G", or without names "1 record".
+pub fn counted(names: &[String], records: u32) -> Message {
+    named(names, records.into()).unwrap_or_else(|| message!("n-records", records))
+}

@@ -1,0 +1,83 @@
+//! Finds the records that an event is about, so that its sentence can name them.
+
+use std::sync::Arc;
+
+use replication::base::id::{BrokerId, RecordId, TopicPartition};
+use replication::base::offset::Offset;
+use replication::log::record::Record;
+use replication::log::record_batch::RecordBatch;
+use replication::message::application::Completion;
+use simulation::observe::Change;
+use simulation::world::World;
+
+use crate::record_name::Names;
+
+/// Of more records than this, only the first and the last are named.
+const MOST_NAMED: i64 = 3;
+
+/// A record, with its key if that was at hand.
+pub type Mention = (RecordId, Option<Arc<str>>);
+
+/// The records to name, read from the world right after the change. Empty if one of them is not there.
+pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
+    let in_log = |broker: &BrokerId, partition: &TopicPartition, from: &Offset, to: Offset| {
+        let log = after.cluster.log(*broker, *partition)?;
+        stored(*from, to, &|offset| log.batch_at(offset).map(|batch| &**batch))
+    };
+    let found = match change {
+        Change::Appended { broker, partition, base_offset: from, next_offset: to, .. }
+        | Change::HighWatermarkMoved { broker, partition, from, to, is_leader: true } => {
+            in_log(broker, partition, from, *to)
+        }
+        Change::FetchAnswered { broker, partition, base_offset, records, .. } => {
+            in_log(broker, partition, base_offset, Offset(base_offset.0 + i64::from(*records)))
+        }
+        Change::Truncated { broker, partition, from, to } => {
+            let loss = after.ghosts.losses.iter().rfind(|it| (it.broker, it.partition) == (*broker, *partition));
+            loss.and_then(|loss| stored(*to, *from, &|offset| batch_at(&loss.batches, offset)))
+        }
+        Change::Told { completion: Completion::Received { batches, left_out, from, next, .. }, .. } => {
+            stored(*from, *next, &|offset| batch_at(batches, offset)).filter(|_| left_out.is_empty())
+        }
+        Change::Told { completion: Completion::Sent { records, .. }, .. } => {
+            pick(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
+        }
+        Change::ProduceSent { first, records, .. } => pick(i64::from(*records), &|index| {
+            // A batch has consecutive records only if the producer sends to one partition.
+            let id = RecordId { n: first.n + index as u32, ..*first };
+            let batch_of = |id| Some(after.ghosts.record(id)?.1?.first);
+            (index == 0 || batch_of(id)? == batch_of(*first)?).then_some((id, None))
+        }),
+        _ => None,
+    };
+    found.unwrap_or_default()
+}
+
+/// Empty unless all have a name, which a transaction's marker has not.
+pub fn named(mentions: &[Mention], names: &Names<'_>) -> Vec<String> {
+    let name = |(id, key): &Mention| match key {
+        Some(key) => names.with_key(*id, Some(key)),
+        None => Some(names.of(*id)).filter(|name| !name.is_empty()),
+    };
+    mentions.iter().map(name).collect::<Option<_>>().unwrap_or_default()
+}
+
+fn pick(count: i64, at: &dyn Fn(i64) -> Option<Mention>) -> Option<Vec<Mention>> {
+    let stride = if count > MOST_NAMED { count - 1 } else { 1 };
+    (0..count).step_by(stride as usize).map(at).collect()
+}
+
+fn stored<'a>(from: Offset, to: Offset, batch_at: &dyn Fn(Offset) -> Option<&'a RecordBatch>) -> Option<Vec<Mention>> {
+    pick(to.0 - from.0, &|index| {
+        let offset = Offset(from.0 + index);
+        record_in(batch_at(offset)?, offset).map(|record| (record.id, record.key()))
+    })
+}
+
+fn batch_at(batches: &[Arc<RecordBatch>], offset: Offset) -> Option<&RecordBatch> {
+    batches.get(batches.partition_point(|batch| batch.next_offset() <= offset)).map(|batch| &**batch)
+}
+
+pub fn record_in(batch: &RecordBatch, offset: Offset) -> Option<&Record> {
+    batch.records.get(usize::try_from(offset.0 - batch.base_offset.0).ok()?)
+}
