@@ -7,6 +7,7 @@ import { isSameStory } from './branch';
 import type { Arrival, Branches } from './branches';
 import { nextDraft } from './draft';
 import { firstPlace } from './first_place';
+import { FREE_PLAY_TOPIC, isFreePlay } from './free_play';
 import type { Draft } from './intent';
 import { listsOf } from './opening';
 import type { Playing } from './playing';
@@ -64,13 +65,23 @@ export class Acting {
       : produceLine({ ...draft, from: sender(shown.board, draft.acks) });
   }
 
+  /** A consumer without a group reads only what it is assigned. Free play's is assigned the partitions added to its topic. */
+  #assignNewPartitions(topic: string): string {
+    const { shown } = this.#presenter.state;
+    if (shown === null || topic !== FREE_PLAY_TOPIC || !isFreePlay(shown.timeline)) return '';
+    const consumer = shown.board.consumers.find(({ node, state }) => node === 'consumer' && state === undefined);
+    const isUnread = (name: string) => consumer?.partitions.every(({ partition }) => partition !== name);
+    const unread = shown.board.partitions.filter((one) => one.topic === topic && isUnread(one.name));
+    return unread.map(({ name }) => `consume ${name}\n`).join('');
+  }
+
   /** `before` is story text that runs first. */
   produce(instead: Partial<Draft> = {}, before = ''): void {
     const { draft: entered } = this.#presenter.state;
     const draft = { ...entered, ...instead };
     const line = this.#produceLine(draft);
     if (line === null) return;
-    const error = this.act(before + line);
+    const error = this.act(this.#assignNewPartitions(draft.topic) + before + line);
     if (error !== null) {
       this.#presenter.set({ draftError: error, sideOpen: true, tab: 'produce' });
       this.#presenter.ask();
@@ -207,6 +218,7 @@ export class Acting {
       if (opened.run.timeline.end.position < at.position) return done(false);
       const arrival = this.#branches.restore(branches, opened.run);
       this.#presenter.set({ ...listsOf(room.engine), ...view, story: arrival.story, sideOpen: view.selected !== null });
+      if (view.selected !== null) this.#presenter.set({ tab: 'inspector' });
       this.#arrive(arrival);
       done(true);
     };

@@ -124,7 +124,8 @@ export class Branches {
   get undoesTo(): number | null {
     if (this.#current?.parted == null) return null;
     const { run, parted } = this.#current;
-    return actsAfter(run.timeline, parted.position).length === 1 ? parted.from : null;
+    const [first] = actsAfter(run.timeline, parted.position);
+    return first !== undefined && first === run.lastAction ? parted.from : null;
   }
 
   /** Switches to a branch: at the same time, or for another story where it was left. */
@@ -141,7 +142,7 @@ export class Branches {
   /** Goes to just before the last action. The run with that action is kept as a branch. */
   undo(): Arrival | null {
     const here = this.#current;
-    const act = here === null ? undefined : lastAct(here.run.timeline);
+    const act = here?.run.lastAction;
     if (here === null || act === undefined) return null;
     const { parted } = here;
     const place = { position: act.position - 1, time: act.time };

@@ -9,6 +9,7 @@ import type { Group } from './grouping';
 import { ARRIVALS } from './pacing';
 
 export const FREE_PLAY: string = text;
+export const FREE_PLAY_TOPIC = 'orders';
 /** The name of its reel. */
 export const FREE_PLAY_REEL = 'free_play';
 /** On the stage they are one producer with a choice of acks. */

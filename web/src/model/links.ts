@@ -95,7 +95,7 @@ export class Links {
     this.#presenter.state = {
       ...initialState,
       ...openedViews(this.#presenter.state),
-      ...(linked.selected !== null && { sideOpen: true }),
+      ...(linked.selected !== null && { sideOpen: true, tab: 'inspector' as const }),
       ...listsOf(room.engine),
       reducedMotion,
       ...branches,

@@ -8,13 +8,13 @@ import type { Trouble } from '../text/trouble';
 import type { Branches } from './branches';
 import { acksInUse } from './draft';
 import { firstPlace } from './first_place';
-import { FREE_PLAY } from './free_play';
+import { FREE_PLAY, isFreePlay } from './free_play';
 import type { Playing } from './playing';
 import type { Presenter } from './presenter';
 import type { Opened, Slices } from './slices';
 import { initialState, openedViews, type State } from './state';
 
-export type Wanted = { name: string } | { text: string; title?: string } | null;
+export type Wanted = { name: string } | { text: string; title?: string; isFreePlay?: true } | null;
 
 /** The engine's lists that do not depend on the story. */
 export function listsOf(engine: Engine): Pick<State, 'stories' | 'commands' | 'purposes' | 'rules'> {
@@ -59,7 +59,7 @@ export class Opening {
       this.broken({ kind: 'story-unknown', name: name ?? '', names: stories.map((story) => story.name) });
       return;
     }
-    if (text === FREE_PLAY) {
+    if (text !== null && (text === FREE_PLAY || (wanted !== null && 'isFreePlay' in wanted))) {
       this.#begin(text, { name: null, title: frameWords.freePlay, summary: '' }, at);
       this.#playing.play('forwards');
       this.#presenter.set({ touched: false });
@@ -100,7 +100,7 @@ export class Opening {
     const { run } = this.#presenter;
     if (run === null) return;
     const asked = at === null ? null : this.#markOf(at, run.timeline);
-    this.#presenter.set({ openedAtSetUp: asked === null && head.name === null && run.story !== FREE_PLAY });
+    this.#presenter.set({ openedAtSetUp: asked === null && head.name === null && !isFreePlay(run.timeline) });
     this.#stand(asked ?? firstPlace(run), at);
     this.prefill();
   }

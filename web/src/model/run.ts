@@ -17,6 +17,7 @@ import type {
 import { nothingSeen } from '../engine/sight';
 import { joined, type Timeline } from '../engine/timeline';
 import type {
+  ActMark,
   Board,
   ConfigView,
   Happened,
@@ -27,6 +28,7 @@ import type {
   PlayedOn,
   Scheduled,
 } from '../engine/view';
+import { actsAfter, lastAct } from './branch';
 import type { Thing } from './thing';
 import { atOnce, holding, opening, PIECE, reaching, trying, type Work } from './work';
 
@@ -119,6 +121,16 @@ export class Run {
 
   get acts(): readonly Act[] {
     return this.#acts;
+  }
+
+  /**
+   * The first line of the user's last action. One press of a button can run several lines. A run that was opened from text
+   * does not know which belong together, and has one action for each.
+   */
+  get lastAction(): ActMark | undefined {
+    const last = lastAct(this.timeline);
+    const action = this.#acts.findLast(({ position, line }) => line !== null && position < (last?.position ?? 0));
+    return action === undefined ? last : actsAfter(this.timeline, action.position)[0];
   }
 
   get timeline(): Timeline {

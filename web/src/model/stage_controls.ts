@@ -1,7 +1,7 @@
 // The story lines behind the controls of free play. Each does what an operator would have to do with Kafka.
 
 import type { Board, PartitionView } from '../engine/view';
-import { FREE_PLAY, LINK_DELAY } from './free_play';
+import { FREE_PLAY, FREE_PLAY_TOPIC, LINK_DELAY } from './free_play';
 import type { Intent } from './intent';
 import { MOST_BROKERS } from './picture';
 
@@ -13,7 +13,7 @@ export interface Stepper {
   more: Intent | null;
 }
 
-const MOST_PARTITIONS = 12;
+const PARTITION_LIMIT = 12;
 const act = (...lines: string[]): Intent => ({ want: 'act', line: lines.join('\n') });
 /** The replicas that a partition will have once its reassignment is over. */
 const target = ({ replicas }: PartitionView) => replicas.flatMap(({ broker, removing }) => (removing ? [] : broker));
@@ -24,15 +24,18 @@ export function topicSteppers(board: Board, topic: string): Stepper[] {
   // A large board has only some of the partitions.
   if (last === undefined || board.topics.length > 0) return [];
   const [first, ...rest] = target(last);
-  const [copies, minIsr] = [rest.length + 1, last.minInsyncReplicas];
+  const copies = rest.length + 1;
+  // Kafka never asks for more replicas in sync than there are.
+  const minIsr = Math.min(copies, last.minInsyncReplicas);
   const setMinIsr = (count: number) => act(`config topic ${topic} min.insync.replicas=${count}`);
   const add = act(`create-partitions ${topic} ${all.length + 1} assignment=${[...rest, first]}`);
   return [
     {
       name: 'partitions',
       value: all.length,
-      less: all.length > 1 && topic === 'orders' ? { want: 'free-play', text: restartWith(all.slice(0, -1)) } : null,
-      more: all.length < MOST_PARTITIONS ? add : null,
+      less:
+        all.length > 1 && topic === FREE_PLAY_TOPIC ? { want: 'free-play', text: restartWith(all.slice(0, -1)) } : null,
+      more: all.length < PARTITION_LIMIT ? add : null,
     },
     {
       name: 'copies',
@@ -79,12 +82,13 @@ function restartWith(all: PartitionView[]): string {
   const topic = `assignment=${all.map(target).join('/')} min.insync.replicas=${all[0]?.minInsyncReplicas}`;
   const slowed = Array.from({ length: brokers - 3 }, (_, index) => `slow b${index + 4} by=${LINK_DELAY}us\n`);
   return FREE_PLAY.replace('brokers=3', `brokers=${brokers}`)
-    .replace(/assignment=.*/, topic)
+    .replace('assignment=1,2,3 min.insync.replicas=2', topic)
     .replaceAll('value=order', 'value=order partition=0')
     .replace('slow producer ', `${slowed.join('')}$&`)
-    .replace(/^say free-play .*/m, `say free-play ${RESTARTED}`);
+    .replace(WELCOME, RESTARTED);
 }
 
+const WELCOME = '"Kafka keeps three copies of this log." "Send a record and watch it travel. Then crash the leader."';
 const RESTARTED =
   '"Kafka cannot remove a partition, so the run has started again." "In a real cluster you would create a new topic and copy the records."';
 

@@ -365,7 +365,7 @@ export class Store {
         return;
       case 'free-play':
         this.#playing.waitsForReader = true;
-        this.#opening.open({ text: intent.text ?? FREE_PLAY });
+        this.#opening.open({ text: intent.text ?? FREE_PLAY, isFreePlay: true });
         return;
       case 'send-record':
         this.#acting.sendRecord(intent.partition, intent.losesAnswer);
@@ -441,7 +441,8 @@ export class Store {
     if (action.kind === 'stories') this.send({ want: 'find-story', open: true });
     else if (action.kind === 'line') this.send({ want: 'act', line: action.line });
     else {
-      this.#playing.waitsForReader = true;
+      // The suggestion to risk a record is followed by one to crash the leader in time.
+      if (action.acks === '1') this.#playing.waitsForReader = true;
       this.send({ want: 'draft', change: { acks: action.acks } });
       this.send({ want: 'send-record', partition: action.partition });
     }

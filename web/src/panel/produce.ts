@@ -5,8 +5,10 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import type { Draft, Send } from '../model/intent';
 import { MOST_TO_CHOOSE, numbersOf, topicsOf } from '../model/partition_name';
 import type { State } from '../model/state';
+import { define } from '../text/glossary';
 import { produceWords as words } from '../text/page';
 import { asOptions, choices, fold, inputValue, select } from './controls';
+import { term } from './terms';
 
 export function produce({ shown, draft, draftError }: State, off: string, send: Send): TemplateResult {
   const change = (change: Partial<Draft>) => send({ want: 'draft', change });
@@ -50,7 +52,7 @@ export function produce({ shown, draft, draftError }: State, off: string, send: 
           : nothing
       }
       ${input('key')}${input('value')}
-      <div class="field acks"><span aria-hidden="true">${words.acks}</span>
+      <div class="field acks"><span>${term(words.acks, define('acks'))}</span>
         ${choices(words.acks, asOptions<Draft['acks']>(['0', '1', 'all']), [draft.acks], (acks) => change({ acks }))}
         <p class="quiet hint">${words.acksHint[draft.acks]}</p></div>
       ${numbers.length > 1 ? partition : nothing}

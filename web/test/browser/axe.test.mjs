@@ -49,7 +49,7 @@ const openings = [
       if (await page.getByRole('tab', { name: 'Why' }).isVisible())
         await page.getByRole('tab', { name: 'Why' }).click();
     },
-    place: (page) => page.getByRole('region', { name: /^Why is offset 41 / }),
+    place: (page) => page.getByRole('region', { name: /^Why is record \S+ \(offset 41\) / }),
   },
   {
     name: 'inspector of the same record',
@@ -57,7 +57,7 @@ const openings = [
       const tab = page.getByRole('tab', { name: 'Inspector' });
       if (await tab.isVisible()) await tab.click();
     },
-    place: (page) => page.getByRole('region', { name: /^Offset 41 of / }),
+    place: (page) => page.getByRole('region', { name: /^Record \S+ \(offset 41\) of / }),
   },
   {
     name: 'menu of the cluster',
@@ -73,7 +73,8 @@ const openings = [
       await page.keyboard.press('Escape');
       const tab = page.getByRole('tab', { name: 'Inspector' });
       if (await tab.isVisible()) await tab.click();
-      await page.getByRole('rowheader', { name: /^UnderReplicatedPartitions/ }).waitFor();
+      await page.locator('summary', { hasText: 'Metrics (JMX)' }).click();
+      await page.getByRole('term').getByText('UnderReplicatedPartitions').waitFor();
     },
     place: (page) => page.getByRole('region', { name: 'Broker 1', exact: true }),
   },

@@ -311,7 +311,7 @@ test('when the engine takes over, the picture stays as it is', async () => {
   await openDetails(page);
   await slider(page).press('Shift+ArrowRight');
   const board = () => page.locator('.board').evaluate((board) => board.shadowRoot?.innerHTML ?? board.innerHTML);
-  const side = () => page.locator('.side-scroll').textContent();
+  const side = () => page.locator('.happened, .why').allTextContents();
   const before = [await board(), await side(), await of(page, 'position')];
   arrive();
   await engineThere(page);

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import { playFor, playUntil } from './clock.mjs';
+import { openTab } from './controls.mjs';
 import { engineThere, of, openPage, openSite, withPage } from './site.mjs';
 
 let site;
@@ -19,10 +20,13 @@ const sizes = {
 
 /** What there is to see, in this order: the headline, and the line of what happened. */
 const toSee = [
-  ['The leader has the records. Nobody may read them yet.', 'Broker 1 appended offsets 42–44.'],
+  [
+    'The leader has the records. Nobody may read them yet.',
+    'Broker 1 appended records ord-1042, ord-1043 and ord-1044 (offsets 42–44).',
+  ],
   [
     'Broker 2 has copied them, but broker 1 cannot know that yet.',
-    'Broker 2 appended offsets 42–44, copied from broker 1.',
+    'Broker 2 appended records ord-1042, ord-1043 and ord-1044 (offsets 42–44), copied from broker 1.',
   ],
   ['Now all three are committed.', 'High watermark 42 → 45'],
   ['The producer is told.', 'order-service was told offsets 42–44'],
@@ -37,7 +41,9 @@ for (const [name, options] of Object.entries(sizes)) {
       await page.getByRole('heading', { name: 'Three copies, one leader.' }).waitFor();
       assert.equal(await page.getByRole('button', { name: 'Next step' }).count(), 1, 'one button goes on');
       assert.equal(await page.getByText('crash broker 1').count(), 0, 'nothing else asks for a click');
-      if (name === 'desktop') await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
+      await openTab(page, 'Why');
+      await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
+      await openTab(page, 'Events');
 
       // Four words a second is slow for a headline.
       const reading = async () => (await headline(page).textContent()).split(' ').length / 4;

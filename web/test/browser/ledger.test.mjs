@@ -57,7 +57,7 @@ test('a lost record is found with its cause and the setting that would have kept
     assert.deepEqual(await faults(page), []);
 
     await ledger(page).getByRole('button', { name: 'm2' }).click();
-    await page.getByText('Offset 1 of orders.placed-0').waitFor();
+    await page.getByText('Record m2 (offset 1) of orders.placed-0').waitFor();
     await ledger(page)
       .getByText(/Committed at .* Read by reporting\./)
       .waitFor();

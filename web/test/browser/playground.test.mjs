@@ -50,7 +50,7 @@ test('"Next step" leads through the first story, caption by caption, to the ackn
       told += await page.locator('.happened').textContent();
     }
     assert.ok(new Set(seen).size >= 6, seen.join('\n'));
-    assert.match(told, /was told offsets 42–44, .* because every in-sync replica has them \(acks=all\)/);
+    assert.match(told, /was told offsets 42–44 for .* because every in-sync replica has them \(acks=all\)/);
   });
 });
 
@@ -68,7 +68,9 @@ for (const [acks, told] of [
       await control(page.locator('.produce .acks'), acks).click();
       await page.locator('[name=value]').press('Enter');
       await playUntilLogged(page, told);
-      await playUntil(page, async () => /appended offset 42\./.test(await page.locator('.happened').textContent()));
+      await playUntil(page, async () =>
+        /appended record ord-7 \(offset 42\)\./.test(await page.locator('.happened').textContent()),
+      );
       assert.equal(await page.locator('[name=key]').inputValue(), 'ord-8');
       assert.match(await of(page, 'text'), /produce orders\.placed key=ord-7 value="a \\"quoted\\" value" partition=0/);
     });
@@ -82,7 +84,7 @@ test('everything is reached and done by keyboard alone', async () => {
         const inner = document.activeElement?.shadowRoot?.activeElement;
         return inner === null || inner === undefined
           ? ''
-          : `${inner.localName}.${inner.className} ${inner.getAttribute('aria-label') ?? inner.getAttribute('name') ?? ''}`;
+          : `${inner.localName}.${inner.className} ${inner.getAttribute('aria-label') ?? inner.getAttribute('name') ?? `in ${inner.parentElement?.ariaLabel}`}`;
       });
     await openTab(page, 'Produce');
     await control(page, 'Free play').focus();
@@ -100,7 +102,7 @@ test('everything is reached and done by keyboard alone', async () => {
       /term/,
       /input.* key/,
       /input.* value/,
-      /input.* acks/,
+      /^button.* in acks$/,
       /send/,
       /control play/,
       /scrubber/,

@@ -72,7 +72,7 @@ test('keys count on with their leading zeros', () =>
     await field(page, 'count').fill('3');
     await send(page);
     assert.equal(await field(page, 'key').inputValue(), 'order-011');
-    await playUntilLogged(page, /woriginal offset/);
+    await playUntilLogged(page, /was told offset/);
     await openTool(page, 'Ledger');
     for (const key of ['order-008', 'order-009', 'order-010'])
       await page.locator('.ledger').getByRole('button', { name: key }).waitFor();

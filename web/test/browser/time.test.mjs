@@ -99,11 +99,11 @@ test('outcomes, acts and bands are marks that lead to their places', async () =>
       await mark(name).click({ force: true });
       return seconds(page);
     };
-    const told = await go(/^A producer woriginal that 1 record is stored, 0\.\d+ s\.$/);
+    const told = await go(/^A producer was told that 1 record is stored, 0\.\d+ s\.$/);
     assert.ok(told > 0 && told < 0.2, String(told));
     await page
       .locator('.log')
-      .getByText(/woriginal offset 0/)
+      .getByText(/was told offset 0/)
       .waitFor();
     const refused = await go(/^A broker refused records/);
     assert.ok(refused > 40, String(refused));
@@ -112,7 +112,7 @@ test('outcomes, acts and bands are marks that lead to their places', async () =>
       .getByText(/NOT_ENOUGH_REPLICAS/)
       .first()
       .waitFor();
-    const failed = await go(/^A call failed for good, 1 record/);
+    const failed = await go(/^A call failed permanently, 1 record/);
     assert.ok(failed >= refused);
     const act = await go(/^Story command at .*: crash b2/);
     assert.ok(act < refused && act > told);
@@ -138,7 +138,9 @@ test('a finding is a flag, and what is done by hand a pin, with the place where 
     await slider(page).press('End');
     await page.getByRole('button', { name: /^Your command at 0\.000 s: crash b2$/ }).click({ force: true });
     assert.equal(await seconds(page), 0);
-    await page.getByRole('button', { name: 'Here “original” parts, 0.000 s.' }).waitFor({ state: 'attached' });
+    await page
+      .getByRole('button', { name: 'The run “original” branches off at 0.000 s.' })
+      .waitFor({ state: 'attached' });
   });
 });
 
@@ -196,11 +198,11 @@ test('by keyboard alone: a mark, a band, the legend, the other run at the same t
       .waitFor();
     await tabTo(/^A producer sent 3 records/);
     await page.keyboard.press('ArrowRight');
-    assert.match(await focused(), /^A producer woriginal that 3 records are stored/);
+    assert.match(await focused(), /^A producer was told that 3 records are stored/);
     await page.keyboard.press(' ');
     await page
       .locator('.log')
-      .getByText(/woriginal offsets 42–44/)
+      .getByText(/was told offsets 42–44/)
       .waitFor();
     // Time keys work from a mark as well.
     const told = await of(page, 'position');

@@ -111,9 +111,9 @@ test('beside the stage a long answer is shown from its top, folded between where
     .getByRole('button', { name: /^Offset 3, / })
     .first()
     .press('Enter');
-  const inspector = page.getByRole('region', { name: 'Offset 3 of orders.placed-0' });
+  const inspector = page.getByRole('region', { name: /^Record \S+ \(offset 3\) of orders\.placed-0$/ });
   await inspector.getByRole('button', { name: 'What was its producer told, and why?' }).click();
-  const why = page.getByRole('region', { name: 'Why has the producer heard nothing yet?' });
+  const why = page.getByRole('region', { name: /^Why has the producer heard nothing of record \S+ yet/ });
   // Both wait at the same root; what lies before it is there for who opens it.
   for (const broker of [2, 3]) await why.getByText(new RegExp(`Broker ${broker} last asked for offset 2`)).waitFor();
   assert.equal(await why.locator('.root:visible').count(), 2);
@@ -124,7 +124,7 @@ test('beside the stage a long answer is shown from its top, folded between where
   );
   assert.deepEqual(scrollers, []);
   const [side, answer] = await Promise.all([page.locator('.side').boundingBox(), why.boundingBox()]);
-  assert.ok(answer.y - side.y < 70, 'it is seen from its beginning');
+  assert.ok(answer.y - side.y < 70, `it is seen from its beginning, not ${answer.y - side.y} px down`);
   await why
     .getByText(/^\d+ steps between$/)
     .nth(1)

@@ -3,6 +3,8 @@
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { Engine } from '../../src/engine/engine';
 import { FREE_PLAY } from '../../src/model/free_play';
+import type { Intent } from '../../src/model/intent';
+import { linkLines, topicSteppers } from '../../src/model/stage_controls';
 import type { Shown } from '../../src/model/state';
 import { Store } from '../../src/model/store';
 import { loadMessages } from '../../src/text/messages';
@@ -93,4 +95,55 @@ it('leaves the run as it was when a line is wrong', () => {
   const before = store.storyText;
   expect(store.act('crash b9')?.message).toMatch(/b9/);
   expect(store.storyText).toBe(before);
+});
+
+it('undoes and redoes a control that runs several lines with one press', () => {
+  const { store, shown } = opened();
+  const commands = () => shown().timeline.acts.flatMap(({ byHand, command }) => (byHand ? command : []));
+  const moreCopies = () => topicSteppers(shown().board, 'orders')[1]?.more as Intent;
+  const presses: (() => Intent)[] = [
+    () => ({ want: 'act', line: linkLines('b3-b1').cut }),
+    () => ({ want: 'act', line: linkLines('b3-b1').heal }),
+    () => ({ want: 'send-record', partition: 'orders-0', losesAnswer: true }),
+    moreCopies,
+  ];
+  const before: string[][] = [];
+  for (const press of presses) {
+    before.push(commands());
+    store.send(press());
+  }
+  const all = commands();
+  expect(all.length).toBeGreaterThan(8);
+  for (const expected of before.toReversed()) {
+    store.send({ want: 'undo' });
+    expect(commands()).toEqual(expected);
+  }
+  for (const expected of [...before.slice(1), all]) {
+    store.send({ want: 'redo' });
+    expect(commands()).toEqual(expected);
+  }
+});
+
+it('has its consumer read the partitions that are added, also after starting again with fewer', () => {
+  const { store, shown } = opened();
+  const partitions = () => topicSteppers(shown().board, 'orders')[0];
+  const play = () => {
+    store.send({ want: 'play', direction: 'forwards' });
+    for (let left = 150; left > 0; left--) frame();
+  };
+  const sendTwice = (partition: string) => {
+    for (const _ of [1, 2]) store.send({ want: 'send-record', partition });
+    play();
+    return shown().board.consumers[0]?.partitions.map(({ partition, position }) => `${partition}@${position}`);
+  };
+  for (const _ of [2, 3]) {
+    store.send(partitions()?.more as Intent);
+    play();
+  }
+  expect(sendTwice('orders-2')).toEqual(['orders-0@6', 'orders-1@0', 'orders-2@2']);
+  expect(shown().timeline.acts.filter(({ command }) => command === 'consume')).toHaveLength(2);
+  store.send(partitions()?.less as Intent);
+  expect(shown().caption?.headline).toMatch(/^Kafka cannot remove a partition/);
+  expect([store.state.story?.title, store.state.playing]).toEqual(['Free play', 'forwards']);
+  expect(sendTwice('orders-1')).toEqual(['orders-0@6', 'orders-1@2']);
 });

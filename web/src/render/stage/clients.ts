@@ -54,15 +54,17 @@ function sendForm(
     <input type="radio" name="stage-acks" .checked=${live(acks === frame.acks)} @change=${() => send({ want: 'draft', change: { acks } })} />
     <b>${text.acks[acks]}</b> <span>${boardText.acks(acks)}</span>
   </label>`;
-  // With acks=0 there is no answer.
-  const lose = () => frame.acks !== '0' && send({ want: 'send-record', partition, losesAnswer: true });
+  // With acks=0 there is no answer, and without a leader nobody to give one.
+  const isAnswered =
+    frame.acks !== '0' && frame.board.partitions.some(({ name, leader }) => name === partition && leader !== null);
+  const lose = () => isAnswered && send({ want: 'send-record', partition, losesAnswer: true });
   return html`<div class="st-sender" ?data-live=${frame.live} ${styled(box(place.rect))}>
     <span class="st-sender-name">${hasSeveral ? text.producerTo(partition) : text.producer}</span>
     <button type="button" class="st-send" @click=${() => send({ want: 'send-record', partition })}>${text.send}</button>
     <div class="st-acks" role="radiogroup" aria-label=${text.waitFor} ?hidden=${!place.hasAcks}>
       <span aria-hidden="true">${text.waitFor}</span>${(['0', '1', 'all'] as const).map(choice)}
     </div>
-    ${frame.live ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${frame.acks === '0'} @click=${lose}>${text.loseAnswer}</button>` : nothing}
+    ${frame.live ? html`<button type="button" class="st-lose" title=${text.loseAnswerHint} aria-disabled=${!isAnswered} @click=${lose}>${text.loseAnswer}</button>` : nothing}
   </div>`;
 }
 
