@@ -1,5 +1,7 @@
 //! What happened, one fact each, for the running log, the time line and the pacing.
 
+use std::sync::Arc;
+
 use scenario::language::command::Line;
 use serde::ser::SerializeStruct;
 use serde::{Serialize, Serializer};
@@ -34,7 +36,7 @@ pub enum Event {
         #[serde(skip)]
         given: Option<Given>,
         #[serde(skip)]
-        parsed: Box<Line>,
+        parsed: Arc<Line>,
         /// The processes that it names.
         #[serde(skip)]
         processes: Vec<String>,

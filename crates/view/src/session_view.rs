@@ -1,6 +1,7 @@
 //! The API of a session for the page: board, events, explanations and time line.
 
 use std::cell::LazyCell;
+use std::sync::Arc;
 
 use replication::base::map::Map;
 use replication::base::time::SimTime;
@@ -301,7 +302,7 @@ impl SessionView {
         Some(Event::Acted {
             line: act.line.text.trim().to_string(),
             given,
-            parsed: Box::new(act.line.clone()),
+            parsed: Arc::clone(&act.line),
             processes,
         })
     }
