@@ -174,16 +174,18 @@ fn the_commands_on_the_other_pages_of_the_manual_run() {
 #[test]
 fn why_prints_what_the_manual_shows() {
     let (status, output) = highwater(&["why", "the_life_of_a_batch", "Orders.Placed-0", "44", "--at", "appended"], b"");
-    let shown = fences(MANUAL, "text").into_iter().find(|text| text.contains("Why is record ord-1044 (offset 44)")).unwrap();
+    let shown =
+        fences(MANUAL, "text").into_iter().find(|text| text.contains("Why is record ord-1044 (offset 44)")).unwrap();
     assert!(status == Some(0) && output.starts_with(shown), "{output}");
 }
 
 #[test]
 fn why_answers_at_the_given_moment() {
     // Kafka commits a record once every in-sync replica has fetched past it.
-    for (moment, heading) in
-        [("appended", "Why is record ord-1044 (offset 44) not committed?"), ("committed", "Why is record ord-1044 (offset 44) committed?")]
-    {
+    for (moment, heading) in [
+        ("appended", "Why is record ord-1044 (offset 44) not committed?"),
+        ("committed", "Why is record ord-1044 (offset 44) committed?"),
+    ] {
         let (_, output) = highwater(&["why", "the_life_of_a_batch", "orders.placed-0", "44", "--at", moment], b"");
         assert!(output.contains(heading), "{output}");
     }

@@ -299,12 +299,7 @@ impl SessionView {
             _ => None,
         };
         let processes = crate::act::processes(act, self.session.history());
-        Some(Event::Acted {
-            line: act.line.text.trim().to_string(),
-            given,
-            parsed: Arc::clone(&act.line),
-            processes,
-        })
+        Some(Event::Acted { line: act.line.text.trim().to_string(), given, parsed: Arc::clone(&act.line), processes })
     }
 
     /// Answers at the position looked at last.
