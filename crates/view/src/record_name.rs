@@ -172,11 +172,13 @@ impl<'a> Names<'a> {
     }
 }
 
+/// A long key loses its middle, because keys that begin alike are told apart by their ends.
 fn from_key(key: &str) -> Option<String> {
-    match key.char_indices().nth(LONGEST) {
+    let starts = || key.char_indices().map(|(at, _)| at);
+    match (starts().nth(LONGEST / 2), starts().nth_back(LONGEST / 2 - 1)) {
         _ if key.trim().is_empty() => None,
-        Some((end, _)) => Some(format!("{}…", &key[..end])),
-        None => Some(key.into()),
+        (Some(head), Some(tail)) if head < tail => Some(format!("{}…{}", &key[..head], &key[tail..])),
+        _ => Some(key.into()),
     }
 }
 

@@ -11,6 +11,7 @@ use replication::base::sort::sort_by_key;
 use replication::log::log::Log;
 use replication::log::record::Record;
 use replication::log::record_batch::RecordBatch;
+use replication::node::Node;
 use simulation::ghost::{Append, BatchGhost, Outcome, Sender};
 use simulation::history::History;
 use simulation::ledger::{Fate, Ledger, places};
@@ -24,7 +25,7 @@ use crate::time::Clock;
 
 /// A client lists so many of its newest records, and at most so many older ones that are marked.
 const LISTED: usize = 8;
-/// These limits keep the cost of a board independent of the length of the run: the batches of each producer and the
+/// These limits keep the cost of the marks independent of the length of the run: the batches of each producer and the
 /// records of each consumer that are searched for marks, and the batches that may have overtaken a retried one.
 const SEARCHED_BATCHES: usize = 256;
 const SEARCHED_READS: usize = 64;
@@ -176,6 +177,17 @@ impl<'a> Reading<'a> {
         searched.filter_map(|batch| self.mark(&batch).map(|mark| (batch, mark))).collect()
     }
 
+    /// Of a batch without an outcome: it was sent again, or it was sent once and is back in the producer's queue.
+    fn is_retried(&self, batch: &BatchGhost) -> bool {
+        match self.world.cluster.node(NodeId::Client(batch.first.producer)) {
+            Some(Node::Producer(producer)) if batch.attempts == 1 => !producer
+                .in_flight()
+                .flat_map(|(_, _, batches)| batches)
+                .any(|sent| sent.records().first().is_some_and(|record| record.id == batch.first)),
+            _ => batch.attempts > 1,
+        }
+    }
+
     fn told(&self, producer: ClientId, sender: &Sender, marked: &[(Cow<'_, BatchGhost>, RecordMark)]) -> Vec<ToldView> {
         let count = sender.records.len() as u32;
         let first = count.saturating_sub(LISTED as u32);
@@ -208,9 +220,10 @@ impl<'a> Reading<'a> {
                     Some(Outcome::Failed(_) | Outcome::Refused(_)) => SendResult::Failed,
                     Some(Outcome::Unknown) => SendResult::Unknown,
                     None if self.world.cluster.node(NodeId::Client(producer)).is_none() => SendResult::Unknown,
-                    None if batch.is_some_and(|batch| batch.attempts > 1) => SendResult::Retrying,
+                    None if batch.is_some_and(|batch| self.is_retried(batch)) => SendResult::Retrying,
                     None => SendResult::Waiting,
                 },
+                attempts: batch.map_or(0, |batch| batch.attempts),
                 mark: batch.and_then(|batch| self.mark(batch)),
             })
         };
@@ -252,11 +265,11 @@ impl<'a> Reading<'a> {
                 all.push(view(*one, mark));
             }
         }
-        for one @ (id, offset, epoch) in lost.iter().copied().filter(|lost| given.iter().all(|it| it.0 != lost.0)) {
+        for one @ (_, offset, epoch) in lost.iter().copied().filter(|lost| given.iter().all(|it| it.0 != lost.0)) {
             let mut covering = runs.iter().filter(|run| (run.from..run.next).contains(&offset));
             let mark = match covering.clone().any(|run| run.epoch == epoch) {
                 true => RecordMark::Lost,
-                false if covering.next().is_some() && id != RecordId::CONTROL => RecordMark::Missed,
+                false if covering.next().is_some() => RecordMark::Missed,
                 false => continue,
             };
             all.insert(all.iter().position(|it| it.offset >= offset.0).unwrap_or(all.len()), view(one, Some(mark)));

@@ -158,6 +158,7 @@ fn signs(out: &mut String) {
             Sign::SavedOffsets => "shows the offsets that consumers have saved",
             Sign::Quorum => "shows the controllers' cards throughout the story",
             Sign::Generation => "shows each group's generation or epoch throughout the story",
+            Sign::Sequences => "shows the sequence number below each of the leader's records that has one",
             Sign::Keys => "has no effect: records always show their keys",
         };
         let _ = writeln!(out, "| `{name}` | {effect} |");

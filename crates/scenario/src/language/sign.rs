@@ -18,11 +18,12 @@ pub enum Sign {
     Quorum,
     Generation,
     Keys,
+    Sequences,
 }
 
 impl Sign {
     /// Each sign with its name, in the order of the enum.
-    pub const ALL: [(Sign, &str); 15] = [
+    pub const ALL: [(Sign, &str); 16] = [
         (Sign::Fetches, "fetches"),
         (Sign::HighWatermark, "high-watermark"),
         (Sign::Isr, "isr"),
@@ -38,6 +39,7 @@ impl Sign {
         (Sign::Quorum, "quorum"),
         (Sign::Generation, "generation"),
         (Sign::Keys, "keys"),
+        (Sign::Sequences, "sequences"),
     ];
 
     pub fn named(name: &str) -> Option<Sign> {

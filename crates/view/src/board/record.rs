@@ -23,7 +23,7 @@ pub enum RecordMark {
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub enum SendResult {
     Waiting,
-    /// Nothing yet, and it has been sent more than once.
+    /// Nothing yet, and an attempt has failed.
     Retrying,
     Written,
     /// With acks=0.
@@ -46,6 +46,8 @@ pub struct ToldView {
     /// Of the leader that appended it last.
     pub epoch: Option<i32>,
     pub result: SendResult,
+    /// How many times it was sent.
+    pub attempts: u32,
     /// Of a written record: the offset that the producer was told.
     pub offset: Option<i64>,
     /// Of a failed one: Kafka's name of the error.

@@ -45,6 +45,12 @@ fn a_record_is_called_by_its_key_or_by_the_next_letter() {
 }
 
 #[test]
+fn long_keys_that_differ_at_their_ends_have_different_names() {
+    let board = after("produce orders order-2024-12-26-customer-000{n} count=2 from=shop\nsettle");
+    assert_eq!(log(&board, 0), ["order-2024-1…ustomer-0000", "order-2024-1…ustomer-0001"]);
+}
+
+#[test]
 fn a_lost_record_stays_marked_when_its_offset_is_reused_and_its_last_copy_is_cut() {
     let loss = "produce orders value=v from=shop\nconsume orders-0\nsettle\nhold b2>b1:fetch\nhold b3>b1:fetch\n\
                 produce orders value=v from=shop\nrun until shop acknowledged=2\ncrash b1\nrelease all\nsettle\n\
@@ -81,6 +87,22 @@ fn only_the_record_that_was_overtaken_is_reordered() {
     };
     assert_eq!(marks("without_refusing_gaps_a_retry_comes_after_what_was_sent_after_it"), [1, 1]);
     assert_eq!(marks("five_in_flight_stay_in_order_after_the_first_failed"), [0, 0]);
+}
+
+#[test]
+fn a_refused_record_is_retrying_from_its_refusal_on_and_its_attempts_are_counted() {
+    let last = |lines: &str| {
+        let told = after(lines).producers[1].told.clone().unwrap().pop().unwrap();
+        (told.result, told.attempts)
+    };
+    let held = "producer till\nproduce orders a from=till\nsettle\nstop b2 b3\nsettle\nhold till>b1\n\
+                produce orders b from=till\nrun 20ms\n";
+    assert_eq!(last(held), (SendResult::Waiting, 1));
+    // The refusal is back after a millisecond, and the retry waits for about retry.backoff.ms, 100 ms.
+    assert_eq!(last(&format!("{held}step till>b1\nrun 20ms")), (SendResult::Retrying, 1));
+    let written =
+        format!("{held}step till>b1\nstart b2\nrun until b1.orders-0 isr=1,2 max=20s\nrelease till>b1\nsettle");
+    assert_eq!(last(&written), (SendResult::Written, 2));
 }
 
 #[test]
