@@ -1,7 +1,7 @@
 // Opens a story by name or text, at a given moment, and recovers when that fails.
 
 import type { Engine } from '../engine/engine';
-import { stopOf, type Timeline } from '../engine/timeline';
+import type { Timeline } from '../engine/timeline';
 import type { Mark } from '../engine/view';
 import { frameWords } from '../text/frame';
 import type { Trouble } from '../text/trouble';
@@ -135,7 +135,7 @@ export class Opening {
   /** `3.2s`, `450ms`, or the id of a caption. */
   #markOf(at: string, timeline: Timeline): Mark | null {
     const caption = timeline.captions.find(({ id }) => id === at);
-    if (caption !== undefined) return stopOf(caption);
+    if (caption !== undefined) return caption;
     const [, number, unit] = at.match(/^(\d+(?:\.\d+)?)(µs|us|ms|s)$/) ?? [];
     const micros = { µs: 1, us: 1, ms: 1_000, s: 1_000_000 }[unit ?? ''];
     if (number === undefined || micros === undefined) return null;

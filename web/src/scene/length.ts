@@ -18,3 +18,14 @@ export function lengthOf(text: string, size: number, { bold = false, mono = fals
   }
   return ems * size * (bold ? 1.05 : 1);
 }
+
+/** How many lines the text takes when it wraps at spaces. */
+export function linesOf(text: string, width: number, size: number): number {
+  let [lines, line] = [1, ''];
+  for (const word of text.split(' ')) {
+    const longer = `${line} ${word}`.trim();
+    if (line === '' || lengthOf(longer, size) <= width) line = longer;
+    else [lines, line] = [lines + 1, word];
+  }
+  return lines;
+}

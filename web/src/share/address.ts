@@ -1,7 +1,6 @@
 // Where links lead, and how an address names a moment.
 
 import { beside } from '../engine/beside';
-import { stopOf } from '../engine/timeline';
 import type { Shown } from '../model/state';
 
 /** The page that opens a link: this one if it is the playground's own, else the one beside the script. */
@@ -16,6 +15,6 @@ export function pageAddress(host: HTMLElement): string {
 
 /** The moment on screen as a value of `at`. */
 export function placeOf({ timeline, position, time }: Shown): string {
-  const caption = timeline.captions.find((caption) => stopOf(caption).position === position);
+  const caption = timeline.captions.find((caption) => caption.position === position);
   return caption?.id ?? `${Math.floor(time) - timeline.begin.time}us`;
 }

@@ -1,6 +1,7 @@
 // What a message of the quorum or of a coordinator says on its way, in everyday words. The inspector has Kafka's fields.
 
 import type { MessageView } from '../engine/view';
+import { apiWords } from './api';
 
 /** By API: the request and its answer. */
 const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
@@ -19,11 +20,6 @@ const coordinatorApis: Readonly<Record<string, readonly [string, string]>> = {
   WriteTxnMarkers: ['write the marker', 'written'],
 };
 
-const quorumApis: typeof coordinatorApis = {
-  BeginQuorumEpoch: ['I lead', ''],
-  EndQuorumEpoch: ['I step down', ''],
-};
-
 export const isForCoordinator = ({ api }: MessageView): boolean => api in coordinatorApis;
 
 export function gistOf({ api, kind, fields, idle }: MessageView): { words: string; refuses: boolean } {
@@ -37,5 +33,5 @@ export function gistOf({ api, kind, fields, idle }: MessageView): { words: strin
   if (kind === 'metadata-fetch') return says(`fetch ${field('fetchOffset')}`);
   if (kind === 'metadata-fetch-answer')
     return says(field('divergingEpoch') === undefined ? 'metadata' : 'cut your log');
-  return says((coordinatorApis[api] ?? quorumApis[api])?.[Number(isAnswer)] ?? api);
+  return says(coordinatorApis[api]?.[Number(isAnswer)] ?? apiWords(api, isAnswer));
 }

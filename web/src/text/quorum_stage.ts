@@ -4,23 +4,28 @@ import type { ControllerView, MetadataBatchView, MetadataChange, QuorumMemberVie
 import { boardText } from './board';
 import { nodeName, offsets, plural } from './quantity';
 
-/** The word on a batch's cell, and what the batch does. */
-const changes: Record<MetadataChange, [string, (subject: string) => string]> = {
-  elected: ['elected', (node) => `${nodeName(node)} leads the quorum`],
-  voters: ['voters', (ids) => `the voters are ${ids}`],
-  registered: ['register', (node) => `${nodeName(node)} is registered`],
-  unregistered: ['forget', (node) => `${nodeName(node)} is unregistered`],
-  fenced: ['fence', (node) => `${nodeName(node)} is fenced`],
-  unfenced: ['unfence', (node) => `${nodeName(node)} is unfenced`],
-  stopping: ['stop', (node) => `${nodeName(node)} is in controlled shutdown`],
-  topic: ['topic', (name) => `topic ${name} is created`],
-  deleted: ['delete', (name) => `topic ${name} is deleted`],
-  leader: ['leader', (node) => `a partition's leader is ${nodeName(node)}`],
-  isr: ['ISR', (ids) => `a partition's ISR is ${ids}`],
-  replicas: ['assign', (name) => `replicas of ${name} are assigned`],
-  config: ['config', () => 'a setting changes'],
-  'producer-ids': ['ids for', (node) => `${nodeName(node)} gets a block of producer ids`],
+/** The two lines on a batch's cell, in everyday words, and what the batch does, in Kafka's. `%` is its subject. */
+const changes: Record<MetadataChange, [string, string, string]> = {
+  elected: ['new', 'leader', '% leads the quorum'],
+  voters: ['voters', '%', 'the voters are %'],
+  registered: ['%', 'starts', '% is registered'],
+  unregistered: ['%', 'removed', '% is unregistered'],
+  fenced: ['%', 'gone', '% is fenced'],
+  unfenced: ['%', 'ready', '% is unfenced'],
+  stopping: ['%', 'stops', '% is in controlled shutdown'],
+  topic: ['topic', '%', 'topic % is created'],
+  deleted: ['delete', '%', 'topic % is deleted'],
+  leader: ['%', 'leads', "a partition's leader is %"],
+  isr: ['in sync', '%', "a partition's ISR is %"],
+  replicas: ['assign', '%', 'replicas of % are assigned'],
+  config: ['setting', 'changed', 'a setting changes'],
+  'producer-ids': ['producer', 'ids', '% gets a block of producer ids'],
 };
+
+function wordsFor({ change, subject }: MetadataBatchView): string[] {
+  const isTopic = ['topic', 'deleted', 'replicas'].includes(change);
+  return changes[change].map((words) => words.replace('%', () => (isTopic ? subject : nodeName(subject))));
+}
 
 export const quorumText = {
   controllers: 'controllers',
@@ -32,14 +37,14 @@ export const quorumText = {
       'no-majority': 'no majority',
     })[state],
   whyState: 'Why? The state of the controllers',
-  cell: ({ change }: MetadataBatchView) => changes[change][0],
-  change: ({ change, subject }: MetadataBatchView) => changes[change][1](subject),
+  cell: (batch: MetadataBatchView) => wordsFor(batch).slice(0, 2),
+  change: (batch: MetadataBatchView) => wordsFor(batch)[2],
   batchSaid: (batch: MetadataBatchView): string =>
     `${offsets(batch.offset, batch.records)}, epoch ${batch.epoch}: ${quorumText.change(batch)}${fateOf(batch)}`,
-  idle: 'NoOp',
+  idle: 'empty',
   logEnd: (offset: number) => `log ends at ${offset}`,
   uncommitted: (count: number) => `${plural(count, 'record')} not committed`,
-  cutOff: (nodes: readonly string[]) => `cut off from ${nodes.join(', ')}`,
+  cutOff: (nodes: readonly string[]) => `cut off from ${nodes.map(nodeName).join(', ')}`,
   isolated: 'cut off',
 };
 
@@ -59,16 +64,16 @@ export function roleWords(
     case 'leader':
       return active && ofQuorum === 'active' ? '★ active' : '☆ acts as leader';
     case 'follower':
-      return `follows ${member.follows}`;
+      return 'follows';
     case 'observer':
       return 'observer';
     case 'prospective':
-      return `${member.votes} of ${majority} pre-votes`;
+      return 'seeks votes';
     case 'candidate':
       return `${member.votes} of ${majority} votes`;
     case 'resigned':
       return 'stepped down';
     case 'unattached':
-      return member.votedFor === null ? 'has no leader' : `voted for ${member.votedFor}`;
+      return member.votedFor === null ? 'has no leader' : 'has voted';
   }
 }

@@ -37,7 +37,8 @@ export const stageText = {
     },
     minIsr: { unit: () => 'must be in sync', less: 'Lower min.insync.replicas', more: 'Raise min.insync.replicas' },
   },
-  links: { cut: 'cut off from', held: 'held to', slow: 'slow to' },
+  links: { cut: 'cut off from', held: 'held link to', slow: 'slow link to' },
+  linksBriefly: { cut: 'cut link', held: 'held link', slow: 'slow link' },
 
   leader: '★ leader',
   stillNamed: 'still named leader',
@@ -52,12 +53,15 @@ export const stageText = {
 
   endsOutOfSight: (offset: number) => `← its log ends at ${offset}`,
   leaderKnows: (offset: number) => `leader knows ${offset}`,
+  sequence: (number: number) => `#${number}`,
   lastStable: 'last stable offset',
   /** A cell's visible words are part of its spoken name, for those who control the page by voice. */
   shownAs: 'shown as',
   onlyHere: 'only here',
   lost: 'lost',
   diverges: 'will be cut',
+  /** With a rule of Kafka switched off, a diverged tail may stay. */
+  differs: 'differs',
   truncated: 'cut',
   span: {
     lost: (names: readonly string[]) => `${some(names)} lost`,
@@ -89,6 +93,7 @@ export const stageText = {
     failed: '✕ failed',
     unknown: 'no answer',
   },
+  onTry: (attempts: number) => ` on try ${attempts}`,
   toldMark: { lost: 'but lost', duplicate: 'twice', reordered: 'out of order', stored: 'but stored', missed: '' },
   readMark: { lost: 'since lost', duplicate: 'again', reordered: 'out of order', missed: 'never seen', stored: '' },
 

@@ -8,8 +8,9 @@ import { progress, spot } from '../../src/scene/message';
 import { nearest } from '../../src/scene/navigate';
 import { along, route } from '../../src/scene/route';
 import { bandsOf, factsOf, trafficOf, withInternals } from '../../src/scene/stage/internals';
+import { recordLines } from '../../src/scene/stage/record_list';
 import { stageScene } from '../../src/scene/stage/scene';
-import { partitionsOnStage } from '../../src/scene/stage/selection';
+import { partitionsOnStage, standsAbove } from '../../src/scene/stage/selection';
 import { remaining } from '../../src/scene/timer';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
@@ -56,6 +57,15 @@ describe('logs', () => {
     const partitions = [boards.partition('a-0', [1, 2], replicas, { leader: 2, leaderEpoch: 1 })];
     const roles = [1, 2].map((broker) => panel({ ...boards.start, partitions }, broker)?.role);
     expect(roles).toEqual(['believes it leads, epoch 0', 'named leader, unaware']);
+  });
+
+  it('stand in the order of their racks', () => {
+    const board = {
+      ...boards.start,
+      brokers: ['a', 'b', 'a'].map((rack, index) => boards.broker(index + 1, { rack })),
+    };
+    expect(scene(board).rows.map(({ broker }) => broker.id)).toEqual([1, 3, 2]);
+    expect([standsAbove(board, 3, 2), standsAbove(board, 2, 3)]).toEqual([true, false]);
   });
 
   it('are read out in full, with what is flushed only where that is shown', () => {
@@ -140,6 +150,32 @@ describe('what has no room', () => {
   it('the partitions that a caption speaks of come first, also if they are no neighbours', () => {
     const focus = ['big-7', 'big-1'];
     expect(partitionsOnStage(frame(boards.large(3, 9, 0), { focus }))).toEqual(['big-1', 'big-6', 'big-7']);
+  });
+
+  it('a picked partition does not displace those of the caption, except from a single column', () => {
+    const shown = frame(boards.large(3, 9, 0), { openPartition: 'big-1', focus: ['big-7'] });
+    expect([partitionsOnStage(shown), partitionsOnStage(shown, 1)]).toEqual([['big-0', 'big-1', 'big-7'], ['big-1']]);
+  });
+
+  it('the controls that add a fourth broker stay on a phone that has no room for it', () => {
+    const low = { ...phone, height: 460 };
+    for (const brokers of [3, 4])
+      expect(scene(boards.large(brokers, 1, 0), { live: true }, low).layout.topicBar).not.toBeNull();
+  });
+
+  it("a client's records that have no room leave an ellipsis, and those that the caption names stay", () => {
+    const records = [...'ABCDEF'].map((name) => ({ name, tone: 0, mark: null, words: '', warns: false, isDone: true }));
+    const lines = (count: number, named: string[] = []) =>
+      recordLines(records, 90, count, 14, named).map(({ records, gap }) => [
+        records.map(({ name }) => name).join(''),
+        gap,
+      ]);
+    expect(lines(2)).toEqual([
+      ['ABC', null],
+      ['DEF', null],
+    ]);
+    expect(lines(1)).toEqual([['DEF', 'before']]);
+    expect(lines(1, ['A'])).toEqual([['ABC', 'after']]);
   });
 
   it('of more than eight brokers, those stay that hold the partition or that the caption names', () => {

@@ -80,8 +80,8 @@ function told({ rect, list }: NonNullable<StageScene['told']>, { frame, send }: 
   </div>`;
 }
 
-function recordLine({ records, words, warns }: RecordLine): TemplateResult {
+function recordLine({ records, words, warns, gap }: RecordLine): TemplateResult {
   const chip = ({ name, shown, tone, mark, isDone }: ListedRecord) =>
     html`<i class="st-chip epoch-${tone ?? 'none'}" data-record-mark=${mark ?? nothing} data-name=${name} ?data-done=${isDone}>${shown}</i> `;
-  return html`<p class="st-list" ?data-warns=${warns}>${records.map(chip)}${words} </p>`;
+  return html`<p class="st-list" ?data-warns=${warns}>${gap === 'before' ? '…' : ''}${records.map(chip)}${words}${gap === 'after' ? '…' : ''} </p>`;
 }

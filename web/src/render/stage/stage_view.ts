@@ -16,6 +16,7 @@ import { Stops } from '../stops';
 import { tipFields } from '../tip';
 import { clients } from './clients';
 import { linkControls, topicControls } from './controls';
+import { keepClear } from './keep_clear';
 import type { Drawing } from './parts';
 import { rows } from './rows';
 import { arrows, motion } from './traffic';
@@ -76,6 +77,7 @@ export class StageView {
     } else render(motion(this.#scene, this.#drawing(frame)), this.#moving);
     flag(this.#root, 'data-glides', frame.glides);
     flag(this.#root, 'data-rushes', frame.rushes);
+    if (this.#scene !== null) keepClear(this.#root, this.#scene, frame, this.#stops);
   }
 
   /** The partitions whose logs are drawn. */

@@ -6,6 +6,7 @@ import { boardText } from '../../text/board';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
+import { lengthOf } from '../length';
 import { CLIENTS_HEIGHT, type StageLayout, smallText } from './layout';
 import { type ListedRecord, RECORD_LINE, type RecordLine, readRecords, recordLines, toldRecords } from './record_list';
 import { hasSign, isLit } from './subjects';
@@ -101,9 +102,10 @@ export function clientsScene(
     );
 
   const size = smallText(em);
+  const named = live ? [] : (`${frame.caption?.headline} ${frame.caption?.text}`.match(/[\w-]+/g) ?? []);
   const listIn = ({ width, height }: Rect, records: ListedRecord[] = [], textLines: number, padding: number) => {
     const count = Math.floor((height / size - textLines * TEXT_LINE - padding) / RECORD_LINE + 0.01);
-    return recordLines(records, width - 0.6 * size, count, size);
+    return recordLines(records, width - 0.6 * size, count, size, named);
   };
   const clients = placed.map((client) => {
     const isOnlyOne = placed.filter(({ kind }) => kind === client.kind).length === 1;
@@ -113,7 +115,7 @@ export function clientsScene(
       return { ...client, lines, lit, list: listIn(client.rect, client.records, 1 + lines.length, 0.7) };
     // Below the brokers there is room for the name and little more, and records say the most.
     const list = listIn(client.rect, client.records, 1, 0);
-    return { ...client, lines: list.length > 0 && layout.shape === 'narrow' ? [] : lines, lit, list };
+    return { ...client, lines: fittingBelow({ ...client, lines }, list.length > 0, layout), lit, list };
   });
   return {
     clients,
@@ -124,6 +126,19 @@ export function clientsScene(
       return client === undefined ? door : doorOf(client, layout);
     },
   };
+}
+
+const widthOf = (words: string, em: number) => lengthOf(words, smallText(em)) * 1.07;
+
+/** Of a client below the brokers. Its words follow its name, or on a narrow stage stand in place of its records. */
+function fittingBelow(
+  { name, lines, rect }: Client & { rect: Rect },
+  hasRecords: boolean,
+  { shape, em }: StageLayout,
+): string[] {
+  const fits = (words: string) => widthOf(words, em) + 0.6 * em <= rect.width;
+  if (shape === 'narrow') return hasRecords ? [] : lines.filter(fits);
+  return lines.filter((_, index) => fits([name, ...lines.slice(0, index + 1)].join(' · ')));
 }
 
 export function doorOf({ rect, kind }: ClientScene, { shape, em }: StageLayout): Point {
@@ -199,13 +214,23 @@ function below(hasButton: boolean, { body, em, width, height }: StageLayout, cli
   const y = bottom(body) + 0.2 * em;
   const line = hasButton ? (CLIENTS_HEIGHT - 0.1) * em : height - y;
   const room = hasButton ? 9.5 * em : width;
-  const shown = clients.slice(-Math.max(1, Math.floor(room / (5 * em))));
-  const each = room / shown.length;
+  const shown = clients.slice(-Math.max(1, Math.floor(room / (5.8 * em))));
+  // Each gets a share of the room by its longest words.
+  const needs = shown.map(
+    ({ name, lines, records = [] }) =>
+      Math.max(
+        4 * em,
+        lengthOf(name, smallText(em), { bold: true }),
+        ...(records.length > 0 ? records.map(({ words }) => words) : lines).map((words) => widthOf(words, em)),
+      ) + em,
+  );
+  const before = (index: number) => needs.slice(0, index).reduce((sum, need) => sum + need, 0);
+  const edge = (index: number) => width - room + (room * before(index)) / before(shown.length);
   const buttons = bottom(body) + CLIENTS_HEIGHT * em;
   return {
     placed: shown.map((client, index) => ({
       ...client,
-      rect: { x: width - room + index * each, y, width: each, height: line },
+      rect: { x: edge(index), y, width: edge(index + 1) - edge(index), height: line },
     })),
     send: hasButton ? { rect: { x: 0, y: buttons, width, height: height - buttons }, hasAcks: true } : null,
     toldRect: hasButton ? { x: 0, y, width: width - room, height: line } : null,

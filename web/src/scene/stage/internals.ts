@@ -2,6 +2,7 @@
 // the clients' counters and every single message.
 
 import type { Board, ConsumerView, GroupView, PartitionView, ProducerView } from '../../engine/view';
+import { USUAL_DELAY } from '../../model/free_play';
 import { sameThing, type Thing } from '../../model/thing';
 import { boardText } from '../../text/board';
 import { groupText, transactionText } from '../../text/group_stage';
@@ -113,9 +114,9 @@ export function factsOf({ headings }: StageScene, { board, live }: Frame): Fact[
     ...board.producers.map(producerFact),
     ...board.consumers.map(consumerFact),
     ...groups.map(groupFact),
-    // Every connection of free play is slow.
+    // Every connection of free play is slowed a little.
     ...board.links
-      .filter(({ state }) => !live || state !== 'slow')
+      .filter(({ state, delay }) => !live || state !== 'slow' || (delay ?? 0) > USUAL_DELAY)
       .map(({ from, to, state, purpose }) =>
         fact({ kind: 'connection', from, to }, joined(text.link(nodeName(from), nodeName(to), state), purpose), ''),
       ),

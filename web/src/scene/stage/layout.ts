@@ -85,6 +85,7 @@ const [FOLDED, LEAST_BESIDE_FOLDED] = [2.4, 13.5];
 const BAND = 2.6;
 export const HEADING = 2.1;
 const TOPIC_BAR = 3.2;
+const FREE_PLAY_BROKERS = 3;
 export const CLIENTS_HEIGHT = 3.2;
 
 const shapeOf = (ems: number): Shape => (ems >= 57 ? 'wide' : ems >= 36 ? 'medium' : 'narrow');
@@ -125,8 +126,10 @@ const topicBarOf = ({ live, canAct }: Cast): number => (live && canAct ? TOPIC_B
 /** The heights (px) that the stage needs and that it likes. They depend on the width alone, so they cannot feed back. */
 export function heightsFor({ width, text }: Room, cast: Cast): { least: number; liked: number } {
   const em = Math.max(LEAST_TEXT, Math.min(Math.max(text, width / USUAL_WIDTH), width / LEAST_WIDTH));
+  // A low stage does without the topic's controls. But if they may have added a broker, they stay, to take it back.
+  const bar = cast.brokers > FREE_PLAY_BROKERS ? topicBarOf(cast) : 0;
   return {
-    least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW)),
+    least: Math.ceil(heightFor(width, LEAST_TEXT, cast, LEAST_ROW) + bar * LEAST_TEXT),
     liked: Math.ceil(
       heightFor(width, em, cast, cast.brokers > 4 ? 5.5 : cast.markLines ? 11 : 8.4) + topicBarOf(cast) * em,
     ),

@@ -1,9 +1,10 @@
 // The messages on their way across the stage.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
+import { apiWords } from '../../text/api';
 import { boardText } from '../../text/board';
 import { middle, right } from '../geometry';
-import { endsOf, type Flight, type Glyph, glyphOf, isAnswer, messageLabel, messageSaid } from '../message';
+import { endsOf, type Flight, type Glyph, glyphOf, isAnswer, messageSaid } from '../message';
 import { type Route, route, trimmed } from '../route';
 import type { ArrowScene } from './arrows';
 import { LEAST_TEXT } from './layout';
@@ -87,8 +88,9 @@ function clientMover(setting: Setting, message: MessageView, part: MessagePartVi
   const at = panelOf(panels, hub, part.partition);
   if (at === undefined) return [];
   const door = clients.door(asker);
-  const isRead = message.kind === 'consumer-fetch-answer';
-  const cell = middle(cellOf(at, (isRead ? part.baseOffset : part.fetchOffset) ?? at.replica.logEndOffset));
+  const offset = message.kind === 'consumer-fetch-answer' ? part.baseOffset : part.fetchOffset;
+  // A way from below comes along the line of the cells, and so has to end after the last one.
+  const cell = middle(cellOf(at, (layout.shape === 'wide' ? offset : null) ?? at.replica.logEndOffset));
   // Along the edge of the broker's card or up its right side, so that it crosses no log.
   const y = at.panel.y - 0.4 * layout.em;
   const x = Math.min(right(at.panel) - 1.2 * layout.em, at.grid.lane + 3 * layout.em);
@@ -136,7 +138,13 @@ function otherMover(setting: Setting, message: MessageView): MoverScene[] {
     null,
     route([from, { x, y: from.y }, { x, y: to.y }, to], layout.em),
   );
-  return [{ ...mover, hasTrail: true, label: message.idle ? '' : messageLabel(message, message.parts[0] ?? null) }];
+  return [
+    {
+      ...mover,
+      hasTrail: true,
+      label: message.idle ? '' : (message.parts[0]?.error ?? apiWords(message.api, isAnswer(message))),
+    },
+  ];
 }
 
 export function moverOf(

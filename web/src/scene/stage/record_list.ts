@@ -22,10 +22,13 @@ export interface ListedRecord {
 
 export interface RecordLine extends Pick<ListedRecord, 'words' | 'error' | 'warns'> {
   records: ListedRecord[];
+  /** On which side records are left out. */
+  gap?: 'before' | 'after' | null;
 }
 
 /** In em of the small text: the height of a line, as in clients.css. */
 export const RECORD_LINE = 1.75;
+const ELLIPSIS = 1.1;
 const LONGEST_NAME = 10;
 
 /** `since` is a time: earlier records are left out unless they are marked. */
@@ -36,11 +39,13 @@ export function toldRecords(
   return producers
     .flatMap(({ told = [] }) => told.filter(({ sentAt, mark }) => sentAt >= since || mark !== null))
     .sort((a, b) => a.sentAt - b.sentAt || a.act - b.act)
-    .map(({ name, epoch, result, error, mark }) => ({
+    .map(({ name, epoch, result, attempts, error, mark }) => ({
       name,
       tone: epoch === null ? null : epoch % epochTones,
       mark,
-      words: text.told[result] + (mark === null ? '' : `, ${text.toldMark[mark]}`),
+      words:
+        text.told[result] +
+        (mark !== null ? `, ${text.toldMark[mark]}` : result === 'written' && attempts > 1 ? text.onTry(attempts) : ''),
       error,
       warns: mark !== null || result === 'failed',
       isDone: result === 'written',
@@ -63,8 +68,28 @@ export function readRecords({ read = [] }: ConsumerView, partitions: readonly st
 const chipWidth = (name: string, size: number): number =>
   Math.max(1.5 * size, lengthOf(name, size, { mono: true }) + 0.6 * size) + 0.2 * size;
 
-/** At most `count` lines: those that warn or wait, then the newest. A line without records continues the one before. */
-export function recordLines(all: readonly ListedRecord[], width: number, count: number, size: number): RecordLine[] {
+/**
+ * At most `count` lines: those with a `named` record, those that warn or wait, then the newest. A line without records
+ * continues the one before.
+ */
+export function recordLines(
+  all: readonly ListedRecord[],
+  width: number,
+  count: number,
+  size: number,
+  named: readonly string[] = [],
+): RecordLine[] {
+  const lines = fittingLines(all, width, count, size, named);
+  return lines.some(({ gap }) => gap) ? fittingLines(all, width - ELLIPSIS * size, count, size, named) : lines;
+}
+
+function fittingLines(
+  all: readonly ListedRecord[],
+  width: number,
+  count: number,
+  size: number,
+  named: readonly string[],
+): RecordLine[] {
   const lengthWith = (records: ListedRecord[], words: string) =>
     records.reduce((sum, { shown = '' }) => sum + chipWidth(shown, size), lengthOf(words, size));
   // A single line is filled from the newest record, several from the oldest.
@@ -81,16 +106,22 @@ export function recordLines(all: readonly ListedRecord[], width: number, count: 
     const isWrapped = group.words !== '' && lengthWith(group.records, group.words) > width;
     const more = [...(isWrapped ? [group.words] : []), ...wrapped(group.error ?? '', width, size)];
     const first = isWrapped ? { ...group, words: '' } : group;
-    return [first, ...more.map((words) => ({ ...group, records: [], words }))].slice(0, count);
+    return [first, ...more.map((words) => ({ ...group, records: [], words, gap: null }))].slice(0, count);
   };
   let free = count;
   const isUrgent = (group: RecordLine) => group.warns || (group === groups.at(-1) && !group.records[0]?.isDone);
-  const byImportance = groups.toReversed().sort((a, b) => Number(isUrgent(b)) - Number(isUrgent(a)));
+  const isNamed = ({ records }: RecordLine) => records.some(({ name }) => named.includes(name));
+  const weight = (group: RecordLine) => 2 * Number(isNamed(group)) + Number(isUrgent(group));
+  const byImportance = groups.toReversed().sort((a, b) => weight(b) - weight(a));
   const kept = byImportance.filter((group) => {
     free -= linesOf(group).length;
     return free >= 0;
   });
-  return groups.filter((group) => kept.includes(group)).flatMap(linesOf);
+  const isLeftOut = (group: RecordLine | undefined) => group !== undefined && !kept.includes(group);
+  return groups.flatMap((group, index) => {
+    const gap = isLeftOut(groups[index - 1]) ? 'before' : isLeftOut(groups[index + 1]) ? 'after' : null;
+    return isLeftOut(group) ? [] : linesOf({ ...group, gap });
+  });
 }
 
 /** Breaks the name of an error after an underscore or before a capital. */

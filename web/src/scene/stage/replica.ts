@@ -11,6 +11,7 @@ import { lengthOf } from '../length';
 import { type RecordState, recordState, replicaSaid, roleOf } from '../replica';
 import { CELL_EDGES, type Grid, MONO, shortName } from './grid';
 import { smallText } from './layout';
+import { standsAbove } from './selection';
 import { type SpanScene, spansOf } from './spans';
 import { hasSign } from './subjects';
 
@@ -88,12 +89,15 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
   const flag = inSight(highWatermark);
   const stable = inSight(lastStableOffset) === flag ? null : inSight(lastStableOffset);
   const cut = cutOffsets(frame, placed).filter((offset) => offset >= window.first);
-  const tail = tailNote(placed, records, cut);
+  const tail = tailNote(frame, placed, records, cut);
   const note = stable === null ? logNote(frame, placed, flag, em) : noteAt(placed, [text.lastStable], stable, em);
   // Two notes share the line only where the first ends before the second begins.
   const notes = [tail === null || (note?.ends && note.x <= tail.x) ? note : null, tail].filter((one) => one !== null);
   const spans = spansOf(frame, placed, notes.length === 0, em);
-  const role = roleWords(replica, broker);
+  const fullRole = roleWords(replica, broker);
+  // What follows a comma is a detail.
+  const hasRoom = lengthOf(fullRole, smallText(em), { bold: true }) * 1.05 + 1.4 * em < placed.panel.width;
+  const role = hasRoom ? fullRole : fullRole.replace(/,.*/, '');
   // Arrows run up and down right after the end of the log.
   const free = window.x(replica.logEndOffset) - window.x(window.first);
   const isCrossed = free < lengthOf(`${role} · ${text.membership.in}`, smallText(em));
@@ -104,12 +108,13 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
     ...(isUnlabelled && replica.records.length > 0 ? [text.flagAt(highWatermark)] : []),
     ...(window.hasNotes ? [] : notes.map(({ words }) => words)),
   ];
+  const indent = free === 0 && replica.role !== 'offline' ? window.cellWidth : 0;
   return {
     ...placed,
     tone: Math.max(0, replica.leaderEpoch) % epochTones,
     role,
-    indent: free === 0 && replica.role !== 'offline' ? window.cellWidth : 0,
-    marks: marks.map((mark) => ` · ${mark}`).join(''),
+    indent,
+    marks: fittingMarks({ role, indent, panel: placed.panel }, marks, em),
     warns: replica.membership !== 'in' || !['leads', 'follows'].includes(replica.standing),
     lit: replica.role === 'follower' && hasSign(frame, 'followers'),
     records: records.map((record) => ({
@@ -131,7 +136,7 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
     spans,
     flag,
     stable,
-    notes: window.hasNotes ? notes : [],
+    notes: window.hasNotes ? (sequenceNotes(frame, placed, records) ?? notes) : [],
     said: [replicaSaid(frame, partition, replica, broker), ...spans.map(({ words }) => `${words}.`)].join(' '),
   };
 }
@@ -139,6 +144,17 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
 /** What a leader lacks is not cut while that leader is down: another replica may be elected. */
 const isDoomed = ({ replicas }: PartitionView, { diverges, mark }: RecordView): boolean =>
   mark === 'lost' || (diverges && replicas.some(({ named, role }) => named && role !== 'offline'));
+
+/** What follows the role on its line: those of the marks that have room, the earlier ones first. */
+export function fittingMarks(
+  line: Pick<PanelScene, 'role' | 'indent' | 'panel'>,
+  marks: readonly string[],
+  em: number,
+): string {
+  const size = smallText(em);
+  const room = (line.panel.width - line.indent - 1.4 * size) / 1.05 - lengthOf(line.role, size, { bold: true });
+  return marks.reduce((kept, mark) => (lengthOf(`${kept} · ${mark}`, size) <= room ? `${kept} · ${mark}` : kept), '');
+}
 
 function roleWords(replica: ReplicaView, broker: BrokerView): string {
   if (replica.standing === 'leads') return text.leader;
@@ -168,7 +184,7 @@ function noteAt({ panel }: Placed, wordings: readonly string[], x: number, em: n
   return { words: fitting ?? wordings.at(-1) ?? '', x, ends: fitting !== undefined, warns: false };
 }
 
-function logNote({ live, internals }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
+function logNote({ board, live, internals }: Frame, placed: Placed, flag: number | null, em: number): Note | null {
   const { partition, replica, grid: window } = placed;
   const { logEndOffset, highWatermark, leaderKnows } = replica;
   const atLeft = (words: string) => noteAt(placed, [words], window.x(window.first), em);
@@ -176,7 +192,8 @@ function logNote({ live, internals }: Frame, placed: Placed, flag: number | null
   if (replica.role === 'leader' && highWatermark !== null) {
     // The words would hide the heads of arrows right of the flag, and of a lagging follower's left of it. They then join the role.
     const isCrossed = partition.replicas.some(
-      (one) => one.role === 'follower' && one.broker > replica.broker && one.logEndOffset < highWatermark,
+      (one) =>
+        one.role === 'follower' && one.logEndOffset < highWatermark && standsAbove(board, replica.broker, one.broker),
     );
     const note = flag === null || isCrossed || !window.hasNotes ? null : noteAt(placed, text.flag, flag, em);
     return note?.ends ? note : null;
@@ -185,8 +202,17 @@ function logNote({ live, internals }: Frame, placed: Placed, flag: number | null
   return noteAt(placed, [text.leaderKnows(leaderKnows)], window.x(leaderKnows), em);
 }
 
+/** The leader's line of notes gives way to the records' sequence numbers while a caption speaks of them. */
+function sequenceNotes(frame: Frame, { replica, grid }: Placed, records: readonly RecordView[]): Note[] | null {
+  if (!replica.named || !hasSign(frame, 'sequences')) return null;
+  return records.flatMap(({ offset, sequence }) =>
+    sequence === undefined ? [] : { words: text.sequence(sequence), x: grid.x(offset), ends: false, warns: false },
+  );
+}
+
 /** What is in danger at the end of a log. */
 function tailNote(
+  { board }: Frame,
   { partition, replica, grid }: Placed,
   records: readonly RecordView[],
   cut: readonly number[],
@@ -202,7 +228,8 @@ function tailNote(
   const isRecord = (one: RecordView) => (other: RecordView) => one.producer === other.producer && one.n === other.n;
   if (cut[0] !== undefined) return note(text.truncated, cut[0]);
   const doomed = records.find((record) => isDoomed(partition, record));
-  if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : text.diverges, doomed.offset);
+  const fate = board.rulesOff.length === 0 ? text.diverges : text.differs;
+  if (doomed !== undefined) return note(doomed.mark === 'lost' ? text.lost : fate, doomed.offset);
   if (replica.role !== 'offline') return null;
   const elsewhere = partition.replicas.flatMap((other) => (other === replica ? [] : other.records));
   const alone = records.find((record) => !elsewhere.some(isRecord(record)));

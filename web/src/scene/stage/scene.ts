@@ -6,7 +6,7 @@ import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import type { Frame } from '../frame';
 import type { Rect } from '../geometry';
-import { lengthOf } from '../length';
+import { lengthOf, linesOf } from '../length';
 import { brokerState } from '../replica';
 import { type ArrowScene, arrowsOf } from './arrows';
 import { type ClientsScene, clientsScene } from './clients';
@@ -90,7 +90,7 @@ export function composeStage<Clients extends ClientsScene>(
       );
     });
     const tiles = foldedIn(broker, folded, place.folded, partitions[0]?.topic);
-    return { ...place, ...brokerWords(frame, broker), broker, replicas, tiles };
+    return { ...place, ...brokerWords(frame, broker, place.name, layout), broker, replicas, tiles };
   });
   const panels = rows.flatMap(({ replicas }) => replicas.filter((panel) => panel !== null));
   const cards = new Map(rows.map(({ broker, card }) => [broker.node, card]));
@@ -124,14 +124,21 @@ function headingOf(partition: PartitionView, rect: Rect, em: number, hasMore: bo
     return [members.length === 0 ? text.isr([])[1] : words, warning].filter(Boolean).join(' · ');
   });
   const room = rect.width - (hasMore ? 5.5 : 2) * em - lengthOf(partition.name, smallText(em), { mono: true });
-  const facts = wordings.find((words) => lengthOf(words, smallText(em)) < room) ?? wordings.at(-1) ?? '';
-  return { partition, rect, facts, warns: leader === null || underMinIsr };
+  const warns = leader === null || underMinIsr;
+  // Only a warning may cost the name its room.
+  const facts = wordings.find((words) => lengthOf(words, smallText(em)) < room) ?? (warns ? wordings.at(-1) : '') ?? '';
+  return { partition, rect, facts, warns };
 }
 
 export const verbFor = (state: ProcessState): RowScene['verb'] =>
   state === 'down' ? 'start' : state === 'paused' ? 'resume' : 'crash';
 
-function brokerWords(frame: Frame, broker: BrokerView): Pick<RowScene, 'state' | 'rack' | 'verb' | 'lit'> {
+function brokerWords(
+  frame: Frame,
+  broker: BrokerView,
+  place: Rect,
+  layout: StageLayout,
+): Pick<RowScene, 'state' | 'rack' | 'verb' | 'lit'> {
   const { board, live, canAct } = frame;
   // Arrows show the connections between brokers; the others are put into words.
   const links = (['cut', 'held', 'slow'] as const).flatMap((state) => {
@@ -139,14 +146,28 @@ function brokerWords(frame: Frame, broker: BrokerView): Pick<RowScene, 'state' |
       .filter((link) => link.state === state)
       .flatMap(({ from, to }) => (from === broker.node ? to : to === broker.node ? from : []));
     const others = [...new Set(ends)].filter((node) => !/^b\d+$/.test(node));
-    return others.length === 0 || (live && state === 'slow')
-      ? []
-      : `${text.links[state]} ${others.map(nodeName).join(', ')}`;
+    return others.length === 0 || (live && state === 'slow') ? [] : { state, others };
   });
+  const wordings = [
+    links.map(({ state, others }) => `${text.links[state]} ${others.map(nodeName).join(', ')}`),
+    links.map(({ state }) => text.linksBriefly[state]),
+    [],
+  ].map((words) => [brokerState(broker), ...words].filter(Boolean).join(', '));
+  const state = wordings.find((words) => words !== '' && fitsBelowName(words, place, canAct, layout));
   return {
-    state: broker.state === 'down' ? text.down : [brokerState(broker), ...links].filter(Boolean).join(', '),
+    state: broker.state === 'down' ? text.down : (state ?? (wordings[2] || wordings[1] || '')),
     rack: broker.rack !== null && hasSign(frame, 'racks') ? boardText.rack(broker.rack) : '',
     verb: canAct ? verbFor(broker.state) : null,
     lit: isLit(frame, broker.node),
   };
+}
+
+/** Whether words have room between a broker's name and its button. The sizes are those of rows.css. */
+function fitsBelowName(words: string, { width, height }: Rect, hasButton: boolean, { shape, flat, em }: StageLayout) {
+  const size = smallText(em);
+  if (flat || (shape === 'narrow' && !hasButton))
+    return lengthOf(words, size) < width - (flat && !hasButton ? 2 : 7) * em;
+  const [across, down] = shape === 'narrow' ? [0.4 * em, 1.6 * em] : [1.8 * em, 1.9 * em];
+  const free = height - down - (hasButton ? Math.max(44, 2.9 * size) : 0);
+  return linesOf(words, width - across, size) <= Math.min(3, Math.floor(free / (1.3 * size)));
 }

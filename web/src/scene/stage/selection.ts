@@ -9,6 +9,12 @@ import { isLit } from './subjects';
 /** The brokers of a rack stand together, and those without a rack come last. */
 export const brokersInOrder = ({ brokers }: Board): BrokerView[] => brokers.toSorted(byRack);
 
+/** Whether one broker's row is above another's. */
+export function standsAbove({ brokers }: Board, id: number | null, otherId: number): boolean {
+  const [one, other] = [id, otherId].map((wanted) => brokers.find((broker) => broker.id === wanted));
+  return one === undefined || other === undefined || byRack(one, other) < 0;
+}
+
 function byRack(a: BrokerView, b: BrokerView): number {
   if (a.rack === b.rack) return a.id - b.id;
   if (a.rack === null || b.rack === null) return a.rack === null ? 1 : -1;
@@ -27,9 +33,9 @@ export function allPartitions({ board, timeline: { partitions } }: Frame): reado
  */
 export function partitionsOnStage(frame: Frame, count = MOST_PARTITIONS): string[] {
   const all = allPartitions(frame);
-  const wanted = (all.includes(frame.openPartition ?? '') ? [frame.openPartition ?? ''] : frame.focus).filter((name) =>
-    all.includes(name),
-  );
+  const picked = all.filter((name) => name === frame.openPartition);
+  // A single column goes to the person's pick, also if the caption speaks of an internal topic.
+  const wanted = picked.length === count ? picked : [...picked, ...frame.focus.filter((name) => all.includes(name))];
   const own = all.every(isInternal) ? all : all.filter((name) => !isInternal(name));
   const internal = wanted.filter((name) => !own.includes(name)).slice(0, 1);
   const columns = count - internal.length;

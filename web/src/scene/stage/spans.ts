@@ -8,6 +8,7 @@ import { lengthOf } from '../length';
 import { readersOf } from '../replica';
 import { smallText } from './layout';
 import type { Placed } from './replica';
+import { standsAbove } from './selection';
 
 interface Stretch {
   kind: 'lost' | 'duplicate' | 'reordered' | 'lag' | 'behind';
@@ -65,12 +66,14 @@ export function spansOf(frame: Frame, placed: Placed, isBelowFree: boolean, em: 
   const { partition, replica, grid, panel } = placed;
   const size = smallText(em);
   // The arrows of the rows above come down into the columns that they ask for.
-  const above = partition.replicas.filter(({ broker, role }) => broker < replica.broker && role === 'follower');
+  const above = partition.replicas.filter(
+    ({ broker, role }) => role === 'follower' && standsAbove(frame.board, broker, replica.broker),
+  );
   const edge = Math.min(right(panel) - 4, ...above.map(({ logEndOffset }) => grid.x(logEndOffset) + 0.5 * em));
   const flag = grid.x(replica.highWatermark ?? 0);
   const taken: [number, number][] = [[flag, flag + 0.27 * grid.cellHeight]];
   // Below its log a follower may have an arrow to a leader further down, or the controls of free play.
-  const isOpenBelow = !frame.live && (partition.leader ?? 0) < replica.broker;
+  const isOpenBelow = !frame.live && standsAbove(frame.board, partition.leader, replica.broker);
   return stretchesOf(frame, placed).map(({ kind, words, from, to }) => {
     const x = grid.x(from);
     const width = Math.max(grid.x(to) - x, kind === 'lost' && to > grid.first ? grid.cellWidth : 0);
@@ -79,7 +82,7 @@ export function spansOf(frame: Frame, placed: Placed, isBelowFree: boolean, em: 
       left >= panel.x + 4 &&
       (kind === 'behind'
         ? isBelowFree && grid.hasNotes
-        : grid.top >= 3.1 * size && left + length <= edge && taken.every(([a, b]) => left > b || left + length < a));
+        : grid.top >= 3 * size + 3 && left + length <= edge && taken.every(([a, b]) => left > b || left + length < a));
     const places =
       kind === 'behind'
         ? [x - length - 0.3 * em, ...(isOpenBelow && x + length < right(panel) ? [x + 2] : [])]

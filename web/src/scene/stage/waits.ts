@@ -4,7 +4,7 @@ import type { Thing } from '../../model/thing';
 import { boardText } from '../../text/board';
 import { nodeName } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
-import { middle, type Point, right } from '../geometry';
+import { bottom, middle, type Point, right } from '../geometry';
 import { lengthOf } from '../length';
 import { lagRuns, sessionRuns } from '../timer';
 import { smallText } from './layout';
@@ -33,7 +33,7 @@ function fitting(words: string, x: number, { panel }: PanelScene, em: number): b
 }
 
 /** Fetches wait as rings where the next record will be; a produce request waits at the corner of its last record. */
-function parkedAt({ frame: { board }, layout: { em } }: Setting, at: PanelScene): WaitScene[] {
+function parkedAt({ frame: { board }, layout: { em, shape } }: Setting, at: PanelScene): WaitScene[] {
   const here = board.parked.flatMap((parked) => {
     const part = parked.parts.find(({ partition }) => partition === at.partition.name);
     return part !== undefined && parked.broker === at.broker.id && parked.kind !== 'consumer-fetch'
@@ -41,6 +41,12 @@ function parkedAt({ frame: { board }, layout: { em } }: Setting, at: PanelScene)
       : [];
   });
   const fetches = here.filter(({ parked }) => parked.kind === 'fetch');
+  // Right of the rings there may be a timer, arrows to a newer leader, or the way of a message for a client below.
+  const isLineFree =
+    at.replica.standing === 'leads' &&
+    !sessionRuns(board, at.broker) &&
+    (shape === 'wide' ||
+      !board.messages.some(({ kind, idle }) => !idle && /^(produce|consumer-fetch-answer)/.test(kind)));
   return here.map((one): WaitScene => {
     const { key, since, until, from, kind } = one.parked;
     const { offset } = one.part;
@@ -72,7 +78,7 @@ function parkedAt({ frame: { board }, layout: { em } }: Setting, at: PanelScene)
       kind: 'fetch',
       ...middle(cell),
       radius,
-      label: index === 0 && fitting(words, right(cell), at, em) ? words : '',
+      label: index === 0 && isLineFree && fitting(words, right(cell), at, em) ? words : '',
     };
   });
 }
@@ -92,6 +98,11 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
   const afterRole = at.panel.x + at.indent + lengthOf(at.role + at.marks, smallText(em), { bold: true }) + 2 * em;
   const isAfterRole = !isLabelled && afterRole + lengthOf(`${words} 00 s`, smallText(em)) + em < cell.x;
   const hasRoom = !isAfterRole && fitting('00 s', x + em, at, em);
+  // Otherwise it goes left of the arrows' lane, into the upper corner or, if the role reaches there, into the lower one.
+  const top = at.panel.y + em;
+  const cornerX =
+    (replica.role === 'follower' && grid.lane > afterRole + 3.4 * em ? grid.lane : right(at.panel)) - 3.8 * em;
+  const corner = { x: cornerX, y: cornerX > afterRole - 0.5 * em ? top : bottom(at.panel) - em };
   return [
     {
       key: `timer|${broker.node}|${partition.name}`,
@@ -99,7 +110,7 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
       thing: { kind: 'replica', partition: partition.name, broker: broker.id },
       ...(hasRoom
         ? { x, y: middle(cell).y, radius: Math.min(em, cell.height * 0.4) }
-        : { x: isAfterRole ? afterRole : right(at.panel) - 3.8 * em, y: at.panel.y + em, radius: 0.5 * em }),
+        : { ...(isAfterRole ? { x: afterRole, y: top } : corner), radius: 0.5 * em }),
       since,
       until,
       label: isLabelled || isAfterRole ? words : '',

@@ -9,6 +9,7 @@ import type { Frame } from '../../frame';
 import { bottom, type Rect, right } from '../../geometry';
 import type { ClientScene } from '../clients';
 import { type Shape, type StageLayout, smallText } from '../layout';
+import { RECORD_LINE, readRecords, recordLines } from '../record_list';
 import { isLit, runHasSign } from '../subjects';
 
 export interface GroupScene {
@@ -30,6 +31,8 @@ const MOST_GROUPS = 2;
 /** In em of the small text. */
 export const GROUP_WIDTH = 13.4;
 const [HEAD, MEMBER, BUTTON] = [6.2, 4.9, 3.7];
+/** Lines of records that a member has read. */
+const READ_LINES = 2;
 const [HEAD_BELOW, CARD_BELOW] = [3.2, 6.6];
 
 export const groupsOnStage = ({ groups = [] }: Board): GroupView[] => groups.slice(-MOST_GROUPS);
@@ -78,10 +81,17 @@ function beside(frame: Frame, group: GroupView, room: Rect, em: number): Places 
     height: height - 0.4 * em,
   });
   const free = room.height - head.height;
-  const each = Math.max(3.6 * em, Math.min(MEMBER * em, free / group.members.length));
+  const share = (free - BUTTON * em) / group.members.length;
+  const readLines = Math.max(0, Math.min(READ_LINES, Math.floor((share / em - MEMBER) / RECORD_LINE)));
+  const each = Math.max(3.6 * em, Math.min((MEMBER + readLines * RECORD_LINE) * em, free / group.members.length));
+  const partitions = frame.board.partitions.map(({ name }) => name);
   const members = membersOf(frame, group, Math.floor(free / each + 0.01), (index) =>
     inner(bottom(head) + index * each, each),
-  );
+  ).map((member) => {
+    const consumer = frame.board.consumers.find(({ node }) => node === member.node);
+    const read = consumer === undefined ? [] : readRecords(consumer, partitions);
+    return { ...member, list: recordLines(read, member.rect.width - 0.6 * em, readLines, em) };
+  });
   const end = bottom(head) + members.length * each;
   const lines = frame.canAct && end + BUTTON * em <= bottom(room) ? addMember(frame, group) : null;
   return {

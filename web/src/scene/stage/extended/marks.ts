@@ -9,7 +9,7 @@ import { bottom, type Rect, right } from '../../geometry';
 import { lengthOf } from '../../length';
 import { readersOf } from '../../replica';
 import { smallText } from '../layout';
-import type { PanelScene } from '../replica';
+import { fittingMarks, type PanelScene } from '../replica';
 
 interface Wanted {
   key: string;
@@ -147,6 +147,7 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
     ...displaced.flatMap(({ warns, words }) => (warns ? words : [])),
     ...(namesFlag ? [stageText.flagAt(highWatermark)] : []),
   ];
+  const kept = scene.marks.split(' · ').filter((words) => words !== '' && words !== stageText.lastStable);
   return {
     marks,
     panel: {
@@ -157,7 +158,7 @@ export function marked(board: Board, scene: PanelScene, em: number): { panel: Pa
         marks.length > 0
           ? []
           : scene.notes.filter(({ words }) => replica.role === 'leader' || words !== stageText.lastStable),
-      marks: moved.map((words) => ` · ${words}`).join('') + scene.marks.replace(` · ${stageText.lastStable}`, ''),
+      marks: fittingMarks(scene, [...moved, ...kept], em),
     },
   };
 }

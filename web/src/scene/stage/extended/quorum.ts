@@ -17,7 +17,7 @@ import { isLit, runHasSign } from '../subjects';
 export interface BatchScene {
   index: number;
   rect: Rect;
-  words: [string, string];
+  words: string[];
   tone: number;
   state: RecordState;
   doomed: boolean;
@@ -58,7 +58,7 @@ const [LEAST_WIDTH, MOST_WIDTH] = [22, 34];
 const LANE = 1.9;
 const ROW_ABOVE = 3.2;
 const LEAST_CARD = 6.2;
-const CELL_WIDTH = 4.8;
+const CELL_WIDTH = 5.2;
 const MOST_CELLS = 5;
 
 /** Whether the run is about the controllers. This seldom changes while a story plays, so the picture keeps its layout. */
@@ -219,7 +219,7 @@ function cellsOf(board: Board, member: QuorumMemberView): Omit<BatchScene, 'rect
   const cells = member.batches.map(
     (batch): Omit<BatchScene, 'rect'> => ({
       index: batch.index,
-      words: [text.cell(batch), batch.subject],
+      words: text.cell(batch),
       tone: toneOf(batch.epoch),
       state: recordState(batch),
       doomed: batch.diverges,

@@ -1,0 +1,105 @@
+// Where a story's step stops, a message may happen to lie on a text. It is then moved along its way to the nearest free place.
+//
+// This is the one place where the stage reads its layout, and it does so only at such a stop.
+
+import { stopOf } from '../../engine/timeline';
+import type { Mark } from '../../engine/view';
+import type { Frame } from '../../scene/frame';
+import { middle, type Point, type Rect } from '../../scene/geometry';
+import { along } from '../../scene/route';
+import type { StageScene } from '../../scene/stage/scene';
+import type { Stops } from '../stops';
+
+/** Besides texts, these stay uncovered. */
+const SIGNS = '.st-panel .st-record, .st-fetch, .st-wait, .st-link, button';
+/** Places that are tried on a way. */
+const PLACES = 60;
+/** px between a message and its label. */
+const GAP = 4;
+
+const overlap = (a: Rect, b: Rect) =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+
+/** Next and Back lead to a caption's stop; a link or `at` leads to its beginning. */
+function isAtStop({ timeline, board, time, glides }: Frame): boolean {
+  const isHere = (mark: Mark) => mark.position === board.position && mark.time === Math.round(time);
+  return !glides && timeline.captions.some((caption) => isHere(caption) || isHere(stopOf(caption)));
+}
+
+export function keepClear(stage: HTMLElement, { movers, layout }: StageScene, frame: Frame, stops: Stops): void {
+  for (const moved of stage.querySelectorAll<HTMLElement>('[data-moved]')) {
+    delete moved.dataset.moved;
+    moved.style.transform = '';
+  }
+  if (movers.length === 0 || !isAtStop(frame)) return;
+
+  const origin = stage.getBoundingClientRect();
+  // The host page may scale the stage.
+  const scale = origin.width / stage.offsetWidth;
+  const onStage = ({ x, y, width, height }: DOMRect): Rect => ({
+    x: (x - origin.x) / scale,
+    y: (y - origin.y) / scale,
+    width: width / scale,
+    height: height / scale,
+  });
+  const measure = (element: Element) => onStage(element.getBoundingClientRect());
+  const taken = [...stage.querySelectorAll(SIGNS)].map(measure).concat(textBoxes(stage).map(onStage));
+  const isFree = (rect: Rect) =>
+    rect.x >= 0 &&
+    rect.y >= 0 &&
+    rect.x + rect.width <= layout.width &&
+    rect.y + rect.height <= layout.height &&
+    !taken.some((other) => overlap(rect, other));
+  /** Moves an element so that its `box` has its middle at the first free place. */
+  const move = (element: HTMLElement, box: Rect, places: Point[]): Rect | undefined => {
+    const free = places.map(({ x, y }) => ({ ...box, x: x - box.width / 2, y: y - box.height / 2 })).find(isFree);
+    element.dataset.moved = free === undefined ? 'away' : (element.dataset.moved ?? '');
+    if (free === undefined) return undefined;
+    element.style.transform = `translate(${free.x - box.x}px, ${free.y - box.y}px)`;
+    taken.push(free);
+    return free;
+  };
+
+  // Records and errors say the most, so they choose first.
+  const weight = ({ cargo, glyph }: (typeof movers)[number]) => Number(cargo.length > 0 || glyph === 'error');
+  for (const { key, way, cargo } of movers.toSorted((a, b) => weight(b) - weight(a))) {
+    const element = stops.byKey.get(`way|${key}`);
+    const [body, label] = element?.children ?? [];
+    if (element === undefined || body === undefined) continue;
+    const here = middle(measure(body));
+    const onWay = Array.from({ length: PLACES + 1 }, (_, i): Point => along(way, i / PLACES));
+    const distance = ({ x, y }: Point) => Math.hypot(x - here.x, y - here.y);
+    const places = [here, ...onWay.sort((a, b) => distance(a) - distance(b))];
+    const beside = [0.5, -0.5, 1, -1, 2, -2].flatMap((side) =>
+      places.flatMap(({ x, y }) => [
+        { x: x + side * layout.em, y },
+        { x, y: y + side * layout.em },
+      ]),
+    );
+    // Records at full size would look like a second log if they stood far from where they are.
+    const near = places.filter((place) => cargo.length === 0 || distance(place) < 1.5 * layout.em);
+    let box = move(element, measure(body), near);
+    if (box === undefined) {
+      element.dataset.moved = 'small';
+      box = move(element, measure(body), [...places, ...beside]);
+    }
+    if (box === undefined || !(label instanceof HTMLElement)) continue;
+    const [words, { x, y }] = [measure(label), middle(box)];
+    const [across, down] = [(box.width + words.width) / 2 + GAP, (box.height + words.height) / 2];
+    const sides = [0, -down, down].flatMap((dy) => [across, -across, 0].map((dx) => ({ x: x + dx, y: y + dy })));
+    move(label, words, [middle(words), ...sides]);
+  }
+}
+
+/** Of all texts that stand still. */
+function textBoxes(stage: HTMLElement): DOMRect[] {
+  const boxes: DOMRect[] = [];
+  const range = document.createRange();
+  for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
+    const node = walker.currentNode;
+    if (node.nodeValue?.trim() === '' || node.parentElement?.closest('.st-mover, .unseen')) continue;
+    range.selectNode(node);
+    boxes.push(...range.getClientRects());
+  }
+  return boxes;
+}

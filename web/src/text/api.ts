@@ -1,0 +1,21 @@
+// What a request and its answer say on their way across the stage, in everyday words. The inspector has Kafka's names.
+
+const known: Readonly<Record<string, readonly [string, string]>> = {
+  AlterPartition: ['change the ISR', 'ISR changed'],
+  AlterPartitionReassignments: ['move the partition', 'accepted'],
+  ApiVersions: ['hello', 'hello'],
+  BeginQuorumEpoch: ['I lead', ''],
+  BrokerHeartbeat: ['heartbeat', ''],
+  BrokerRegistration: ['I have started', 'registered'],
+  EndQuorumEpoch: ['I step down', ''],
+  AllocateProducerIds: ['I need producer ids', 'producer ids'],
+  InitProducerId: ['I need a producer id', 'producer id'],
+  ListOffsets: ['which offset?', 'this offset'],
+  Metadata: ['who leads?', 'the leaders'],
+  OffsetForLeaderEpoch: ['where did my epoch end?', 'at this offset'],
+};
+
+/** The names of most other requests read well as words: ElectLeaders is "elect leaders". */
+export function apiWords(api: string, isAnswer: boolean): string {
+  return known[api]?.[Number(isAnswer)] ?? (isAnswer ? 'answer' : api.replace(/\B[A-Z]/g, ' $&').toLowerCase());
+}
