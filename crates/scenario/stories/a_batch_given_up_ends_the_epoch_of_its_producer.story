@@ -8,39 +8,47 @@ settle
 run 700ms
 expect order-service acknowledged=1 producer-id=0 producer-epoch=0
 begin
-say start "A producer with little patience." "delivery.timeout.ms is 5 s here, where the default is two minutes."
-focus orders.placed-0 order-service
+say start "The producer has written w0, with sequence number 0." "It gives up on a record after 5 s (delivery.timeout.ms). The default is two minutes."
+focus orders.placed-0@0 order-service sequences
 cut b1>order-service
 run 20ms
 label sent
 produce orders.placed k1 from=order-service
 run until orders.placed-0 hw=2
-say stored "k1 is committed, and the answer does not get back." "It has number 1 of epoch 0. Requests reach broker 1; nothing that broker 1 says reaches the producer."
+say stored "k1 is committed, and the answer does not get back." "Requests reach broker 1, but nothing from broker 1 reaches the producer."
+focus orders.placed-0@1 order-service sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 run until order-service failed=1 max=10s
 expect time since=sent at=5s..5.001s
-say given-up "After 5 s the producer gives up. k1 is there." "TimeoutException: it has not been stored, or it has, and nobody says so. The application cannot tell."
+say given-up "After 5 s the producer gives up. k1 is there." "The application gets a TimeoutException. It cannot tell whether the record was stored."
+focus orders.placed-0@1 order-service sequences
 expect order-service error=TimeoutException
 expect orders.placed-0 leo=2 hw=2
 expect order-service producer-epoch=1
 heal b1>order-service
 run 200ms
-say new-epoch "It begins epoch 1." "Number 1 may be taken or free. Rather than guess, the producer leaves it, and counts from 0 in a new epoch."
+say new-epoch "The producer sends k2, and counts from 0 again." "It cannot know whether number 1 is taken. So it raises its producer epoch, which starts the numbers afresh."
+focus orders.placed-0@2 order-service sequences
+show until orders.placed-0 hw=3
 produce orders.placed k2 from=order-service
 run until order-service acknowledged=2 max=20s
-say goes-on "k2 is number 0 of epoch 1." "Broker 1 takes it as a beginning: a new epoch starts at 0. From now on it refuses whatever comes as epoch 0."
+say goes-on "k2 is acknowledged, with number 0 of the new producer epoch." "From now on broker 1 refuses whatever comes with the old one."
+focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 producer-epoch=1 sequence=0
 run 300ms
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=3 max=20s
-say resent "The application sends k1 again, and now it is there twice." "A second send() is a new number. Only the application could have known that it is the same order."
+say resent "The application sends k1 again, and now it is there twice." "A second send() is a new record, with the next number. Only the application could have known that it is the same order."
+focus orders.placed-0@1 orders.placed-0@3 sequences
 expect orders.placed-0@3 key=k1 producer-epoch=1 sequence=1
 expect order-service sent=4 acknowledged=3 failed=1
 settle
-say end "A failed send() is no proof of absence." "Numbers spare an application the producer's own retries, not its own."
+say end "The first k1 failed, and was stored all the same." "Idempotence covers the producer's own retries, not those of the application."
+focus orders.placed-0@1 order-service
+show for 10ms
 run 20ms
 ---
-   0.000000    -- A producer with little patience.
+   0.000000    -- The producer has written w0, with sequence number 0.
    0.000000  > cut b1>order-service
    0.000000  b1>order-service is cut
    0.020000  > produce orders.placed k1 from=order-service
@@ -60,7 +68,7 @@ run 20ms
    5.020000    -- After 5 s the producer gives up. k1 is there.
    5.020000  > heal b1>order-service
    5.020000  b1>order-service is whole
-   5.220000    -- It begins epoch 1.
+   5.220000    -- The producer sends k2, and counts from 0 again.
    5.220000  > produce orders.placed k2 from=order-service
    5.220000  order-service sends 1 record of orders.placed-0 to b1
    5.220374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -71,7 +79,7 @@ run 20ms
    5.221126  b1 (leader) orders.placed-0: hw 2 → 3
    5.221126  b1 answers the produce of order-service to orders.placed-0: NONE
    5.221425  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   5.221425    -- k2 is number 0 of epoch 1.
+   5.221425    -- k2 is acknowledged, with number 0 of the new producer epoch.
    5.521425  > produce orders.placed k1 from=order-service
    5.521425  order-service sends 1 record of orders.placed-0 to b1
    5.521799  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
@@ -87,4 +95,4 @@ run 20ms
    5.522850    -- The application sends k1 again, and now it is there twice.
    6.022458  b3 (follower) orders.placed-0: hw 3 → 4
    6.022885  b2 (follower) orders.placed-0: hw 3 → 4
-   6.022885    -- A failed send() is no proof of absence.
+   6.022885    -- The first k1 failed, and was stored all the same.

@@ -10,20 +10,22 @@ subscribe orders by=app
 run until app.orders-0 position=0 max=30s
 settle
 begin
-say start "The shop writes its orders in transactions." "app reads them for the group billing. Like many frameworks, it commits (saves) the offset of the last record it has processed, plus 1."
+say start "The shop is about to write its orders in a transaction." "app reads them for the group billing. Like many frameworks, it commits (saves) the offset of the last record it has processed, plus 1."
 focus orders-0 shop app
 run 20ms
 transaction begin shop
 produce orders o{n} count=3 first=1 from=shop
 run until shop acknowledged=3
-say written "Three records take offsets 0, 1 and 2." "Their transaction is still open. Now the shop commits it."
+say written "o1 to o3 take offsets 0, 1 and 2." "Their transaction is still open. Now the shop commits it."
 run 20ms
 transaction commit shop
 run until orders-0 hw=4
 say marker "The commit takes an offset too." "Offset 3 is a marker: a record that tells readers how the transaction ended. The log now ends at 4."
 expect orders-0 log=o1,o2,o3,commit
 run until app.orders-0 position=4
-say read "The application is given three records, and never the marker." "Its consumer steps over the marker to position 4. The last record that the application sees has offset 2, so it commits 3."
+say read "The application is given three records, and never the marker." "Its consumer steps over the marker, to position 4. The application saw o3 last, at offset 2, so it commits 3."
+focus orders-0 app
+show for 10ms
 expect app received=3
 run 20ms
 commit orders-0 offset=3 by=app
@@ -47,7 +49,7 @@ say position "Committing the position brings the lag to 0." "The position, 6, is
 expect billing.orders-0 saved=6 lag=0
 run 20ms
 ---
-   0.000000    -- The shop writes its orders in transactions.
+   0.000000    -- The shop is about to write its orders in a transaction.
    0.020000  > transaction begin shop
    0.020000  shop beginTransaction(): ok
    0.020000  > produce orders o{n} count=3 first=1 from=shop
@@ -67,7 +69,7 @@ run 20ms
    0.028245  b1 (leader) orders-0: hw 0 → 3
    0.028245  b1 answers the produce of shop to orders-0: NONE
    0.028544  shop is told: 3 records acknowledged, from 0 of orders-0
-   0.028544    -- Three records take offsets 0, 1 and 2.
+   0.028544    -- o1 to o3 take offsets 0, 1 and 2.
    0.048544  > transaction commit shop
    0.048815  b2 appends 2 of __transaction_state-0: leo 3, hw 2, epoch 0
    0.049104  b3 copies 2 of __transaction_state-0: leo 3, hw 2, epoch 0

@@ -17,11 +17,13 @@ focus orders.placed-0 anywhere in-rack-c
 run 20ms
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leo=2
-say copied "Broker 3 has the record, and does not hand it out." "A follower serves consumers only below its own high watermark, which is still 1."
+say copied "Broker 3 has k1, and does not hand it out." "A follower serves consumers only below its own high watermark, which is still 1."
+focus orders.placed-0@1 b3 in-rack-c
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until anywhere.orders.placed-0 position=2
-say leader-first "The consumer at the leader reads it first." "The record is committed. Broker 3 will learn that from the answer to a fetch."
+say leader-first "The consumer at the leader reads k1 first." "The record is committed. Broker 3 will learn that from the answer to a fetch."
+focus orders.placed-0@1 anywhere
 expect b3.orders.placed-0 hw=1
 expect in-rack-c.orders.placed-0 position=1
 run until in-rack-c.orders.placed-0 position=2
@@ -36,12 +38,12 @@ run 20ms
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    0.035577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.035577    -- Broker 3 has the record, and does not hand it out.
+   0.035577    -- Broker 3 has k1, and does not hand it out.
    0.045830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.045830  b1 (leader) orders.placed-0: hw 1 → 2
    0.045830  b1 answers the produce of order-service to orders.placed-0: NONE
    0.046104  anywhere reads orders.placed-0 from 1, position 2
-   0.046104    -- The consumer at the leader reads it first.
+   0.046104    -- The consumer at the leader reads k1 first.
    0.046129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    0.556033  b3 (follower) orders.placed-0: hw 1 → 2

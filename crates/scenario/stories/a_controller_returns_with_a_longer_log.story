@@ -9,14 +9,15 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Both standbys will crash just before a topic is created." "The active controller then has 3 seconds left in which it accepts requests."
+say start "Three controllers run, and two are about to crash." "Just after that a topic is created. The active controller still accepts requests for 3 seconds."
 run 1s
 crash second third
 topic drafts partitions=6 replication-factor=1 as=creation
 run until old uncommitted-topics=drafts
-say written "The topic is in one log of three." "It is not committed, so nobody gets an answer. The tool gives up after a minute."
+say written "The topic drafts is in one log of three." "It is not committed, so nobody gets an answer. The tool gives up after a minute."
+show for 10ms
 run 100s
-say swap "The controller has stepped down, and keeps the topic." "Next it crashes and the other two start. They are a majority, and neither has heard of the topic."
+say swap "Controller 1 has stepped down, and keeps the topic." "Next it crashes and the other two start. They are a majority, and neither has heard of the topic."
 crash old
 start second third
 run until quorum state=active
@@ -26,24 +27,24 @@ expect old uncommitted-topics=drafts
 start old
 run until old uncommitted-topics=none
 settle
-say cut "It cuts its log: the topic never existed." "The later epoch wins, whatever the length. Nobody had been told that the creation succeeded."
+say cut "Controller 1 cuts its log: the topic never existed." "The later epoch wins, whatever the length. Nobody had been told that the creation succeeded."
 expect old role=follower
 expect quorum topics=orders
 run 1s
 ---
-   0.000000    -- Both standbys will crash just before a topic is created.
+   0.000000    -- Three controllers run, and two are about to crash.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
    1.000000  > topic drafts partitions=6 replication-factor=1 as=creation
    1.025772  c1 appends metadata: leo 18 → 25
-   1.025772    -- The topic is in one log of three.
+   1.025772    -- The topic drafts is in one log of three.
    4.025772  c1 is resigned in quorum epoch 1
    4.026134  b1 gets NOT_CONTROLLER from c1
    5.241700  c1 is unattached in quorum epoch 2
    5.241700  c1 is prospective in quorum epoch 2
   61.000000  admin loses the connection of its request
- 101.025772    -- The controller has stepped down, and keeps the topic.
+ 101.025772    -- Controller 1 has stepped down, and keeps the topic.
  101.025772  > crash old
  101.025772  c1 crashes
  101.025772  > start second third
@@ -74,4 +75,4 @@ run 1s
  103.467657  c1 is follower in quorum epoch 2
  103.468375  c1 truncates metadata: leo 31 → 18
  103.469093  c1 copies metadata: leo 18 → 19
- 103.469093    -- It cuts its log: the topic never existed.
+ 103.469093    -- Controller 1 cuts its log: the topic never existed.

@@ -23,15 +23,17 @@ expect b3 renamed-logs=none
 run 1s
 topic orders assignment=1,2,3
 settle
-say again "A new topic has the same name, and another id." "Its offsets begin at 0."
+say again "A new topic has the same name, and is empty." "It has another topic id, and its offsets begin at 0."
 expect orders-0 leader=1 epoch=0 isr=1,2 leo=0
 produce orders new-0 from=shop
 settle
-say returns "Broker 3 returns with the three old records." "Watch whether they come back."
+say returns "The new topic has one record, new-0." "Broker 3 is about to return. Its disk still has the three records of the old topic."
+focus orders-0@0 b3
 start b3
 run until orders-0 isr=1,2,3
 settle
-say stray "No: the old log has the old topic's id." "Broker 3 set it aside as stray and copied the new topic. The stray directory stays until an operator removes it."
+say stray "Broker 3 is back, and has only new-0." "Its old log has the old topic's id, so it set that aside. The stray directory stays until an operator removes it."
+focus orders-0@0 b3
 expect b3 renamed-logs=orders-0-stray
 expect b3.orders-0 log=new-0 hw=1
 run 1s
@@ -56,7 +58,7 @@ run 1s
    3.002460  b1 is leader of orders-0 in epoch 0: leo 0, hw 0
    3.002467  admin has the answer to CreateTopics
    3.002478  b2 is follower of orders-0 in epoch 0: leo 0, hw 0
-   3.002478    -- A new topic has the same name, and another id.
+   3.002478    -- A new topic has the same name, and is empty.
    3.002478  > produce orders new-0 from=shop
    3.002896  b1 hears that b2 is at 0 of orders-0 (knew -1)
    3.007478  shop sends 1 record of orders-0 to b1
@@ -69,7 +71,7 @@ run 1s
    3.118806  b1 answers the produce of shop to orders-0: NONE
    3.119105  shop is told: 1 record acknowledged, from 0 of orders-0
    3.619140  b2 (follower) orders-0: hw 0 → 1
-   3.619140    -- Broker 3 returns with the three old records.
+   3.619140    -- The new topic has one record, new-0.
    3.619140  > start b3
    3.619140  b3 starts
   10.631693  c1 fences b3
@@ -83,4 +85,4 @@ run 1s
   11.635092  b1 hears that b3 is at 1 of orders-0 (knew 0)
   12.135548  b1 asks for isr 1,2 → 1,2,3 of orders-0
   12.136001  c1 orders-0: isr 1,2 → 1,2,3
-  12.136889    -- No: the old log has the old topic's id.
+  12.136889    -- Broker 3 is back, and has only new-0.

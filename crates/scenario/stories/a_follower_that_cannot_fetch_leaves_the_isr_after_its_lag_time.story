@@ -7,13 +7,15 @@ settle                                  # warm-up is on all three: LEO 1, high w
 expect orders.placed-0 leo=1 hw=1 isr=1,2,3 partition-epoch=0
 begin                                   # what came before is hidden; time zero is here
 say start "Broker 3 can no longer reach the leader." "Its heartbeats still reach the controller, so to the cluster it is alive. Only its fetches do not come."
+show for 10ms
 focus orders.placed-0 b3
 label cut
 cut b3-b1
 run 20ms
 produce orders.placed k1 acks=1         # acks=all would wait for broker 3: time-out at 30 s, retry, acked after the shrink
 run 1s
-say held "One silent member holds the high watermark." "Broker 3 is in the ISR and, as far as the leader knows, at 1. Consumers stop there, although brokers 1 and 2 have the record."
+say held "k1 is not committed: broker 3 holds the high watermark back." "Broker 3 is still in the ISR, at offset 1. Consumers stop there, although brokers 1 and 2 have k1."
+focus orders.placed-0@1 b3
 expect b1.orders.placed-0 leo=2 hw=1
 expect b2.orders.placed-0 leo=2 leader-knows=2
 expect b3.orders.placed-0 leo=1 leader-knows=1
@@ -25,7 +27,9 @@ expect b3 state=running
 run until b1.orders.placed-0 isr=1,2 max=60s    # 30 to 45 s: lag limit 30 s, checked every 15 s
 # It was last caught up when its parked fetch came in, up to 0.5 s before the cut.
 expect time since=cut at=29.5s..45s
-say out "Broker 3 is out of the ISR. The high watermark moves." "The leader proposed it, the controller wrote it down. The leader epoch did not change: nobody else leads."
+say out "Broker 3 is out of the ISR. The high watermark moves." "The leader proposed it, and the controller agreed. The leader epoch stays, because the leader does."
+focus orders.placed-0@1
+show for 10ms
 expect orders.placed-0 hw=2 isr=1,2 leader=1 epoch=0 partition-epoch=1 elr=
 expect b3.orders.placed-0 leo=1 role=follower
 expect b3 state=running
@@ -43,7 +47,7 @@ expect b2.orders.placed-0 hw=2
    0.025673  producer is told: 1 record acknowledged, from 1 of orders.placed-0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   1.020000    -- One silent member holds the high watermark.
+   1.020000    -- k1 is not committed: broker 3 holds the high watermark back.
   29.020000    -- Not caught up for 29 seconds: still in the ISR.
   44.489886  b1 asks for isr 1,2,3 → 1,2 of orders.placed-0
   44.490339  c1 orders.placed-0: isr 1,2,3 → 1,2

@@ -5,20 +5,23 @@ topic orders.placed assignment=1,2,3
 run 1s
 expect orders.placed-0 leader=1 isr=1,2,3 leo=0
 begin
-say start "A producer by hand: every number is written out." "Raw requests to broker 1, each with producer id 7, an epoch and the number of its first record."
+say start "The log is empty, and knows no producer yet." "This story sends bare requests to broker 1. Each has a producer id, a producer epoch and a sequence number."
 focus orders.placed-0
 run 20ms
 request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 sequence=0 as=first
 run until first error=NONE
 request produce b1 orders.placed-0 value=s1 acks=1 producer-id=7 sequence=1 as=second
 run until second error=NONE
-say in-order "Numbers 0 and 1 are taken, in this order." "Broker 1 knew nothing of producer 7. It would have taken any first number."
+say in-order "Records A and B are taken, with numbers 0 and 1." "Broker 1 did not know this producer, so it would have taken any first number."
+focus orders.placed-0@0 orders.placed-0@1 sequences
+show for 10ms
 expect orders.placed-0 leo=2
 expect orders.placed-0@1 sequence=1 producer-id=7 producer-epoch=0
 run 300ms
 request produce b1 orders.placed-0 value=s3 acks=1 producer-id=7 sequence=3 as=gap
 run until gap error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say gap "Number 3 is refused: 2 is missing." "OUT_OF_ORDER_SEQUENCE_NUMBER. Something sent before it may still come, and would then stand behind it."
+say gap "C has number 3, and is refused: 2 is missing." "That is OUT_OF_ORDER_SEQUENCE_NUMBER. The missing record may still come, and has to stand first."
+focus orders.placed-0 sequences
 expect gap base-offset=-1
 expect orders.placed-0 leo=2
 run 300ms
@@ -27,27 +30,32 @@ run until three error=NONE
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=2 count=3 acks=1 producer-id=7 sequence=2 as=copy
 run until copy error=NONE
-say copy "The same three numbers again: answered, not written." "The answer is that of the first copy, offset 2. Nothing says that it was one."
+say copy "G to I are acknowledged, and not written." "They have the same numbers as D to F, 2 to 4. The leader takes them for a retry, and answers as it did then."
+focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 sequences
 expect copy base-offset=2
 expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
 run until part error=OUT_OF_ORDER_SEQUENCE_NUMBER
-say part "Part of a batch is no copy of it." "Numbers 3 and 4 were in the log, as part of another batch. Batches are compared whole."
+say part "J and K, with numbers 3 and 4, are refused." "Those numbers are in the log, but as part of a larger batch. Only a whole batch counts as a retry."
+focus orders.placed-0@3 orders.placed-0@4 sequences
 expect orders.placed-0 leo=5
 run 300ms
 request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=1 sequence=0 as=new-epoch
 run until new-epoch error=NONE
 request produce b1 orders.placed-0 value=s5 acks=1 producer-id=7 sequence=5 as=old-epoch
 run until old-epoch error=INVALID_PRODUCER_EPOCH
-say epochs "A new epoch counts from 0, and ends the old one." "Whoever still writes as epoch 0 is refused with INVALID_PRODUCER_EPOCH."
+say epochs "L counts from 0 again, and M is refused." "L began a new producer epoch. M still came with the old one (INVALID_PRODUCER_EPOCH)."
+focus orders.placed-0@5 sequences
 expect orders.placed-0 leo=6
 expect orders.placed-0@5 value=t0 producer-epoch=1 sequence=0
 settle
-say end "Six records, in the order of their numbers." "Four refusals and one copy have left no trace in the log."
+say end "Six records, in the order of their numbers." "Three refused requests and one retry have left no trace in the log."
+focus orders.placed-0 sequences
+show for 10ms
 run 20ms
 ---
-   0.000000    -- A producer by hand: every number is written out.
+   0.000000    -- The log is empty, and knows no producer yet.
    0.020000  > request produce b1 orders.placed-0 value=s{n} count=1 acks=1 producer-id=7 sequence=0 as=first
    0.020000  admin sends 1 record of orders.placed-0 to b1
    0.020319  b1 appends 0 of orders.placed-0: leo 1, hw 0, epoch 0
@@ -64,7 +72,7 @@ run 20ms
    0.021071  b1 (leader) orders.placed-0: hw 0 → 1
    0.021096  b3 copies 1 of orders.placed-0: leo 2, hw 0, epoch 0
    0.021148  admin has the answer to Produce
-   0.021148    -- Numbers 0 and 1 are taken, in this order.
+   0.021148    -- Records A and B are taken, with numbers 0 and 1.
    0.021349  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.021405  b2 copies 1 of orders.placed-0: leo 2, hw 0, epoch 0
    0.021823  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
@@ -73,7 +81,7 @@ run 20ms
    0.321148  admin sends 1 record of orders.placed-0 to b1
    0.321467  b1 answers the produce of admin to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.321722  admin has the answer to Produce
-   0.321722    -- Number 3 is refused: 2 is missing.
+   0.321722    -- C has number 3, and is refused: 2 is missing.
    0.521552  b3 (follower) orders.placed-0: hw 0 → 2
    0.522157  b2 (follower) orders.placed-0: hw 0 → 2
    0.621722  > request produce b1 orders.placed-0 value=s{n} first=2 count=3 acks=1 producer-id=7 sequence=2 as=three
@@ -91,14 +99,14 @@ run 20ms
    0.922615  b1 has 2..4 of producer 7, epoch 0, already: at 2 of orders.placed-0
    0.922615  b1 answers the produce of admin to orders.placed-0: NONE
    0.922870  admin has the answer to Produce
-   0.922870    -- The same three numbers again: answered, not written.
+   0.922870    -- G to I are acknowledged, and not written.
    1.122700  b3 (follower) orders.placed-0: hw 2 → 5
    1.123127  b2 (follower) orders.placed-0: hw 2 → 5
    1.222870  > request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part
    1.222870  admin sends 2 records of orders.placed-0 to b1
    1.223189  b1 answers the produce of admin to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    1.223444  admin has the answer to Produce
-   1.223444    -- Part of a batch is no copy of it.
+   1.223444    -- J and K, with numbers 3 and 4, are refused.
    1.523444  > request produce b1 orders.placed-0 value=t0 acks=1 producer-id=7 producer-epoch=1 sequence=0 as=new-epoch
    1.523444  admin sends 1 record of orders.placed-0 to b1
    1.523763  b1 appends 5 of orders.placed-0: leo 6, hw 5, epoch 0
@@ -113,7 +121,7 @@ run 20ms
    1.524515  b1 hears that b2 is at 6 of orders.placed-0 (knew 5)
    1.524515  b1 (leader) orders.placed-0: hw 5 → 6
    1.524592  admin has the answer to Produce
-   1.524592    -- A new epoch counts from 0, and ends the old one.
+   1.524592    -- L counts from 0 again, and M is refused.
    2.024422  b3 (follower) orders.placed-0: hw 5 → 6
    2.024849  b2 (follower) orders.placed-0: hw 5 → 6
    2.024849    -- Six records, in the order of their numbers.

@@ -16,7 +16,8 @@ say start "Two members share one partition, so one of them reads." "app-1 has or
 focus orders-0
 produce orders o{n} count=2 from=shop
 run until app-1 received=2
-say read "app-1 has read two records. Only app-1 knows that." "Its position is 2, and lives in its memory. Every 5 seconds it commits that position for the group."
+say read "app-1 has read o0 and o1. The group has saved 0." "Its position, 2, lives only in its memory. Every 5 seconds it commits that position for the group."
+focus orders-0 app-1
 expect billing.orders-0 saved=0
 run until billing.orders-0 saved=2
 say committed "A commit is a record in another topic." "It went to __consumer_offsets, whose leader, broker 3, is the group's coordinator. In this cluster that topic has one copy."
@@ -29,7 +30,7 @@ focus orders-0 __consumer_offsets-0
 produce orders o{n} first=2 count=3 from=shop
 run until app-1 received=5
 run 10s
-say unnoticed "app-1 has read all five. The committed offset is still 2." "There is nobody to commit to. Commits by time throw no exception, so the application sees nothing wrong."
+say unnoticed "app-1 has read all five. The committed offset is still 2." "There is nobody to commit to. Automatic commits throw no exception, so the application sees nothing wrong."
 focus orders-0
 expect app-1.orders-0 position=5 saved=2
 crash app-1
@@ -37,15 +38,16 @@ run 500ms
 say crashed "app-1 has crashed, and its position is gone with it." "Nobody takes its partition yet: only a coordinator can remove a member."
 start b3
 run until billing state=Stable
-say back "Broker 3 is back and has read the group from its log." "It finds offset 2 and two members. It gives app-1 a whole session, here 10 seconds, to send a heartbeat."
+say back "Broker 3 is back, and coordinates the group again." "It finds offset 2 and two members in its log. It gives app-1 a whole session, here 10 seconds, to send a heartbeat."
 focus orders-0 __consumer_offsets-0
 run until app-2 assigned=orders-0
 say moved "app-2 gets the partition, and asks where to begin." "The answer is the committed offset, 2."
-focus orders-0
+focus orders-0 app-2 consumer
 run until app-2 received=3
-say again "Everything since the last commit came again." "Offsets 2 to 4 were processed twice. Had broker 3 lost its disk, auto.offset.reset=earliest would have brought back all five."
+say again "app-2 reads o2 to o4, which app-1 had read already." "Everything since the last commit is processed twice. Had broker 3 lost its disk, all five would have come again."
+focus orders-0@2 orders-0@3 orders-0@4 app-2
 run until billing.orders-0 saved=5
-say lesson "Three copies of __consumer_offsets keep the repeat short." "Another broker then takes over within seconds (offsets.topic.replication.factor). Some records can always come twice, so processing has to allow for that."
+say lesson "The group has saved 5, again on one broker only." "With three copies of __consumer_offsets, another broker takes over within seconds and few records come twice. Some always can."
 run 20ms
 ---
    0.000000    -- Two members share one partition, so one of them reads.
@@ -58,7 +60,7 @@ run 20ms
    0.006799  b1 answers the produce of shop to orders-0: NONE
    0.007098  shop is told: 2 records acknowledged, from 0 of orders-0
    0.007404  app-1 reads orders-0 from 0, position 2
-   0.007404    -- app-1 has read two records. Only app-1 knows that.
+   0.007404    -- app-1 has read o0 and o1. The group has saved 0.
    0.507133  b2 (follower) orders-0: hw 0 → 2
    4.999723  b3 appends 3 of __consumer_offsets-0: leo 4, hw 4, epoch 0
    4.999723  b3 (leader) __consumer_offsets-0: hw 3 → 4
@@ -98,7 +100,7 @@ run 20ms
   15.919119  b3 is leader of __consumer_offsets-0 in epoch 2: leo 4, hw 4
   15.919119  b3 (leader) __consumer_offsets-0: hw 3 → 4
   15.924119  b3 coordinates group billing, members: 2
-  15.924119    -- Broker 3 is back and has read the group from its log.
+  15.924119    -- Broker 3 is back, and coordinates the group again.
   25.924119  group billing: app-1 session-expired
   25.924119  group billing is PreparingRebalance in epoch 1
   28.175022  b3 appends 4 of __consumer_offsets-0: leo 5, hw 5, epoch 2
@@ -108,8 +110,8 @@ run 20ms
   28.175267    -- app-2 gets the partition, and asks where to begin.
   28.175818  app-2 starts orders-0 at 2
   28.177046  app-2 reads orders-0 from 2, position 5
-  28.177046    -- Everything since the last commit came again.
+  28.177046    -- app-2 reads o2 to o4, which app-1 had read already.
   33.175573  b3 appends 5 of __consumer_offsets-0: leo 6, hw 6, epoch 2
   33.175573  b3 (leader) __consumer_offsets-0: hw 5 → 6
   33.175573  group billing has committed 5 of orders-0
-  33.175573    -- Three copies of __consumer_offsets keep the repeat short.
+  33.175573    -- The group has saved 5, again on one broker only.

@@ -22,9 +22,12 @@ run 200ms
 say crash "The leader of orders-0 is gone. app-1 keeps the partition." "Membership depends on heartbeats to the group's coordinator, broker 3. Those go on."
 run until orders-0 leader=2
 say elected "Broker 2 leads orders-0 now." "That is a matter between the controller and the brokers. app-1 finds it in its next metadata."
+focus orders-0
+show until b2.orders-0 role=leader
 produce orders a2 partition=0 from=shop
 run until app-1 received=3
-say same "Same member, same position, another broker." "app-1 read on at offset 2, and nothing came twice. The generation is still 1."
+say same "app-1 reads on from broker 2, and gets a2." "It went on at offset 2, and nothing came twice. The generation is still 1."
+focus orders-0@2 app-1
 expect app-1 assigned=orders-0 epoch=1
 start b1
 run until billing.orders-0 saved=3
@@ -76,7 +79,7 @@ settle
    8.004038  b2 (follower) __consumer_offsets-0: hw 4 → 6
    8.123028  b3 (follower) orders-0: hw 2 → 3
    8.258429  app-1 reads orders-0 from 2, position 3
-   8.258429    -- Same member, same position, another broker.
+   8.258429    -- app-1 reads on from broker 2, and gets a2.
    8.258429  > start b1
    8.258429  b1 starts
    8.258882  c1 registers b1, broker epoch 19

@@ -9,18 +9,21 @@ run 700ms
 expect orders.placed-0 leader=1 isr=1,2,3 leo=1 hw=1
 expect order-service producer-id=0 producer-epoch=0
 begin
-say start "The order service is idempotent, as by default." "A broker gave it a producer id, 0. Under that id it numbers its records, for each partition from 0."
-focus orders.placed-0 order-service
+say start "An idempotent producer numbers its records: w0 has number 0." "That is the default. It counts from 0 in each partition, under a producer id that a broker gave it."
+focus orders.placed-0@0 order-service sequences
 run 20ms
 produce orders.placed k1 from=order-service
 run until b1.orders.placed-0 leo=2
-say numbered "k1 is at offset 1, and carries number 1." "w0 had number 0. The numbers are the producer's own; the offsets are the leader's."
+say numbered "k1 carries sequence number 1." "The numbers are the producer's own. The offsets are the leader's."
+focus orders.placed-0@1 sequences
 expect orders.placed-0@1 key=k1 producer-id=0 producer-epoch=0 sequence=1
 lose b1>order-service
 run until orders.placed-0 hw=2
-say committed "Committed. The answer is on its way, and will be lost." "The leader keeps the last five batches of each producer in mind: their numbers, and where they are."
+say committed "k1 is committed. The answer sets out, and will be lost." "The leader remembers the numbers and offsets of each producer's last five batches."
+focus orders.placed-0@1 sequences
 run until order-service acknowledged=2
-say recognised "The same number came again: the leader answers, and writes nothing." "The second answer names offset 1, where the first copy is. With acks=all a copy waits for the high watermark like any batch."
+say recognised "k1 is acknowledged, and stored once." "The producer sent it again. The leader saw number 1 a second time, wrote nothing, and answered with the offset of the first copy."
+focus orders.placed-0@1 order-service sequences
 expect orders.placed-0 leo=2 hw=2
 expect order-service sent=2 acknowledged=2 failed=0 producer-epoch=0
 expect b2.orders.placed-0 leo=2
@@ -28,25 +31,30 @@ settle
 run 600ms
 produce orders.placed k2 from=order-service
 run until b1.orders.placed-0 leo=3
-say again "Once more, and now the leader goes as well." "k2 has number 2. Its answer is lost, and broker 1 crashes before it can be asked."
+say again "k2 has number 2." "Its answer will be lost too, and broker 1 will crash before the retry."
+focus orders.placed-0@2 sequences
 lose b1>order-service
 run until orders.placed-0 hw=3
 crash b1
 run until orders.placed-0 leader=2 max=20s
-say elected "Broker 2 leads. It has copied k2, and with it the number." "What a leader knows of producers it knows from the records, and so does every replica."
+say elected "Broker 2 leads. It has copied k2, and with it the number." "The numbers are stored with the records, so every replica knows them."
+focus orders.placed-0@2 b2 sequences
+show for 5ms
 run until order-service acknowledged=3 max=20s
-say still-once "Broker 2 knew the retry, too." "One copy, at offset 2: nobody asked broker 1."
+say still-once "Broker 2 acknowledges k2, and has it once." "It recognised the retry by its number, and needed nothing from broker 1."
+focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=k2 sequence=2 epoch=0
 expect orders.placed-0 leo=3 hw=3
 expect order-service sent=3 acknowledged=3 failed=0 producer-epoch=0
 run 20ms
-say end "Sent twice, stored once." "A second send() of the application would be a new number, and a new record: nobody could tell it from new work."
+say end "k1 and k2 are stored once each." "Both were sent twice. A second send() by the application would get a new number, and be a new record."
+focus orders.placed-0@1 orders.placed-0@2
 ---
-   0.000000    -- The order service is idempotent, as by default.
+   0.000000    -- An idempotent producer numbers its records: w0 has number 0.
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.025374    -- k1 is at offset 1, and carries number 1.
+   0.025374    -- k1 carries sequence number 1.
    0.025374  > lose b1>order-service
    0.025374  b1>order-service is about to lose the next message
    0.025577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
@@ -55,19 +63,19 @@ say end "Sent twice, stored once." "A second send() of the application would be 
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    0.026126  b1 (leader) orders.placed-0: hw 1 → 2
    0.026126  b1 answers the produce of order-service to orders.placed-0: NONE
-   0.026126    -- Committed. The answer is on its way, and will be lost.
+   0.026126    -- k1 is committed. The answer sets out, and will be lost.
    0.026425  b1>order-service is whole
    0.112121  order-service sends 1 record of orders.placed-0 to b1
    0.112495  b1 has 1 of producer 0, epoch 0, already: at 1 of orders.placed-0
    0.112495  b1 answers the produce of order-service to orders.placed-0: NONE
    0.112794  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.112794    -- The same number came again: the leader answers, and writes nothing.
+   0.112794    -- k1 is acknowledged, and stored once.
    0.526033  b3 (follower) orders.placed-0: hw 1 → 2
    0.526460  b2 (follower) orders.placed-0: hw 1 → 2
    1.126460  > produce orders.placed k2 from=order-service
    1.131460  order-service sends 1 record of orders.placed-0 to b1
    1.131834  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   1.131834    -- Once more, and now the leader goes as well.
+   1.131834    -- k2 has number 2.
    1.131834  > lose b1>order-service
    1.131834  b1>order-service is about to lose the next message
    1.132037  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -91,5 +99,5 @@ say end "Sent twice, stored once." "A second send() of the application would be 
   10.245561  b2 has 2 of producer 0, epoch 0, already: at 2 of orders.placed-0
   10.245561  b2 answers the produce of order-service to orders.placed-0: NONE
   10.245778  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-  10.245778    -- Broker 2 knew the retry, too.
-  10.265778    -- Sent twice, stored once.
+  10.245778    -- Broker 2 acknowledges k2, and has it once.
+  10.265778    -- k1 and k2 are stored once each.

@@ -8,20 +8,25 @@ settle
 run 700ms
 expect orders.placed-0 leo=1 hw=1
 begin
-say start "The disk of broker 3 takes half a second per append." "It fetches as before. What it gets has to be written before it asks again."
+say start "Broker 3 has a slow disk." "Each append takes it half a second. It has to write what it got before it fetches again."
+show for 10ms
 focus orders.placed-0 b3
 slow-disk b3 by=500ms
 run 20ms
 label sent
 produce orders.placed o1 from=order-service
 run until b2.orders.placed-0 leader-knows=2
-say quick "Broker 2 is done after a millisecond." "The high watermark waits for the other one."
+say quick "Broker 2 has o1 at once. Broker 3 is still writing." "The high watermark waits for it, and so does the producer."
+focus orders.placed-0@1 b3
+show for 300ms
 expect b3.orders.placed-0 leo=1 leader-knows=1
 expect orders.placed-0 hw=1
 run until order-service acknowledged=2
 # there 0.25 to 0.5 ms, to broker 3 200 to 400 us and 500 ms, its next fetch 0.25 to 0.5 ms, back 0.2 to 0.4 ms
 expect time since=sent at=500.9ms..501.8ms
-say slow "Half a second for one acknowledgement." "Not the network, and not the leader's disk: the slowest append among the in-sync replicas."
+say slow "o1 is acknowledged when broker 3 has it too." "That took half a second. acks=all is as slow as the slowest in-sync replica."
+focus orders.placed-0@1 b3 order-service
+show for 10ms
 run 600ms
 # acks=1 from here: the leader reads a producer's next request only after it has answered the one before.
 produce orders.placed o2 acks=1 from=order-service
@@ -30,17 +35,19 @@ produce orders.placed o3 acks=1 from=order-service
 run 100ms
 produce orders.placed o4 acks=1 from=order-service
 run 100ms
-say behind "Replication lag 3, and still in the ISR." "While it writes one batch, others arrive. replica.lag.time.max.ms counts the time since it was caught up, not the records."
+say behind "Broker 3 is three records behind, and still in the ISR." "While it writes one batch, others arrive. replica.lag.time.max.ms counts the time since it was caught up, not the records."
+focus orders.placed-0 b3
 expect b1.orders.placed-0 leo=5 hw=2 isr=1,2,3
 expect b3.orders.placed-0 leo=2
 run until orders.placed-0 hw=5
-say caught-up "One fetch brought the rest." "It was answered with all batches that had come meanwhile, in one append."
+say caught-up "Broker 3 has caught up." "One fetch brought all the batches that had come meanwhile, and it wrote them in one append."
+focus orders.placed-0 b3
 expect b3.orders.placed-0 leo=5
 slow-disk b3 by=0ms
 settle
 run 20ms
 ---
-   0.000000    -- The disk of broker 3 takes half a second per append.
+   0.000000    -- Broker 3 has a slow disk.
    0.000000  > slow-disk b3 by=500ms
    0.000000  b3: 500ms more per append
    0.020000  > produce orders.placed o1 from=order-service
@@ -48,13 +55,13 @@ run 20ms
    0.020374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.020708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.021126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.021126    -- Broker 2 is done after a millisecond.
+   0.021126    -- Broker 2 has o1 at once. Broker 3 is still writing.
    0.520577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.520830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.520830  b1 (leader) orders.placed-0: hw 1 → 2
    0.520830  b1 answers the produce of order-service to orders.placed-0: NONE
    0.521129  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.521129    -- Half a second for one acknowledgement.
+   0.521129    -- o1 is acknowledged when broker 3 has it too.
    0.521460  b2 (follower) orders.placed-0: hw 1 → 2
    1.021033  b3 (follower) orders.placed-0: hw 1 → 2
    1.121129  > produce orders.placed o2 acks=1 from=order-service
@@ -79,7 +86,7 @@ run 20ms
    1.321746  order-service-acks-1 is told: 1 record acknowledged, from 4 of orders.placed-0
    1.321806  b2 copies 4 of orders.placed-0: leo 5, hw 2, epoch 0
    1.322224  b1 hears that b2 is at 5 of orders.placed-0 (knew 4)
-   1.421129    -- Replication lag 3, and still in the ISR.
+   1.421129    -- Broker 3 is three records behind, and still in the ISR.
    1.622909  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    1.623162  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
    1.623162  b1 (leader) orders.placed-0: hw 2 → 3
@@ -87,7 +94,7 @@ run 20ms
    2.123365  b3 copies 3..4 of orders.placed-0: leo 5, hw 2, epoch 0
    2.123618  b1 hears that b3 is at 5 of orders.placed-0 (knew 3)
    2.123618  b1 (leader) orders.placed-0: hw 3 → 5
-   2.123618    -- One fetch brought the rest.
+   2.123618    -- Broker 3 has caught up.
    2.123618  > slow-disk b3 by=0ms
    2.123618  b3: 0us more per append
    2.323310  b2 (follower) orders.placed-0: hw 3 → 5

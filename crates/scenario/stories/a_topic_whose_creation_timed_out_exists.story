@@ -9,22 +9,24 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Both standbys will crash just before a topic is created." "The active controller will not know at once that it is alone."
+say start "Three controllers run, and two are about to crash." "Just after that a topic is created. The active controller will not know at once that it is alone."
 run 1s
 crash second third
 topic refunds assignment=2,3 as=creation
 run until old uncommitted-topics=refunds
-say written "The topic is written, and not committed." "The answer waits for a second voter. Brokers fetch the records, but do not apply them."
+say written "The topic refunds is written, and not committed." "The answer waits for a second controller. Brokers fetch the records, but do not apply them."
+show for 10ms
 run 100s
 print creation
-say timed-out "The tool has timed out." "No broker knows the topic. Its records are still in the log of the controller that resigned."
+say timed-out "After 100 seconds the topic is still not committed." "The tool has given up with a time-out, and no broker knows the topic. But controller 1 keeps it in its log."
 expect quorum state=no-majority topics=orders
 run 1s
 start second
-say returns "A second voter returns." "Its log is shorter, so it cannot win. It can only vote for the other."
+say returns "Controller 2 returns, with a shorter log." "So it cannot win an election. It can only vote for controller 1."
 run until quorum state=active
 settle
-say exists "The topic exists." "The old leader was elected again, and its whole log was committed. A time-out says that the outcome is unknown."
+say exists "The topic refunds exists." "The old leader was elected again, and its whole log was committed. A time-out says that the outcome is unknown."
+show for 500ms
 focus refunds-0
 expect old role=leader uncommitted-topics=none
 expect quorum topics=orders,refunds
@@ -32,13 +34,13 @@ expect refunds-0 leader=2 isr=2,3
 list-topics
 run 1s
 ---
-   0.000000    -- Both standbys will crash just before a topic is created.
+   0.000000    -- Three controllers run, and two are about to crash.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
    1.000000  > topic refunds assignment=2,3 as=creation
    1.025772  c1 appends metadata: leo 18 → 20
-   1.025772    -- The topic is written, and not committed.
+   1.025772    -- The topic refunds is written, and not committed.
    4.025772  c1 is resigned in quorum epoch 1
    4.026134  b1 gets NOT_CONTROLLER from c1
    5.241700  c1 is unattached in quorum epoch 2
@@ -46,11 +48,11 @@ run 1s
   61.000000  admin loses the connection of its request
  101.025772  > print creation
 Error while executing topic command : Call(callName=createTopics, deadlineMs=…, tries=…, nextAllowedTryMs=…) timed out at … after … attempt(s)
- 101.025772    -- The tool has timed out.
+ 101.025772    -- After 100 seconds the topic is still not committed.
  102.025772  > start second
  102.025772  c2 starts
  102.025772  c2 is follower in quorum epoch 1
- 102.025772    -- A second voter returns.
+ 102.025772    -- Controller 2 returns, with a shorter log.
  102.026623  c2 is unattached in quorum epoch 2
  102.293694  c2 answers the pre-vote of c1 in epoch 2: granted
  102.294072  c1 is candidate in quorum epoch 3
@@ -70,7 +72,7 @@ Error while executing topic command : Call(callName=createTopics, deadlineMs=…
  102.441569  b1 learns that c1 leads the quorum
  102.461837  b2 learns that c1 leads the quorum
  102.462692  b2 is leader of refunds-0 in epoch 0: leo 0, hw 0
- 102.462692    -- The topic exists.
+ 102.462692    -- The topic refunds exists.
  102.462692  > list-topics
 orders
 refunds

@@ -13,11 +13,13 @@ settle
 run 700ms
 expect orders.placed-0 leo=3 hw=3
 begin
-say start "Three producers, three meanings of done." "Each sends one record to the same leader. What differs is only what it waits for before it calls the record acknowledged."
+say start "Three producers: acks=0, acks=1 and acks=all." "Each will send one record to the same leader. They differ only in what they wait for."
 focus orders.placed-0
 run 20ms
 label none
-say acks-0 "acks=0: done when it is sent." "The broker will not answer. The producer knows no offset and cannot know whether the record was written."
+say acks-0 "acks=0: done when it is sent." "k0 is still on its way, and the broker will not answer. The producer cannot know whether it was written."
+focus orders.placed-0 fire-and-forget
+show for 5120us
 produce orders.placed k0 from=fire-and-forget
 run until fire-and-forget acknowledged=2
 # linger.ms 5, and nothing else
@@ -25,7 +27,9 @@ expect time since=none at=5ms
 expect orders.placed-0 leo=3 hw=3
 run 600ms
 label one
-say acks-1 "acks=1: done when the leader has it." "The leader answers right after its append. Followers may have nothing yet; if the leader died now, the record would be gone."
+say acks-1 "acks=1: done when the leader has it." "The leader answered right after it appended k1, without waiting for a follower. If it had crashed then, k1 would be gone."
+focus orders.placed-0@4 leader-only
+show until leader-only acknowledged=2
 produce orders.placed k1 from=leader-only
 run until leader-only acknowledged=2
 # linger 5 ms, there 0.25 to 0.5 ms, back 0.2 to 0.4 ms
@@ -33,19 +37,22 @@ expect time since=one at=5.45ms..5.9ms
 expect b1.orders.placed-0 leo=5 hw=4
 run 600ms
 label all
-say acks-all "acks=all: done when every in-sync replica has it." "Two followers pull the record and come back for the next one. Only then the high watermark passes it and the answer leaves."
+say acks-all "acks=all: done when every in-sync replica has it." "Both followers fetched k2 and came back for the next record. Only then does the high watermark pass it, and the answer leave."
+focus orders.placed-0@5 every-replica
+show until orders.placed-0 hw=6
 produce orders.placed k2 from=every-replica
 run until every-replica acknowledged=2
 # as acks=1, and for the slower follower: answer 0.2 to 0.4 ms, next fetch 0.25 to 0.5 ms
 expect time since=all at=5.9ms..6.8ms
 expect b1.orders.placed-0 leo=6 hw=6
-say end "One more round trip is the whole price here." "A follower that is slow or far away makes it longer. No disk was forced: acknowledged does not mean flushed."
+say end "k2 is acknowledged, and no broker has flushed it." "acks=all cost one more round trip, and a slow follower would make that longer. It waits for copies, not for disks."
+focus orders.placed-0@5 every-replica disks
 expect b1.orders.placed-0 flushed=0
 expect b2.orders.placed-0 flushed=0 leo=6
 expect b3.orders.placed-0 flushed=0 leo=6
 run 600ms
 ---
-   0.000000    -- Three producers, three meanings of done.
+   0.000000    -- Three producers: acks=0, acks=1 and acks=all.
    0.020000    -- acks=0: done when it is sent.
    0.020000  > produce orders.placed k0 from=fire-and-forget
    0.025000  fire-and-forget sends 1 record of orders.placed-0 to b1
@@ -82,6 +89,6 @@ run 600ms
    1.236710  b1 (leader) orders.placed-0: hw 5 → 6
    1.236710  b1 answers the produce of every-replica to orders.placed-0: NONE
    1.236983  every-replica is told: 1 record acknowledged, from 5 of orders.placed-0
-   1.236983    -- One more round trip is the whole price here.
+   1.236983    -- k2 is acknowledged, and no broker has flushed it.
    1.736617  b3 (follower) orders.placed-0: hw 5 → 6
    1.737044  b2 (follower) orders.placed-0: hw 5 → 6

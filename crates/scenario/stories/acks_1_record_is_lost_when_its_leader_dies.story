@@ -15,6 +15,7 @@ say start "Three copies, and a producer that waits for one." "acks=1: broker 1 a
 focus orders.placed-0 order-service
 run 20ms
 say slow-network "The network between broker 1 and its followers stalls." "Clients still reach broker 1. Nobody has noticed anything yet."
+show for 550ms
 hold b1>b2:fetch
 hold b1>b3:fetch
 run 600ms
@@ -23,7 +24,8 @@ produce orders.placed m1 from=order-service
 run until order-service acknowledged=2
 # linger 5 ms, there 0.25 to 0.5 ms, back 0.2 to 0.4 ms
 expect time since=sent at=5.45ms..5.9ms
-say told "The producer is told: stored at offset 1." "One log has it. The high watermark is still 1, so no consumer has seen the record."
+say told "The producer is told that m1 is written." "Only broker 1 has it. The high watermark is still 1, so no consumer has seen it."
+focus orders.placed-0@1 order-service
 expect b1.orders.placed-0 leo=2 hw=1
 expect b2.orders.placed-0 leo=1
 expect b3.orders.placed-0 leo=1
@@ -37,7 +39,9 @@ focus b1
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
-say elected "Broker 2 leads, in epoch 1." "The first live in-sync replica in the assignment was chosen. It has every committed record; m1 was not one."
+say elected "Broker 2 leads, in epoch 1." "It has every committed record. m1 was not committed, and is not in its log."
+focus orders.placed-0
+show for 5ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
 run until b2.orders.placed-0 role=leader
 expect b2.orders.placed-0 leo=1 epoch=1 epochs=0@0,1@1
@@ -45,16 +49,20 @@ run until b3.orders.placed-0 role=follower epoch=1
 run 1s
 produce orders.placed m2 from=careful
 run until careful acknowledged=1
-say reused "Offset 1 is another record now." "m2 took it, in epoch 1. To brokers 2 and 3 nothing is missing."
+say reused "Offset 1 is another record now: m2." "To brokers 2 and 3 nothing is missing. The consumer reads m2 and never sees m1."
+focus orders.placed-0@1
+show for 10ms
 expect orders.placed-0@1 key=m2 epoch=1 producer=careful
 expect orders.placed-0 leo=2 hw=2
 run until reporting.orders.placed-0 position=2
 run 1s
 start b1
-say return "Broker 1 comes back with m1 in its log." "It does not ask for its role. It follows, and asks where its last epoch, 0, ended for the leader."
+say return "Broker 1 comes back with m1 in its log." "It follows now, and asks the leader where its last epoch, 0, ended."
+focus orders.placed-0@1 b1
+show until b1.orders.placed-0 role=follower
 expect b1.orders.placed-0@1 key=m1 epoch=0
 run until b1.orders.placed-0 leo=1
-say truncated "Its last record never was." "For broker 2 epoch 0 ends at 1, so broker 1 cuts its log there and fetches m2. acks=1 promised no more."
+say truncated "Broker 1 cuts m1: the last copy is gone." "For broker 2, epoch 0 ends at offset 1. Broker 1 cuts its log there, and then fetches m2."
 expect b1.orders.placed-0 hw=1 epoch=1 role=follower
 run until orders.placed-0 isr=1,2,3
 settle
@@ -64,7 +72,7 @@ expect b2.orders.placed-0 leo=2 hw=2
 expect b3.orders.placed-0 leo=2 hw=2
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 expect order-service acknowledged=2 failed=0
-say end "Told success twice, stored once." "The producer never hears of it. acks=all would have made it wait until the followers had the record."
+say end "The producer was told that m1 is written. It is lost." "The producer never hears of it. With acks=all it would have waited until the followers had the record."
 focus order-service orders.placed-0
 run 20ms
 ---
@@ -79,7 +87,7 @@ run 20ms
    0.625374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.625374  b1 answers the produce of order-service to orders.placed-0: NONE
    0.625673  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.625673    -- The producer is told: stored at offset 1.
+   0.625673    -- The producer is told that m1 is written.
    0.725673  > crash b1
    0.725673  b1 crashes
    0.725673  > release all
@@ -101,7 +109,7 @@ run 20ms
   10.234451  b2 (leader) orders.placed-0: hw 1 → 2
   10.234451  b2 answers the produce of careful to orders.placed-0: NONE
   10.234731  careful is told: 1 record acknowledged, from 1 of orders.placed-0
-  10.234731    -- Offset 1 is another record now.
+  10.234731    -- Offset 1 is another record now: m2.
   10.234744  reporting reads orders.placed-0 from 1, position 2
   10.734740  b3 (follower) orders.placed-0: hw 1 → 2
   11.234744  > start b1
@@ -112,11 +120,11 @@ run 20ms
   11.247189  b1 (follower) orders.placed-0: hw 0 → 1
   11.247642  c1 unfences b1
   11.247912  b1 truncates orders.placed-0: leo 2 → 1
-  11.247912    -- Its last record never was.
+  11.247912    -- Broker 1 cuts m1: the last copy is gone.
   11.248301  b2 hears that b1 is at 1 of orders.placed-0 (knew -1)
   11.248635  b1 copies 1 of orders.placed-0: leo 2, hw 2, epoch 1
   11.248635  b1 (follower) orders.placed-0: hw 1 → 2
   11.249024  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
   11.249024  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   11.249499  c1 orders.placed-0: isr 2,3 → 1,2,3
-  11.249879    -- Told success twice, stored once.
+  11.249879    -- The producer was told that m1 is written. It is lost.

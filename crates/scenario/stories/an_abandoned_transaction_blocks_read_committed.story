@@ -28,13 +28,15 @@ say blocked "pay has crashed, and the shop's records wait behind it." "o2 and o3
 expect orders-0 hw=4 last-stable-offset=1
 expect app.orders-0 position=1
 run 2s
-say waiting "A lost connection does not end a transaction." "The coordinator waits for transaction.timeout.ms: 15 s here, 60 s by default. Starting pay again would end it sooner."
+say waiting "pay is gone, and its transaction stays open." "A lost connection does not end it. The coordinator waits for transaction.timeout.ms: 15 s here, 60 s by default."
 kafka-transactions describe pay-1
 run until pay transaction-state=PrepareAbort max=30s
 say timed-out "The time is over, and the coordinator aborts." "It checks every 10 s. It has replicated its decision in __transaction_state, and now sends the partition a marker."
 expect time at=15s..26s
 run until app.orders-0 position=5
 say freed "The marker is replicated, and app goes on." "It is given o2 and o3. p1 stays in the log, and the consumer leaves it out."
+focus orders-0 app
+show for 10ms
 expect orders-0 log=o1,p1,o2,o3,abort read-committed=o1,o2,o3 last-stable-offset=5
 expect app received=3
 run 20ms
@@ -79,7 +81,7 @@ run 20ms
    0.527493  b1 (follower) __transaction_state-0: hw 1 → 2
    0.554546  b3 (follower) orders-0: hw 2 → 4
    0.554973  b2 (follower) orders-0: hw 2 → 4
-   2.054913    -- A lost connection does not end a transaction.
+   2.054913    -- pay is gone, and its transaction stays open.
    2.054913  > kafka-transactions describe pay-1
 CoordinatorId	TransactionalId	ProducerId	ProducerEpoch	TransactionState	TransactionTimeoutMs	CurrentTransactionStartTimeMs	TransactionDurationMs	TopicPartitions	
 2            	pay-1          	1000      	0            	Ongoing         	15000               	645                          	2029                 	orders-0       	

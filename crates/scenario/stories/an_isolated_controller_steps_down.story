@@ -7,31 +7,32 @@ produce orders a from=shop
 alias old active
 settle
 begin
-say start "The active controller is about to be cut off." "Its process keeps running, and nobody tells it."
+say start "Controller 1 is active, and about to be cut off." "Its process keeps running, and nobody tells it."
 run 1s
 isolate old
 label cut
 run 1s
-say alone "It still takes itself for the leader." "It goes on writing a NoOp record every half second. No other voter fetches them, so none is committed."
+say alone "Controller 1 still takes itself for the leader." "It goes on writing an empty record every half second. No other controller fetches them, so none is committed."
 run until quorum state=active
 say two "The other two have elected a leader of their own." "For a moment two controllers believe that they lead. Only the one with a majority can commit anything."
 run until old role=prospective
 expect time at=3.5s..5.5s since=cut
-say resigned "The isolated one has stepped down." "No majority fetched from it for 3 seconds. Now it asks for pre-votes in vain, which does not raise its epoch."
+say resigned "Controller 1 has stepped down." "No majority fetched from it for 3 seconds. It asks in vain whether the others would vote for it, and starts no election meanwhile."
 settle
 alias successor active
 produce orders b from=shop
 run until shop acknowledged=2
-say heals "The network is about to heal." "Watch what becomes of the records that only the old leader has."
+say heals "Controller 1 has six records that nobody else has." "The network is about to heal."
 heal all
 run until old role=follower
 settle
-say follows "It cuts them off and follows." "Its return caused no election, and the partition never noticed."
+say follows "Controller 1 has cut them, and follows." "Its return caused no election, and the partition never noticed."
+show for 10ms
 expect successor role=leader
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 run 1s
 ---
-   0.000000    -- The active controller is about to be cut off.
+   0.000000    -- Controller 1 is active, and about to be cut off.
    1.000000  > isolate old
    1.000000  c1>c2 is cut
    1.000000  c2>c1 is cut
@@ -43,7 +44,7 @@ run 1s
    1.000000  b2>c1 is cut
    1.000000  c1>b3 is cut
    1.000000  b3>c1 is cut
-   2.000000    -- It still takes itself for the leader.
+   2.000000    -- Controller 1 still takes itself for the leader.
    2.734687  c3 is prospective in quorum epoch 1
    2.735016  c2 answers the pre-vote of c3 in epoch 1: has-leader
    2.735070  c2 is prospective in quorum epoch 1
@@ -64,7 +65,7 @@ run 1s
    4.781704  b2 learns that c2 leads the quorum
    5.445618  c1 is unattached in quorum epoch 2
    5.445618  c1 is prospective in quorum epoch 2
-   5.445618    -- The isolated one has stepped down.
+   5.445618    -- Controller 1 has stepped down.
    5.445618  > alias successor active
    5.445618  > produce orders b from=shop
    5.450618  shop sends 1 record of orders-0 to b1
@@ -76,7 +77,7 @@ run 1s
    5.451744  b1 (leader) orders-0: hw 1 → 2
    5.451744  b1 answers the produce of shop to orders-0: NONE
    5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
-   5.452043    -- The network is about to heal.
+   5.452043    -- Controller 1 has six records that nobody else has.
    5.452043  > heal all
    5.452043  c1>c2 is whole
    5.452043  c2>c1 is whole
@@ -93,4 +94,4 @@ run 1s
    5.454499  c1 copies metadata: leo 18 → 24
    5.951651  b3 (follower) orders-0: hw 1 → 2
    5.952078  b2 (follower) orders-0: hw 1 → 2
-   5.952078    -- It cuts them off and follows.
+   5.952078    -- Controller 1 has cut them, and follows.

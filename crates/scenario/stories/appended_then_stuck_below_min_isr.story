@@ -7,7 +7,8 @@ produce orders.placed warm-up acks=1
 settle
 expect orders.placed-0 leo=1 hw=1
 begin
-say start "Three in sync, two asked for." "The leader loses sight of both followers. It does not know that yet."
+say start "Both followers lose their connection, and are still in the ISR." "min.insync.replicas is 2. The leader has not noticed anything yet."
+show for 10ms
 focus orders.placed-0
 cut b2-b1
 cut b3-b1
@@ -15,30 +16,34 @@ run 20ms
 label sent
 request produce b1 orders.placed-0 value=v1 acks=all timeout=10s
 run until b1.orders.placed-0 leo=2
-say appended "Appended: the ISR still has three members." "The check before the append found 3 of 2. Now the record waits for followers that cannot fetch it."
+say appended "Record A is appended: the ISR still has three members." "That was enough for acks=all. Now the record waits for followers that cannot fetch it."
+focus orders.placed-0@1
 expect orders.placed-0 hw=1 isr=1,2,3
 expect answer error=waiting
 run until b1.orders.placed-0 isr=1 max=10s
 # Lag limit 3 s, checked every 1.5 s; last caught up is up to 0.5 s before the cut.
 expect time since=sent at=2.4s..4.5s
-say shrunk "The ISR is 1, and the high watermark stands still." "Below min.insync.replicas it does not move, although the leader alone would be enough to count. The record is neither refused nor committed."
+say shrunk "The leader is alone in the ISR. The high watermark stands still." "With fewer in sync than min.insync.replicas it does not move. Record A is neither refused nor committed."
+focus orders.placed-0@1
 expect orders.placed-0 hw=1 isr=1 elr=2,3
 expect answer error=waiting
 run until answer error=REQUEST_TIMED_OUT max=20s
 # Parked for 10 s from the append; there 0.25 to 0.5 ms, back 0.2 to 0.4 ms.
 expect time since=sent at=10.00045s..10.0009s
-say timed-out "Time-out after 10 s. The record is there." "The answer even gives its offset, 1. What became of it, the producer does not know: it may be committed later."
+say timed-out "The request times out after 10 s. The record is there." "The producer cannot know what becomes of record A. It may be committed later."
+focus orders.placed-0@1
 expect answer base-offset=1
 expect b1.orders.placed-0 leo=2 hw=1
 heal all
 run until orders.placed-0 hw=2 max=60s
-say later "Committed after all." "With two members in the ISR again the high watermark moved over it. A producer that sent it again would have it twice."
+say later "Record A is committed after all." "With two in sync again, the high watermark moved past it. A producer that had sent it again would have stored it twice."
+focus orders.placed-0@1
 expect b1.orders.placed-0 leo=2
 settle
 expect orders.placed-0 isr=1,2,3 elr= hw=2
 run 20ms
 ---
-   0.000000    -- Three in sync, two asked for.
+   0.000000    -- Both followers lose their connection, and are still in the ISR.
    0.000000  > cut b2-b1
    0.000000  b1>b2 is cut
    0.000000  b2>b1 is cut
@@ -48,14 +53,14 @@ run 20ms
    0.020000  > request produce b1 orders.placed-0 value=v1 acks=all timeout=10s
    0.020000  admin sends 1 record of orders.placed-0 to b1
    0.020319  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.020319    -- Appended: the ISR still has three members.
+   0.020319    -- Record A is appended: the ISR still has three members.
    3.989886  b1 asks for isr 1,2,3 → 1 of orders.placed-0
    3.990339  c1 orders.placed-0: isr 1,2,3 → 1
    3.990339  c1 orders.placed-0: elr none → 2,3
-   3.990701    -- The ISR is 1, and the high watermark stands still.
+   3.990701    -- The leader is alone in the ISR. The high watermark stands still.
   10.020319  b1 answers the produce of admin to orders.placed-0: REQUEST_TIMED_OUT
   10.020574  admin has the answer to Produce
-  10.020574    -- Time-out after 10 s. The record is there.
+  10.020574    -- The request times out after 10 s. The record is there.
   10.020574  > heal all
   10.020574  b1>b2 is whole
   10.020574  b2>b1 is whole
@@ -70,7 +75,7 @@ run 20ms
   10.021660  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
   10.021723  b1 has isr 1,2 of orders.placed-0
   10.021723  b1 (leader) orders.placed-0: hw 1 → 2
-  10.021723    -- Committed after all.
+  10.021723    -- Record A is committed after all.
   10.521233  b3 (follower) orders.placed-0: hw 1 → 2
   10.521486  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   10.521939  c1 orders.placed-0: isr 1,2 → 1,2,3

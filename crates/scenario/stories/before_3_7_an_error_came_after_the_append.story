@@ -10,23 +10,24 @@ settle
 consume orders.placed-0 from=0 by=reporting
 run 1s
 begin
-say start "This cluster moves its high watermark as Kafka 3.6 did." "Three replicas are in sync, and acks=all asks for two."
+say start "Three replicas are in sync, and acks=all needs two." "This cluster moves its high watermark as Kafka did up to 3.6."
 focus orders.placed-0 order-service
 run 20ms
 cut b1-b2
 cut b1-b3
 produce orders.placed k1 from=order-service
 run until orders.placed-0 leo=2
-say appended "The record is appended, and no follower can fetch it." "The ISR still has three members, so the leader had no reason to refuse."
+say appended "k1 is appended, and no follower can fetch it." "The ISR still has three members, so the leader had no reason to refuse."
+focus orders.placed-0@1
 run until order-service failed=1
 run until reporting.orders.placed-0 position=2
-say error "The producer gets an error. The consumer gets the record." "The ISR shrank to the leader, which committed alone and answered NOT_ENOUGH_REPLICAS_AFTER_APPEND. Since 3.7 the high watermark stands still, and the request times out."
-focus orders.placed-0 order-service reporting
+say error "The producer gets an error. The consumer gets k1." "The leader, alone in the ISR, committed it and answered NOT_ENOUGH_REPLICAS_AFTER_APPEND. Since 3.7 it commits nothing alone."
+focus orders.placed-0@1 order-service reporting
 expect order-service error=NOT_ENOUGH_REPLICAS_AFTER_APPEND
 expect orders.placed-0 isr=1 hw=2
 run 20ms
 ---
-   0.000000    -- This cluster moves its high watermark as Kafka 3.6 did.
+   0.000000    -- Three replicas are in sync, and acks=all needs two.
    0.020000  > cut b1-b2
    0.020000  b1>b2 is cut
    0.020000  b2>b1 is cut
@@ -36,7 +37,7 @@ run 20ms
    0.020000  > produce orders.placed k1 from=order-service
    0.025000  order-service sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.025374    -- The record is appended, and no follower can fetch it.
+   0.025374    -- k1 is appended, and no follower can fetch it.
   10.489886  b1 asks for isr 1,2,3 → 1 of orders.placed-0
   10.490339  c1 orders.placed-0: isr 1,2,3 → 1
   10.490701  b1 has isr 1 of orders.placed-0
@@ -44,4 +45,4 @@ run 20ms
   10.490701  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS_AFTER_APPEND
   10.490975  reporting reads orders.placed-0 from 1, position 2
   10.491000  order-service is told: 1 record to orders.placed-0 failed, NOT_ENOUGH_REPLICAS_AFTER_APPEND
-  10.491000    -- The producer gets an error. The consumer gets the record.
+  10.491000    -- The producer gets an error. The consumer gets k1.

@@ -9,7 +9,7 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "Both standby controllers are about to crash." "One of three is no majority."
+say start "Three controllers run, and two are about to crash." "One of three is no majority."
 run 1s
 crash second third
 run until old role=prospective
@@ -17,25 +17,29 @@ say none "No controller is active." "The leader resigned after 3 seconds without
 expect quorum state=no-majority
 produce orders b from=shop
 run until shop acknowledged=2
-say served "The brokers go on with what they know." "Leader and ISR are unchanged, so acks=all succeeds. Now a follower crashes too."
+say served "The brokers go on with what they know: record b is written." "Leader and ISR are unchanged, so acks=all succeeds. Now a follower crashes too."
+focus orders-0@1 shop
 run 1s
 crash b3
 request produce b1 orders-0 value=c acks=all timeout=5s as=waiting
 run 12s
-say stuck "Broker 3 is dead, and stays in the ISR." "Only a controller can take it out. The high watermark waits for it, so acks=all has timed out."
+say stuck "Broker 3 is dead, and stays in the ISR." "Only a controller can take it out. The high watermark waits for it, so record A with acks=all has timed out."
 expect waiting error=REQUEST_TIMED_OUT base-offset=2
 expect orders-0 leader=1 isr=1,2,3 leo=3 hw=2
 run 1s
 start second
 run until quorum state=active
-say back "A second voter makes a majority again." "The active controller gives every broker a fresh session. That of broker 3 ends in 9 seconds."
+say back "A second controller makes a majority again." "The active controller gives every broker a fresh session. That of broker 3 ends in 9 seconds."
+show for 10ms
 run until orders-0 isr=1,2
 settle
-say shrunk "Broker 3 is fenced, and the record is committed." "Its request had timed out, but it had been written."
+say shrunk "Broker 3 is out of the ISR, and record A is committed." "Its request had timed out, but it had been written."
+focus orders-0@2
+show for 10ms
 expect orders-0 leader=1 isr=1,2 hw=3
 run 1s
 ---
-   0.000000    -- Both standby controllers are about to crash.
+   0.000000    -- Three controllers run, and two are about to crash.
    1.000000  > crash second third
    1.000000  c2 crashes
    1.000000  c3 crashes
@@ -56,7 +60,7 @@ run 1s
    5.451744  b1 (leader) orders-0: hw 1 → 2
    5.451744  b1 answers the produce of shop to orders-0: NONE
    5.452043  shop is told: 1 record acknowledged, from 1 of orders-0
-   5.452043    -- The brokers go on with what they know.
+   5.452043    -- The brokers go on with what they know: record b is written.
    5.951651  b3 (follower) orders-0: hw 1 → 2
    5.952078  b2 (follower) orders-0: hw 1 → 2
    6.452043  > crash b3
@@ -83,7 +87,7 @@ run 1s
   19.934224  c2 copies metadata: leo 18 → 25
   19.934697  c1 commits metadata: hw 25
   19.934697  c1 is the active controller in epoch 3
-  19.934697    -- A second voter makes a majority again.
+  19.934697    -- A second controller makes a majority again.
   20.135599  b1 learns that c1 leads the quorum
   20.139114  b2 learns that c1 leads the quorum
   28.959697  c1 appends metadata: leo 42 → 45
@@ -93,4 +97,4 @@ run 1s
   28.960548  c1 fences b3
   28.960910  b1 (leader) orders-0: hw 2 → 3
   28.986536  b2 (follower) orders-0: hw 2 → 3
-  28.986536    -- Broker 3 is fenced, and the record is committed.
+  28.986536    -- Broker 3 is out of the ISR, and record A is committed.

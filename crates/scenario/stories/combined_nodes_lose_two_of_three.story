@@ -11,7 +11,7 @@ run 1s
 crash b1 b2
 say crashed "Two nodes are gone, and two votes with them." "Broker 3 is in the ISR. Watch whether it is elected."
 run 15s
-say stuck "The dead broker is still the leader." "Only an active controller could elect broker 3, and one voter of three is no majority."
+say stuck "The dead broker is still the leader." "Only an active controller could elect broker 3, and one controller of three is no majority."
 focus b1 c3
 expect quorum state=no-majority
 expect orders-0 leader=1 epoch=0 isr=1,2,3
@@ -21,6 +21,7 @@ expect refused error=NOT_LEADER_OR_FOLLOWER
 start b2
 run until quorum state=active
 say majority "Node 2 is back, and so is the quorum." "Broker 1 gets a fresh session like the others, so 9 more seconds pass."
+show for 10ms
 run until orders-0 leader=3
 run until b2 state=running
 settle

@@ -8,7 +8,7 @@ settle
 slow reporting-b1 by=100ms
 run 600ms
 begin
-say start "A slow reader of a healthy topic." "reporting takes one batch per fetch, over a connection that is 100 ms long each way. The three replicas are quick."
+say start "One consumer, on a slow connection to the leader." "reporting takes one batch per fetch, over a connection that is 100 ms long each way. The three replicas are quick."
 focus orders.placed-0 reporting
 consume orders.placed-0 from=earliest by=reporting
 produce orders.placed o1 from=order-service
@@ -40,12 +40,13 @@ expect b3.orders.placed-0 leo=5
 expect reporting.orders.placed-0 position=5 lag=0
 heal b3-b1
 run until reporting.orders.placed-0 position=6 max=60s
-say healed "Broker 3 caught up, the record was committed, the consumer read it." "A dashboard that watches consumer lag alone would have been green all the time."
+say healed "Broker 3 has caught up, and the consumer has read o6." "A dashboard that watches consumer lag alone would have been green all the time."
+focus orders.placed-0@5 reporting
 settle
 expect orders.placed-0 leo=6 hw=6 isr=1,2,3
 run 20ms
 ---
-   0.000000    -- A slow reader of a healthy topic.
+   0.000000    -- One consumer, on a slow connection to the leader.
    0.000000  > consume orders.placed-0 from=earliest by=reporting
    0.000000  > produce orders.placed o1 from=order-service
    0.000673  order-service sends 1 record of orders.placed-0 to b1
@@ -131,5 +132,5 @@ run 20ms
    2.925392  b1 (leader) orders.placed-0: hw 5 → 6
    2.927148  b2 (follower) orders.placed-0: hw 5 → 6
    3.206787  reporting reads orders.placed-0 from 5, position 6
-   3.206787    -- Broker 3 caught up, the record was committed, the consumer read it.
+   3.206787    -- Broker 3 has caught up, and the consumer has read o6.
    3.425595  b3 (follower) orders.placed-0: hw 5 → 6

@@ -8,7 +8,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "Broker 1 leads. It is asked to stop." "SIGTERM, as any restart script sends it. Broker 1 does not end yet: it tells the controller first."
+say start "Broker 1 leads, and is about to be stopped." "It will get SIGTERM, as from any restart script. Before it ends, it tells the controller."
 focus orders.placed-0 b1
 run 20ms
 label stopped
@@ -16,7 +16,8 @@ stop b1
 run until orders.placed-0 leader=2
 # One heartbeat there: 0.25 to 0.5 ms.
 expect time since=stopped at=0.2ms..1ms
-say moved "Within a millisecond broker 2 leads." "One heartbeat said that broker 1 wants to stop. The controller took it out of the ISR and elected broker 2, in epoch 1."
+say moved "Within a millisecond broker 2 leads." "A heartbeat said that broker 1 wants to stop. The controller took it out of the ISR and elected broker 2, in epoch 1."
+show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect b1 state=stopping
 run until b2.orders.placed-0 role=leader
@@ -25,7 +26,7 @@ say meanwhile "Broker 1 is still up, and leads nothing." "It ends when every oth
 run until b1 state=down
 # It asks again after 50 ms; the others' heartbeats, every 2 s, must have carried that they know.
 expect time since=stopped at=50ms..4.1s
-say ended "Now it ends, and writes down that it ended in order." "That mark keeps it eligible after a restart. A crash leaves none."
+say ended "Broker 1 is down, and writes have gone on." "It left a mark on its disk that says it shut down cleanly. A crash leaves none."
 run until order-service acknowledged=2
 expect orders.placed-0 leader=2 leo=2 hw=2
 expect orders.placed-0@1 key=b1 epoch=1
@@ -35,13 +36,14 @@ run until orders.placed-0 isr=1,2,3 max=20s
 # Refused as long as the old session may be alive: 9 s after its last heartbeat.
 expect time since=started at=0s..11.2s
 say back "Broker 1 is back, as a follower." "A quick restart is refused until the old session is over; then it registers, fetches and joins the ISR."
+show for 10ms
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0,1@1
 expect order-service acknowledged=2 failed=0
 run 20ms
 ---
-   0.000000    -- Broker 1 leads. It is asked to stop.
+   0.000000    -- Broker 1 leads, and is about to be stopped.
    0.020000  > stop b1
    0.020453  c1 lets b1 shut down
    0.020453  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -65,7 +67,7 @@ run 20ms
    0.528204  b3 (follower) orders.placed-0: hw 1 → 2
    2.072083  c1 fences b1
    2.072445  b1 stops
-   2.072445    -- Now it ends, and writes down that it ended in order.
+   2.072445    -- Broker 1 is down, and writes have gone on.
    2.072445  > start b1
    2.072445  b1 starts
   12.076973  c1 registers b1, broker epoch 17

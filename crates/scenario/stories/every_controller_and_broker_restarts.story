@@ -9,7 +9,7 @@ alias second standby1
 alias third standby2
 settle
 begin
-say start "All six processes are about to be killed." "Their disks stay as they are."
+say start "Three brokers and three controllers run. All will be killed." "Their disks stay as they are."
 run 1s
 crash old second third b1 b2 b3
 run 1s
@@ -22,6 +22,7 @@ run 2s
 start second
 run until quorum state=active
 say majority "Two controllers have elected a leader." "Its log says that three brokers are alive. It refuses the new processes until the old sessions end, in 9 seconds."
+show for 10ms
 expect quorum topics=orders
 start third
 run until b1 state=running
@@ -34,7 +35,7 @@ expect orders-0 isr=1,2,3 log=a hw=1
 expect third role=follower
 run 1s
 ---
-   0.000000    -- All six processes are about to be killed.
+   0.000000    -- Three brokers and three controllers run. All will be killed.
    1.000000  > crash old second third b1 b2 b3
    1.000000  c1 crashes
    1.000000  c2 crashes

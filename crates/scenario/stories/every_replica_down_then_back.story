@@ -7,7 +7,7 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Three in sync. They will be stopped one after the other." "Each is stopped in order, so each leaves a mark on its disk that says: nothing of mine is missing."
+say start "Three are in sync. They will be stopped one after the other." "Each shuts down cleanly, and leaves a mark on its disk that says that nothing is missing."
 focus orders.placed-0
 run 20ms
 stop b3
@@ -17,7 +17,7 @@ expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=
 run 20ms
 stop b2
 run until b2 state=down
-say one "Broker 2 is out of the ISR, and in the ELR." "It is eligible: below min.insync.replicas the high watermark stands still, so what it has stays complete."
+say one "Broker 2 is out of the ISR, but may still lead." "It is an eligible leader replica (ELR). With too few in sync nothing more is committed, so its log stays complete."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 isr=1 elr=2
 request produce b1 orders.placed-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS
@@ -26,12 +26,13 @@ request produce b1 orders.placed-0 value=c2 acks=1 as=one
 run until one error=NONE
 expect one base-offset=2
 expect orders.placed-0 leo=3 hw=2
-say frozen "acks=all is refused. acks=1 is taken, and not committed." "Log end offset 3, high watermark 2, with an ISR of one that has everything."
+say frozen "Record A (acks=all) is refused. B (acks=1) is not committed." "Broker 1 is all of the ISR and has B. But with too few in sync the high watermark stays at 2."
+focus orders.placed-0@2 high-watermark
 describe orders.placed
 run 6s
 stop b1
 run until b1 state=down
-say offline "Nobody leads." "The ISR is empty. The ELR is 1, 2, and the controller remembers who led last."
+say offline "Nobody leads." "The ISR is empty. Brokers 1 and 2 are eligible, and the controller remembers who led last."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3 isr= elr=1,2 last-known-elr=1
 describe orders.placed
 run 10s                                 # the old sessions end, so that the brokers can register at once
@@ -42,7 +43,8 @@ say three "Broker 3 is up, and may not lead." "It left while the others went on.
 expect orders.placed-0 leader=none epoch=1 partition-epoch=3
 start b2
 run until orders.placed-0 leader=2
-say leads "Broker 2 leads: it was eligible." "It came back from an orderly stop with everything that is committed. Epoch 2."
+say leads "Broker 2 leads: it was eligible." "It shut down cleanly, so it has everything that is committed."
+show until b2.orders.placed-0 role=leader
 expect orders.placed-0 epoch=2 elr=1 last-known-elr=
 run until orders.placed-0 isr=2,3
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=5 elr=
@@ -52,14 +54,14 @@ describe orders.placed
 run 20ms
 start b1
 run until b1.orders.placed-0 leo=2
-say cut "Broker 1 returns, and drops its acks=1 record." "c2 was in its log only. Had broker 1 been started before broker 2, it would lead, and c2 be kept."
+say cut "Broker 1 returns, and cuts B." "That acks=1 record was only in its log. Had broker 1 been started first, it would lead and keep B."
 run until orders.placed-0 isr=1,2,3
 settle
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=6 elr= leo=2 hw=2
 expect b1.orders.placed-0 leo=2 hw=2
 run 20ms
 ---
-   0.000000    -- Three in sync. They will be stopped one after the other.
+   0.000000    -- Three are in sync. They will be stopped one after the other.
    0.020000  > stop b3
    0.020416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.020416  c1 fences b3
@@ -70,7 +72,7 @@ run 20ms
    0.041224  c1 orders.placed-0: elr none → 2
    0.041224  c1 fences b2
    0.041604  b2 stops
-   0.041604    -- Broker 2 is out of the ISR, and in the ELR.
+   0.041604    -- Broker 2 is out of the ISR, but may still lead.
    0.041604  > request produce b1 orders.placed-0 value=refused acks=all as=all
    0.041604  admin sends 1 record of orders.placed-0 to b1
    0.041923  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
@@ -80,7 +82,7 @@ run 20ms
    0.042497  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.042497  b1 answers the produce of admin to orders.placed-0: NONE
    0.042752  admin has the answer to Produce
-   0.042752    -- acks=all is refused. acks=1 is taken, and not committed.
+   0.042752    -- Record A (acks=all) is refused. B (acks=1) is not committed.
    0.042752  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1	Elr: 2	LastKnownElr: 
@@ -132,7 +134,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   17.153699  b1 (follower) orders.placed-0: hw 0 → 2
   17.154152  c1 unfences b1
   17.154422  b1 truncates orders.placed-0: leo 3 → 2
-  17.154422    -- Broker 1 returns, and drops its acks=1 record.
+  17.154422    -- Broker 1 returns, and cuts B.
   17.154811  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   17.154811  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   17.155286  c1 orders.placed-0: isr 2,3 → 1,2,3

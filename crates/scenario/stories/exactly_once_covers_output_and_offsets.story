@@ -17,7 +17,7 @@ focus orders-0 invoices-0 reader writer
 run 20ms
 transaction copy writer of=reader to=invoices
 run until writer acknowledged=1
-say both "The invoice and the offset are in one transaction." "A committed offset is a record too, in __consumer_offsets. Neither counts until its partition has a commit marker."
+say both "The invoice and the offset are in one transaction." "A committed offset is a record too, in one of Kafka's own topics. Neither counts until its partition has a commit marker."
 focus invoices-0 orders-0
 expect writer transaction-partitions=__consumer_offsets-0,invoices-0
 expect billing.orders-0 saved=-1 pending=1
@@ -28,7 +28,7 @@ focus invoices-0 orders-0
 run 500ms
 start writer reader
 run until writer transaction=ready
-say fenced "Its restart aborts the old transaction." "It has the same transactional.id, so the coordinator writes abort markers and shuts the old instance out. The offset is dropped too."
+say fenced "Its restart aborts the old transaction." "It has the same transactional.id, so the coordinator aborts what the old instance left open. The pending offset is dropped too."
 focus invoices-0 orders-0
 expect invoices-0 log=o1,abort
 expect billing.orders-0 saved=-1 pending=-1
@@ -44,7 +44,7 @@ focus invoices-0 orders-0
 expect invoices-0 log=o1,abort,o1,commit read-committed=o1
 expect billing.orders-0 saved=1
 run 20ms
-say covers "Exactly-once covers what is written to this Kafka cluster." "Output records and input offsets commit together. It needs read_committed downstream, and partitions that lose nothing."
+say covers "The invoice and the offset were committed together." "That is what exactly-once covers: writes to this Kafka cluster. It needs read_committed downstream, and partitions that lose nothing."
 focus invoices-0 __consumer_offsets-0
 run 20ms
 ---
@@ -237,4 +237,4 @@ run 20ms
    5.433336  b3 (leader) __transaction_state-0: hw 9 → 10
    5.433336  b3 records transaction billing-1: CompleteCommit, epoch 3
    5.433336    -- The log has the invoice twice. One copy counts.
-   5.453336    -- Exactly-once covers what is written to this Kafka cluster.
+   5.453336    -- The invoice and the offset were committed together.

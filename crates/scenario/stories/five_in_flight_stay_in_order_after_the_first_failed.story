@@ -23,22 +23,26 @@ produce orders.placed p4 from=order-service
 produce orders.placed p5 from=order-service
 produce orders.placed p6 from=order-service
 run 20ms
-say sent "Five batches are on their way, numbered 1 to 5." "max.in.flight.requests.per.connection is 5: p6 has to wait, and has no number yet."
+say sent "p1 to p5 are on their way, and held there." "They have the sequence numbers 1 to 5. p6 has to wait: max.in.flight.requests.per.connection is 5."
+focus orders.placed-0 order-service
 step order-service>b1
 run 20ms
-say refused "p1 is refused: NOT_ENOUGH_REPLICAS." "Nothing was written. The producer will send it again, but four others are before it on the way."
+say refused "p1 has to be sent again. p2 to p5 are still held." "p1 was let through and refused, because too few replicas are in sync (NOT_ENOUGH_REPLICAS). Its retry will travel behind the other four."
+focus orders.placed-0 order-service
 expect orders.placed-0 leo=2
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
-say healed "The followers are back. Broker 1 takes records again." "Without numbers p2 to p5 would be written now, and p1 behind them."
+say healed "The followers are back in the ISR." "Broker 1 takes records again. Without sequence numbers it would now write p2 to p5, and p1 behind them."
 expect orders.placed-0 leo=2 hw=2
 release order-service>b1
 run until b1.orders.placed-0 leo=3
-say gap "p2 to p5 were refused: p1 was missing." "OUT_OF_ORDER_SEQUENCE_NUMBER. The producer knows that p1 is to come first, and puts them back in their order."
+say gap "Broker 1 has refused p2 to p5, and takes p1 first." "Their numbers left a gap (OUT_OF_ORDER_SEQUENCE_NUMBER). The producer will send them again, in order."
+focus orders.placed-0@2 order-service sequences
 expect orders.placed-0@2 key=p1 sequence=1
 run until order-service acknowledged=7 max=20s
-say in-turn "One at a time, in turn." "A batch that has a number is sent again only when it is the lowest one left. Right behind the last of them p6 follows."
+say in-turn "p2 to p6 follow, in the order of their numbers." "A batch is sent again only when it has the lowest number that is left."
+focus orders.placed-0@7 sequences
 expect orders.placed-0@3 key=p2 sequence=2
 expect orders.placed-0@4 key=p3 sequence=3
 expect orders.placed-0@5 key=p4 sequence=4
@@ -47,7 +51,9 @@ expect orders.placed-0@7 key=p6 sequence=6
 expect orders.placed-0 leo=8
 expect order-service sent=7 acknowledged=7 failed=0 producer-epoch=0
 settle
-say end "In the order of send(), each once." "The application saw no error. Five in flight are allowed because a leader remembers five batches of each producer."
+say end "All six are stored once, in the order they were sent." "The application saw no error. Five in flight are allowed because a leader remembers five batches of each producer."
+focus orders.placed-0 order-service
+show for 10ms
 run 20ms
 ---
    0.000000    -- Broker 1 is alone in the ISR, one too few.
@@ -64,10 +70,10 @@ run 20ms
    0.020000  > produce orders.placed p5 from=order-service
    0.020000  order-service sends 1 record of orders.placed-0 to b1
    0.020000  > produce orders.placed p6 from=order-service
-   0.040000    -- Five batches are on their way, numbered 1 to 5.
+   0.040000    -- p1 to p5 are on their way, and held there.
    0.040000  > step order-service>b1
    0.040000  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-   0.060000    -- p1 is refused: NOT_ENOUGH_REPLICAS.
+   0.060000    -- p1 has to be sent again. p2 to p5 are still held.
    0.060000  > heal b2-b1
    0.060000  b1>b2 is whole
    0.060000  b2>b1 is whole
@@ -88,7 +94,7 @@ run 20ms
    0.561086  b2 (follower) orders.placed-0: hw 1 → 2
    0.561504  b1 asks for isr 1,3 → 1,2,3 of orders.placed-0
    0.561957  c1 orders.placed-0: isr 1,3 → 1,2,3
-   0.561957    -- The followers are back. Broker 1 takes records again.
+   0.561957    -- The followers are back in the ISR.
    0.561957  > release order-service>b1
    0.561957  order-service>b1 is whole
    0.561957  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
@@ -96,7 +102,7 @@ run 20ms
    0.562107  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.562182  b1 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
    0.562257  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
-   0.562257    -- p2 to p5 were refused: p1 was missing.
+   0.562257    -- Broker 1 has refused p2 to p5, and takes p1 first.
    0.562460  b3 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.562591  b2 copies 2 of orders.placed-0: leo 3, hw 2, epoch 0
    0.562713  b1 hears that b3 is at 3 of orders.placed-0 (knew 2)
@@ -159,7 +165,7 @@ run 20ms
    0.682538  b1 (leader) orders.placed-0: hw 7 → 8
    0.682538  b1 answers the produce of order-service to orders.placed-0: NONE
    0.682837  order-service is told: 1 record acknowledged, from 7 of orders.placed-0
-   0.682837    -- One at a time, in turn.
+   0.682837    -- p2 to p6 follow, in the order of their numbers.
    1.182445  b3 (follower) orders.placed-0: hw 7 → 8
    1.182872  b2 (follower) orders.placed-0: hw 7 → 8
-   1.182872    -- In the order of send(), each once.
+   1.182872    -- All six are stored once, in the order they were sent.

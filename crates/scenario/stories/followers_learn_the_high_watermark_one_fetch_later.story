@@ -9,7 +9,7 @@ hold b3>b1:fetch
 # The fetches parked before the hold end after 500 ms; the next ones wait at the leader's door.
 run 600ms
 begin
-say start "Each follower's next fetch is held at the leader's door." "They are let in one by one, to see what each fetch and each answer carries."
+say start "Each follower's next fetch is held on its way." "They will be let through one by one, to show what each fetch and each answer carries."
 focus orders.placed-0
 produce orders.placed a0 from=order-service
 produce orders.placed a1 from=order-service
@@ -17,7 +17,7 @@ run until order-service acknowledged=2
 expect b1.orders.placed-0 leo=2 hw=0
 step b2>b1:fetch
 run 5ms
-say first "Broker 2 has both records. High watermark 0 everywhere." "Its fetch asked for offset 0: that told the leader nothing new."
+say first "Broker 2 has a0 and a1. Every high watermark is 0." "Its fetch asked for offset 0: that told the leader nothing new."
 expect b2.orders.placed-0 leo=2 hw=0 leader-knows=0
 step b2>b1:fetch
 run 5ms
@@ -34,7 +34,7 @@ expect b1.orders.placed-0 hw=2
 expect b2.orders.placed-0 hw=0
 expect b3.orders.placed-0 hw=0
 run 500ms
-say parked "Both heard of it when their parked fetches ended." "Nothing came to read within half a second. The empty answer carries the high watermark of the moment it leaves."
+say parked "The followers hear of it when their parked fetches end." "Nothing came to read within half a second. The empty answer carries the high watermark of the moment it leaves."
 expect b2.orders.placed-0 leo=2 hw=2    # Lab: there a step ends with the follower's next Fetch, before the next step begins
 expect b3.orders.placed-0 leo=2 hw=2
 run 100ms
@@ -56,7 +56,7 @@ run 5ms
 expect b1.orders.placed-0 leo=5 hw=2
 step b3>b1:fetch
 run 5ms
-say before-itself "Broker 1 is at 3. Broker 3, which caused it, heard 2." "The fetch found a record, so it was answered at once: with the records and the high watermark as they were before it counted."
+say before-itself "High watermark 3 at the leader, still 2 at broker 3." "The fetch of broker 3 moved it. But that fetch found a record, so its answer was made at once, with the high watermark from before."
 expect b1.orders.placed-0 leo=5 hw=3
 expect b3.orders.placed-0 leo=5 hw=2 leader-knows=4
 release b2>b1:fetch
@@ -66,9 +66,10 @@ settle
 expect b2.orders.placed-0 leo=5 hw=5
 expect b3.orders.placed-0 leo=5 hw=5
 say end "One more answer each, and all agree." "A follower is at least one fetch behind in this. If it becomes leader, that is the high watermark it begins with."
+show for 10ms
 run 20ms
 ---
-   0.000000    -- Each follower's next fetch is held at the leader's door.
+   0.000000    -- Each follower's next fetch is held on its way.
    0.000000  > produce orders.placed a0 from=order-service
    0.000000  > produce orders.placed a1 from=order-service
    0.000673  order-service sends 2 records of orders.placed-0 to b1
@@ -78,7 +79,7 @@ run 20ms
    0.001346  > step b2>b1:fetch
    0.001346  b1 hears that b2 is at 0 of orders.placed-0 (knew -1)
    0.001680  b2 copies 0..1 of orders.placed-0: leo 2, hw 0, epoch 0
-   0.006346    -- Broker 2 has both records. High watermark 0 everywhere.
+   0.006346    -- Broker 2 has a0 and a1. Every high watermark is 0.
    0.006346  > step b2>b1:fetch
    0.006346  b1 hears that b2 is at 2 of orders.placed-0 (knew 0)
    0.011346    -- Now the leader knows: broker 2 is at 2.
@@ -91,7 +92,7 @@ run 20ms
    0.021346    -- High watermark 2 at the leader, 0 at both followers.
    0.506680  b2 (follower) orders.placed-0: hw 0 → 2
    0.516549  b3 (follower) orders.placed-0: hw 0 → 2
-   0.521346    -- Both heard of it when their parked fetches ended.
+   0.521346    -- The followers hear of it when their parked fetches end.
    0.621346  > produce orders.placed b2 from=order-service
    0.621346  order-service sends 1 record of orders.placed-0 to b1
    0.621720  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -118,7 +119,7 @@ run 20ms
    0.651346  b1 hears that b3 is at 4 of orders.placed-0 (knew 2)
    0.651346  b1 (leader) orders.placed-0: hw 2 → 3
    0.651549  b3 copies 4 of orders.placed-0: leo 5, hw 2, epoch 0
-   0.656346    -- Broker 1 is at 3. Broker 3, which caused it, heard 2.
+   0.656346    -- High watermark 3 at the leader, still 2 at broker 3.
    0.656346  > release b2>b1:fetch
    0.656346  b2>b1:fetch is whole
    0.656346  > release b3>b1:fetch

@@ -16,18 +16,22 @@ produce orders.placed k1 from=order-service
 run until b1.orders.placed-0 leo=2
 label appended
 run until b2.orders.placed-0 leader-knows=2
-say two-have-it "Two replicas have it. min.insync.replicas is 2. It is not committed." "min.insync.replicas only says when a write is refused. acks=all waits for every member of the ISR, and broker 3 is one."
+say two-have-it "Two replicas have k1, and it is not committed." "min.insync.replicas is 2, but that only says when a write is refused. acks=all waits for every member of the ISR, and broker 3 is one."
+focus orders.placed-0@1
+show for 90ms
 expect time since=appended at=0.45ms..0.9ms
 expect orders.placed-0 hw=1 isr=1,2,3
 expect order-service acknowledged=1
 run until b3.orders.placed-0 leo=2
-say copied "Broker 3 has it now. The leader cannot know." "The news is its next fetch, and that is on its way for another 200 ms."
+say copied "Broker 3 has k1 now. The leader cannot know." "The news is its next fetch, and that is on its way for another 200 ms."
+focus orders.placed-0@1
+show for 60ms
 expect time since=appended at=200.2ms..200.4ms
 expect orders.placed-0 hw=1
 run until orders.placed-0 hw=2
 # answer 200.2 to 200.4 ms, next fetch 200.25 to 200.5 ms
 expect time since=appended at=400.45ms..400.9ms
-say committed "The slowest asked for 2: the high watermark is 2." "Two slow ways made 400 ms. With broker 3 out of the ISR it would have been one."
+say committed "The slowest asked for 2: the high watermark is 2." "The two slow trips took 400 ms. Without broker 3 in the ISR, k1 would have been committed within a millisecond."
 run until order-service acknowledged=2
 expect b1.orders.placed-0 isr=1,2,3
 run 1s
@@ -38,9 +42,9 @@ run 1s
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.025708  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.026126  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
-   0.026126    -- Two replicas have it. min.insync.replicas is 2. It is not committed.
+   0.026126    -- Two replicas have k1, and it is not committed.
    0.225577  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
-   0.225577    -- Broker 3 has it now. The leader cannot know.
+   0.225577    -- Broker 3 has k1 now. The leader cannot know.
    0.425830  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.425830  b1 (leader) orders.placed-0: hw 1 → 2
    0.425830  b1 answers the produce of order-service to orders.placed-0: NONE

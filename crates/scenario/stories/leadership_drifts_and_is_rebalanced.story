@@ -9,7 +9,7 @@ expect orders.placed-1 leader=2 epoch=0
 expect orders.placed-2 leader=3 epoch=0
 begin
 say start "Three partitions, three leaders, one each." "Each broker is the preferred leader of one partition. A rolling restart begins."
-focus orders.placed
+focus orders.placed preferred
 pace steady per-second=5s
 run 20ms
 roll b1
@@ -22,14 +22,17 @@ expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=3 epoch=1
 expect orders.placed-2 leader=3 epoch=0
 roll b3
-say three "After the last restart broker 1 leads two, broker 3 none." "Partition 1 went from broker 3 to broker 2, its first, and partition 2 to broker 1. Nothing is lost and all are in sync, but the work is uneven: who is restarted last leads nothing."
+say three "After the last restart broker 1 leads two, broker 3 none." "Nothing is lost and all are in sync, but the work is uneven. The broker that is restarted last leads nothing."
+show for 10ms
 expect orders.placed-0 leader=1 epoch=2 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=2 isr=1,2,3
 expect orders.placed-2 leader=1 epoch=1 isr=1,2,3
 describe orders.placed
 pace steady per-second=30s
 run until orders.placed-2 leader=3 max=400s
-say balanced "The controller gives partition 2 back to broker 3." "leader.imbalance.check.interval.seconds is 300. Each partition whose preferred replica is in the ISR goes back to it, one epoch further; the other two are led by theirs."
+say balanced "The controller gives partition 2 back to broker 3." "Every five minutes (leader.imbalance.check.interval.seconds) it hands partitions back to their preferred leaders, if those are in sync."
+focus orders.placed-2 b3 preferred
+show for 10ms
 # The check runs every 300 s since the controller started, a few seconds before begin.
 expect time at=280s..300s
 expect orders.placed-0 leader=1 epoch=2

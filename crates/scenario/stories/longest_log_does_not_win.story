@@ -19,19 +19,24 @@ run 600ms
 produce orders.placed y{n} first=5 count=5 acks=1
 run until b1.orders.placed-0 leo=10
 run 100ms
-say lengths "Ten records, two, five: one leader and two slow followers." "All three are in the ISR, for they were caught up less than 30 s ago. Committed is what all three have: two records."
+say lengths "The logs end at 10, 2 and 5." "All three are in the ISR, because they were caught up less than 30 s ago. Only the two records that all have are committed."
+focus orders.placed-0@1
 expect b1.orders.placed-0 leo=10 hw=2
 expect b2.orders.placed-0 leo=2 hw=2
 expect b3.orders.placed-0 leo=5 hw=2
 expect orders.placed-0 isr=1,2,3 hw=2
 crash b1
 release all
-say crash "Broker 1 crashes. One of two others will lead." "Broker 2 has two records, broker 3 has five. The controller has never heard of either number."
+say crash "Broker 1 crashes. One of the other two will lead." "Broker 2 has two records, and broker 3 has five. The controller knows neither number."
+focus orders.placed-0@1 b1
 run until orders.placed-0 leader=2 max=20s
-say elected "Broker 2 leads: it comes first in the assignment." "It is in the ISR, so it has all that is committed. More than that nobody was promised by acks=all."
+say elected "Broker 2 leads, with the shortest log." "It comes first in the assignment. It is in the ISR, so it has everything that is committed."
+focus orders.placed-0@1 b2
+show until b2.orders.placed-0 role=leader
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3
 run until b3.orders.placed-0 leo=2
-say shorter "Broker 3 had more, and cuts it." "For its leader epoch 0 ends at 2. x2, x3 and x4 go, though two brokers had them."
+say shorter "Broker 3 had more, and cuts it." "The leader's epoch 0 ends at offset 2. The three records after that go, though two brokers had them."
+focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=2 hw=2 epoch=1
 run until orders.placed-0 hw=2
 produce orders.placed z2 acks=all
@@ -39,7 +44,8 @@ run until orders.placed-0 hw=3
 run 1s
 start b1
 run until b1.orders.placed-0 leo=2 max=20s
-say longest "The longest log of all goes the same way." "Ten records to two, then it copies z2. Eight acks=1 records are gone, and no committed one is."
+say longest "Broker 1 cuts the longest log, from ten records to two." "Then it copies z2. Eight acks=1 records are gone, and no committed one."
+focus orders.placed-0@2 b1
 settle
 expect b1.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2
 expect b2.orders.placed-0 leo=3 hw=3 epochs=0@0,1@2
@@ -65,17 +71,17 @@ run 20ms
    1.230951  b1 appends 5..9 of orders.placed-0: leo 10, hw 2, epoch 0
    1.230951  b1 answers the produce of producer to orders.placed-0: NONE
    1.231250  producer is told: 5 records acknowledged, from 5 of orders.placed-0
-   1.330951    -- Ten records, two, five: one leader and two slow followers.
+   1.330951    -- The logs end at 10, 2 and 5.
    1.330951  > crash b1
    1.330951  b1 crashes
    1.330951  > release all
    1.330951  b1>b2:fetch is whole
    1.330951  b1>b3:fetch is whole
-   1.330951    -- Broker 1 crashes. One of two others will lead.
+   1.330951    -- Broker 1 crashes. One of the other two will lead.
    9.227441  c1 orders.placed-0: isr 1,2,3 → 2,3
    9.227441  c1 orders.placed-0: leader b1 → b2 in epoch 1, partition epoch 1
    9.227441  c1 fences b1
-   9.227441    -- Broker 2 leads: it comes first in the assignment.
+   9.227441    -- Broker 2 leads, with the shortest log.
    9.227774  b3 is follower of orders.placed-0 in epoch 1: leo 5, hw 2
    9.227821  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 2
    9.228424  b3 truncates orders.placed-0: leo 5 → 2
@@ -98,7 +104,7 @@ run 20ms
   10.344376  b1 (follower) orders.placed-0: hw 0 → 2
   10.344829  c1 unfences b1
   10.345099  b1 truncates orders.placed-0: leo 10 → 2
-  10.345099    -- The longest log of all goes the same way.
+  10.345099    -- Broker 1 cuts the longest log, from ten records to two.
   10.345488  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
   10.345822  b1 copies 2 of orders.placed-0: leo 3, hw 3, epoch 1
   10.345822  b1 (follower) orders.placed-0: hw 2 → 3

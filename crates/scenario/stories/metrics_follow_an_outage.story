@@ -6,25 +6,27 @@ producer order-service
 produce orders.placed k0 from=order-service
 settle
 begin
-say start "All is well: every metric worth an alert is 0." "Tools, Metrics draws them over the whole of this story."
+say start "All three are in sync, and nothing is worth an alert." "Tools › Metrics draws the brokers' metrics over the whole of this story."
 expect b1 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0 IsrShrinksPerSec=0
 expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=0
 run 1s
 cut b3-b1:fetch
 produce orders.placed k1 from=order-service
 run until b1 UnderReplicatedPartitions=1
-say under-replicated "UnderReplicatedPartitions is 1: a copy is missing." "Broker 3 cannot fetch, and IsrShrinksPerSec has counted its leaving. Its own MaxLag is still 0, because only an answer from the leader updates it."
+say under-replicated "Broker 3 cannot fetch, and is out of sync." "So UnderReplicatedPartitions is 1. Its own lag metric, MaxLag, is still 0, because only an answer from the leader updates it."
+focus orders.placed-0 b3
+show for 10ms
 expect b3 MaxLag=0
 run 5s
 expect b1 IsrShrinksPerSec=1
 stop b2
 run until b2 state=down
-say under-min-isr "UnderMinIsrPartitionCount is 1: acks=all is refused." "Broker 2 was stopped, and the leader is alone in the ISR. Consumers can still read what was committed."
+say under-min-isr "Broker 2 is stopped too: too few are in sync." "Now UnderMinIsrPartitionCount is 1, and acks=all would be refused. Consumers can still read what was committed."
 expect b1 UnderMinIsrPartitionCount=1
 run 5s
 stop b1
 run until b1 state=down
-say offline "OfflinePartitionsCount is 1: nobody writes or reads." "Only the controller reports it. The other two are back at 0, because they are counted by leaders."
+say offline "Broker 1 is stopped as well, and nobody leads." "The controller reports that OfflinePartitionsCount is 1. The other two metrics are back at 0, because leaders count them."
 expect c1 OfflinePartitionsCount=1
 expect b3 UnderReplicatedPartitions=0 UnderMinIsrPartitionCount=0
 run 5s
@@ -35,12 +37,12 @@ run 3s
 start b1
 run until orders.placed-0 isr=1,2,3
 settle
-say imbalance "All are back. PreferredReplicaImbalanceCount stays at 1." "Broker 2 leads in the place of broker 1, until a preferred election."
+say imbalance "All are back, but the preferred leader follows." "PreferredReplicaImbalanceCount stays at 1 until a preferred election."
 expect c1 OfflinePartitionsCount=0 PreferredReplicaImbalanceCount=1
 expect b2 UnderReplicatedPartitions=0
 run 3s
 ---
-   0.000000    -- All is well: every metric worth an alert is 0.
+   0.000000    -- All three are in sync, and nothing is worth an alert.
    1.000000  > cut b3-b1:fetch
    1.000000  b1>b3:fetch is cut
    1.000000  b3>b1:fetch is cut
@@ -54,7 +56,7 @@ run 3s
   14.394953  b1 has isr 1,2 of orders.placed-0
   14.394953  b1 (leader) orders.placed-0: hw 1 → 2
   14.394953  b1 answers the produce of order-service to orders.placed-0: NONE
-  14.394953    -- UnderReplicatedPartitions is 1: a copy is missing.
+  14.394953    -- Broker 3 cannot fetch, and is out of sync.
   14.395252  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
   14.526012  b2 (follower) orders.placed-0: hw 1 → 2
   19.394953  > stop b2
@@ -62,7 +64,7 @@ run 3s
   19.395428  c1 orders.placed-0: elr none → 2
   19.395428  c1 fences b2
   19.395808  b2 stops
-  19.395808    -- UnderMinIsrPartitionCount is 1: acks=all is refused.
+  19.395808    -- Broker 2 is stopped too: too few are in sync.
   24.395808  > stop b1
   24.396261  c1 lets b1 shut down
   24.396261  c1 orders.placed-0: isr 1 → none
@@ -72,7 +74,7 @@ run 3s
   24.396623  b1 is offline of orders.placed-0 in epoch 1: leo 2, hw 2
   26.447891  c1 fences b1
   26.448253  b1 stops
-  26.448253    -- OfflinePartitionsCount is 1: nobody writes or reads.
+  26.448253    -- Broker 1 is stopped as well, and nobody leads.
   28.631693  c1 fences b2
   31.448253  > heal b3-b1:fetch
   31.448253  b1>b3:fetch is whole
@@ -104,4 +106,4 @@ run 3s
   36.475386  c1 unfences b1
   36.976045  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   36.976520  c1 orders.placed-0: isr 2,3 → 1,2,3
-  36.977476    -- All are back. PreferredReplicaImbalanceCount stays at 1.
+  36.977476    -- All are back, but the preferred leader follows.

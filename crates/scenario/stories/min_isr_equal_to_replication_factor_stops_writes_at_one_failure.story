@@ -8,21 +8,24 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "Three replicas, and three are asked for." "Whoever set this wanted to be safe. Broker 3 is restarted now, in good order."
+say start "All three replicas are in sync." "This topic needs all three (min.insync.replicas=3), to be safe. Broker 3 is about to be restarted."
 focus orders.placed-0 order-service
 run 20ms
 stop b3
 run until b3 state=down max=20s
-say stopped "Two of three are in sync." "One fewer than min.insync.replicas. Broker 3 is in the ELR: nothing it has can be outrun."
+say stopped "Two of three are in sync: too few." "Broker 3 stays eligible to lead, because nothing can be committed without it."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 isr=1,2 elr=3
 request produce b1 orders.placed-0 value=refused acks=all as=all
 run until all error=NOT_ENOUGH_REPLICAS
-say refused "acks=all is refused, before anything is written." "NOT_ENOUGH_REPLICAS: the ISR has 2 members, 3 are asked for."
+say refused "Record A with acks=all is refused, before anything is written." "The ISR has two members and needs three, so the leader answers NOT_ENOUGH_REPLICAS."
+focus orders.placed-0 isr
 expect all base-offset=-1
 expect orders.placed-0 leo=1
 request produce b1 orders.placed-0 value=x1 acks=1 as=one
 run until one error=NONE
-say acks-1 "acks=1 is taken, and stays invisible." "min.insync.replicas holds the high watermark too. Two brokers have x1, and no consumer gets it."
+say acks-1 "B with acks=1 is acknowledged, but not committed." "min.insync.replicas holds the high watermark too. Two brokers have B, and no consumer gets it."
+focus orders.placed-0@1 high-watermark
+show for 10ms
 expect one base-offset=1
 run 1s
 expect b2.orders.placed-0 leo=2
@@ -30,37 +33,41 @@ expect orders.placed-0 leo=2 hw=1
 label sent
 produce orders.placed m2 from=order-service
 run 3s
-say retrying "A Java producer tries again and again." "The error is one it may retry: after 0.1 s, then up to 1 s apart, for two minutes. The application just waits."
+say retrying "The order service tries m2 again and again." "It may retry this error: after 0.1 s, then up to 1 s apart, for two minutes. The application just waits."
+focus orders.placed-0 order-service
 expect order-service sent=2 acknowledged=1 failed=0
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s
-say back "Broker 3 is back in the ISR." "x1 is committed at once."
+say back "Broker 3 is back in the ISR, and B is committed." "The producer's next try will succeed."
+focus orders.placed-0@1 b3
+show until orders.placed-0 hw=2
 run until order-service acknowledged=2
 expect time since=sent at=3s..14s
 expect orders.placed-0@2 key=m2
-say end "Safest it is not: it stops at the first failure." "Three replicas with min.insync.replicas=2 survive one broker with writes going on, and lose nothing acknowledged with acks=all."
+say end "m2 is written at last, after the restart." "One broker away was enough to stop writes. With min.insync.replicas=2 they go on, and acks=all still survives the loss of one broker."
+focus orders.placed-0@2 order-service
 settle
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 elr= leo=3 hw=3
 run 20ms
 ---
-   0.000000    -- Three replicas, and three are asked for.
+   0.000000    -- All three replicas are in sync.
    0.020000  > stop b3
    0.020416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.020416  c1 orders.placed-0: elr none → 3
    0.020416  c1 fences b3
    0.020749  b3 stops
-   0.020749    -- Two of three are in sync.
+   0.020749    -- Two of three are in sync: too few.
    0.020749  > request produce b1 orders.placed-0 value=refused acks=all as=all
    0.020749  admin sends 1 record of orders.placed-0 to b1
    0.021068  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
    0.021323  admin has the answer to Produce
-   0.021323    -- acks=all is refused, before anything is written.
+   0.021323    -- Record A with acks=all is refused, before anything is written.
    0.021323  > request produce b1 orders.placed-0 value=x1 acks=1 as=one
    0.021323  admin sends 1 record of orders.placed-0 to b1
    0.021642  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.021642  b1 answers the produce of admin to orders.placed-0: NONE
    0.021897  admin has the answer to Produce
-   0.021897    -- acks=1 is taken, and stays invisible.
+   0.021897    -- B with acks=1 is acknowledged, but not committed.
    0.021976  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 0
    0.022394  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)
    1.021897  > produce orders.placed m2 from=order-service
@@ -76,7 +83,7 @@ run 20ms
    2.554085  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
    3.424026  order-service sends 1 record of orders.placed-0 to b1
    3.424400  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-   4.021897    -- A Java producer tries again and again.
+   4.021897    -- The order service tries m2 again and again.
    4.021897  > start b3
    4.021897  b3 starts
    4.377428  order-service sends 1 record of orders.placed-0 to b1
@@ -103,7 +110,7 @@ run 20ms
   10.537556  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   10.538009  c1 orders.placed-0: isr 1,2 → 1,2,3
   10.538009  c1 orders.placed-0: elr 3 → none
-  10.538009    -- Broker 3 is back in the ISR.
+  10.538009    -- Broker 3 is back in the ISR, and B is committed.
   10.538371  b1 has isr 1,2,3 of orders.placed-0
   10.538371  b1 (leader) orders.placed-0: hw 1 → 2
   10.570477  order-service sends 1 record of orders.placed-0 to b1
@@ -117,6 +124,6 @@ run 20ms
   10.571603  b1 (leader) orders.placed-0: hw 2 → 3
   10.571603  b1 answers the produce of order-service to orders.placed-0: NONE
   10.571902  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-  10.571902    -- Safest it is not: it stops at the first failure.
+  10.571902    -- m2 is written at last, after the restart.
   11.071510  b3 (follower) orders.placed-0: hw 2 → 3
   11.071937  b2 (follower) orders.placed-0: hw 2 → 3

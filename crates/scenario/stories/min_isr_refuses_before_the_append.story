@@ -17,7 +17,8 @@ expect orders.placed-0 leo=2 hw=1 isr=1 elr=2,3 leader=1 epoch=0
 run 20ms
 produce orders.placed k2 from=careful
 run until careful failed=1
-say refused "acks=all: refused, and nothing was written." "The leader counts its ISR before the append. NOT_ENOUGH_REPLICAS can be retried: no copy exists. This producer has retries=0."
+say refused "k2 with acks=all is refused, and nothing was written." "The leader counts its ISR before the append, and answers NOT_ENOUGH_REPLICAS. A retry would be safe, but this producer has retries=0."
+focus orders.placed-0 careful
 expect careful error=NOT_ENOUGH_REPLICAS acknowledged=1
 expect b1.orders.placed-0 leo=2
 request produce b1 orders.placed-0 value=raw acks=all
@@ -27,13 +28,16 @@ expect b1.orders.placed-0 leo=2
 run 20ms
 produce orders.placed k3 acks=1
 run until producer acknowledged=2
-say accepted "acks=1: written, acknowledged, and invisible." "The check is for acks=all only. But below min.insync.replicas the high watermark stands still, so no consumer sees the record."
+say accepted "k3 with acks=1 is acknowledged, but not committed." "The check is only for acks=all. But with too few in sync the high watermark stands still, so no consumer sees k3."
+focus orders.placed-0@2 producer
 expect b1.orders.placed-0 leo=3 hw=1
 run 20ms
 heal all
 run until orders.placed-0 isr=1,2,3 max=60s
 settle
-say back "The ISR is complete again: the high watermark moves." "What was accepted meanwhile is committed now, in the order in which it was written."
+say back "The ISR is complete again: the high watermark moves." "k1 and k3 are committed now, in the order in which they were written."
+focus orders.placed-0@1 orders.placed-0@2
+show for 10ms
 expect orders.placed-0 leo=3 hw=3 isr=1,2,3 elr=
 run 20ms
 ---
@@ -42,7 +46,7 @@ run 20ms
    0.025000  careful sends 1 record of orders.placed-0 to b1
    0.025374  b1 answers the produce of careful to orders.placed-0: NOT_ENOUGH_REPLICAS
    0.025673  careful is told: 1 record to orders.placed-0 failed, NOT_ENOUGH_REPLICAS
-   0.025673    -- acks=all: refused, and nothing was written.
+   0.025673    -- k2 with acks=all is refused, and nothing was written.
    0.025673  > request produce b1 orders.placed-0 value=raw acks=all
    0.025673  admin sends 1 record of orders.placed-0 to b1
    0.025992  b1 answers the produce of admin to orders.placed-0: NOT_ENOUGH_REPLICAS
@@ -52,7 +56,7 @@ run 20ms
    0.051590  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 0
    0.051590  b1 answers the produce of producer to orders.placed-0: NONE
    0.051864  producer is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.051864    -- acks=1: written, acknowledged, and invisible.
+   0.051864    -- k3 with acks=1 is acknowledged, but not committed.
    0.071864  > heal all
    0.071864  b1>b2 is whole
    0.071864  b2>b1 is whole

@@ -11,7 +11,9 @@ run 20ms
 produce three k0 from=order-service
 produce five k0 from=order-service
 settle
-say cost "The same record is copied twice, and four times." "Every further copy crosses the network and fills a disk once more. Tools, Ledger, Costs counts the bytes."
+say cost "k0 is stored three times here, and five times there." "Every further copy crosses the network and fills a disk once more. Tools › Ledger › Costs counts the bytes."
+focus three-0@0 five-0@0
+show for 10ms
 expect order-service acknowledged=2
 run 20ms
 stop b3
@@ -19,7 +21,9 @@ run until b3 state=down
 produce three k1 from=order-service
 produce five k1 from=order-service
 settle
-say one-down "With one broker down, both topics take records." "The topic with three copies has none to spare now."
+say one-down "With one broker down, both topics take k1." "The topic with three copies has none to spare now."
+focus three-0@1 five-0@1
+show for 10ms
 expect order-service acknowledged=4
 run 20ms
 stop b2
@@ -27,7 +31,8 @@ run until b2 state=down
 produce three k2 from=order-service
 produce five k2 from=order-service
 run 1s
-say two-down "With two down, only five copies are enough to write." "The other topic answers NOT_ENOUGH_REPLICAS. It has lost nothing, and can still be read."
+say two-down "With two down, only the topic with five copies takes k2." "The other has too few replicas in sync (NOT_ENOUGH_REPLICAS). It has lost nothing, and can still be read."
+focus five-0@2 three-0
 expect order-service acknowledged=5 failed=1
 expect three-0 isr=1 leo=2 hw=2
 expect five-0 isr=1,4,5 hw=3
@@ -68,7 +73,7 @@ run 20ms
    0.527162  b3 (follower) five-0: hw 0 → 1
    0.527885  b2 (follower) three-0: hw 0 → 1
    0.527885  b2 (follower) five-0: hw 0 → 1
-   0.527885    -- The same record is copied twice, and four times.
+   0.527885    -- k0 is stored three times here, and five times there.
    0.547885  > stop b3
    0.548301  c1 three-0: isr 1,2,3 → 1,2
    0.548301  c1 five-0: isr 1,2,3,4,5 → 1,2,4,5
@@ -98,7 +103,7 @@ run 20ms
    1.055094  b2 (follower) three-0: hw 1 → 2
    1.055094  b2 (follower) five-0: hw 1 → 2
    1.055100  b4 (follower) five-0: hw 1 → 2
-   1.055100    -- With one broker down, both topics take records.
+   1.055100    -- With one broker down, both topics take k1.
    1.075100  > stop b2
    1.075575  c1 three-0: isr 1,2 → 1
    1.075575  c1 three-0: elr none → 2
@@ -121,4 +126,4 @@ run 20ms
    1.082384  order-service is told: 1 record acknowledged, from 2 of five-0
    1.582001  b5 (follower) five-0: hw 2 → 3
    1.582421  b4 (follower) five-0: hw 2 → 3
-   2.075955    -- With two down, only five copies are enough to write.
+   2.075955    -- With two down, only the topic with five copies takes k2.

@@ -21,8 +21,8 @@ produce orders.placed b{n} first=2 count=4 acks=all
 settle
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 leo=6 hw=6
 begin
-say start "Two histories from offset 2 on." "Broker 1 is down; its log holds x2, x3 and x4, of epoch 0. Broker 2 leads in epoch 1 and has b2 to b5 there, all committed."
-focus orders.placed-0 b1 b2
+say start "Two histories from offset 2 on." "Broker 1 is down, with x2 to x4 from epoch 0. Broker 2 leads in epoch 1, and has committed b2 to b5 at those offsets."
+focus orders.placed-0@2 b1 b2
 expect b1.orders.placed-0 leo=5 epochs=0@0
 expect b2.orders.placed-0 leo=6 hw=6 epochs=0@0,1@2
 run 20ms
@@ -32,24 +32,26 @@ run until b1.orders.placed-0 role=follower epoch=1
 say return "Broker 1 starts as a follower." "Its log is as it was, 5 records. Its high watermark is 2, read from its checkpoint file."
 expect b1.orders.placed-0 leo=5 hw=2 epoch=1
 run 20ms
-say asking "Its fetch says: offset 5, last epoch 0." "The epoch of its last record goes along. That is all the leader needs to compare."
+say asking "Broker 1 fetches from offset 5." "The fetch also names the epoch of its last record, 0. That is all the leader needs to compare the logs."
 focus b1 b2
 step b1>b2
 run until b1.orders.placed-0 leo=2
-say compared "Epoch 0 ended at 2, says the leader. Broker 1 cuts there." "No records came with that answer, only the place where the histories part. x2, x3 and x4 are gone."
-focus orders.placed-0
+say compared "Epoch 0 ended at 2, says the leader. Broker 1 cuts there." "The answer has no records, only the place where the histories part. x2, x3 and x4 are gone."
+focus orders.placed-0@2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0
 run 20ms
 step b1>b2
 run until b1.orders.placed-0 leo=6
-say copied "Offset 2 again, and now it gets records." "The second fetch names offset 2 and epoch 0, as the leader has it. Four records come, and with them epoch 1."
+say copied "Broker 1 fetches from offset 2, and gets b2 to b5." "Up to offset 2 the logs agree, so the leader answers with records. They bring epoch 1 along."
+focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 orders.placed-0@5
 expect b1.orders.placed-0 leo=6 hw=6 epochs=0@0,1@2
 expect b1.orders.placed-0@2 key=b2 epoch=1
 expect orders.placed-0 isr=2,3
 run 20ms
 step b1>b2
 run until orders.placed-0 isr=1,2,3
-say joined "It asked for 6: it has everything, and is in the ISR." "The leader proposed that, the controller wrote it down. The leader epoch stays 1."
+say joined "Broker 1 has everything, and is in the ISR again." "Its fetch at 6 told the leader, which proposed it to the controller. The leader epoch stays 1."
+show for 10ms
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 release all
 settle
@@ -66,7 +68,7 @@ run 20ms
    0.032445  b1 (follower) orders.placed-0: hw 0 → 2
    0.032445    -- Broker 1 starts as a follower.
    0.032898  c1 unfences b1
-   0.052445    -- Its fetch says: offset 5, last epoch 0.
+   0.052445    -- Broker 1 fetches from offset 5.
    0.052445  > step b1>b2
    0.052779  b1 truncates orders.placed-0: leo 5 → 2
    0.052779    -- Epoch 0 ended at 2, says the leader. Broker 1 cuts there.
@@ -74,11 +76,11 @@ run 20ms
    0.072779  b2 hears that b1 is at 2 of orders.placed-0 (knew -1)
    0.073113  b1 copies 2..5 of orders.placed-0: leo 6, hw 6, epoch 1
    0.073113  b1 (follower) orders.placed-0: hw 2 → 6
-   0.073113    -- Offset 2 again, and now it gets records.
+   0.073113    -- Broker 1 fetches from offset 2, and gets b2 to b5.
    0.093113  > step b1>b2
    0.093113  b2 hears that b1 is at 6 of orders.placed-0 (knew 2)
    0.093113  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
    0.093588  c1 orders.placed-0: isr 2,3 → 1,2,3
-   0.093588    -- It asked for 6: it has everything, and is in the ISR.
+   0.093588    -- Broker 1 has everything, and is in the ISR again.
    0.093588  > release all
    0.093588  b1>b2:fetch is whole

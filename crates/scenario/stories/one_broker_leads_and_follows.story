@@ -18,12 +18,13 @@ produce orders.placed key=a{n} count=3 partition=0 from=order-service
 produce orders.placed key=b{n} count=5 partition=1 from=order-service
 produce orders.placed key=c0 partition=2 from=order-service
 run until order-service acknowledged=9
-say produced "Nine records, three requests, three logs." "The producer sent each batch to the leader of its partition. Offsets count per partition: 3, 5 and 1 are the log ends."
+say produced "Nine records, three requests, three logs." "The producer sent each batch to the leader of its partition. Offsets count per partition: the logs end at 3, 5 and 1."
 expect orders.placed-0 leader=1 leo=3 hw=3
 expect orders.placed-1 leader=2 leo=5 hw=5
 expect orders.placed-2 leader=3 leo=1 hw=1
 settle
-say both "Broker 1 was asked and was asking, at the same time." "It answered the fetches for partition 0 and fetched partitions 1 and 2 from brokers 2 and 3."
+say both "Broker 1 answers fetches and sends its own." "It serves partition 0, and fetches partitions 1 and 2 from brokers 2 and 3."
+show for 10ms
 expect b1.orders.placed-0 role=leader leo=3 hw=3
 expect b1.orders.placed-1 role=follower leo=5 hw=5
 expect b1.orders.placed-2 role=follower leo=1 hw=1
@@ -69,4 +70,4 @@ run 20ms
    0.527489  b1 (follower) orders.placed-1: hw 0 → 5
    0.527721  b1 (follower) orders.placed-2: hw 0 → 1
    0.527976  b2 (follower) orders.placed-2: hw 0 → 1
-   0.527976    -- Broker 1 was asked and was asking, at the same time.
+   0.527976    -- Broker 1 answers fetches and sends its own.

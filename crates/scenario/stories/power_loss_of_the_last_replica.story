@@ -10,47 +10,51 @@ settle
 run 6s
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=3 hw=3
 begin
-say start "Three records on three brokers, all acknowledged." "flush.messages=2 forces every second record to disk. m2 is in memory on all three."
-focus orders.placed-0
+say start "Three records on three brokers, all acknowledged." "flush.messages=2 forces every second record to disk. m2 is only in memory, on all three."
+focus orders.placed-0@2
 expect b1.orders.placed-0 leo=3 flushed=2
 expect b2.orders.placed-0 leo=3 flushed=2
 expect b3.orders.placed-0 leo=3 flushed=2
 run 20ms
 isolate b2
 run until orders.placed-0 isr=1,3 max=20s
-say two "Broker 2 is cut off and fenced. It gets no promise." "The ISR still has two members, and the high watermark may go on without broker 2."
+say two "Broker 2 is cut off, fenced and out of the ISR." "The other two can commit records without it, so it may not lead later."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 isolate b3
 run until orders.placed-0 isr=1 max=20s
-say one "Broker 3 is fenced too, and eligible." "Below min.insync.replicas the high watermark stands still. What broker 3 has, it has for good."
+say one "Broker 3 is cut off too, but stays eligible to lead." "It is in the ELR: with too few in sync the high watermark stands still, so broker 3 has all that is committed."
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=2 elr=3
 run 1s
 power-loss b1
 expect b1.orders.placed-0 leo=2
-say dark "Broker 1 loses power. m2 was not on its disk." "acks=all promised copies, not a disk. Two copies are left, on brokers nobody reaches."
+say dark "Broker 1 loses power. m2 was not on its disk." "acks=all promised copies, not a disk. Two copies are left, on brokers that nobody reaches."
+focus orders.placed-0@2
 run until orders.placed-0 leader=none max=20s
 expect orders.placed-0 epoch=1 partition-epoch=3 isr= elr=1,3 last-known-elr=1
 run 1s
 start b1
 run until orders.placed-0 elr=3 max=20s
-say not-you "Broker 1 is the first back, and may not lead." "It stopped without a mark of good order, so it leaves the ELR. Before KIP-966 it would have led, and m2 been deleted everywhere."
+say not-you "Broker 1 is the first back, and may not lead." "It did not shut down cleanly, so it is not eligible. Before Kafka 4.0 it would have led, and the others would have cut m2."
+show for 500ms
 run until b1 state=running
 run 1s
 expect orders.placed-0 leader=none epoch=1 partition-epoch=4 isr= elr=3 last-known-elr=1
 heal b2
 run until b2 state=running max=20s
 run 1s
-say two-back "Broker 2 is back: not eligible." "It has m2, but the controller does not know. Waiting is the price."
+say two-back "Broker 2 is back, and may not lead either." "It has m2, but the controller cannot know that. The partition stays offline."
 expect orders.placed-0 leader=none epoch=1 partition-epoch=4
 heal b3
 run until orders.placed-0 leader=3 max=20s
-say three-back "Broker 3 is back, and leads." "It is the one replica of which the controller knows that nothing is missing."
+say three-back "Broker 3 is back, and leads." "It is the one replica of which the controller knows that it has every committed record."
+show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=2 partition-epoch=5 isr=3 elr= last-known-elr=
 settle
 expect b1.orders.placed-0 leo=3 hw=3
 expect b1.orders.placed-0@2 key=m2 epoch=0
 expect orders.placed-0 leader=3 epoch=2 partition-epoch=7 isr=1,2,3 leo=3 hw=3
-say end "m2 is on all three again." "One power loss is what min.insync.replicas=2 is to stand. Two of them, and it would not."
+say end "m2 is on all three again." "min.insync.replicas=2 covers one power loss. If both in-sync replicas lost power, the record could be gone."
+focus orders.placed-0@2
 run 20ms
 ---
    0.000000    -- Three records on three brokers, all acknowledged.
@@ -63,7 +67,7 @@ run 20ms
    0.020000  b3>b2 is cut
    8.625233  c1 orders.placed-0: isr 1,2,3 → 1,3
    8.625233  c1 fences b2
-   8.625233    -- Broker 2 is cut off and fenced. It gets no promise.
+   8.625233    -- Broker 2 is cut off, fenced and out of the ISR.
    8.625233  > isolate b3
    8.625233  c1>b3 is cut
    8.625233  b3>c1 is cut
@@ -72,7 +76,7 @@ run 20ms
   16.510233  c1 orders.placed-0: isr 1,3 → 1
   16.510233  c1 orders.placed-0: elr none → 3
   16.510233  c1 fences b3
-  16.510233    -- Broker 3 is fenced too, and eligible.
+  16.510233    -- Broker 3 is cut off too, but stays eligible to lead.
   17.510233  > power-loss b1
   17.510233  b1 truncates orders.placed-0: leo 3 → 2
   17.510233  b1 loses power
@@ -98,7 +102,7 @@ run 20ms
   28.658131  b3>b2 is whole
   28.658891  b2 is offline of orders.placed-0 in epoch 1: leo 3, hw 3
   28.891693  c1 unfences b2
-  29.891693    -- Broker 2 is back: not eligible.
+  29.891693    -- Broker 2 is back, and may not lead either.
   29.891693  > heal b3
   29.891693  c1>b3 is whole
   29.891693  b3>c1 is whole

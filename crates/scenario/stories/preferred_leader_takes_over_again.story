@@ -18,17 +18,20 @@ describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run 1s
-say not-available "A preferred election now changes nothing." "Broker 1 is not in the ISR. The controller answers PREFERRED_LEADER_NOT_AVAILABLE, and broker 2 goes on."
+say not-available "Broker 2 still leads: the preferred leader is not in sync." "An operator has asked for a preferred election, and the controller has refused it (PREFERRED_LEADER_NOT_AVAILABLE)."
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1
 start b1
 run until orders.placed-0 isr=1,2,3 max=20s
-say follower "Broker 1 is back, and follows." "Coming back gives nobody a leadership. Three in sync, and the leader is still broker 2."
+say follower "Broker 1 is back, and follows." "Coming back does not make a broker lead. Three are in sync, and the leader is still broker 2."
+show until b2.orders.placed-0 isr=1,2,3
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2
 settle
 describe orders.placed
 elect preferred orders.placed-0
 run until orders.placed-0 leader=1
-say elected "Broker 1 leads again, in epoch 2." "It is in the ISR, so it has what is committed. Only the leader changed: one record in the controller's log."
+say elected "Broker 1 leads again, in epoch 2." "This time the preferred election succeeds. Broker 1 is in the ISR, so it has everything that is committed."
+focus orders.placed-0 b1 epochs preferred
+show until b2.orders.placed-0 role=follower
 expect orders.placed-0 epoch=2 partition-epoch=3 isr=1,2,3
 run until b1.orders.placed-0 role=leader
 run until b2.orders.placed-0 role=follower
@@ -36,13 +39,15 @@ expect b1.orders.placed-0 epochs=0@0,1@1,2@2
 label sent
 produce orders.placed c2 from=order-service
 run until order-service acknowledged=3
-say found "The producer asked broker 2 and was sent to broker 1." "NOT_LEADER_OR_FOLLOWER names the new leader. The application sees a few milliseconds."
+say found "c2 is written at broker 1." "The producer tried broker 2 first, which named the new leader (NOT_LEADER_OR_FOLLOWER). That cost a few milliseconds."
+focus orders.placed-0@2 order-service
 expect time since=sent at=5ms..20ms
 expect orders.placed-0@2 key=c2 epoch=2
 elect preferred orders.placed-0
 run 1s
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3
-say again "Asked once more, the controller has nothing to do." "It answers ELECTION_NOT_NEEDED. No epoch is used up."
+say again "The preferred leader leads, and the epoch stays 2." "An operator has asked for another preferred election. The controller had nothing to do (ELECTION_NOT_NEEDED)."
+focus orders.placed-0 epochs preferred
 settle
 describe orders.placed
 run 20ms
@@ -53,7 +58,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
 	Topic: orders.placed	Partition: 0	Leader: 2	Replicas: 1,2,3	Isr: 2,3	Elr: 	LastKnownElr: 
    0.020000  > elect preferred orders.placed-0
    0.020830  admin has the answer to ElectLeaders
-   1.020000    -- A preferred election now changes nothing.
+   1.020000    -- Broker 2 still leads: the preferred leader is not in sync.
    1.020000  > start b1
    1.020000  b1 starts
    1.020453  c1 registers b1, broker epoch 16
@@ -91,12 +96,12 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
    1.042554  b1 (leader) orders.placed-0: hw 2 → 3
    1.042554  b1 answers the produce of order-service to orders.placed-0: NONE
    1.042853  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-   1.042853    -- The producer asked broker 2 and was sent to broker 1.
+   1.042853    -- c2 is written at broker 1.
    1.042853  > elect preferred orders.placed-0
    1.043683  admin has the answer to ElectLeaders
    1.542461  b3 (follower) orders.placed-0: hw 2 → 3
    1.542888  b2 (follower) orders.placed-0: hw 2 → 3
-   2.042853    -- Asked once more, the controller has nothing to do.
+   2.042853    -- The preferred leader leads, and the epoch stays 2.
    2.042853  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2,3	Elr: 	LastKnownElr: 

@@ -17,20 +17,25 @@ say start "Broker 2 leads. The producer knows that." "Broker 1 is first in the a
 focus orders.placed-0 order-service
 request produce b3 orders.placed-0 value=wrong-door acks=1
 run until answer error=NOT_LEADER_OR_FOLLOWER
-say refused "A follower takes no records." "This request went to broker 3. It answered NOT_LEADER_OR_FOLLOWER and named the leader it knows, broker 2. Nothing was written."
+say refused "A follower takes no records: broker 3 refuses record A." "It answers that it does not lead (NOT_LEADER_OR_FOLLOWER), and names broker 2. Nothing was written."
+focus orders.placed-0 b3
 expect answer base-offset=-1 leader=2
 expect orders.placed-0 leo=1
 expect b3.orders.placed-0 leo=1
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say moved "Broker 1 leads now, in epoch 1. Nobody told the producer." "A preferred election moved leadership. Clients learn of it when they ask, or when they are refused."
+say moved "Broker 1 leads now, in epoch 1." "A preferred election moved leadership, and nobody told the producer. Clients learn of it when they ask, or when they are refused."
+focus orders.placed-0
+show until b2.orders.placed-0 role=follower
 expect orders.placed-0 leader=1 epoch=1
 run until b2.orders.placed-0 role=follower
 label sent
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=2
-say found "Refused by broker 2, accepted by broker 1." "The refusal carried the new leader and its epoch, so the producer sent the same batch again at once, to broker 1."
+say found "k1 is written at broker 1, on the second try." "Broker 2 refused it and named the new leader, so the producer sent the same batch there at once."
+focus orders.placed-0@1 order-service
+show for 10ms
 # linger 5 ms; to broker 2 and back 0.45 to 0.9 ms, to broker 1 and back 0.45 to 0.9 ms: no back-off of 100 ms.
 expect time since=sent at=5.9ms..6.8ms
 expect b1.orders.placed-0 leo=2
@@ -44,12 +49,12 @@ run 20ms
    0.000000  admin sends 1 record of orders.placed-0 to b3
    0.000443  b3 answers the produce of admin to orders.placed-0: NOT_LEADER_OR_FOLLOWER
    0.000797  admin has the answer to Produce
-   0.000797    -- A follower takes no records.
+   0.000797    -- A follower takes no records: broker 3 refuses record A.
    0.020797  > elect preferred orders.placed-0
    0.021258  c1 orders.placed-0: leader b2 → b1 in epoch 1, partition epoch 2
    0.021591  b3 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.021620  b1 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
-   0.021620    -- Broker 1 leads now, in epoch 1. Nobody told the producer.
+   0.021620    -- Broker 1 leads now, in epoch 1.
    0.021627  admin has the answer to ElectLeaders
    0.021638  b2 is follower of orders.placed-0 in epoch 1: leo 1, hw 1
    0.021638  > produce orders.placed k1 from=order-service
@@ -62,7 +67,7 @@ run 20ms
    0.027575  b1 answers the produce of order-service to orders.placed-0: NONE
    0.027778  b3 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
    0.027874  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.027874    -- Refused by broker 2, accepted by broker 1.
+   0.027874    -- k1 is written at broker 1, on the second try.
    0.027909  b2 copies 1 of orders.placed-0: leo 2, hw 1, epoch 1
    0.028031  b1 hears that b3 is at 2 of orders.placed-0 (knew 1)
    0.028327  b1 hears that b2 is at 2 of orders.placed-0 (knew 1)

@@ -21,7 +21,8 @@ run until opened error=NONE
 produce orders.placed m3 from=order-service
 run until order-service acknowledged=2
 run until eager.orders.placed-0 position=4
-say open "All of it is committed. The careful one reads none of it." "t1 and t2 belong to a transaction that is open. The last stable offset is where it began, 1; m3, which has nothing to do with it, waits behind it."
+say open "Four records are committed. careful has read only the first." "Records A and B belong to an open transaction, and read_committed stops at its start: the last stable offset. m3 waits behind it."
+focus orders.placed-0@1 orders.placed-0@2 careful
 expect orders.placed-0 leo=4 hw=4 last-stable-offset=1
 expect careful.orders.placed-0 position=1
 run 600ms
@@ -38,7 +39,8 @@ expect ended error=waiting
 release b2>b1:fetch
 release b3>b1:fetch
 run until careful.orders.placed-0 position=5 max=5s
-say visible "The marker is committed, and everything before it can be read." "The last stable offset moved from 1 to 5 at once. No consumer is given the marker itself: they go past it."
+say visible "The marker is committed, and careful reads on." "The last stable offset moved from 1 to 5 at once. Consumers step over the marker itself."
+focus orders.placed-0 careful
 expect orders.placed-0 hw=5 last-stable-offset=5
 expect ended error=NONE
 run 600ms
@@ -47,7 +49,8 @@ run until second error=NONE
 run until eager.orders.placed-0 position=6
 request write-txn-markers b1 orders.placed-0 producer-id=900 producer-epoch=2 result=abort as=aborted
 run until careful.orders.placed-0 position=7 max=5s
-say aborted "A second one is aborted. Its record stays in the log." "The broker sends u5 all the same, and names the transaction; the careful consumer leaves it out. The other one had read it before."
+say aborted "A second transaction is aborted. Its record C stays in the log." "careful is told of the abort, and leaves C out. eager had read it before."
+focus orders.placed-0@5
 expect orders.placed-0@5 value=u5 producer-id=900 producer-epoch=1 sequence=0
 expect orders.placed-0@6 control=abort
 request fetch b1 orders.placed-0 offset=5 isolation=read_committed as=looked
@@ -55,7 +58,9 @@ run until looked error=NONE
 expect looked records=2 aborted=1 last-stable-offset=7
 settle
 expect orders.placed-0 leo=7 hw=7 last-stable-offset=7
-say end "Holes at 4, 5 and 6 are not losses." "Offsets 4 and 6 are markers, 5 was aborted. Who counts records by offsets counts them too."
+say end "Offsets 4, 5 and 6 hold nothing for careful to read." "They are two markers and an aborted record. Such gaps in the offsets are no losses."
+focus orders.placed-0@4 orders.placed-0@5 orders.placed-0@6
+show for 10ms
 run 20ms
 ---
    0.000000    -- Two consumers, at the end of the log.
@@ -83,7 +88,7 @@ run 20ms
    0.027452  b1 answers the produce of order-service to orders.placed-0: NONE
    0.027725  eager reads orders.placed-0 from 3, position 4
    0.027751  order-service is told: 1 record acknowledged, from 3 of orders.placed-0
-   0.027751    -- All of it is committed. The careful one reads none of it.
+   0.027751    -- Four records are committed. careful has read only the first.
    0.527359  b3 (follower) orders.placed-0: hw 3 → 4
    0.527786  b2 (follower) orders.placed-0: hw 3 → 4
    0.627751  > hold b2>b1:fetch
@@ -105,7 +110,7 @@ run 20ms
    1.329077  admin has the answer to WriteTxnMarkers
    1.329095  eager reads orders.placed-0 from 4, position 5
    1.329096  careful reads orders.placed-0 from 1, position 5
-   1.329096    -- The marker is committed, and everything before it can be read.
+   1.329096    -- The marker is committed, and careful reads on.
    1.828729  b3 (follower) orders.placed-0: hw 4 → 5
    1.829156  b2 (follower) orders.placed-0: hw 4 → 5
    1.929096  > request produce b1 orders.placed-0 value=u5 acks=all producer-id=900 producer-epoch=1 transactional=true as=second
@@ -131,9 +136,9 @@ run 20ms
    1.931766  admin has the answer to WriteTxnMarkers
    1.931784  eager reads orders.placed-0 from 6, position 7
    1.931785  careful reads orders.placed-0 from 5, position 7
-   1.931785    -- A second one is aborted. Its record stays in the log.
+   1.931785    -- A second transaction is aborted. Its record C stays in the log.
    1.931785  > request fetch b1 orders.placed-0 offset=5 isolation=read_committed as=looked
    1.932359  admin has the answer to Fetch
    2.431418  b3 (follower) orders.placed-0: hw 6 → 7
    2.431845  b2 (follower) orders.placed-0: hw 6 → 7
-   2.431845    -- Holes at 4, 5 and 6 are not losses.
+   2.431845    -- Offsets 4, 5 and 6 hold nothing for careful to read.

@@ -17,7 +17,8 @@ produce notes n1 from=order-service
 run until order-service acknowledged=3
 # linger 5 ms, there 0.25 to 0.5 ms, back 0.2 to 0.4 ms: as with acks=1
 expect time since=sent at=5.45ms..5.9ms
-say at-once "acks=all of one replica: the leader's append is all there is." "The ISR is broker 1. In the step of the append the high watermark is at the log end."
+say at-once "With one replica, acks=all is done when the leader has n1." "The ISR is broker 1 alone, so the append itself moves the high watermark."
+focus notes-0@1 order-service
 expect notes-0 leo=2 hw=2 isr=1
 run 500ms
 label sent-three
@@ -31,13 +32,16 @@ run until notes-0 leader=none max=20s
 # broker.session.timeout.ms 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
 say gone "notes is offline. orders.placed goes on under broker 2." "Nobody else has a copy of notes. Kafka makes none by itself: the controller waits for broker 1."
+focus notes-0 orders.placed-0
+show for 5ms
 expect notes-0 isr= elr=1
 expect orders.placed-0 leader=2 epoch=1 isr=2,3
 run 1s
 start b1
 run until notes-0 leader=1 max=20s
 settle
-say back "Broker 1 is back, and so is notes." "A crash leaves the files and the page cache. Had its disk been lost, notes would be empty."
+say back "Broker 1 is back, and so is notes." "A crash of the process leaves its files. Had the disk been lost, notes would be empty."
+focus notes-0
 expect notes-0 leo=2 hw=2 isr=1 leader=1
 expect orders.placed-0 leader=2 isr=1,2,3
 run 20ms
@@ -49,7 +53,7 @@ run 20ms
    0.025374  b1 (leader) notes-0: hw 1 → 2
    0.025374  b1 answers the produce of order-service to notes-0: NONE
    0.025673  order-service is told: 1 record acknowledged, from 1 of notes-0
-   0.025673    -- acks=all of one replica: the leader's append is all there is.
+   0.025673    -- With one replica, acks=all is done when the leader has n1.
    0.525673  > produce orders.placed k1 from=order-service
    0.530673  order-service sends 1 record of orders.placed-0 to b1
    0.531047  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0

@@ -8,7 +8,7 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3 leo=1 hw=1
 begin
-say start "Three in sync, two asked for: one may be away." "A rolling restart needs exactly that one. Broker 3 is first."
+say start "Three are in sync, and one may be away." "min.insync.replicas is 2. A rolling restart uses up exactly that margin, and broker 3 is first."
 focus orders.placed-0 order-service
 pace steady per-second=2s
 run 20ms
@@ -16,12 +16,14 @@ stop b3
 run until b3 state=down max=20s
 produce orders.placed m1 from=order-service
 run until order-service acknowledged=2
-say headroom "Broker 3 is down, and nobody waits." "The ISR is 1, 2, as many as min.insync.replicas asks for."
+say headroom "Broker 3 is down, and m1 is written all the same." "The ISR is 1, 2, as many as min.insync.replicas asks for."
 expect orders.placed-0 isr=1,2 partition-epoch=1 elr= hw=2
 cut b3-b1:fetch                         # a firewall rule forgotten: it will register, but not fetch
 start b3
 run until b3 state=running max=20s
-say healthy "Broker 3 is up again. To a script all is well." "Its process runs, its heartbeats come, it is unfenced. It cannot fetch from broker 1, so it is not in the ISR."
+say healthy "Broker 3 is up again, but not in sync." "Its process runs and its heartbeats come, so to a script all is well. It cannot fetch from broker 1."
+focus orders.placed-0 b3
+show for 500ms
 run 1s
 expect orders.placed-0 isr=1,2 leo=2 hw=2
 expect b3.orders.placed-0 leo=1
@@ -36,23 +38,27 @@ run until answer error=NOT_ENOUGH_REPLICAS
 produce orders.placed m2 from=order-service
 start b2
 run 2s
-say stopped "Writes wait. Broker 2 is being restarted." "The controller lets it in again when its old session is over, up to 9 s after its last heartbeat."
+say stopped "m2 waits while broker 2 is restarted." "The controller lets it in again when its old session is over, up to 9 s after its last heartbeat."
+focus orders.placed-0 b2 order-service
 expect order-service acknowledged=2 failed=0
 expect orders.placed-0 leo=2 hw=2
 run until order-service acknowledged=3 max=30s
-say resumed "Broker 2 is in sync again, and the write goes through." "For the producer one record took seconds. Had broker 1 been next, the partition would have been offline."
+say resumed "Broker 2 is in sync again, and m2 is written." "For the producer one record took seconds. Had broker 1 been next, the partition would have been offline."
+focus orders.placed-0@2 b2
 expect time since=down at=2s..13s
 expect orders.placed-0 leader=1 epoch=0 isr=1,2 leo=3 hw=3
 heal b3-b1:fetch
 run until orders.placed-0 isr=1,2,3 max=60s
-say gate "Headroom again: under-replicated partitions 0." "That is what to wait for between two restarts, not that a process is up."
+say gate "All three are in sync: now the next broker may go." "Between two restarts, wait until no partition is under-replicated. A running process is not enough."
+focus orders.placed-0 isr
+show until b1.orders.placed-0 isr=1,2,3
 roll b2                                 # this one waits for the ISR
 expect orders.placed-0 isr=1,2,3
 settle
 expect orders.placed-0 leader=1 epoch=0 leo=3 hw=3
 run 20ms
 ---
-   0.000000    -- Three in sync, two asked for: one may be away.
+   0.000000    -- Three are in sync, and one may be away.
    0.020000  > stop b3
    0.020416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.020416  c1 fences b3
@@ -65,7 +71,7 @@ run 20ms
    0.026875  b1 (leader) orders.placed-0: hw 1 → 2
    0.026875  b1 answers the produce of order-service to orders.placed-0: NONE
    0.027174  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   0.027174    -- Broker 3 is down, and nobody waits.
+   0.027174    -- Broker 3 is down, and m1 is written all the same.
    0.027174  > cut b3-b1:fetch
    0.027174  b1>b3:fetch is cut
    0.027174  b3>b1:fetch is cut
@@ -77,7 +83,7 @@ run 20ms
   10.043166  b3 is follower of orders.placed-0 in epoch 0: leo 1, hw 1
   10.043166  b3 (follower) orders.placed-0: hw 0 → 1
   10.043582  c1 unfences b3
-  10.043582    -- Broker 3 is up again. To a script all is well.
+  10.043582    -- Broker 3 is up again, but not in sync.
   11.043582  > describe orders.placed
 Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	ReplicationFactor: 3	Configs: min.insync.replicas=2
 	Topic: orders.placed	Partition: 0	Leader: 1	Replicas: 1,2,3	Isr: 1,2	Elr: 	LastKnownElr: 
@@ -104,7 +110,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   11.749878  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
   12.576825  order-service sends 1 record of orders.placed-0 to b1
   12.577199  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
-  13.045011    -- Writes wait. Broker 2 is being restarted.
+  13.045011    -- m2 waits while broker 2 is restarted.
   13.447140  order-service sends 1 record of orders.placed-0 to b1
   13.447514  b1 answers the produce of order-service to orders.placed-0: NOT_ENOUGH_REPLICAS
   14.400542  order-service sends 1 record of orders.placed-0 to b1
@@ -140,7 +146,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.498660  b1 (leader) orders.placed-0: hw 2 → 3
   22.498660  b1 answers the produce of order-service to orders.placed-0: NONE
   22.498959  order-service is told: 1 record acknowledged, from 2 of orders.placed-0
-  22.498959    -- Broker 2 is in sync again, and the write goes through.
+  22.498959    -- Broker 2 is in sync again, and m2 is written.
   22.498959  > heal b3-b1:fetch
   22.498959  b1>b3:fetch is whole
   22.498959  b3>b1:fetch is whole
@@ -149,7 +155,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   22.499618  b1 hears that b3 is at 3 of orders.placed-0 (knew 1)
   22.499618  b1 asks for isr 1,2 → 1,2,3 of orders.placed-0
   22.500071  c1 orders.placed-0: isr 1,2 → 1,2,3
-  22.500071    -- Headroom again: under-replicated partitions 0.
+  22.500071    -- All three are in sync: now the next broker may go.
   22.500071  > roll b2
   22.500546  c1 orders.placed-0: isr 1,2,3 → 1,3
   22.500546  c1 fences b2

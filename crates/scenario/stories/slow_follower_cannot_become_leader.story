@@ -12,7 +12,8 @@ settle
 run 700ms
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=0 isr=1,2,3 leo=2 hw=2
 begin
-say start "Broker 2 is next in line, and its disk is dying." "Each write takes it 25 s from now on. Its process is well, its heartbeats come."
+say start "Broker 2, the next in line to lead, has a slow disk." "Each write takes it 25 s from now on. Its process is well, and its heartbeats come."
+show for 20100us
 focus orders.placed-0 b2
 pace steady per-second=3s
 run 20ms
@@ -21,19 +22,25 @@ slow-disk b2 by=25s
 produce orders.placed k1 from=order-service
 run until b3.orders.placed-0 leader-knows=3
 say behind "Broker 3 has k1. Broker 2 is still writing it." "acks=all waits for broker 2 as long as it is in the ISR."
+focus orders.placed-0@2 b2
+show for 5s
 expect orders.placed-0 isr=1,2,3 hw=2
 expect b2.orders.placed-0 leo=2
 run 10s
 produce orders.placed k2 from=billing
 run until b2.orders.placed-0 leo=3
 run until orders.placed-0 hw=3
-say slowly "k1 is committed after 25 s. k2 still waits." "Broker 2 has just asked for what follows k1, and will be 25 s at it. It has not been at the leader's log end since the beginning."
+say slowly "k1 is committed after 25 s. k2 still waits." "Broker 2 needs another 25 s for k2. It has not reached the end of the leader's log since its disk slowed down."
+focus orders.placed-0@2 orders.placed-0@3 b2
+show for 2s
 expect b2.orders.placed-0 leo=3 leader-knows=3
 expect orders.placed-0 leo=4 isr=1,2,3
 run until orders.placed-0 isr=1,3 max=60s
 # Last caught up when its parked fetch came in, up to 0.5 s before; lag limit 30 s, checked every 15 s.
 expect time since=slow at=29.5s..45s
-say out "Broker 2 is out of the ISR." "It was not caught up for more than 30 s. It is alive, unfenced, and no candidate any more."
+say out "Broker 2 is out of the ISR." "It has not caught up for more than 30 s. It is alive, but may no longer be elected."
+focus orders.placed-0 b2
+show until orders.placed-0 hw=4
 expect orders.placed-0 leader=1 epoch=0 partition-epoch=1 elr=
 expect b2 state=running
 run until billing acknowledged=2
@@ -42,12 +49,14 @@ expect orders.placed-0 hw=4
 crash b1
 run until orders.placed-0 leader=3 max=20s
 say elected "Broker 3 leads. Broker 2 was passed over." "The order is the assignment's, 1, 2, 3, but only members of the ISR count. Broker 2 lacks k2, which is committed."
+focus orders.placed-0@3 b2 b3
+show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=1 partition-epoch=2 isr=3 elr=1
 expect b2.orders.placed-0 leo=3
 run until b3.orders.placed-0 role=leader
 stop b3
 run until b3 state=down max=20s
-say offline "Broker 3 is stopped too. Broker 2 is up, the partition offline." "Kafka waits rather than let a replica lead that may be incomplete. Broker 3 is in the ELR, as the last to lead."
+say offline "Broker 3 is stopped too. Broker 2 is up, and nobody leads." "Kafka waits rather than elect a replica that may be incomplete. Brokers 1 and 3 stay eligible, in the ELR."
 expect orders.placed-0 leader=none epoch=2 partition-epoch=3 isr= elr=1,3 last-known-elr=3
 expect b2 state=running
 slow-disk b2 by=0ms
@@ -55,17 +64,19 @@ run 1s
 expect orders.placed-0 leader=none
 start b3
 run until orders.placed-0 leader=3 max=20s
-say leads "Broker 3 is back, and leads in epoch 3." "It ended in order, so it kept its place in the ELR."
+say leads "Broker 3 is back, and leads in epoch 3." "It shut down cleanly, so it stayed eligible."
+show until b3.orders.placed-0 role=leader
 expect orders.placed-0 epoch=3 partition-epoch=4 isr=3 elr=1
 pace event
 start b1
 settle
-say end "With a healthy disk broker 2 is a candidate again." "It fetched k2 and joined the ISR. Broker 1 did the same."
+say end "With a healthy disk, broker 2 is in sync again." "It fetched k2 and may be elected again. So may broker 1."
+focus orders.placed-0@3 b2
 expect orders.placed-0 leader=3 epoch=3 isr=1,2,3 elr= leo=4 hw=4
 expect b2.orders.placed-0@3 key=k2
 run 20ms
 ---
-   0.000000    -- Broker 2 is next in line, and its disk is dying.
+   0.000000    -- Broker 2, the next in line to lead, has a slow disk.
    0.020000  > slow-disk b2 by=25s
    0.020000  b2: 25s more per append
    0.020000  > produce orders.placed k1 from=order-service
@@ -112,7 +123,7 @@ run 20ms
   52.175882  b2 is offline of orders.placed-0 in epoch 2: leo 3, hw 2
   52.226145  c1 fences b3
   52.226478  b3 stops
-  52.226478    -- Broker 3 is stopped too. Broker 2 is up, the partition offline.
+  52.226478    -- Broker 3 is stopped too. Broker 2 is up, and nobody leads.
   52.226478  > slow-disk b2 by=0ms
   52.226478  b2: 0us more per append
   53.226478  > start b3
@@ -147,4 +158,4 @@ run 20ms
   61.755086  b1 (follower) orders.placed-0: hw 3 → 4
   61.755387  b3 asks for isr 2,3 → 1,2,3 of orders.placed-0
   61.755803  c1 orders.placed-0: isr 2,3 → 1,2,3
-  61.756866    -- With a healthy disk broker 2 is a candidate again.
+  61.756866    -- With a healthy disk, broker 2 is in sync again.

@@ -15,10 +15,11 @@ label crash
 say crashed "The active controller is gone." "The others wait out controller.quorum.fetch.timeout.ms, 2 seconds. Watch the producer meanwhile."
 produce orders b from=shop
 run until shop acknowledged=2
-say served "Writes do not need a controller." "Broker 1 leads and its ISR is complete, so acks=all succeeds. Next the two standbys ask each other for votes."
+say served "Record b is written without an active controller." "Broker 1 leads and its ISR is complete, so acks=all succeeds. Next the two standbys ask each other for votes."
+focus orders-0@1 shop
 run until quorum state=active
 expect time at=1.5s..4.1s since=crash
-say elected "Two votes of three have elected a successor." "It already had the metadata log, so there is nothing to load. The brokers find it by fetching that log."
+say elected "Two votes of three have elected controller 2." "It already had the metadata log, so there is nothing to load. The brokers find it by fetching that log."
 settle
 expect orders-0 leader=1 epoch=0 isr=1,2,3 hw=2
 describe-quorum status
@@ -27,7 +28,7 @@ say returns "The quorum goes on without the old controller." "Next it starts aga
 start old
 run until old role=follower
 settle
-say follows "It follows the new leader." "Leadership of the quorum does not move back. No partition changed its leader at any point."
+say follows "Controller 1 is back, and follows the new leader." "Leadership of the quorum does not move back. No partition changed its leader at any point."
 expect old role=follower uncommitted-topics=none
 expect orders-0 leader=1 epoch=0 partition-epoch=0
 run 1s
@@ -46,7 +47,7 @@ run 1s
    1.006126  b1 (leader) orders-0: hw 1 → 2
    1.006126  b1 answers the produce of shop to orders-0: NONE
    1.006425  shop is told: 1 record acknowledged, from 1 of orders-0
-   1.006425    -- Writes do not need a controller.
+   1.006425    -- Record b is written without an active controller.
    1.506033  b3 (follower) orders-0: hw 1 → 2
    1.506460  b2 (follower) orders-0: hw 1 → 2
    2.734687  c3 is prospective in quorum epoch 1
@@ -62,7 +63,7 @@ run 1s
    2.736645  c3 copies metadata: leo 18 → 19
    2.736974  c2 commits metadata: hw 19
    2.736974  c2 is the active controller in epoch 2
-   2.736974    -- Two votes of three have elected a successor.
+   2.736974    -- Two votes of three have elected controller 2.
    2.755529  b3 learns that c2 leads the quorum
    2.756064  b1 learns that c2 leads the quorum
    2.756399  b2 learns that c2 leads the quorum
@@ -81,4 +82,4 @@ CurrentObservers:       [{"id": 1, "directoryId": "QQjQYKQoSMJ4mjHBRS6-IQ"}, {"i
    3.757288  c1 is resigned in quorum epoch 1
    3.758006  c1 is follower in quorum epoch 2
    3.758988  c1 copies metadata: leo 18 → 20
-   3.758988    -- It follows the new leader.
+   3.758988    -- Controller 1 is back, and follows the new leader.

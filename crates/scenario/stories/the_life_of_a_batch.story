@@ -20,7 +20,9 @@ say waiting "Two fetches are already waiting." "Followers ask before there is an
 expect b2.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 expect b3.orders.placed-0 role=follower leo=42 hw=42 leader-knows=42
 run 20ms
-say sending "The order service sends three records in one batch." "It asked for partition 0 itself. With acks=all it will be told when every in-sync replica has them."
+say sending "The order service sends three records in one batch." "It chose partition 0 for ord-1042 to ord-1044. With acks=all it will be told when every in-sync replica has them."
+focus orders.placed-0 order-service
+show for 5250us
 label sent
 produce orders.placed key=ord-1042 value="OrderPlaced evt-7001" headers=source:order-service partition=0 from=order-service
 produce orders.placed key=ord-1043 value="OrderPlaced evt-7002" headers=source:order-service partition=0 from=order-service
@@ -29,6 +31,7 @@ run until b1.orders.placed-0 leo=45
 # linger.ms 5, one way 0.2 to 0.4 ms, service 0.05 to 0.1 ms
 expect time since=sent at=5.25ms..5.5ms
 say appended "The leader has the records. Nobody may read them yet." "Broker 1 gave them offsets 42, 43 and 44. Its log end offset is 45; the high watermark, where consumers must stop, is still 42."
+focus orders.placed-0@42 orders.placed-0@43 orders.placed-0@44
 expect b1.orders.placed-0 leo=45 hw=42 epochs=0@0
 expect orders.placed-0@42 key=ord-1042 value="OrderPlaced evt-7001" producer=order-service epoch=0 batch=42
 expect orders.placed-0@44 key=ord-1044 batch=42
@@ -74,56 +77,58 @@ focus b1 orders.placed-0
 run 1s
 produce orders.placed key=ord-1045 value="OrderPlaced evt-7004" headers=source:order-service partition=0 from=order-service
 run 1s
-say waits "An order comes in, and waits." "For the order service broker 1 leads still, and does not answer. It keeps the record and asks the other brokers for metadata again and again."
-focus order-service
+say waits "An order comes in, and waits." "The order service still takes broker 1 for the leader, and gets no answer. It keeps ord-1045 and asks the other brokers who leads."
+focus orders.placed-0 order-service
 expect order-service sent=46 acknowledged=45 failed=0
 expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 run until orders.placed-0 leader=2 max=20s
 # 9 s after the last heartbeat; heartbeats come every 2 s, the check every 1.125 s
 expect time since=crashed at=7s..10.2s
 say elected "Broker 2 leads, in epoch 1." "The first live in-sync replica in the assignment was chosen. It needs no new data: every committed record is in its log."
+show for 5ms
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=1 isr=2,3 elr=
 expect orders.placed-1 leader=2 epoch=0 partition-epoch=1 isr=2,3
 run until b2.orders.placed-0 role=leader
 expect b2.orders.placed-0 leo=45 hw=45 epochs=0@0,1@45
 run until order-service acknowledged=46 max=5s
-say goes-on "Writing goes on at 45." "The order service found broker 2 and sent its record there. Offsets go on where they were; only the epoch in front of them is new."
-focus orders.placed-0 order-service
+say goes-on "Writing goes on at 45." "The order service found broker 2 and sent ord-1045 there. Offsets go on where they were; the new colour is the new epoch."
+focus orders.placed-0@45 order-service
 expect orders.placed-0@45 key=ord-1045 epoch=1 batch=45
 expect orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 epochs=0@0,1@45
 expect order-service sent=46 acknowledged=46 failed=0
 run until reporting.orders.placed-0 position=46 max=5s
-say read-on "The consumer found broker 2 as well." "It went on at its position, 45. Nothing was read twice, and nothing left out."
+say read-on "The consumer reads on, from broker 2." "It got ord-1045 at its position, 45. Nothing was read twice, and nothing left out."
 focus reporting orders.placed-0
 expect reporting.orders.placed-0 saved=30
 run 1s
 start b1
 run until b1.orders.placed-0 role=follower
-say return "The old leader comes back as a follower." "It does not ask for its role. It learns epoch 1 and compares: where did my last epoch end in your log? At 45, as in its own."
+say return "The old leader comes back as a follower." "It learns of epoch 1 and asks the leader where epoch 0 ended. At 45, as in its own log."
 focus orders.placed-0 b1
 expect b1.orders.placed-0 epoch=1 leo=45 epochs=0@0
 run until b1.orders.placed-0 leo=46
-say caught-up "Broker 1 has the record it missed." "Nothing had to be cut: what it had was committed before it crashed."
+say caught-up "Broker 1 has ord-1045, the record it missed." "Nothing had to be cut: what it had was committed before it crashed."
+focus orders.placed-0@45
 expect b1.orders.placed-0 leo=46 epochs=0@0,1@45
 run until orders.placed-0 isr=1,2,3 max=5s
 run until orders.placed-1 isr=1,2,3 max=5s
 settle
-say rejoined "Three in sync. The leader is still broker 2." "kafka-topics shows it: broker 1 stands first in Replicas, which makes it the preferred leader. The order within Isr means nothing."
+say rejoined "Three in sync. The leader is still broker 2." "Broker 1 stands first in the assignment, which makes it the preferred leader. Coming back does not make it lead."
 focus orders.placed-0
 expect orders.placed-0 leader=2 epoch=1 partition-epoch=2 leo=46 hw=46
 describe orders.placed
 run 20ms
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader
-say preferred "A preferred election: broker 1 leads again, in epoch 2." "Somebody asked for it, as kafka-leader-election does. Left alone, the controller looks every five minutes."
+say preferred "A preferred election: broker 1 leads again, in epoch 2." "An operator asked for it, with kafka-leader-election. Left alone, the controller looks every five minutes."
 expect orders.placed-0 leader=1 epoch=2 partition-epoch=3 isr=1,2,3
 expect orders.placed-1 leader=2 epoch=0 isr=1,2,3
 run until b2.orders.placed-0 role=follower
 run until b3.orders.placed-0 epoch=2
 settle
-say fenced "Fetches that still name epoch 1 are refused." "FENCED_LEADER_EPOCH tells whoever was waiting at broker 2 that the leader has changed. It is routine: they ask broker 1 instead."
+say fenced "Fetches that still name epoch 1 are refused." "Broker 2 tells those who were waiting there that their epoch is over (FENCED_LEADER_EPOCH). They ask broker 1 instead."
 expect b1.orders.placed-0 leo=46 hw=46
 expect b2.orders.placed-0 leo=46 hw=46
 expect b3.orders.placed-0 leo=46 hw=46
@@ -180,7 +185,7 @@ say end "One leader, three copies, and 46 records as they were sent." "Two elect
   10.027424  order-service is told: 1 record acknowledged, from 45 of orders.placed-0
   10.027424    -- Writing goes on at 45.
   10.362024  reporting reads orders.placed-0 from 45, position 46
-  10.362024    -- The consumer found broker 2 as well.
+  10.362024    -- The consumer reads on, from broker 2.
   10.527411  b3 (follower) orders.placed-0: hw 45 → 46
   11.362024  > start b1
   11.362024  b1 starts
@@ -192,7 +197,7 @@ say end "One leader, three copies, and 46 records as they were sent." "Two elect
   11.373803  b2 hears that b1 is at 45 of orders.placed-0 (knew -1)
   11.374024  b1 copies 45 of orders.placed-0: leo 46, hw 46, epoch 1
   11.374024  b1 (follower) orders.placed-0: hw 0 → 46
-  11.374024    -- Broker 1 has the record it missed.
+  11.374024    -- Broker 1 has ord-1045, the record it missed.
   11.374318  b2 hears that b1 is at 46 of orders.placed-0 (knew 45)
   11.374318  b2 asks for isr 2,3 → 1,2,3 of orders.placed-0
   11.374318  b2 asks for isr 2,3 → 1,2,3 of orders.placed-1

@@ -23,12 +23,14 @@ run 5ms
 produce orders.placed app-second partition=0 from=app
 produce orders.placed app-second partition=1 from=app
 run until app acknowledged=4
-say app-in "app's record is in both logs. web's is in one." "web sent first. To broker 1 it is still on its way."
+say app-in "app-second is in both logs, web-first only in partition 1." "web sent first, but its record for partition 0 is still on its way."
+focus orders.placed-0@2 orders.placed-1@2
 expect orders.placed-0@2 key=app-second
 expect orders.placed-1@2 key=web-first
 expect orders.placed-1@3 key=app-second
 run until web acknowledged=4
-say order "Partition 0: app, web. Partition 1: web, app." "Within a partition the leader's log is the order, for every reader. Between partitions there is none; timestamps do not make one."
+say order "Partition 0: app, web. Partition 1: web, app." "The order in which records reach the leader is the order for every reader. Between partitions there is none."
+focus orders.placed-0@2 orders.placed-0@3 orders.placed-1@2 orders.placed-1@3
 expect orders.placed-0@3 key=web-first
 settle
 expect b2.orders.placed-0@2 key=app-second
@@ -72,7 +74,7 @@ run 20ms
    0.026095  b1 answers the produce of app to orders.placed-0: NONE
    0.026353  app is told: 1 record acknowledged, from 3 of orders.placed-1
    0.026369  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.026369    -- app's record is in both logs. web's is in one.
+   0.026369    -- app-second is in both logs, web-first only in partition 1.
    0.040374  b1 appends 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 copies 3 of orders.placed-0: leo 4, hw 3, epoch 0
    0.040577  b3 (follower) orders.placed-0: hw 2 → 3

@@ -21,7 +21,8 @@ produce orders.placed b1 from=order-service
 produce orders.placed b2 from=order-service
 run until order-service acknowledged=3
 run until reporting.orders.placed-0 position=3
-say committed "b1 and b2 are committed, acknowledged and read." "All of the in-sync replicas have them. That is broker 1."
+say committed "Records b1 and b2 are committed, acknowledged and read." "Every in-sync replica has them. That is broker 1 alone."
+focus orders.placed-0@1 orders.placed-0@2
 expect orders.placed-0 leo=3 hw=3
 run 6s
 crash b1
@@ -36,30 +37,34 @@ expect b2.orders.placed-0 leo=1
 describe orders.placed
 elect unclean orders.placed-0
 run until orders.placed-0 leader=2
-say unclean "Somebody did not want to wait: an unclean election." "kafka-leader-election makes broker 2 leader, in epoch 2. From now on its log is the truth."
+say unclean "An operator does not wait: broker 2 leads." "This is an unclean election, ordered with kafka-leader-election. From now on the log of broker 2 counts, without b1 and b2."
+focus orders.placed-0 b2
+show for 10ms
 expect orders.placed-0 epoch=2 partition-epoch=4 isr=2 elr= last-known-elr=
 run until b2.orders.placed-0 role=leader
 expect b2.orders.placed-0 leo=1 hw=1 epochs=0@0,2@1
 run 1s
 produce orders.placed c1 from=order-service
 run until order-service producer-epoch=1
-say hint "Broker 2 refuses c1: it does not follow what it has." "OUT_OF_ORDER_SEQUENCE_NUMBER is the only sign that b1 and b2 are gone. The producer begins a new epoch, counts from 0 and goes on; its application hears nothing."
+say hint "The producer has to send c1 again." "Broker 2 has refused it: its sequence number skips b1 and b2 (OUT_OF_ORDER_SEQUENCE_NUMBER). The producer starts counting again, and its application hears nothing."
+focus orders.placed-0 order-service
 run until order-service acknowledged=4
 run until reporting.orders.placed-0 position=2
-say reused "c1 is at offset 1, where b1 was." "The consumer had read b1 there, and b2 after it. Its position was 3; it went back to where the histories part, and read c1."
+say reused "c1 is at offset 1, where b1 was." "The consumer had read b1 and b2. It went back to where the histories part, and read c1."
+focus orders.placed-0@1
 expect orders.placed-0@1 key=c1 epoch=2
 expect orders.placed-0 leo=2 hw=2
 run 1s
 start b1
 run until b1.orders.placed-0 leo=1 max=20s
-say lost "Broker 1 returns and cuts b1 and b2." "They were committed with acks=all, and the last copy goes here. It was lost the moment the election was ordered."
+say lost "Broker 1 returns and cuts b1 and b2." "They were committed with acks=all, and this was the last copy. They were lost when the election was ordered."
 run until orders.placed-0 isr=1,2
 run 1s
 expect orders.placed-0 leader=2 epoch=2 partition-epoch=5 leo=2 hw=2
 expect b1.orders.placed-0 leo=2 hw=2 epochs=0@0,2@1
 expect b1.orders.placed-0@1 key=c1 epoch=2
 expect order-service sent=4 acknowledged=4 failed=0
-say end "Four told success, two there." "With min.insync.replicas=2 broker 1 alone would have refused b1 and b2."
+say end "Four records were acknowledged, and two are left." "With min.insync.replicas=2 broker 1 alone would have refused b1 and b2."
 run 20ms
 ---
    0.000000    -- Brokers 2 and 3 are stopped. Broker 1 goes on alone.
@@ -71,7 +76,7 @@ run 20ms
    0.025374  b1 answers the produce of order-service to orders.placed-0: NONE
    0.025648  reporting reads orders.placed-0 from 1, position 3
    0.025673  order-service is told: 2 records acknowledged, from 1 of orders.placed-0
-   0.025673    -- b1 and b2 are committed, acknowledged and read.
+   0.025673    -- Records b1 and b2 are committed, acknowledged and read.
    3.505042  c1 fences b2
    3.515042  c1 fences b3
    6.025673  > crash b1
@@ -94,7 +99,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   15.788543  c1 orders.placed-0: isr none → 2
   15.788543  c1 orders.placed-0: elr 1 → none
   15.788543  c1 orders.placed-0: leader none → b2 in epoch 2, partition epoch 4, unclean
-  15.788543    -- Somebody did not want to wait: an unclean election.
+  15.788543    -- An operator does not wait: broker 2 leads.
   15.788912  admin has the answer to ElectLeaders
   15.788923  b2 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
   15.863408  reporting finds orders.placed-0 truncated: position 3 → 1
@@ -102,7 +107,7 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   16.993904  order-service sends 1 record of orders.placed-0 to b2
   16.994175  b2 answers the produce of order-service to orders.placed-0: OUT_OF_ORDER_SEQUENCE_NUMBER
   16.994392  order-service begins epoch 1 of producer 0
-  16.994392    -- Broker 2 refuses c1: it does not follow what it has.
+  16.994392    -- The producer has to send c1 again.
   17.079116  order-service sends 1 record of orders.placed-0 to b2
   17.079387  b2 appends 1 of orders.placed-0: leo 2, hw 2, epoch 2
   17.079387  b2 (leader) orders.placed-0: hw 1 → 2
@@ -125,4 +130,4 @@ Topic: orders.placed	TopicId: Px1g16dlj5HuLKWifvQd8Q	PartitionCount: 1	Replicati
   18.093947  b2 hears that b1 is at 2 of orders.placed-0 (knew 1)
   18.093947  b2 asks for isr 2 → 1,2 of orders.placed-0
   18.094422  c1 orders.placed-0: isr 2 → 1,2
-  19.094422    -- Four told success, two there.
+  19.094422    -- Four records were acknowledged, and two are left.

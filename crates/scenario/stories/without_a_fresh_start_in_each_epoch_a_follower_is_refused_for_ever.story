@@ -7,8 +7,8 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Broker 3 will miss two elections." "In the first, broker 2 becomes leader; in the second, broker 1 again."
-focus orders.placed-0 b3
+say start "Three replicas are in sync, in epoch 0." "Broker 3 will miss two elections: first of broker 2, then of broker 1 again."
+focus orders.placed-0 b3 epochs
 cut b3-c1:metadata
 crash b1
 run until orders.placed-0 leader=2 max=20s
@@ -16,21 +16,21 @@ start b1
 run until orders.placed-0 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b1.orders.placed-0 role=leader epoch=2
-say again "Broker 1 leads in epoch 2; broker 3 knows of epoch 0." "Its leader was broker 1, and is."
+say again "Broker 1 leads in epoch 2; broker 3 knows of epoch 0." "It missed both elections, so its leader seems unchanged."
 expect b3.orders.placed-0 epoch=0
 heal b3-c1:metadata
 run until b3.orders.placed-0 epoch=2 max=20s
 produce orders.placed k1 acks=1
 run 60s
-say out "Broker 3 has left the ISR, and nothing is wrong with it." "It knows of epoch 2, and its fetches still name epoch 0. The leader refuses each."
+say out "Broker 3 is up and connected, and out of the ISR." "It knows of epoch 2 now, but its fetches still name epoch 0. The leader refuses each of them."
 expect orders.placed-0 isr=1,2
 run 120s
-say for-ever "Two minutes later it is still out." "Nothing is broken, nothing is cut: it would stay so for ever. Kafka begins anew in each epoch, and it is in the ISR within a second."
+say for-ever "Two minutes later it is still out." "It would stay so for ever. A real follower starts afresh in each epoch, and would be back within a second."
 expect orders.placed-0 isr=1,2
 expect b3.orders.placed-0 leo=1
 run 20ms
 ---
-   0.000000    -- Broker 3 will miss two elections.
+   0.000000    -- Three replicas are in sync, in epoch 0.
    0.000000  > cut b3-c1:metadata
    0.000000  c1>b3:metadata is cut
    0.000000  b3>c1:metadata is cut
@@ -72,5 +72,5 @@ run 20ms
   53.915701  b1 has isr 1,2 of orders.placed-0
   53.915701  b1 (leader) orders.placed-0: hw 1 → 2
   53.991306  b2 (follower) orders.placed-0: hw 1 → 2
-  69.417997    -- Broker 3 has left the ISR, and nothing is wrong with it.
+  69.417997    -- Broker 3 is up and connected, and out of the ISR.
  189.417997    -- Two minutes later it is still out.

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 4 crashes and leaves the ISR, unknown to the leader." "What the controller writes does not reach broker 1 for a while."
+say start "Four replicas are in sync." "Broker 4 will crash and broker 3 will lag. What the controller writes will not reach the leader."
 focus orders.placed-0 b1
 hold b3>b1:fetch                        # broker 3 begins to lag
 hold c1>b1:metadata
@@ -17,10 +17,12 @@ run 20s
 expect orders.placed-0 isr=1,2,3 partition-epoch=1
 produce orders.placed k1 from=app
 run 25s
-say refused "The leader's proposal was of an old partition epoch." "To drop brokers 3 and 4, it said. The controller refused: INVALID_UPDATE_VERSION."
+say refused "k1 is committed without broker 3, which is in the ISR." "The leader asked to drop it, and was refused for outdated metadata (INVALID_UPDATE_VERSION). It took that for a yes."
+focus orders.placed-0@1 b3
 produce orders.placed k2 from=app
 run 1s
-say believes "The leader believes in an ISR of 1 and 2." "k1 and k2 are acknowledged. In the controller's record broker 3 is in the ISR, and has neither."
+say believes "k2 is acknowledged too. Broker 3 has neither k1 nor k2." "The leader counts only brokers 1 and 2. For the controller, broker 3 is in the ISR."
+focus orders.placed-0 b3 isr
 expect orders.placed-0 isr=1,2,3 hw=3
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=3
@@ -28,13 +30,13 @@ expect finding I-11 I-10 I-13 I-14
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1 and k2." "What became of a proposal is not known after such an answer. Kafka's leader waits for both ISRs until metadata tells."
+say lost "Broker 3 leads, without k1 and k2." "After such an answer a real leader does not know what became of its proposal. It waits for all members until the metadata tells."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 4 crashes and leaves the ISR, unknown to the leader.
+   0.000000    -- Four replicas are in sync.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
    0.000000  > hold c1>b1:metadata
@@ -59,7 +61,7 @@ run 20ms
   43.694739  ! I-14 does not hold for orders.placed-0 (b1, b3): partition_epoch=1
   43.695038  app is told: 1 record acknowledged, from 1 of orders.placed-0
   44.041804  b2 (follower) orders.placed-0: hw 1 → 2
-  45.000000    -- The leader's proposal was of an old partition epoch.
+  45.000000    -- k1 is committed without broker 3, which is in the ISR.
   45.000000  > produce orders.placed k2 from=app
   45.005000  app sends 1 record of orders.placed-0 to b1
   45.005374  b1 appends 2 of orders.placed-0: leo 3, hw 2, epoch 0
@@ -69,7 +71,7 @@ run 20ms
   45.006126  b1 answers the produce of app to orders.placed-0: NONE
   45.006425  app is told: 1 record acknowledged, from 2 of orders.placed-0
   45.506460  b2 (follower) orders.placed-0: hw 2 → 3
-  46.000000    -- The leader believes in an ISR of 1 and 2.
+  46.000000    -- k2 is acknowledged too. Broker 3 has neither k1 nor k2.
   46.000000  > crash b1
   46.000000  b1 crashes
   53.816479  c1 orders.placed-0: isr 1,3,2 → 3,2

@@ -10,7 +10,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 3 lags and leaves the ISR, then it catches up." "The leader's proposal to take it in again will be on its way for a while."
+say start "Three replicas are in sync." "Broker 3 will lag, leave the ISR and catch up. The leader's proposal to take it back will be delayed."
 focus orders.placed-0 b3
 hold b3>b1:fetch
 run 25s
@@ -22,27 +22,28 @@ release b3>b1:fetch
 run until b3.orders.placed-0 leo=2 max=20s
 run 1s
 power-loss b3
-say power-loss "Broker 3 had everything; now its disk has lost it." "The proposal says what it was before. It was not in the ISR, so its end changes nothing there."
+say power-loss "Broker 3 had caught up, and loses its log with the power." "The leader's proposal to take it back into the ISR is still on its way."
 run 10s
 hold b3>b1:fetch                        # it does not fetch yet
 start b3
 run until b3 state=running max=30s
 expect b3.orders.placed-0 leo=0
-say back "Broker 3 is registered again, with a new broker epoch." "Now the proposal arrives, with the old one."
+say back "Broker 3 runs again, with an empty log." "It has registered with a new broker epoch. The delayed proposal names the old one."
+focus orders.placed-0 b3 controller
 release b1>c1:alter-partition
 run 100ms
-say joined "The controller takes it: broker 3 is in the ISR, and empty." "The partition epoch fits, and nobody compared the broker epoch."
+say joined "The controller takes it: broker 3 is in the ISR, and empty." "Nobody compared the broker epochs."
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-13 I-09 I-10 I-11
 stop b1
 run 5s
-say lost "Broker 1 hands over to broker 3, and two records are lost." "The next in the assignment, in the ISR, and without one record."
+say lost "Broker 1 hands over to broker 3: k0 and k1 are lost." "Broker 3 was in the ISR and next in the assignment, without a single record."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 3 lags and leaves the ISR, then it catches up.
+   0.000000    -- Three replicas are in sync.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
   25.000000  > produce orders.placed k1 from=app
@@ -68,7 +69,7 @@ run 20ms
   44.695455  > power-loss b3
   44.695455  b3 truncates orders.placed-0: leo 2 → 0
   44.695455  b3 loses power
-  44.695455    -- Broker 3 had everything; now its disk has lost it.
+  44.695455    -- Broker 3 had caught up, and loses its log with the power.
   52.681693  c1 fences b3
   54.695455  > hold b3>b1:fetch
   54.695455  b3>b1:fetch is held
@@ -77,7 +78,7 @@ run 20ms
   54.695871  c1 registers b3, broker epoch 16
   54.707702  b3 is follower of orders.placed-0 in epoch 0: leo 0, hw 0
   54.708118  c1 unfences b3
-  54.708118    -- Broker 3 is registered again, with a new broker epoch.
+  54.708118    -- Broker 3 runs again, with an empty log.
   54.708118  > release b1>c1:alter-partition
   54.708118  b1>c1:alter-partition is whole
   54.708118  c1 orders.placed-0: isr 1,2 → 1,2,3
@@ -103,6 +104,6 @@ run 20ms
   54.810008  b3 hears that b2 is at 0 of orders.placed-0 (knew -1)
   56.860201  c1 fences b1
   56.860563  b1 stops
-  59.808118    -- Broker 1 hands over to broker 3, and two records are lost.
+  59.808118    -- Broker 1 hands over to broker 3: k0 and k1 are lost.
   59.808118  > release all
   59.808118  b3>b1:fetch is whole

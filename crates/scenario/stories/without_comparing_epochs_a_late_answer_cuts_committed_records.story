@@ -8,7 +8,7 @@ produce orders.placed k0 from=app partition=0
 settle
 run 700ms
 begin
-say start "Broker 3 leads, and gives k1 to broker 2 only." "Then it crashes. Broker 1 will lead in epoch 1, without k1."
+say start "Broker 3 leads partition 0, in epoch 0." "It will give one record to broker 2 only, and crash. Broker 1 will lead without that record."
 focus orders.placed-0 b2
 hold b3>b1:fetch
 produce orders.placed k1 acks=1 partition=0
@@ -19,7 +19,7 @@ hold b1>b2:fetch                        # the new leader's answer will be late
 run until b2.orders.placed-0 epoch=1 max=20s
 step b1>b2:fetch                        # an answer about the other partition
 run 10ms
-say answer "Broker 1 answers broker 2: epoch 0 ends at 1." "That is right, for k1 has to go. The answer is under way."
+say answer "Broker 2 has to cut k1, but the answer is held." "Broker 1, the new leader, has answered that epoch 0 ends at offset 1."
 expect b1.orders.placed-0 role=leader leo=1
 start b3
 run until orders.placed-0 isr=1,2,3 max=20s
@@ -27,7 +27,7 @@ run until orders.placed-1 isr=1,2,3 max=20s
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
 run until b2.orders.placed-0 leo=1 max=10s
-say third "Broker 3 leads again, in epoch 2, and k1 has gone." "The answer of broker 1 is still under way."
+say third "Broker 3 leads again, in epoch 2, and broker 2 cuts k1." "The old answer of broker 1 is still held."
 expect b2.orders.placed-0 leo=1
 produce orders.placed k2 from=app partition=0
 run 2s
@@ -51,7 +51,7 @@ expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 3 leads, and gives k1 to broker 2 only.
+   0.000000    -- Broker 3 leads partition 0, in epoch 0.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
    0.000000  > produce orders.placed k1 acks=1 partition=0
@@ -74,7 +74,7 @@ run 20ms
    8.806212  b1 is leader of orders.placed-0 in epoch 1: leo 1, hw 1
    8.806230  b2 is follower of orders.placed-0 in epoch 1: leo 2, hw 1
    8.806230  > step b1>b2:fetch
-   8.816230    -- Broker 1 answers broker 2: epoch 0 ends at 1.
+   8.816230    -- Broker 2 has to cut k1, but the answer is held.
    8.816230  > start b3
    8.816230  b3 starts
    8.816646  c1 registers b3, broker epoch 18
@@ -95,7 +95,7 @@ run 20ms
    9.332515  b1 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
    9.333320  b3 hears that b1 is at 1 of orders.placed-0 (knew -1)
   10.333184  b2 truncates orders.placed-0: leo 2 → 1
-  10.333184    -- Broker 3 leads again, in epoch 2, and k1 has gone.
+  10.333184    -- Broker 3 leads again, in epoch 2, and broker 2 cuts k1.
   10.333184  > produce orders.placed k2 from=app partition=0
   10.339046  app sends 1 record of orders.placed-0 to b3
   10.339525  b3 appends 1 of orders.placed-0: leo 2, hw 0, epoch 2

@@ -14,7 +14,7 @@ run until orders.placed-0 isr=1,2,3 max=20s
 run until orders.placed-1 isr=1,2,3 max=20s
 run 700ms
 begin
-say start "Broker 1 leads, and two of its answers will be late." "It leads in epoch 1. Broker 3, which comes first in the assignment, gets nothing new."
+say start "Broker 1 leads partition 0, in epoch 1." "Its answers to both followers will be late. Broker 3 is the preferred leader."
 focus orders.placed-0 b2
 hold b1>b3:fetch
 run 600ms
@@ -24,7 +24,7 @@ hold b1>b2:fetch
 run 10ms
 produce orders.placed k2 acks=1 partition=0
 run 100ms
-say answer "Broker 2 asked for offset 2. The answer, k2, is under way." "k1 and k2 are acknowledged with acks=1. Broker 3 has neither."
+say answer "Broker 2 asked for offset 2. The answer, k2, is held." "k1 and k2 are acknowledged with acks=1. Broker 3 has neither."
 expect b1.orders.placed-0 leo=3
 elect preferred orders.placed-0
 run until b2.orders.placed-0 epoch=2
@@ -35,13 +35,13 @@ stop b3
 run until b2.orders.placed-0 epoch=3 max=20s
 step b1>b2:fetch
 run 10ms
-say hole "The old answer brings k2 to offset 2. Offset 1 is empty." "A log with a hole is no log. Kafka compares the offset it asked for with the one it is at."
+say hole "The old answer puts k2 at offset 2. Offset 1 is empty." "Broker 2 has a hole in its log. A real follower drops an answer that does not fit the end of its log."
 expect b2.orders.placed-0@2 key=k2
 expect finding I-01 I-07 I-09 I-10
 release all
 run 20ms
 ---
-   0.000000    -- Broker 1 leads, and two of its answers will be late.
+   0.000000    -- Broker 1 leads partition 0, in epoch 1.
    0.000000  > hold b1>b3:fetch
    0.000000  b1>b3:fetch is held
    0.600000  > produce orders.placed k1 acks=1 partition=0
@@ -60,7 +60,7 @@ run 20ms
    0.622881  b1 appends 2 of orders.placed-0: leo 3, hw 1, epoch 1
    0.622881  b1 answers the produce of producer to orders.placed-0: NONE
    0.623180  producer is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.717507    -- Broker 2 asked for offset 2. The answer, k2, is under way.
+   0.717507    -- Broker 2 asked for offset 2. The answer, k2, is held.
    0.717507  > elect preferred orders.placed-0
    0.717968  c1 orders.placed-0: leader b1 → b3 in epoch 2, partition epoch 3
    0.718301  b3 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
@@ -86,7 +86,7 @@ run 20ms
    0.819562  b1 (leader) orders.placed-0: hw 1 → 3
    0.819562  ! I-09 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
    0.819562  ! I-10 does not hold for orders.placed-0 (b1, b2): offset=2 high_watermark=3
-   0.829144    -- The old answer brings k2 to offset 2. Offset 1 is empty.
+   0.829144    -- The old answer puts k2 at offset 2. Offset 1 is empty.
    0.829144  > release all
    0.829144  b1>b2:fetch is whole
    0.829144  b1>b3:fetch is whole

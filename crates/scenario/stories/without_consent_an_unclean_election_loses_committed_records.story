@@ -8,14 +8,14 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "The followers lag, and leave the ISR." "min.insync.replicas is 1: acks=all is acks by whoever is in sync."
+say start "Three replicas are in sync." "Both followers will lag and leave the ISR. min.insync.replicas is 1, so acks=all goes on with the leader alone."
 focus orders.placed-0
 hold b2>b1:fetch
 hold b3>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say alone "k1 is acknowledged by broker 1 alone." "The ISR is 1. While broker 1 is down, nobody else may lead."
+say alone "k1 is acknowledged by broker 1 alone." "It is the only one in sync. If it goes down, no other broker may lead."
 expect orders.placed-0 isr=1 leo=2 hw=2
 crash b1
 release all
@@ -26,7 +26,7 @@ expect b2.orders.placed-0 leo=1
 expect finding I-12 I-13 I-16 I-20
 run 20ms
 ---
-   0.000000    -- The followers lag, and leave the ISR.
+   0.000000    -- Three replicas are in sync.
    0.000000  > hold b2>b1:fetch
    0.000000  b2>b1:fetch is held
    0.000000  > hold b3>b1:fetch

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Brokers 3 and 2 stop, and broker 3 comes back." "Broker 2 is in the ELR as long as the ISR is too small to commit anything without it."
+say start "Three replicas are in sync." "Brokers 3 and 2 will stop, and broker 3 will come back. Broker 2 is eligible to lead while too few are in sync."
 focus orders.placed-0
 stop b3
 run until b3 state=down max=20s
@@ -17,7 +17,8 @@ run until b2 state=down max=20s
 expect orders.placed-0 isr=1 elr=2
 start b3
 run until orders.placed-0 isr=1,3 max=20s
-say full "Two in the ISR again, and broker 2 is in the ELR." "From now on records are committed without it."
+say full "Two are in sync again, and broker 2 is still eligible." "From now on records are committed without it."
+show for 2ms
 expect orders.placed-0 elr=2
 expect finding I-03
 produce orders.placed k1 from=app
@@ -36,7 +37,7 @@ expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16 I-20
 run 20ms
 ---
-   0.000000    -- Brokers 3 and 2 stop, and broker 3 comes back.
+   0.000000    -- Three replicas are in sync.
    0.000000  > stop b3
    0.000416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.000416  c1 fences b3
@@ -57,7 +58,7 @@ run 20ms
   10.518305  b1 asks for isr 1 → 1,3 of orders.placed-0
   10.518758  c1 orders.placed-0: isr 1 → 1,3
   10.518758  ! I-03 does not hold for orders.placed-0 (b2): partition_epoch=3 min_isr=2
-  10.518758    -- Two in the ISR again, and broker 2 is in the ELR.
+  10.518758    -- Two are in sync again, and broker 2 is still eligible.
   10.518758  > produce orders.placed k1 from=app
   10.519120  b1 has isr 1,3 of orders.placed-0
   10.519120  ! I-14 does not hold for orders.placed-0 (b1, b2): partition_epoch=3

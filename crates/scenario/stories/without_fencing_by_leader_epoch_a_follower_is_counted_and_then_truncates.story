@@ -8,7 +8,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Broker 3 hears nothing of elections for a while." "Its fetches name the epoch it knows, and nobody looks at that."
+say start "Three replicas are in sync, in epoch 0." "Broker 3 will hear nothing of the next two elections. Here no leader checks the epoch of a fetch."
 focus orders.placed-0 b3
 run 20ms
 cut b1-c1
@@ -32,7 +32,7 @@ expect orders.placed-0 isr=1,3 leo=2 hw=2
 expect b3.orders.placed-0 leo=2
 step c1>b3:metadata
 run 100ms
-say truncated "Broker 3 hears of epoch 1, and follows broker 2." "That is a leader of the past. Broker 3 cuts k1 to match it, and is still in the ISR of epoch 2."
+say truncated "Broker 3 hears of epoch 1, and cuts k1." "It matched its log to that of broker 2, a leader of the past. It is still in the ISR of epoch 2."
 expect b3.orders.placed-0 leo=1
 expect finding I-10 I-09 I-11 I-13
 crash b1
@@ -44,7 +44,7 @@ expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 run 20ms
 ---
-   0.000000    -- Broker 3 hears nothing of elections for a while.
+   0.000000    -- Three replicas are in sync, in epoch 0.
    0.020000  > cut b1-c1
    0.020000  c1>b1 is cut
    0.020000  b1>c1 is cut
@@ -92,7 +92,7 @@ run 20ms
   10.016532  ! I-11 does not hold for orders.placed-0 (b1, b3): log_end_offset=1 high_watermark=2
   10.016532  ! I-13 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
   10.016893  b2 hears that b3 is at 1 of orders.placed-0 (knew -1)
-  10.115232    -- Broker 3 hears of epoch 1, and follows broker 2.
+  10.115232    -- Broker 3 hears of epoch 1, and cuts k1.
   10.115232  > crash b1
   10.115232  b1 crashes
   17.912441  c1 orders.placed-0: isr 1,3 → 3

@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Broker 2 will lead for a moment, and append nothing." "An epoch without a record leaves a line in its file of epochs all the same."
+say start "Three replicas are in sync, in epoch 0." "Broker 2 will lead for a moment and append nothing. It notes that epoch all the same."
 focus orders.placed-0 b2
 stop b1
 run until b2.orders.placed-0 role=leader
@@ -17,19 +17,20 @@ run until orders.placed-0 isr=1,2,3 max=20s
 expect b2.orders.placed-0 epochs=0@0,1@1
 elect preferred orders.placed-0
 run until b2.orders.placed-0 role=follower
-say again "Broker 1 leads again. Broker 2 says: my last epoch is 1." "Broker 1 has no record of epoch 1, and answers that epoch 0 ends at 1."
+say again "Broker 1 leads again, in epoch 2." "Broker 2 names epoch 1 as its last. Broker 1 has no record of that, and answers that epoch 0 ends at 1."
+show for 50ms
 run 100ms
 produce orders.placed k1 acks=1
 run 7s
-say out "Broker 2 has left the ISR, and nothing is wrong with it." "It cuts its log at 1, where it ends anyway, and asks again with epoch 1. The answer is the same each time."
+say out "Broker 2 keeps fetching, and is out of the ISR." "It cuts its log at 1, where it ends anyway, and asks again with epoch 1. It gets the same answer each time."
 expect orders.placed-0 isr=1,3
 expect b2.orders.placed-0 leo=1 epochs=0@0,1@1
 run 7s
-say for-ever "Thousands of fetches later it is still out." "Each brings the same answer at once. It would stay so for ever. Kafka forgets the empty epoch with the truncation, and the next fetch goes through."
+say for-ever "Thousands of fetches later it is still out." "It would stay so for ever. A real follower forgets the empty epoch when it truncates, and its next fetch goes through."
 expect orders.placed-0 isr=1,3
 run 20ms
 ---
-   0.000000    -- Broker 2 will lead for a moment, and append nothing.
+   0.000000    -- Three replicas are in sync, in epoch 0.
    0.000000  > stop b1
    0.000453  c1 lets b1 shut down
    0.000453  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -55,7 +56,7 @@ run 20ms
   12.571382  admin has the answer to ElectLeaders
   12.571410  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
   12.571508  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
-  12.571508    -- Broker 1 leads again. Broker 2 says: my last epoch is 1.
+  12.571508    -- Broker 1 leads again, in epoch 2.
   12.571998  b3 is follower of orders.placed-0 in epoch 2: leo 1, hw 1
   12.572251  b1 hears that b3 is at 1 of orders.placed-0 (knew -1)
   12.671508  > produce orders.placed k1 acks=1
@@ -72,5 +73,5 @@ run 20ms
   18.069780  b1 has isr 1,3 of orders.placed-0
   18.069780  b1 (leader) orders.placed-0: hw 1 → 2
   18.183262  b3 (follower) orders.placed-0: hw 1 → 2
-  19.671508    -- Broker 2 has left the ISR, and nothing is wrong with it.
+  19.671508    -- Broker 2 keeps fetching, and is out of the ISR.
   26.671508    -- Thousands of fetches later it is still out.

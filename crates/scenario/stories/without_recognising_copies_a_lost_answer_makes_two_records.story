@@ -8,24 +8,28 @@ produce orders.placed w0 from=app
 settle
 run 700ms
 begin
-say start "Batches carry numbers, and nobody compares them." "duplicates-are-recognised is switched off: a leader takes a batch that it has already for a new one."
-focus orders.placed-0 app
+say start "An idempotent producer has written w0, with number 0." "Here the leader does not check whether it has a sequence number already."
+focus orders.placed-0@0 app sequences
 run 20ms
 produce orders.placed k1 from=app
 run until b1.orders.placed-0 leo=2
 lose b1>app
 say lost "k1 is at offset 1. The answer will be lost." "The producer is idempotent: it sends the same number again."
+focus orders.placed-0@1 sequences
 run until app acknowledged=2 max=20s
-say twice "The same number stands in the log twice." "Offsets 1 and 2 are both number 1 of epoch 0. Every consumer reads k1 two times."
+say twice "k1 stands in the log twice, with the same number." "Every consumer reads it two times."
+focus orders.placed-0@1 orders.placed-0@2 sequences
 expect orders.placed-0@1 key=k1 producer-epoch=0 sequence=1
 expect orders.placed-0@2 key=k1 producer-epoch=0 sequence=1
 settle
 expect orders.placed-0 leo=3 hw=3
 expect finding I-23
-say end "A number is worth what a leader makes of it." "With the rule on, the second copy is answered with offset 1 and not written."
+say end "The producer was told of one k1, and there are two." "A real leader answers the retry with offset 1, and does not write it."
+focus orders.placed-0 app
+show for 10ms
 run 20ms
 ---
-   0.000000    -- Batches carry numbers, and nobody compares them.
+   0.000000    -- An idempotent producer has written w0, with number 0.
    0.020000  > produce orders.placed k1 from=app
    0.025000  app sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
@@ -51,7 +55,7 @@ run 20ms
    0.113247  b1 (leader) orders.placed-0: hw 2 → 3
    0.113247  b1 answers the produce of app to orders.placed-0: NONE
    0.113546  app is told: 1 record acknowledged, from 2 of orders.placed-0
-   0.113546    -- The same number stands in the log twice.
+   0.113546    -- k1 stands in the log twice, with the same number.
    0.613154  b3 (follower) orders.placed-0: hw 2 → 3
    0.613581  b2 (follower) orders.placed-0: hw 2 → 3
-   0.613581    -- A number is worth what a leader makes of it.
+   0.613581    -- The producer was told of one k1, and there are two.

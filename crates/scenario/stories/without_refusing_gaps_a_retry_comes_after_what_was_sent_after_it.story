@@ -12,7 +12,7 @@ cut b3-b1
 request produce b1 orders.placed-0 value=x acks=1 as=alone
 run until b1.orders.placed-0 isr=1 max=10s
 begin
-say start "Broker 1 is alone in the ISR, and refuses acks=all." "sequences-have-no-gaps is switched off: it would take any number next."
+say start "Broker 1 is alone in the ISR, too few for acks=all." "Here the leader takes sequence numbers in any order."
 focus orders.placed-0 app
 hold app>b1
 run 20ms
@@ -21,21 +21,23 @@ produce orders.placed p2 from=app
 run 20ms
 step app>b1
 run 20ms
-say refused "p1 is refused. p2 is still on its way." "NOT_ENOUGH_REPLICAS: the producer will send p1 again."
+say refused "p1 has to be sent again. p2 is still on its way." "Broker 1 has refused p1, because too few replicas are in sync (NOT_ENOUGH_REPLICAS)."
 heal b2-b1
 heal b3-b1
 run until orders.placed-0 isr=1,2,3 max=60s
 release app>b1
 run until app acknowledged=3 max=20s
-say reordered "p2 is at offset 2, p1 behind it." "Broker 1 took number 2 although 1 had not come. Then it took 1."
+say reordered "p2 is at offset 2, p1 behind it." "Broker 1 took number 2 although number 1 had not come. Then it took number 1."
+focus orders.placed-0@2 orders.placed-0@3 sequences
 expect orders.placed-0@2 key=p2 sequence=2
 expect orders.placed-0@3 key=p1 sequence=1
 settle
 expect finding I-23 I-24
-say end "No error, no loss, another order." "With the rule on, p2 is refused until p1 is there."
+say end "No error and no loss, but the wrong order." "A real leader refuses p2 until it has p1."
+show for 10ms
 run 20ms
 ---
-   0.000000    -- Broker 1 is alone in the ISR, and refuses acks=all.
+   0.000000    -- Broker 1 is alone in the ISR, too few for acks=all.
    0.000000  > hold app>b1
    0.000000  app>b1 is held
    0.020000  > produce orders.placed p1 from=app
@@ -44,7 +46,7 @@ run 20ms
    0.020000  app sends 1 record of orders.placed-0 to b1
    0.040000  > step app>b1
    0.040000  b1 answers the produce of app to orders.placed-0: NOT_ENOUGH_REPLICAS
-   0.060000    -- p1 is refused. p2 is still on its way.
+   0.060000    -- p1 has to be sent again. p2 is still on its way.
    0.060000  > heal b2-b1
    0.060000  b1>b2 is whole
    0.060000  b2>b1 is whole
@@ -90,4 +92,4 @@ run 20ms
    0.563835    -- p2 is at offset 2, p1 behind it.
    1.063443  b3 (follower) orders.placed-0: hw 3 → 4
    1.063870  b2 (follower) orders.placed-0: hw 3 → 4
-   1.063870    -- No error, no loss, another order.
+   1.063870    -- No error and no loss, but the wrong order.

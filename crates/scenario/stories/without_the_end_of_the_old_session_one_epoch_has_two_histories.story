@@ -22,7 +22,8 @@ expect orders.placed-0 leader=1 epoch=0 isr=1,2,3
 expect b1.orders.placed-0 leo=0
 produce orders.placed k1 acks=1
 run 5s
-say two "Offset 0 of epoch 0 is k1, and k0." "Epochs tell one history from another, as long as one epoch has one. Kafka refuses the new process for 9 s and then begins a new epoch."
+say two "Offset 0 of epoch 0 is k1 here, and k0 there." "Comparing epochs can no longer tell the logs apart. Kafka refuses the new process for 9 s, and then begins a new epoch."
+focus orders.placed-0@0
 expect b1.orders.placed-0@0 key=k1 epoch=0
 expect b2.orders.placed-0@0 key=k0 epoch=0
 expect finding I-07 I-05 I-12 I-13 I-16 I-20
@@ -54,4 +55,4 @@ run 20ms
    1.506577  b1 answers the produce of producer to orders.placed-0: NONE
    1.506577  ! I-07 does not hold for orders.placed-0 (b1, b2): offset=0
    1.506851  producer is told: 1 record acknowledged, from 0 of orders.placed-0
-   6.500000    -- Offset 0 of epoch 0 is k1, and k0.
+   6.500000    -- Offset 0 of epoch 0 is k1 here, and k0 there.

@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 6s
 begin
-say start "The leader answers where an epoch ended, and not which epoch." "That was KIP-101. Two failures in a row show what it missed."
+say start "Two replicas are in sync, in epoch 0." "Here a leader tells a follower where an epoch ended, but not which epoch it means. Two failures in a row show the flaw."
 focus orders.placed-0
 run 20ms
 hold b1>b2:fetch
@@ -28,17 +28,19 @@ start b1
 run until b1.orders.placed-0 role=leader max=20s
 produce orders.placed k3 acks=1
 run until b1.orders.placed-0 leo=3 max=20s
-say unclean "Broker 1 leads again: this topic allows it." "k3 is at offset 2, in a third epoch. k2 is given up."
+say unclean "Broker 1 leads again, and writes k3." "This topic allows unclean elections. k2 is given up."
+show for 10ms
 start b2
 run 5s
-say kept "Broker 2 has kept k2 and copied k3." "It asked about epoch 1, which broker 1 never had, and was told an offset at which it needed to cut nothing. The fork is there for ever."
+say kept "Broker 2 has kept k2 and copied k3." "It asked about epoch 1, which broker 1 never had, and the answer made it cut nothing. The logs differ at offset 1 for ever."
+focus orders.placed-0@1
 expect b1.orders.placed-0@1 key=k1
 expect b2.orders.placed-0@1 key=k2
 expect b2.orders.placed-0@2 key=k3
 expect finding I-07
 run 20ms
 ---
-   0.000000    -- The leader answers where an epoch ended, and not which epoch.
+   0.000000    -- Two replicas are in sync, in epoch 0.
    0.020000  > hold b1>b2:fetch
    0.020000  b1>b2:fetch is held
    0.620000  > produce orders.placed k1 acks=1
@@ -83,7 +85,7 @@ run 20ms
   22.592769  b1 appends 2 of orders.placed-0: leo 3, hw 3, epoch 3
   22.592769  b1 (leader) orders.placed-0: hw 2 → 3
   22.592769  b1 answers the produce of producer to orders.placed-0: NONE
-  22.592769    -- Broker 1 leads again: this topic allows it.
+  22.592769    -- Broker 1 leads again, and writes k3.
   22.592769  > start b2
   22.592769  b2 starts
   22.593068  producer is told: 1 record acknowledged, from 2 of orders.placed-0

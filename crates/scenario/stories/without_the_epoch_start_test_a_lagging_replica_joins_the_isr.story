@@ -8,13 +8,13 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 4 will lag and leave the ISR." "To join again it will have to reach the high watermark, and nothing more."
+say start "Four replicas are in sync." "Broker 4 will lag and leave the ISR. Here it may join again as soon as it reaches the high watermark."
 focus orders.placed-0 b4
 hold b4>b1:fetch
 run 25s
 produce orders.placed k1 from=app
 run until app acknowledged=2 max=30s
-say acknowledged "Broker 4 has left the ISR, and k1 is acknowledged." "Brokers 1, 2 and 3 have it. Brokers 2 and 3 have not heard so: to them the high watermark is 1."
+say acknowledged "Broker 4 has left the ISR, and k1 is acknowledged." "Brokers 1, 2 and 3 have it. To the two followers the high watermark is still 1."
 expect orders.placed-0 isr=1,2,3
 expect b2.orders.placed-0 leo=2 hw=1
 expect b4.orders.placed-0 leo=1
@@ -23,7 +23,7 @@ hold b3>b2:fetch                        # broker 3 does not tell its new leader 
 hold b2>b4:fetch                        # broker 4 asks, and gets nothing
 run until b2.orders.placed-0 role=leader max=20s
 run 600ms
-say joined "Broker 4 is in the ISR, without k1." "It asked for offset 1, and its leader's high watermark is 1. That is too low, as with every new leader; its epoch began at 2."
+say joined "Broker 4 is in the ISR, without k1." "It has reached the high watermark of the new leader, which is still 1. Kafka would also require offset 2, where the leader's epoch began."
 expect b4.orders.placed-0 leo=1
 expect orders.placed-0 isr=2,3,4
 expect finding I-13 I-17
@@ -36,7 +36,7 @@ expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 4 will lag and leave the ISR.
+   0.000000    -- Four replicas are in sync.
    0.000000  > hold b4>b1:fetch
    0.000000  b4>b1:fetch is held
   25.000000  > produce orders.placed k1 from=app

@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Brokers 3 and 2 stop, orderly, one after the other." "The second stays a candidate: it is in the ELR, for it has all that is committed."
+say start "Three replicas are in sync." "Brokers 3 and 2 will shut down cleanly. Broker 2 will stay eligible to lead, as it has all that is committed."
 focus orders.placed-0
 stop b3
 run until b3 state=down max=20s
@@ -16,7 +16,7 @@ run until b2 state=down max=20s
 expect orders.placed-0 leader=1 isr=1 elr=2
 produce orders.placed k1 acks=1
 run 1s
-say committed "k1 is committed, and on one replica only." "Consumers can read it. The ELR has a member that lacks it, and was promised not to."
+say committed "k1 is committed, and on one replica only." "Consumers can read it. Broker 2 lacks it, and still counts as eligible."
 expect orders.placed-0 leo=2 hw=2
 expect finding I-15 I-11
 crash b1
@@ -29,7 +29,7 @@ expect b2.orders.placed-0 leo=1
 expect finding I-13 I-12 I-16
 run 20ms
 ---
-   0.000000    -- Brokers 3 and 2 stop, orderly, one after the other.
+   0.000000    -- Three replicas are in sync.
    0.000000  > stop b3
    0.000416  c1 orders.placed-0: isr 1,2,3 → 1,2
    0.000416  c1 fences b3

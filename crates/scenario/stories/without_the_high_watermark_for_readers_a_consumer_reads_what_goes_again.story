@@ -9,7 +9,7 @@ consume orders.placed-0 by=reporting from=earliest
 settle
 run 700ms
 begin
-say start "A consumer reads whatever the leader has." "Records that are not committed yet as well."
+say start "A consumer has read everything that the leader has." "Here it is also given records that are not committed yet."
 focus orders.placed-0 reporting
 hold b1>b2:fetch
 hold b1>b3:fetch
@@ -23,12 +23,12 @@ release all
 run until b2.orders.placed-0 role=leader max=20s
 produce orders.placed k2 acks=1
 run 5s
-say gone "k1 is gone, and at its offset is k2." "The consumer has seen an order that never was. Up to the high watermark what is read stays."
+say gone "k1 is lost, and k2 has its offset." "The consumer has seen an order that no longer exists. Below the high watermark, what is read stays."
 expect orders.placed-0@1 key=k2
 expect finding I-25
 run 20ms
 ---
-   0.000000    -- A consumer reads whatever the leader has.
+   0.000000    -- A consumer has read everything that the leader has.
    0.000000  > hold b1>b2:fetch
    0.000000  b1>b2:fetch is held
    0.000000  > hold b1>b3:fetch
@@ -63,4 +63,4 @@ run 20ms
   10.535500  b3 (follower) orders.placed-0: hw 1 → 2
   10.732347  reporting finds orders.placed-0 truncated: position 2 → 1
   10.732835  reporting reads orders.placed-0 from 1, position 2
-  15.027964    -- k1 is gone, and at its offset is k2.
+  15.027964    -- k1 is lost, and k2 has its offset.

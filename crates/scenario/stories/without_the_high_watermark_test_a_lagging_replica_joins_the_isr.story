@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 3 lags and leaves the ISR." "Three records follow without it."
+say start "Three replicas are in sync." "Broker 3 will lag and leave the ISR, and three records will be committed without it."
 focus orders.placed-0 b3
 hold b3>b1:fetch
 run 25s
@@ -18,20 +18,20 @@ expect orders.placed-0 isr=1,2
 hold b1>b3:fetch                        # broker 3 asks, and gets nothing
 release b3>b1:fetch
 run 5s
-say joined "Its first fetch lets broker 3 in, three records behind." "It asked for offset 1, and the high watermark is 4."
+say joined "Broker 3 is in the ISR again, three records behind." "Its first fetch let it in. It asked for offset 1, and the high watermark is 4."
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 isr=1,2,3
 expect finding I-17 I-09 I-10 I-11 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, and three records are lost." "They were acknowledged with acks=all."
+say lost "Broker 3 leads, and k1 to k3 are lost." "They were acknowledged with acks=all."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 3 lags and leaves the ISR.
+   0.000000    -- Three replicas are in sync.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
   25.000000  > produce orders.placed k{n} first=1 count=3 from=app
@@ -58,7 +58,7 @@ run 20ms
   43.696067  b1 has isr 1,2,3 of orders.placed-0
   43.696067  ! I-09 does not hold for orders.placed-0 (b1, b3): offset=1 high_watermark=4
   44.034284  b2 (follower) orders.placed-0: hw 1 → 4
-  48.695252    -- Its first fetch lets broker 3 in, three records behind.
+  48.695252    -- Broker 3 is in the ISR again, three records behind.
   48.695252  > crash b1
   48.695252  b1 crashes
   56.056693  c1 orders.placed-0: isr 1,2,3 → 2,3
@@ -72,6 +72,6 @@ run 20ms
   56.057746  b2 truncates orders.placed-0: leo 4 → 1
   56.057746  b2 (follower) orders.placed-0: hw 4 → 1
   56.058130  b3 hears that b2 is at 1 of orders.placed-0 (knew -1)
-  56.156693    -- Broker 3 leads, and three records are lost.
+  56.156693    -- Broker 3 leads, and k1 to k3 are lost.
   56.156693  > release all
   56.156693  b1>b3:fetch is whole

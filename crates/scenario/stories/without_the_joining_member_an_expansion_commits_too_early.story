@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 3 lags and leaves the ISR, then it catches up." "The leader will propose to take it in again."
+say start "Three replicas are in sync." "Broker 3 will lag, leave the ISR and catch up. The leader will then propose it again."
 focus orders.placed-0
 hold b3>b1:fetch
 run 25s
@@ -20,7 +20,7 @@ hold c1>b1:metadata                     # nor does the news
 release b3>b1:fetch
 run until orders.placed-0 isr=1,2,3 max=20s
 hold b1>b3:fetch                        # broker 3 gets nothing new
-say joined "Broker 3 is in the ISR, and the leader does not know." "Its proposal was accepted; the answer is on its way."
+say joined "Broker 3 is in the ISR, and the leader does not know." "The controller accepted the proposal. Its answer is held on the way."
 expect b1.orders.placed-0 isr=1,2
 produce orders.placed k2 from=app
 run 5s
@@ -32,13 +32,13 @@ expect finding I-11 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k2." "Kafka's leader waits for whom it has proposed, from the moment it proposes."
+say lost "Broker 3 leads, without k2." "A real leader waits for a follower from the moment it proposes it."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 3 lags and leaves the ISR, then it catches up.
+   0.000000    -- Three replicas are in sync.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
   25.000000  > produce orders.placed k1 from=app

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "Broker 3 lags; the leader will ask to drop it." "The controller will not hear that: the request is held back."
+say start "Three replicas are in sync." "Broker 3 will lag, and the leader will ask to drop it. That request will not reach the controller."
 focus orders.placed-0
 hold b3>b1:fetch
 hold b1>c1:alter-partition
@@ -17,7 +17,7 @@ produce orders.placed k1 from=app
 run 20s
 produce orders.placed k2 acks=1
 run 1s
-say early "k1 is acknowledged, and broker 3 is in the ISR without it." "The leader counts on an ISR of 1 and 2. It has asked for that, and nobody has agreed."
+say early "k1 is acknowledged, and broker 3 is in the ISR without it." "The leader counts only brokers 1 and 2. It has proposed that, but the controller has not agreed."
 expect orders.placed-0 isr=1,2,3 leo=3 hw=3
 expect b3.orders.placed-0 leo=1
 expect app acknowledged=2
@@ -25,13 +25,13 @@ expect finding I-11 I-09 I-10 I-13
 crash b1
 run until orders.placed-0 epoch=1 max=20s
 run 100ms
-say lost "Broker 3 leads, without k1." "In the controller's record it never left the ISR. Kafka's leader waits for both: the ISR that is, and the one that may be."
+say lost "Broker 3 leads, without k1." "For the controller it never left the ISR. A real leader waits for a follower until its leaving is confirmed."
 expect orders.placed-0 leader=3
 expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- Broker 3 lags; the leader will ask to drop it.
+   0.000000    -- Three replicas are in sync.
    0.000000  > hold b3>b1:fetch
    0.000000  b3>b1:fetch is held
    0.000000  > hold b1>c1:alter-partition

@@ -7,7 +7,7 @@ produce orders.placed k0 acks=1
 settle
 run 700ms
 begin
-say start "Both brokers crash, broker 2 first." "Broker 1 will be remembered as the one that led last."
+say start "Two replicas are in sync." "Both will crash, broker 2 first. The controller will remember that broker 1 led last."
 focus orders.placed-0
 crash b2
 run until orders.placed-0 isr=1 max=20s
@@ -18,14 +18,14 @@ start b2
 run 100ms
 start b1
 run until orders.placed-0 elr= max=20s
-say fenced "Broker 1 leads, and is fenced." "It has just registered and has not said yet that it is ready. Clients are sent to a leader that does not answer."
+say fenced "Broker 1 is named leader while it is still starting." "It is fenced, because it has not said yet that it is ready. Clients are sent to a leader that does not answer."
 expect orders.placed-0 leader=1
 expect finding I-05 I-17
 run 1s
-say end "Then it is unfenced, and all is well." "Until 4.0 the test was there and had no effect."
+say end "A moment later broker 1 is ready, and leads." "Before Kafka 4.1 the check for this existed, but had no effect."
 run 20ms
 ---
-   0.000000    -- Both brokers crash, broker 2 first.
+   0.000000    -- Two replicas are in sync.
    0.000000  > crash b2
    0.000000  b2 crashes
    8.902206  c1 orders.placed-0: isr 1,2 → 1
@@ -51,12 +51,12 @@ run 20ms
   18.012659  c1 registers b1, broker epoch 18
   18.012659  ! I-05 does not hold for orders.placed-0 (b1): partition_epoch=4
   18.012659  ! I-17 does not hold for orders.placed-0 (b1): partition_epoch=4
-  18.012659    -- Broker 1 leads, and is fenced.
+  18.012659    -- Broker 1 is named leader while it is still starting.
   18.013039  b2 is follower of orders.placed-0 in epoch 2: leo 1, hw 0
   18.024651  b1 is leader of orders.placed-0 in epoch 2: leo 1, hw 1
   18.024651  b1 (leader) orders.placed-0: hw 0 → 1
   18.025104  c1 unfences b1
-  19.012659    -- Then it is unfenced, and all is well.
+  19.012659    -- A moment later broker 1 is ready, and leads.
   19.014209  b1 hears that b2 is at 1 of orders.placed-0 (knew -1)
   19.014209  b1 asks for isr 1 → 1,2 of orders.placed-0
   19.014662  c1 orders.placed-0: isr 1 → 1,2

@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "A new leader epoch makes a follower cut its log." "To its own high watermark, that is, and not where the leader's epochs say. A follower hears of the high watermark one fetch late."
+say start "Three replicas are in sync, in epoch 0." "Here a follower cuts its log to its own high watermark at every election. It hears of that mark one fetch late."
 focus orders.placed-0
 run 20ms
 produce orders.placed k1 from=app
@@ -20,7 +20,8 @@ isolate b1                              # its clients still reach it
 hold b3>b2:fetch                        # broker 3 does not reach its new leader yet
 run until b3.orders.placed-0 epoch=1 max=20s
 run 10ms
-say cut "Broker 3 throws k1 away, and is in the ISR." "Its log agreed with its leader's. Leader epochs would have said so."
+say cut "Broker 3 cuts k1, and is still in the ISR." "Broker 2 was elected. Their logs agreed, and comparing leader epochs would have shown that."
+focus orders.placed-0@1 b3
 expect b3.orders.placed-0 leo=1
 expect orders.placed-0 leader=2 isr=2,3
 expect finding I-10 I-09 I-11 I-13
@@ -33,7 +34,7 @@ expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- A new leader epoch makes a follower cut its log.
+   0.000000    -- Three replicas are in sync, in epoch 0.
    0.020000  > produce orders.placed k1 from=app
    0.025000  app sends 1 record of orders.placed-0 to b1
    0.025374  b1 appends 1 of orders.placed-0: leo 2, hw 1, epoch 0
@@ -64,7 +65,7 @@ run 20ms
    8.807026  ! I-11 does not hold for orders.placed-0 (b1, b3): log_end_offset=1 high_watermark=2
    8.807026  ! I-13 does not hold for orders.placed-0 (b3): log_end_offset=1 committed=2
    8.807073  b2 is leader of orders.placed-0 in epoch 1: leo 2, hw 1
-   8.817026    -- Broker 3 throws k1 away, and is in the ISR.
+   8.817026    -- Broker 3 cuts k1, and is still in the ISR.
    8.817026  > crash b2
    8.817026  b2 crashes
   17.816693  c1 orders.placed-0: isr 2,3 → 3

@@ -17,11 +17,11 @@ run until b3 state=down max=20s
 expect orders.placed-0 leader=1 isr=1 elr=3
 power-loss b1
 run until orders.placed-0 leader=none max=20s
-say offline "Nobody is up. The ELR is 1 and 3." "Each had everything when it was last heard of. Of broker 1 that is no longer true."
+say offline "Nobody is up. Brokers 1 and 3 are eligible to lead." "Each had everything when it was last heard of. Broker 1 has lost it with the power."
 expect orders.placed-0 elr=1,3
 start b1
 run 5s
-say lost "Broker 1 is back and leads, with an empty log." "It brought no mark of an orderly stop, and nobody looked. Broker 3 had all three records."
+say lost "Broker 1 is back and leads, with an empty log." "It did not shut down cleanly, and nobody checked. Broker 3 had all three records."
 expect orders.placed-0 leader=1
 expect b1.orders.placed-0 leo=0
 expect finding I-12 I-13 I-16 I-20
@@ -44,7 +44,7 @@ run 20ms
    8.806693  c1 orders.placed-0: elr 3 → 1,3
    8.806693  c1 orders.placed-0: leader b1 → none in epoch 1, partition epoch 3
    8.806693  c1 fences b1
-   8.806693    -- Nobody is up. The ELR is 1 and 3.
+   8.806693    -- Nobody is up. Brokers 1 and 3 are eligible to lead.
    8.806693  > start b1
    8.806693  b1 starts
    8.807146  c1 registers b1, broker epoch 20

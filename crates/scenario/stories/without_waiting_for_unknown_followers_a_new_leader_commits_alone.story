@@ -8,7 +8,7 @@ produce orders.placed k0 from=app
 settle
 run 700ms
 begin
-say start "The leader crashes. Broker 2 will lead." "Of broker 3 it knows nothing before its first fetch."
+say start "Broker 1 leads, and is about to crash." "Broker 2 will take over. It knows nothing of broker 3 until that one fetches."
 focus orders.placed-0
 crash b1
 hold b3>b2:fetch                        # and that does not come
@@ -30,7 +30,7 @@ expect finding I-12 I-16 I-20
 release all
 run 20ms
 ---
-   0.000000    -- The leader crashes. Broker 2 will lead.
+   0.000000    -- Broker 1 leads, and is about to crash.
    0.000000  > crash b1
    0.000000  b1 crashes
    0.000000  > hold b3>b2:fetch

@@ -15,8 +15,8 @@ focus c1
 run 1s
 produce orders.placed k1 from=order-service
 run until order-service acknowledged=2
-say written "A record is committed and acknowledged without it." "The producer talks to the leader, and so do the followers. Nobody asked the controller."
-focus c1 orders.placed-0 order-service
+say written "k1 is committed and acknowledged without it." "The producer talks to the leader, and so do the followers. Nobody asked the controller."
+focus c1 orders.placed-0@1 order-service
 expect c1 state=paused
 expect orders.placed-0 leo=2 hw=2
 run 1s
@@ -30,7 +30,7 @@ run 20ms
 resume c1
 run until b2.orders.placed-0 role=leader
 settle
-say elected "The controller runs again, and broker 2 leads." "That is what it is needed for: changes of the leader and of the ISR."
+say elected "The controller runs again, and broker 2 leads." "Only the controller changes leaders. The other brokers' sessions ran out during its pause too, so more elections follow."
 focus c1 orders.placed-0
 expect orders.placed-0 leader=2 hw=2
 run 20ms
@@ -49,7 +49,7 @@ run 20ms
    1.026126  b1 (leader) orders.placed-0: hw 1 → 2
    1.026126  b1 answers the produce of order-service to orders.placed-0: NONE
    1.026425  order-service is told: 1 record acknowledged, from 1 of orders.placed-0
-   1.026425    -- A record is committed and acknowledged without it.
+   1.026425    -- k1 is committed and acknowledged without it.
    1.526033  b3 (follower) orders.placed-0: hw 1 → 2
    1.526460  b2 (follower) orders.placed-0: hw 1 → 2
    2.026425  > crash b1

@@ -72,7 +72,7 @@ test('the metrics of an outage rise in the order of its severity, and a peak lea
     assert.ok(rises[0] > 10 && rises[0] < 16.5 && rises[0] < rises[1] && rises[1] < rises[2], String(rises));
     assert.equal(await seriousViolations(page), '');
     await chart('UnderReplicatedPartitions').getByRole('button').click();
-    await headline(page, /^UnderReplicatedPartitions is 1/).waitFor();
+    await headline(page, /^Broker 3 cannot fetch, and is out of sync/).waitFor();
   }));
 
 test('the first story explains its refused fetches, and ends without any', () =>

@@ -31,7 +31,7 @@ test('by keyboard a story is found in everyday words and opened', () =>
     await page.keyboard.press('Control+a');
     await page.keyboard.type('split brain?');
     await page.keyboard.press('Enter');
-    await headline(page, /Its cables to the cluster are about to go/).waitFor();
+    await headline(page, /is about to be cut off/).waitFor();
     await finder(page).waitFor({ state: 'hidden' });
   }));
 
@@ -45,7 +45,7 @@ test('on a phone a common search is one tap, and nothing scrolls sideways with t
     await page.evaluate(() => document.documentElement.style.setProperty('font-size', '200%'));
     assert.equal(await finder(page).evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth), 0);
     await card(page, 'Why did I get a duplicate?').tap();
-    await headline(page, /^Two producers, both with acks=all/).waitFor();
+    await headline(page, /^Two producers with acks=all/).waitFor();
   }));
 
 test('without the stories folder the finder lists what the engine has', async () => {
