@@ -1,13 +1,24 @@
-// Walks through every shipped story, once on a desktop and once on a phone.
+// @ts-check
+// Walks through every step of every shipped story, once on a desktop and once on a phone.
 //
 // The steps of a story are taken inside the page: a round trip from the test costs more than the step itself.
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
-import { control, slider } from './controls.mjs';
-import { collisionsOn } from './sight.mjs';
+import groups from '../../../crates/scenario/stories.json' with { type: 'json' };
+import {
+  faultsOfStep,
+  find,
+  goToStep,
+  illegibleTexts,
+  missingSubjects,
+  openStory,
+  provideChecks,
+} from './legibility.mjs';
 import { engineThere, openSite, withPage } from './site.mjs';
 
+/** @type {Awaited<ReturnType<typeof openSite>>} */
 let site;
 
 before(async () => {
@@ -15,88 +26,96 @@ before(async () => {
 });
 after(() => site.close());
 
-/** Runs in the page: opens a story, presses Next up to its last step, and returns what was wrong on the way. */
-async function walk(name) {
-  const element = document.querySelector('highwater-playground');
-  const find = (selector) => element.shadowRoot.querySelector(selector);
-  // After the frame, so that the stage has reacted to any change of its size.
-  const painted = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+const stories = groups
+  .flatMap(({ stories }) => stories)
+  .map(({ name }) => ({ name, text: readFileSync(`crates/scenario/stories/${name}.story`, 'utf8') }));
+
+/**
+ * Runs in the page: opens a story, presses Next up to its last step, and returns what was wrong on the way.
+ * @param {{ name: string, text: string, andBack: boolean }} story
+ */
+async function walk({ name, text, andBack }) {
+  const element = /** @type {any} */ (document.querySelector('highwater-playground'));
   // The markup without what an eye would miss, such as labels for screen readers and how far a timer has run.
-  const looks = (stage) =>
-    stage.outerHTML
-      .replace(/<!--.*?-->/g, '')
+  const looks = () =>
+    find('.st-stage')
+      .outerHTML.replace(/<!--.*?-->/g, '')
       .replace(/<span class="unseen">.*?<\/span>| (aria-\w+|title|tabindex|stroke-dasharray)="[^"]*"/g, '');
 
-  if (element.story !== name) {
-    element.story = name;
-    await new Promise((resolve) => element.addEventListener('highwater-ready', resolve, { once: true }));
-  }
-  // The board, and the stage for quorums and groups, are loaded when they are first needed.
-  while (find('.st-stage') === null) await painted();
+  await openStory(name);
   const faults = [];
-  let steps = 0;
-  for (let before = null; find('.st-stage') !== null; steps++) {
-    await painted();
-    const [step, now] = [find('.fold-note').textContent, looks(find('.st-stage'))];
-    const found = [...globalThis.collisionsOn(find('.st-stage')), ...(now === before ? ['the same picture'] : [])];
-    faults.push(...found.map((fault) => `${name}, ${step}: ${fault}`));
-    if (/^(\d+) of \1$/.test(step)) break;
-    if (steps > 100) throw new Error(`${name} does not get beyond ${step}`);
-    before = now;
-    // The second press skips the animation.
-    const next = find('.caption-way .primary');
-    next.click();
-    next.click();
+  let picture = '';
+  for (const [, id = ''] of text.matchAll(/^say (\S+)/gm)) {
+    const [before, presses] = [picture, await goToStep(text, id)];
+    picture = looks();
+    const found = [
+      ...(presses === Number(before !== '') ? [] : [`${presses} presses of Next lead here`]),
+      ...(picture === before ? ['the same picture as before'] : []),
+      ...faultsOfStep(text),
+    ];
+    faults.push(...found.map((fault) => `${name}/${id}: ${fault}`));
   }
-  return { faults, steps };
+  if (!andBack) return faults;
+
+  while (element.digest === undefined) await new Promise(requestAnimationFrame);
+  const stateAfter = async (/** @type {string} */ key) => {
+    await find('.scrubber').dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
+    const hasAlert = [...element.shadowRoot.querySelectorAll('[role=alert]')].some((alert) => alert.checkVisibility());
+    return { position: element.position, digest: element.digest, hasAlert };
+  };
+  const [start, end, again] = [await stateAfter('Home'), await stateAfter('End'), await stateAfter('Home')];
+  if (end.position <= start.position || end.hasAlert) faults.push(`${name}: End does not lead to a quiet end`);
+  if (JSON.stringify(again) !== JSON.stringify(start)) faults.push(`${name}: Home does not restore the first state`);
+  return faults;
 }
 
-/** Presses a key on the time slider, which has the focus, and returns the state that it leads to. */
-async function stateAfter(page, key) {
-  await page.keyboard.press(key);
-  return page.evaluate(() => {
-    const { position, digest, shadowRoot } = document.querySelector('highwater-playground');
-    const hasAlert = [...shadowRoot.querySelectorAll('[role=alert]')].some((alert) => alert.checkVisibility());
-    return { position, digest, hasAlert };
+/** @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) => Promise<void>} */
+const withStage = (width, height, work) =>
+  withPage(site, { viewport: { width, height }, driven: true }, async (page) => {
+    await engineThere(page);
+    await provideChecks(page);
+    await work(page);
   });
-}
 
-async function assertReturnsToItsStart(page, name) {
-  await engineThere(page);
-  await slider(page).focus();
-  const start = await stateAfter(page, 'Home');
-  const end = await stateAfter(page, 'End');
-  assert.ok(start.digest !== undefined && end.position > start.position && !end.hasAlert, name);
-  assert.deepEqual(await stateAfter(page, 'Home'), start, name);
-}
-
-async function storyNames(page) {
-  await control(page, 'Stories').click();
-  await page.locator('.story-card').nth(30).waitFor();
-  const names = await page.locator('.story-card').evaluateAll((cards) => cards.map(({ dataset }) => dataset.story));
-  await page.keyboard.press('Escape');
-  return names;
-}
-
-for (const [width, height, andBack] of [
-  [1280, 800, true],
-  [390, 844, false],
+for (const { width, height, andBack } of [
+  { width: 1280, height: 800, andBack: true },
+  { width: 390, height: 844, andBack: false },
 ]) {
-  const claim = `in every story each Next changes the picture, and no label covers another, ${width} px`;
+  const claim = `every step of every story is a new, legible picture with all that its caption names, ${width} px`;
   test(andBack ? `${claim}; going back restores the first state` : claim, () =>
-    withPage(site, { viewport: { width, height }, driven: true }, async (page) => {
-      await engineThere(page);
-      await page.evaluate(`globalThis.collisionsOn = ${collisionsOn}`);
-      const walks = [];
-      for (const name of await storyNames(page)) {
-        walks.push(await page.evaluate(walk, name));
-        if (andBack) await assertReturnsToItsStart(page, name);
-      }
-      assert.deepEqual(
-        walks.flatMap(({ faults }) => faults),
-        [],
-      );
-      assert.ok(walks.filter(({ steps }) => steps > 0).length > 30, 'most stories have steps on the stage');
+    withStage(width, height, async (page) => {
+      const faults = [];
+      for (const story of stories) faults.push(...(await page.evaluate(walk, { ...story, andBack })));
+      assert.deepEqual(faults, []);
     }),
   );
 }
+
+test('the checks notice text that is covered, clipped or crossed, and subjects that are missing', () =>
+  withStage(1280, 800, async (page) => {
+    /** @param {string} css */
+    const faultsWith = (css) =>
+      page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, css) => {
+        const { adoptedStyleSheets } = /** @type {ShadowRoot} */ (stage.getRootNode());
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync(css);
+        adoptedStyleSheets.push(sheet);
+        const faults = illegibleTexts(stage);
+        adoptedStyleSheets.pop();
+        return faults.join('\n');
+      }, css);
+    assert.equal(await faultsWith(''), '');
+    assert.match(await faultsWith('.st-fetch { translate: -5em }'), /"41" is covered by st-fetch/);
+    assert.match(
+      await faultsWith('.st-name { display: block; width: 2em; overflow: hidden }'),
+      /"broker 1" does not fit/,
+    );
+    const hatching = Array.from({ length: 100 }, (_, line) => `M0 ${6 * line}H1280`).join('');
+    assert.match(await faultsWith(`.st-arrow-line { d: path("${hatching}") }`), /"41" is crossed by st-arrow-line/);
+    assert.match(await faultsWith('.st-role { top: var(--top) !important }'), /"follower" overlaps|covered by st-role/);
+    const missing = await page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, story) => {
+      const caption = 'Brokers 3 and 4 have ord-1041 and ord-1042, in orders.placed-1 and partition 2.';
+      return missingSubjects(stage, caption, story);
+    }, stories[0]?.text ?? '');
+    assert.deepEqual(missing, ['broker 4 is not drawn', 'partition 2 is not drawn', 'record ord-1042 is not drawn']);
+  }));

@@ -1,0 +1,234 @@
+// @ts-check
+// Whether a story's picture can be read, and has what its caption names. All but `provideChecks` runs in the page, where these
+// functions are globals. They know nothing of how the stage is laid out.
+
+import { collisionsOn } from './sight.mjs';
+
+/**
+ * Call it once the page has loaded. It also has the page fetch the script for quorums and groups.
+ * @param {import('playwright-core').Page} page
+ */
+export async function provideChecks(page) {
+  const inPage = { find, openStory, goToStep, faultsOfStep, illegibleTexts, missingSubjects, collisionsOn };
+  const definitions = Object.entries(inPage).map(([name, code]) => `${name}: ${code}`);
+  await page.evaluate(`void Object.assign(globalThis, { ${definitions.join()} })`);
+  await page.evaluate(openStory, 'the_active_controller_crashes');
+  await page.locator('.st-quorum').waitFor({ state: 'attached' });
+  await page.evaluate(openStory, 'the_life_of_a_batch');
+}
+
+/** @type {(selector: string) => HTMLElement} */
+export const find = (selector) =>
+  /** @type {HTMLElement} */ (document.querySelector('highwater-playground')?.shadowRoot?.querySelector(selector));
+
+/** @param {string} name of a shipped story */
+export async function openStory(name) {
+  const element = /** @type {HTMLElement & { story: string }} */ (document.querySelector('highwater-playground'));
+  if (element.story === name) return;
+  element.story = name;
+  await new Promise((resolve) => element.addEventListener('highwater-ready', resolve, { once: true }));
+}
+
+/**
+ * Presses Next until a caption of the open story is shown, and waits until the stage is drawn at its size.
+ * @param {string} story its text
+ * @param {string} id
+ * @returns {Promise<number>} the number of steps taken
+ */
+export async function goToStep(story, id) {
+  let steps = 0;
+  for (; !story.includes(`\nsay ${id} "${find('#headline').textContent?.trim()}"`); steps++) {
+    if (steps > 50) throw new Error(`Next does not lead to ${id}.`);
+    // The second press skips the animation.
+    for (const _ of [1, 2]) find('.caption-way .primary').click();
+    await Promise.resolve();
+  }
+  const stage = /** @type {HTMLElement & { drawnAt?: string }} */ (find('.st-stage'));
+  const size = () => [stage.clientWidth, stage.clientHeight, find('.st-ruler').clientWidth].join();
+  while (stage.drawnAt !== size()) {
+    stage.drawnAt = size();
+    // The stage learns of a new size in one frame, and is drawn again in the next.
+    for (const _ of [1, 2]) await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  }
+  return steps;
+}
+
+/**
+ * All that is wrong with the picture that is shown.
+ * @param {string} story its text
+ * @returns {string[]}
+ */
+export function faultsOfStep(story) {
+  const [stage, caption] = [find('.st-stage'), find('.caption-words').textContent ?? ''];
+  return [...illegibleTexts(stage), ...collisionsOn(stage), ...missingSubjects(stage, caption, story)];
+}
+
+/**
+ * Texts that are clipped, covered, or crossed by a line.
+ * @param {HTMLElement} stage
+ * @returns {string[]}
+ */
+export function illegibleTexts(stage) {
+  /** @typedef {{ left: number, right: number, top: number, bottom: number }} Box */
+  const root = /** @type {ShadowRoot} */ (stage.getRootNode());
+  /** @type {Map<Element, CSSStyleDeclaration>} */
+  const styles = new Map();
+  /** @param {Element} element */
+  const styleOf = (element) => styles.get(element) ?? styles.set(element, getComputedStyle(element)).get(element);
+  /** @param {Element} element */
+  const isVisible = (element) =>
+    element.closest('.unseen') === null && element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+  /** @param {Element} element */
+  const isFilled = (element) => styleOf(element)?.backgroundColor !== 'rgba(0, 0, 0, 0)';
+  /** @type {(element: Element) => Element[]} The element and what it lies in, up to the stage. */
+  const lineage = (element) => [element, ...(element === stage ? [] : lineage(element.parentElement ?? stage))];
+  /** @type {(a: Box, b: Box) => { x: number, y: number } | null} The middle of what they share. */
+  const shared = (a, b) => {
+    const [left, right] = [Math.max(a.left, b.left), Math.min(a.right, b.right)];
+    const [top, bottom] = [Math.max(a.top, b.top), Math.min(a.bottom, b.bottom)];
+    return left < right && top < bottom ? { x: (left + right) / 2, y: (top + bottom) / 2 } : null;
+  };
+
+  const texts = [];
+  const range = document.createRange();
+  for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
+    const node = /** @type {Text} */ (walker.currentNode);
+    const [words, parent] = [node.data.trim(), node.parentElement];
+    if (words === '' || parent === null || !isVisible(parent)) continue;
+    range.setStart(node, node.data.indexOf(words));
+    range.setEnd(node, node.data.indexOf(words) + words.length);
+    for (const { left, right, top, bottom, height } of range.getClientRects()) {
+      // A line's box is higher than its letters.
+      const ink = { left: left + 1, right: right - 1, top: top + 0.2 * height, bottom: bottom - 0.15 * height };
+      texts.push({ words, node, ink, around: lineage(parent) });
+    }
+  }
+
+  const elements = [...stage.querySelectorAll('*:not(svg *), .st-lines :is(path, circle)')].filter(isVisible);
+  const shapes = elements
+    .filter((element) => (element instanceof SVGElement ? element.matches('svg:not(.st-lines)') : isFilled(element)))
+    .map((element) => ({ element, box: element.getBoundingClientRect() }));
+  const wires = elements
+    .filter((element) => element instanceof SVGGeometryElement)
+    .filter((path) => styleOf(path)?.stroke !== 'rgba(0, 0, 0, 0)')
+    .map((path) => ({ path, box: path.getBoundingClientRect() }));
+
+  // Hit testing gives the order of painting, once nothing is exempt from it.
+  const hitAll = new CSSStyleSheet();
+  hitAll.replaceSync('* { pointer-events: auto !important }');
+  /** @type {(point: { x: number, y: number }, layers: Element[]) => Element | undefined} */
+  const topmost = ({ x, y }, layers) => {
+    if (!root.adoptedStyleSheets.includes(hitAll)) root.adoptedStyleSheets.push(hitAll);
+    // A stage that is higher than the window is scrolled there and back.
+    const scroller = /** @type {Element} */ (stage.closest('.main') ?? document.scrollingElement);
+    const [before, view] = [scroller.scrollTop, scroller.getBoundingClientRect()];
+    if (y < view.top || y > view.bottom) scroller.scrollTop += y - (view.top + view.bottom) / 2;
+    const found = root.elementsFromPoint(x, y - (scroller.scrollTop - before)).find((one) => layers.includes(one));
+    scroller.scrollTop = before;
+    return found;
+  };
+  /** @type {(path: SVGGeometryElement, ink: Box) => { x: number, y: number } | null} */
+  const crossing = (path, ink) => {
+    const toPath = path.getScreenCTM()?.inverse();
+    // The line is probed along the top, middle and bottom of the letters, and along their left and right ends.
+    const points = [];
+    for (let x = ink.left; x <= ink.right; x += 1.5)
+      for (const y of [ink.top, (ink.top + ink.bottom) / 2, ink.bottom]) points.push({ x, y });
+    for (let y = ink.top; y <= ink.bottom; y += 1.5) for (const x of [ink.left, ink.right]) points.push({ x, y });
+    const { strokeDasharray } = path.style;
+    path.style.strokeDasharray = 'none';
+    const isSolid = styleOf(path)?.fill !== 'none';
+    const found = points.find(({ x, y }) => {
+      const point = new DOMPoint(x, y).matrixTransform(toPath);
+      return isSolid ? path.isPointInFill(point) : path.isPointInStroke(point);
+    });
+    path.style.strokeDasharray = strokeDasharray;
+    return found ?? null;
+  };
+  /** @param {Element} element */
+  const nameOf = (element) => element.closest('[class]')?.classList[0];
+
+  const faults = new Set();
+  for (const [index, { words, node, ink, around }] of texts.entries()) {
+    const own = around.find((element) => styleOf(element)?.position === 'absolute');
+    const frames = around.filter((one) => one === stage || one === own || styleOf(one)?.overflowX !== 'visible');
+    for (const frame of frames) {
+      const { left, right, top, bottom } = frame.getBoundingClientRect();
+      if (ink.left < left - 1 || ink.right > right + 0.5 || ink.top < top - 1 || ink.bottom > bottom + 1)
+        faults.add(`"${words}" does not fit into ${nameOf(frame)}`);
+    }
+    for (const other of texts.slice(index + 1))
+      if (other.node !== node && shared(ink, other.ink)) faults.add(`"${words}" overlaps "${other.words}"`);
+
+    const backing = around.filter(isFilled);
+    for (const { element, box } of shapes) {
+      const point = around.includes(element) ? null : shared(ink, box);
+      // Text may lie on a surface, but a thin line or a sign shows through unless the text has a backing above it.
+      const isSurface = !(element instanceof SVGElement) && Math.min(box.width, box.height) > 6;
+      if (point !== null && topmost(point, [element, ...(isSurface ? around : backing)]) === element)
+        faults.add(`"${words}" is covered by ${nameOf(element)}`);
+    }
+    for (const { path, box } of wires) {
+      const reach = { left: box.left - 2, right: box.right + 2, top: box.top - 2, bottom: box.bottom + 2 };
+      const point = shared(ink, reach) && crossing(path, ink);
+      const layer = /** @type {Element} */ (path.ownerSVGElement);
+      if (point && topmost(point, [layer, ...backing]) === layer)
+        faults.add(`"${words}" is crossed by ${nameOf(path)}`);
+    }
+  }
+  if (root.adoptedStyleSheets.includes(hitAll)) root.adoptedStyleSheets.pop();
+  return [...faults];
+}
+
+/**
+ * The records, brokers, controllers and partitions that a caption names and the picture lacks.
+ * @param {HTMLElement} picture
+ * @param {string} caption
+ * @param {string} story its text, which has the names of its topics and the keys of its records
+ * @returns {string[]}
+ */
+export function missingSubjects(picture, caption, story) {
+  /** @type {(pattern: RegExp, text?: string) => string[]} */
+  const all = (pattern, text = caption) => [...text.matchAll(pattern)].map((match) => match[1] ?? match[0]);
+  /** @type {(noun: string, item: string) => string[]} "brokers 1, 2 and 3" */
+  const listed = (noun, item) =>
+    all(new RegExp(`\\b${noun}s? (${item}(?:(?:, ${item})* (?:and|or|to) ${item})?)`, 'gi')).flatMap((list) =>
+      all(new RegExp(item, 'g'), list),
+    );
+  /** @type {(word: string, name: string) => boolean} */
+  const isShortFor = (word, name) =>
+    word === name || (word.includes('…') && name.includes(word.replace('…', '')) && word.length > 2);
+  const topics = all(/^topic (\S+)/gm, story);
+  const keys = [
+    ...all(/^produce \S+ (?:key=)?([^\s=]+)(?= |$)/gm, story),
+    ...all(/^request produce .* key=(\S+)/gm, story),
+  ];
+  const isKey = (/** @type {string} */ word) =>
+    keys.some((key) => new RegExp(`^${key.replace('{n}', '\\d+')}$`).test(word));
+  const words = all(/[\w.-]*\w/g);
+  // A key that is an English word, and the letter A, count only after the word "record".
+  const records = [
+    ...words.filter((word) => (/[\d-]/.test(word) && isKey(word)) || /^[B-Z]$/.test(word)),
+    ...listed('record', '\\b[a-zA-Z]\\b').filter((letter) => letter === 'A' || isKey(letter)),
+  ];
+  const partitions = words.filter((word) => topics.includes(word.replace(/-\d+$/, '')) && !topics.includes(word));
+  // A topic that has no partitions yet is drawn as a cell of the metadata log.
+  const logged = [...picture.querySelectorAll('.st-batch > *')].map(({ textContent }) => textContent);
+  const spokenTopics = words.filter((word) => topics.includes(word) && !logged.includes(word));
+  const wanted = [
+    ...listed('(?:broker|node)', '\\d+\\b').map((id) => [`broker ${id}`, `[data-broker="${id}"]`]),
+    ...listed('controller', '\\d+\\b').map((id) => [`controller ${id}`, `[data-controller="c${id}"]`]),
+    ...listed('partition', '\\d+\\b').map((number) => [`partition ${number}`, `[data-partition$="-${number}"]`]),
+    ...partitions.map((name) => [name, `[data-partition="${name}"]`]),
+    ...spokenTopics.map((name) => [`topic ${name}`, `[data-partition^="${name}-"]`]),
+    ...records.map((name) => [`record ${name}`, `[data-name="${name}"]`]),
+  ];
+  // A cell that is too small for a record's name shows only its offset.
+  const showsName = (/** @type {HTMLElement} */ { dataset: { name }, textContent }) =>
+    name === undefined || (textContent ?? '').split(/\s+/).some((word) => isShortFor(word, name));
+  const isDrawn = (selector = '') =>
+    [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))].some(
+      (one) => one.checkVisibility({ visibilityProperty: true }) && showsName(one),
+    );
+  return [...new Set(wanted.filter(([, selector]) => !isDrawn(selector)).map(([name]) => `${name} is not drawn`))];
+}
