@@ -30,7 +30,7 @@ run until three error=NONE
 run 300ms
 request produce b1 orders.placed-0 value=s{n} first=2 count=3 acks=1 producer-id=7 sequence=2 as=copy
 run until copy error=NONE
-say copy "G to I are acknowledged, and not written." "They have the same numbers as D to F, 2 to 4. The leader takes them for a retry, and answers as it did then."
+say copy "G to I are acknowledged, and are in no log." "They have the same numbers as D to F, 2 to 4. The leader takes them for a retry, and answers as it did then."
 focus orders.placed-0@2 orders.placed-0@3 orders.placed-0@4 sequences
 expect copy base-offset=2
 expect orders.placed-0 leo=5
@@ -99,7 +99,7 @@ run 20ms
    0.922615  b1 has 2..4 of producer 7, epoch 0, already: at 2 of orders.placed-0
    0.922615  b1 answers the produce of admin to orders.placed-0: NONE
    0.922870  admin has the answer to Produce
-   0.922870    -- G to I are acknowledged, and not written.
+   0.922870    -- G to I are acknowledged, and are in no log.
    1.122700  b3 (follower) orders.placed-0: hw 2 → 5
    1.123127  b2 (follower) orders.placed-0: hw 2 → 5
    1.222870  > request produce b1 orders.placed-0 value=s{n} first=3 count=2 acks=1 producer-id=7 sequence=3 as=part

@@ -40,7 +40,7 @@ expect b3.orders.placed-0 leo=5
 expect reporting.orders.placed-0 position=5 lag=0
 heal b3-b1
 run until reporting.orders.placed-0 position=6 max=60s
-say healed "Broker 3 has caught up, and the consumer has read o6." "A dashboard that watches consumer lag alone would have been green all the time."
+say healed "Broker 3 has caught up, and the consumer has read o6." "A dashboard that watches consumer lag alone would have been green during that outage."
 focus orders.placed-0@5 reporting
 settle
 expect orders.placed-0 leo=6 hw=6 isr=1,2,3

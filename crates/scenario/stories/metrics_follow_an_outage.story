@@ -13,7 +13,7 @@ run 1s
 cut b3-b1:fetch
 produce orders.placed k1 from=order-service
 run until b1 UnderReplicatedPartitions=1
-say under-replicated "Broker 3 cannot fetch, and is out of sync." "So UnderReplicatedPartitions is 1. Its own lag metric, MaxLag, is still 0, because only an answer from the leader updates it."
+say under-replicated "Broker 3 cannot fetch, and is out of sync." "So UnderReplicatedPartitions is 1. The follower's own metric, MaxLag, is still 0, because only an answer from the leader updates it."
 focus orders.placed-0 b3
 show for 10ms
 expect b3 MaxLag=0

@@ -1,7 +1,7 @@
 // Estimates the width of text, erring on the wide side, so that labels can be placed without measuring.
 
 const narrow = /[iIjlt.,;:'|!()[\] f·]/;
-const wide = /[mwMW@%—…★☆]/;
+const wide = /[mwMW@%—…★☆✓✕]/;
 const tall = /[A-Z0-9]/;
 
 const emsOf = (letter: string) =>

@@ -25,6 +25,8 @@ export const find = (selector) =>
 export async function openStory(name) {
   const element = /** @type {HTMLElement & { story: string }} */ (document.querySelector('highwater-playground'));
   if (element.story === name) return;
+  // A link in the address would win over the attribute.
+  history.replaceState(null, '', '#');
   element.story = name;
   await new Promise((resolve) => element.addEventListener('highwater-ready', resolve, { once: true }));
 }
@@ -94,7 +96,7 @@ export function illegibleTexts(stage) {
   for (const walker = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT); walker.nextNode(); ) {
     const node = /** @type {Text} */ (walker.currentNode);
     const [words, parent] = [node.data.trim(), node.parentElement];
-    if (words === '' || parent === null || !isVisible(parent)) continue;
+    if (words === '' || parent === null || !isVisible(parent) || parent.matches('details:not([open])')) continue;
     range.setStart(node, node.data.indexOf(words));
     range.setEnd(node, node.data.indexOf(words) + words.length);
     for (const { left, right, top, bottom, height } of range.getClientRects()) {

@@ -104,7 +104,7 @@ function fittingLines(
   }
   const linesOf = (group: RecordLine): RecordLine[] => {
     const isWrapped = group.words !== '' && lengthWith(group.records, group.words) > width;
-    const more = [...(isWrapped ? [group.words] : []), ...wrapped(group.error ?? '', width, size)];
+    const more = [isWrapped ? group.words : '', group.error ?? ''].flatMap((words) => wrapped(words, width, size));
     const first = isWrapped ? { ...group, words: '' } : group;
     return [first, ...more.map((words) => ({ ...group, records: [], words, gap: null }))].slice(0, count);
   };
@@ -124,12 +124,12 @@ function fittingLines(
   });
 }
 
-/** Breaks the name of an error after an underscore or before a capital. */
-function wrapped(error: string, width: number, size: number): string[] {
+/** Breaks words after a space, and the name of an error after an underscore or before a capital. */
+function wrapped(words: string, width: number, size: number): string[] {
   const lines: string[] = [];
-  for (const part of error.match(/[A-Z][a-z]+|[^_]+_?/g) ?? []) {
+  for (const part of words.match(/[A-Z][a-z]+|[^_ ]+[_ ]?/g) ?? []) {
     const joined = `${lines.at(-1)}${part}`;
-    if (lines.length > 0 && lengthOf(joined, size) <= width) lines[lines.length - 1] = joined;
+    if (lines.length > 0 && lengthOf(joined.trim(), size) <= width) lines[lines.length - 1] = joined;
     else lines.push(part);
   }
   return lines;

@@ -96,7 +96,7 @@ export function panelScene(frame: Frame, placed: Placed, em: number): PanelScene
   const spans = spansOf(frame, placed, notes.length === 0, em);
   const fullRole = roleWords(replica, broker);
   // What follows a comma is a detail.
-  const hasRoom = lengthOf(fullRole, smallText(em), { bold: true }) * 1.05 + 1.4 * em < placed.panel.width;
+  const hasRoom = lengthOf(fullRole, smallText(em), { bold: true }) * 1.15 + 1.4 * em < placed.panel.width;
   const role = hasRoom ? fullRole : fullRole.replace(/,.*/, '');
   // Arrows run up and down right after the end of the log.
   const free = window.x(replica.logEndOffset) - window.x(window.first);

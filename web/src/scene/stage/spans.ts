@@ -82,7 +82,7 @@ export function spansOf(frame: Frame, placed: Placed, isBelowFree: boolean, em: 
       left >= panel.x + 4 &&
       (kind === 'behind'
         ? isBelowFree && grid.hasNotes
-        : grid.top >= 3 * size + 3 && left + length <= edge && taken.every(([a, b]) => left > b || left + length < a));
+        : grid.top >= 3.1 * size && left + length <= edge && taken.every(([a, b]) => left > b || left + length < a));
     const places =
       kind === 'behind'
         ? [x - length - 0.3 * em, ...(isOpenBelow && x + length < right(panel) ? [x + 2] : [])]

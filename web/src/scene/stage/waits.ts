@@ -102,7 +102,7 @@ function timerAt({ frame: { board }, layout: { em }, panels }: Setting, at: Pane
   const top = at.panel.y + em;
   const cornerX =
     (replica.role === 'follower' && grid.lane > afterRole + 3.4 * em ? grid.lane : right(at.panel)) - 3.8 * em;
-  const corner = { x: cornerX, y: cornerX > afterRole - 0.5 * em ? top : bottom(at.panel) - em };
+  const corner = { x: cornerX, y: cornerX > afterRole + 0.4 * em ? top : bottom(at.panel) - em };
   return [
     {
       key: `timer|${broker.node}|${partition.name}`,
