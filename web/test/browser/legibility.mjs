@@ -12,6 +12,12 @@ export async function provideChecks(page) {
   const inPage = { find, openStory, goToStep, faultsOfStep, illegibleTexts, missingSubjects, collisionsOn };
   const definitions = Object.entries(inPage).map(([name, code]) => `${name}: ${code}`);
   await page.evaluate(`void Object.assign(globalThis, { ${definitions.join()} })`);
+  await page.evaluate(() => {
+    // Hit testing gives the order of painting, once nothing is exempt from it.
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('* { pointer-events: auto !important }');
+    document.querySelector('highwater-playground')?.shadowRoot?.adoptedStyleSheets.push(sheet);
+  });
   await page.evaluate(openStory, 'the_active_controller_crashes');
   await page.locator('.st-quorum').waitFor({ state: 'attached' });
   await page.evaluate(openStory, 'the_life_of_a_batch');
@@ -113,39 +119,44 @@ export function illegibleTexts(stage) {
   const wires = elements
     .filter((element) => element instanceof SVGGeometryElement)
     .filter((path) => styleOf(path)?.stroke !== 'rgba(0, 0, 0, 0)')
-    .map((path) => ({ path, box: path.getBoundingClientRect() }));
+    .map((path) => {
+      const { fill, strokeWidth, d } = /** @type {CSSStyleDeclaration} */ (styleOf(path));
+      // A canvas tests the whole line, also where it is dashed. The value of `d` is `path("…")`.
+      const [local, outline] = [new Path2D(d.slice(6, -2)), new Path2D()];
+      if (path instanceof SVGCircleElement) local.arc(0, 0, path.r.baseVal.value, 0, 2 * Math.PI);
+      outline.addPath(local, path.getScreenCTM() ?? undefined);
+      const width = Number.parseFloat(strokeWidth);
+      return { path, box: path.getBoundingClientRect(), outline, width, isSolid: fill !== 'none' };
+    });
 
-  // Hit testing gives the order of painting, once nothing is exempt from it.
-  const hitAll = new CSSStyleSheet();
-  hitAll.replaceSync('* { pointer-events: auto !important }');
-  /** @type {(point: { x: number, y: number }, layers: Element[]) => Element | undefined} */
+  const scroller = /** @type {Element} */ (stage.closest('.main'));
+  const view = scroller.getBoundingClientRect();
+  /** @type {(point: { x: number, y: number }, layers: Element[]) => Element | undefined} By hit testing. */
   const topmost = ({ x, y }, layers) => {
-    if (!root.adoptedStyleSheets.includes(hitAll)) root.adoptedStyleSheets.push(hitAll);
+    const at = (/** @type {number} */ y) => root.elementsFromPoint(x, y).find((one) => layers.includes(one));
+    if (y > view.top && y < view.bottom) return at(y);
     // A stage that is higher than the window is scrolled there and back.
-    const scroller = /** @type {Element} */ (stage.closest('.main') ?? document.scrollingElement);
-    const [before, view] = [scroller.scrollTop, scroller.getBoundingClientRect()];
-    if (y < view.top || y > view.bottom) scroller.scrollTop += y - (view.top + view.bottom) / 2;
-    const found = root.elementsFromPoint(x, y - (scroller.scrollTop - before)).find((one) => layers.includes(one));
+    const before = scroller.scrollTop;
+    scroller.scrollTop += y - (view.top + view.bottom) / 2;
+    const found = at(y - (scroller.scrollTop - before));
     scroller.scrollTop = before;
     return found;
   };
-  /** @type {(path: SVGGeometryElement, ink: Box) => { x: number, y: number } | null} */
-  const crossing = (path, ink) => {
-    const toPath = path.getScreenCTM()?.inverse();
-    // The line is probed along the top, middle and bottom of the letters, and along their left and right ends.
+  const pen = /** @type {OffscreenCanvasRenderingContext2D} */ (new OffscreenCanvas(1, 1).getContext('2d'));
+  /** @type {(wire: (typeof wires)[number], ink: Box) => { x: number, y: number } | undefined} */
+  const crossing = ({ outline, width, isSolid }, { left, right, top, bottom }) => {
+    const [height, middle] = [bottom - top, (top + bottom) / 2];
+    // A few probes with a broad pen rule out most lines.
+    pen.lineWidth = width + 2 * height;
+    let isNear = isSolid;
+    for (let x = left; x < right + height; x += height) isNear ||= pen.isPointInStroke(outline, x, middle);
+    if (!isNear) return undefined;
+    // The others are probed along the top, middle and bottom of the letters, and along their left and right ends.
     const points = [];
-    for (let x = ink.left; x <= ink.right; x += 1.5)
-      for (const y of [ink.top, (ink.top + ink.bottom) / 2, ink.bottom]) points.push({ x, y });
-    for (let y = ink.top; y <= ink.bottom; y += 1.5) for (const x of [ink.left, ink.right]) points.push({ x, y });
-    const { strokeDasharray } = path.style;
-    path.style.strokeDasharray = 'none';
-    const isSolid = styleOf(path)?.fill !== 'none';
-    const found = points.find(({ x, y }) => {
-      const point = new DOMPoint(x, y).matrixTransform(toPath);
-      return isSolid ? path.isPointInFill(point) : path.isPointInStroke(point);
-    });
-    path.style.strokeDasharray = strokeDasharray;
-    return found ?? null;
+    for (let x = left; x <= right; x += 1.5) for (const y of [top, middle, bottom]) points.push({ x, y });
+    for (let y = top; y <= bottom; y += 1.5) for (const x of [left, right]) points.push({ x, y });
+    pen.lineWidth = width;
+    return points.find(({ x, y }) => (isSolid ? pen.isPointInPath(outline, x, y) : pen.isPointInStroke(outline, x, y)));
   };
   /** @param {Element} element */
   const nameOf = (element) => element.closest('[class]')?.classList[0];
@@ -170,15 +181,15 @@ export function illegibleTexts(stage) {
       if (point !== null && topmost(point, [element, ...(isSurface ? around : backing)]) === element)
         faults.add(`"${words}" is covered by ${nameOf(element)}`);
     }
-    for (const { path, box } of wires) {
+    for (const wire of wires) {
+      const { path, box } = wire;
       const reach = { left: box.left - 2, right: box.right + 2, top: box.top - 2, bottom: box.bottom + 2 };
-      const point = shared(ink, reach) && crossing(path, ink);
+      const point = shared(ink, reach) && crossing(wire, ink);
       const layer = /** @type {Element} */ (path.ownerSVGElement);
       if (point && topmost(point, [layer, ...backing]) === layer)
         faults.add(`"${words}" is crossed by ${nameOf(path)}`);
     }
   }
-  if (root.adoptedStyleSheets.includes(hitAll)) root.adoptedStyleSheets.pop();
   return [...faults];
 }
 
