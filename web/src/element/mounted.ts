@@ -147,6 +147,8 @@ export class Mounted {
     this.#host.removeEventListener('fullscreenchange', this.#redraw);
     removeEventListener('keydown', this.#pageKey);
     this.#store?.close();
+    // A download that arrives later must not make the closed store draw again.
+    this.#store = null;
     this.#linking.end();
     this.#stopFollowingTheme();
     this.#releaseKeys();
