@@ -194,7 +194,7 @@ export function illegibleTexts(stage) {
 }
 
 /**
- * The records, brokers, controllers and partitions that a caption names and the picture lacks.
+ * The records, brokers, controllers, topics and partitions that a caption names and that are not in sight without scrolling.
  * @param {HTMLElement} picture
  * @param {string} caption
  * @param {string} story its text, which has the names of its topics and the keys of its records
@@ -239,9 +239,14 @@ export function missingSubjects(picture, caption, story) {
   // A cell that is too small for a record's name shows only its offset.
   const showsName = (/** @type {HTMLElement} */ { dataset: { name }, textContent }) =>
     name === undefined || (textContent ?? '').split(/\s+/).some((word) => isShortFor(word, name));
+  const view = /** @type {Element} */ (picture.closest('.main')).getBoundingClientRect();
+  const isInSight = (/** @type {Element} */ element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return element.checkVisibility({ visibilityProperty: true }) && (top + bottom) / 2 < view.bottom;
+  };
   const isDrawn = (selector = '') =>
     [.../** @type {NodeListOf<HTMLElement>} */ (picture.querySelectorAll(selector))].some(
-      (one) => one.checkVisibility({ visibilityProperty: true }) && showsName(one),
+      (one) => isInSight(one) && showsName(one),
     );
   return [...new Set(wanted.filter(([, selector]) => !isDrawn(selector)).map(([name]) => `${name} is not drawn`))];
 }

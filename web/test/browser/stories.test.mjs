@@ -16,13 +16,19 @@ import {
   openStory,
   provideChecks,
 } from './legibility.mjs';
-import { engineThere, openSite, withPage } from './site.mjs';
+import { engineThere, openPage, openSite } from './site.mjs';
 
 /** @type {Awaited<ReturnType<typeof openSite>>} */
 let site;
+/** @type {Awaited<ReturnType<typeof openPage>>} */
+let opened;
 
 before(async () => {
   site = await openSite();
+  opened = await openPage(site, { viewport: { width: 1280, height: 800 }, driven: true });
+  await opened.page.goto(site.firstStory);
+  await engineThere(opened.page);
+  await provideChecks(opened.page);
 });
 after(() => site.close());
 
@@ -70,12 +76,11 @@ async function walk({ name, text, andBack }) {
 }
 
 /** @type {(width: number, height: number, work: (page: import('playwright-core').Page) => Promise<void>) => Promise<void>} */
-const withStage = (width, height, work) =>
-  withPage(site, { viewport: { width, height }, driven: true }, async (page) => {
-    await engineThere(page);
-    await provideChecks(page);
-    await work(page);
-  });
+const withStage = async (width, height, work) => {
+  await opened.page.setViewportSize({ width, height });
+  await work(opened.page);
+  assert.deepEqual(opened.problems, []);
+};
 
 for (const { width, height, andBack } of [
   { width: 1280, height: 800, andBack: true },
@@ -93,6 +98,8 @@ for (const { width, height, andBack } of [
 
 test('the checks notice text that is covered, clipped or crossed, and subjects that are missing', () =>
   withStage(1280, 800, async (page) => {
+    const [first = { name: '', text: '' }] = stories;
+    await page.evaluate(({ name, text }) => openStory(name).then(() => goToStep(text, 'start')), first);
     /** @param {string} css */
     const faultsWith = (css) =>
       page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, css) => {
@@ -116,6 +123,6 @@ test('the checks notice text that is covered, clipped or crossed, and subjects t
     const missing = await page.locator('.st-stage').evaluate((/** @type {HTMLElement} */ stage, story) => {
       const caption = 'Brokers 3 and 4 have ord-1041 and ord-1042, in orders.placed-1 and partition 2.';
       return missingSubjects(stage, caption, story);
-    }, stories[0]?.text ?? '');
+    }, first.text);
     assert.deepEqual(missing, ['broker 4 is not drawn', 'partition 2 is not drawn', 'record ord-1042 is not drawn']);
   }));
