@@ -11,7 +11,7 @@ use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use indicatif::ProgressBar;
-use lab::compare::{Comparison, with_engine};
+use lab::compare::{Comparison, Difference, with_engine};
 use lab::expecting::{Expect, Tally};
 use lab::races::{is_race, with_other_latencies};
 use lab::recording::{Line, Recording};
@@ -57,15 +57,31 @@ pub async fn run_and_compare(story: &str) -> Outcome<()> {
     let comparison = with_engine(&recording, None).map_err(|error| {
         LabError(format!("recorded in {}, but the engine cannot replay it: {}", path.display(), error.0))
     })?;
-    let mut others = Vec::new();
-    if comparison.differences.iter().any(|difference| !difference.is_expected()) {
-        outln!("Kafka and the engine differ; running the story again, to see whether that is a race");
-        let again = real_kafka::record::record(&kafka, &name, &text).await?;
-        others.extend(with_engine(&again, None));
-    }
-    let outcome = report(&recording, &comparison, others);
+    let run_again = async || real_kafka::record::record(&kafka, &name, &text).await;
+    let outcome = report_after_rerun(&recording, &comparison, run_again).await;
     outln!("recorded in {}", path.display());
     outcome
+}
+
+/// Reports a run on Kafka. If it differs from the engine, the story first runs on Kafka again, to recognise races.
+async fn report_after_rerun(
+    recording: &Recording,
+    comparison: &Comparison,
+    run_again: impl AsyncFnOnce() -> Outcome<Recording>,
+) -> Outcome<()> {
+    if comparison.differences.iter().all(Difference::is_expected) {
+        return report(recording, comparison, Vec::new());
+    }
+    outln!("Kafka and the engine differ; running the story again, to see whether that is a race");
+    let again = run_again().await.and_then(|again| with_engine(&again, None).map_err(|error| LabError(error.0)));
+    match again {
+        Ok(again) => report(recording, comparison, vec![again]),
+        // The first run's differences are printed all the same, but nothing says whose they are.
+        Err(error) => report(recording, comparison, Vec::new()).map_err(|_| {
+            let story = &comparison.story;
+            LabError(format!("{story}: the differences may be a race, because the second run failed: {error}"))
+        }),
+    }
 }
 
 /// Prints the results of the story's expectations and returns how many failed.
@@ -154,5 +170,61 @@ pub fn compare(files: &[String]) -> Outcome<()> {
     match failures.is_empty() {
         true => Ok(()),
         false => Err(LabError(failures.join("\n"))),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// A real recording, with the last leader epoch and partition epoch raised by so much.
+    fn run_with(leader_epoch: i32, partition_epoch: i32) -> Recording {
+        let text = include_str!("../../../lab/recordings/the_life_of_a_batch.jsonl");
+        let mut recording = Recording::parse(text).expect("a recording");
+        let partition = recording.lines.iter_mut().rev().find_map(|line| match line {
+            Line::Look(look) => look.partitions.values_mut().next(),
+            _ => None,
+        });
+        let partition = partition.expect("a partition");
+        partition.leader_epoch += leader_epoch;
+        partition.partition_epoch += partition_epoch;
+        recording
+    }
+
+    /// The verdict on a first run, and whether the second was asked for.
+    async fn verdict(first: Recording, second: Outcome<Recording>) -> (Result<(), String>, bool) {
+        let comparison = with_engine(&first, None).expect("the engine plays it");
+        let mut ran_again = false;
+        let run_again = async || {
+            ran_again = true;
+            second
+        };
+        let outcome = report_after_rerun(&first, &comparison, run_again).await;
+        (outcome.map_err(|error| error.0.replace("the_life_of_a_batch: ", "")), ran_again)
+    }
+
+    #[tokio::test]
+    async fn a_run_that_agrees_is_not_repeated() {
+        assert_eq!(verdict(run_with(0, 0), Ok(run_with(1, 0))).await, (Ok(()), false));
+    }
+
+    #[tokio::test]
+    async fn a_difference_that_the_second_run_lacks_is_a_race() {
+        let race = Err("the story depends on timing; each difference is gone in another run".into());
+        assert_eq!(verdict(run_with(1, 0), Ok(run_with(0, 0))).await, (race, true));
+    }
+
+    #[tokio::test]
+    async fn the_engine_is_blamed_if_any_difference_repeats() {
+        for first in [run_with(1, 0), run_with(1, 1)] {
+            let blamed = Err("the engine differs from Kafka".into());
+            assert_eq!(verdict(first, Ok(run_with(1, 0))).await, (blamed, true));
+        }
+    }
+
+    #[tokio::test]
+    async fn the_engine_is_not_blamed_if_the_second_run_fails() {
+        let open = Err("the differences may be a race, because the second run failed: b1 did not start".into());
+        assert_eq!(verdict(run_with(1, 0), Err(LabError("b1 did not start".into()))).await, (open, true));
     }
 }
