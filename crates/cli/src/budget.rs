@@ -50,16 +50,19 @@ fn check_times(line: &mut impl FnMut(String)) -> Result<(), String> {
         let burst = "produce t k{n} count=200 rate=100\nrun 2s\n";
         format!("cluster brokers=3\ntopic t assignment=1,2,3\n{}", burst.repeat(count as usize / 200))
     };
-    let partitions = |count: u32| {
+    // The group forms first. Records that waited for metadata would share batches, and fewer batches are less work.
+    let group = |partitions: u32, records: u32| {
         format!(
-            "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t partitions={count} replication-factor=3\n\
-             consumer a group.id=g\nconsumer b group.id=g\nsubscribe t by=a\nsubscribe t by=b\n\
-             produce t k{{n}} count={} rate=1000\nrun 10s\ncrash b1\nrun 15s\n",
-            10 * count
+            "cluster brokers=3 offsets.topic.num.partitions=1\ntopic t partitions={partitions} replication-factor=3\n\
+             consumer a group.id=g\nconsumer b group.id=g\nsubscribe t by=a\nsubscribe t by=b\nproduce t first\nsettle\n\
+             produce t k{{n}} count={records} rate=1000\nrun 10s\ncrash b1\nrun 15s\n"
         )
     };
     let stories = [200, 2_000, 20_000].map(|count| (format!("{count} records"), records(count)));
-    let more = [10, 100, 1_000].map(|count| (format!("a group on {count} partitions"), partitions(count)));
+    let sizes = [(10, 100), (100, 100), (1_000, 100), (100, 1_000), (1_000, 10_000)];
+    let more = sizes.map(|(partitions, records)| {
+        (format!("a group on {partitions} partitions, {records} records"), group(partitions, records))
+    });
     for (name, text) in stories.into_iter().chain(more) {
         let story = Story::parse(&text).map_err(|error| error.to_string())?;
         let (mut run, mut checking) = (f64::MAX, f64::MAX);

@@ -320,7 +320,11 @@ impl Cluster {
     }
 
     fn configure(&mut self, id: NodeId, name: &str, value: &str) -> Outcome {
-        let config = Arc::make_mut(&mut self.known(id)?.config);
+        let slot = self.known(id)?;
+        if let Some(Node::Consumer(consumer)) = slot.process.as_mut().map(Arc::make_mut) {
+            consumer.end_steady_state();
+        }
+        let config = Arc::make_mut(&mut slot.config);
         let set = match &mut config.process {
             ProcessConfig::Broker(config) => config.set(name, value),
             ProcessConfig::Controller(config) => config.set(name, value),

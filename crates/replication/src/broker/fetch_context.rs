@@ -23,6 +23,10 @@ impl Broker {
             self.close_session(id);
             return Ok(request.clone());
         }
+        // The consumer was given a rack in the middle of its session.
+        if matches!(request.reader, Reader::Consumer { rack: Some(_), .. }) && self.has_idle_partitions(id) {
+            self.wake_session(id);
+        }
         let session = self.fetch_sessions.get_mut(id).ok_or(ErrorCode::FetchSessionIdNotFound)?;
         if session.epoch != epoch {
             return Err(ErrorCode::InvalidFetchSessionEpoch);

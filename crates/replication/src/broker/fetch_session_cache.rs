@@ -25,6 +25,8 @@ const IDS_PER_INCARNATION: i32 = 1_000_000;
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FetchSessionCache {
     sessions: Map<SessionId, Arc<FetchSession>>,
+    /// Those of them that do not belong to followers.
+    unprivileged: Set<SessionId>,
     /// Advances with every request for a session, granted or not. An id modulo `SHARDS` is its shard.
     last_id: SessionId,
 }
@@ -32,7 +34,7 @@ pub struct FetchSessionCache {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct FetchSession {
     /// It belongs to a follower, and outranks the sessions of consumers.
-    privileged: bool,
+    pub(super) privileged: bool,
     created: SimTime,
     /// When its last request arrived.
     pub(super) last_used: SimTime,
@@ -107,6 +109,10 @@ impl FetchSession {
         }
     }
 
+    pub(super) fn is_idle(&self, id: TopicPartition) -> bool {
+        !self.active.contains(&id) && self.partitions.contains_key(&id)
+    }
+
     fn rank(&self) -> (bool, usize) {
         (self.privileged, self.partitions.len())
     }
@@ -121,7 +127,8 @@ pub(super) struct Vacancy {
 impl FetchSessionCache {
     pub(super) fn new(incarnation: IncarnationId) -> Self {
         let range = incarnation.0 as i32 % (i32::MAX / IDS_PER_INCARNATION);
-        FetchSessionCache { sessions: Map::new(), last_id: SessionId(range * IDS_PER_INCARNATION) }
+        let last_id = SessionId(range * IDS_PER_INCARNATION);
+        FetchSessionCache { sessions: Map::new(), unprivileged: Set::new(), last_id }
     }
 
     pub fn get(&self, id: SessionId) -> Option<&FetchSession> {
@@ -133,11 +140,20 @@ impl FetchSessionCache {
     }
 
     pub(super) fn insert(&mut self, id: SessionId, session: FetchSession) {
+        if !session.privileged {
+            self.unprivileged.insert(id);
+        }
         self.sessions.insert(id, Arc::new(session));
     }
 
     pub(super) fn remove(&mut self, id: SessionId) {
+        self.unprivileged.remove(&id);
         self.sessions.remove(&id);
+    }
+
+    /// The sessions of consumers in which a partition is idle.
+    pub(super) fn idle_consumers(&self, partition: TopicPartition) -> Vec<SessionId> {
+        self.unprivileged.iter().copied().filter(|id| self.sessions[id].is_idle(partition)).collect()
     }
 
     /// Finds room in the next shard. A full shard gives up a session unused for two minutes, or else its lowest-ranked one if

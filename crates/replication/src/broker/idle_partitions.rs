@@ -1,12 +1,15 @@
-//! Skips the partitions of a follower's fetch session in which nothing happens.
+//! Skips the partitions of a fetch session in which nothing happens.
 //!
 //! Kafka reads every partition of a session on every Fetch. If the follower is in sync, has everything and has been told
 //! everything, the only effect is that two timestamps advance. Such a partition is marked idle and not visited. Before anything
 //! changes it, it is woken: it takes its timestamps from the session's last request and joins that request if it is still parked.
+//! A consumer's partition is idle if it has read all of the leader's log; reading that again has no effect at all.
 //! The result is the same as in Kafka, and a Fetch costs what has changed.
 
 use std::sync::Arc;
 
+use super::delayed::{ParkedFetch, Purgatory};
+use super::fetch_session_cache::FetchSessionCache;
 use super::{Broker, Context};
 use crate::base::id::{BrokerId, TopicPartition};
 use crate::base::rule::Rules;
@@ -41,7 +44,33 @@ impl Broker {
 
     /// Called when an incremental request has been answered.
     pub(super) fn mark_idle_partitions(&mut self, context: &Context<'_>, request: &FetchRequest) {
-        let Reader::Replica { broker: follower, .. } = request.reader else { return };
+        match request.reader {
+            Reader::Replica { broker, .. } => self.mark_idle_for_follower(context, request, broker),
+            Reader::Consumer { rack: None, .. } => self.mark_idle_for_consumer(context, request),
+            // The replica selector may redirect a consumer with a rack at any read.
+            Reader::Consumer { .. } | Reader::Debugging => {}
+        }
+    }
+
+    fn mark_idle_for_consumer(&mut self, context: &Context<'_>, request: &FetchRequest) {
+        let Some(session) = self.fetch_sessions.get_mut(request.session.id).filter(|session| !session.privileged)
+        else {
+            return;
+        };
+        for asked in &request.partitions {
+            if let Some(partition) = self.partitions.get(&asked.partition).filter(|held| held.as_leader().is_some())
+                && let Some(log) = context.disk.log(asked.partition)
+                && let Some(cached) = session.partitions.get(&asked.partition)
+                && cached.told == Some((asked.fetch_offset, log.log_start_offset()))
+                && [partition.last_stable_offset(log), log.log_end_offset()] == [asked.fetch_offset; 2]
+                && (asked.current_leader_epoch, asked.last_fetched_epoch) == (Some(partition.leader_epoch), None)
+            {
+                session.active.remove(&asked.partition);
+            }
+        }
+    }
+
+    fn mark_idle_for_follower(&mut self, context: &Context<'_>, request: &FetchRequest, follower: BrokerId) {
         for asked in &request.partitions {
             if self.is_idle(context, request.session.id, follower, asked) == Some(true)
                 && let Some(session) = self.fetch_sessions.get_mut(request.session.id)
@@ -110,11 +139,16 @@ impl Broker {
         let partitions = self.fetch_sessions.get(id).into_iter().flat_map(|session| session.partitions.keys());
         for partition in Vec::from_iter(partitions.copied()) {
             self.wake_for(partition, |replica| replica.idle_in == Some(id));
+            activate(&mut self.fetch_sessions, &mut self.fetches, id, partition);
         }
     }
 
+    /// Wakes a partition in all sessions.
     pub(super) fn wake(&mut self, id: TopicPartition) {
         self.wake_for(id, |_| true);
+        for session in self.fetch_sessions.idle_consumers(id) {
+            activate(&mut self.fetch_sessions, &mut self.fetches, session, id);
+        }
     }
 
     /// Wakes a partition in the sessions of some of its followers.
@@ -126,18 +160,30 @@ impl Broker {
         }
         for replica in Arc::make_mut(partition).remote_replicas_mut().filter(|replica| is_due(replica)) {
             let Some(session_id) = replica.idle_in else { continue };
-            let Some(session) = self.fetch_sessions.get_mut(session_id) else { continue };
+            let Some(session) = self.fetch_sessions.get(session_id) else { continue };
             replica.wake(session.last_used);
-            session.active.insert(id);
-            let parked =
-                self.fetches.iter().find(|(_, parked)| parked.request.session.id == session_id).map(|(key, _)| key);
-            if let Some(parked) = parked.and_then(|key| self.fetches.also_watch(key, id)) {
-                let (asked, cached) = (&mut parked.request.partitions, session.partitions[&id]);
-                let is_earlier = |other: &FetchPartition| {
-                    session.partitions.get(&other.partition).is_none_or(|other| other.turn < cached.turn)
-                };
-                asked.insert(asked.partition_point(is_earlier), cached.asked);
-            }
+            activate(&mut self.fetch_sessions, &mut self.fetches, session_id, id);
         }
+    }
+}
+
+/// Makes a session read an idle partition again, beginning with its request that is parked.
+fn activate(
+    sessions: &mut FetchSessionCache,
+    fetches: &mut Purgatory<ParkedFetch>,
+    session_id: SessionId,
+    id: TopicPartition,
+) {
+    let Some(session) = sessions.get_mut(session_id) else { return };
+    if !session.active.insert(id) {
+        return;
+    }
+    let parked = fetches.iter().find(|(_, parked)| parked.request.session.id == session_id).map(|(key, _)| key);
+    if let Some(parked) = parked.and_then(|key| fetches.also_watch(key, id)) {
+        let (asked, cached) = (&mut parked.request.partitions, session.partitions[&id]);
+        let is_earlier = |other: &FetchPartition| {
+            session.partitions.get(&other.partition).is_none_or(|other| other.turn < cached.turn)
+        };
+        asked.insert(asked.partition_point(is_earlier), cached.asked);
     }
 }

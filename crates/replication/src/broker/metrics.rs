@@ -76,7 +76,11 @@ impl Broker {
             (FETCHER_MANAGER, "MaxLag", max_lag),
             (FETCHER_MANAGER, "FailedPartitionsCount", self.failed_partitions.len() as i64),
             (PRODUCE_PURGATORY, "PurgatorySize", self.produces.size()),
-            (FETCH_PURGATORY, "PurgatorySize", self.fetches.size()),
+            (
+                FETCH_PURGATORY,
+                "PurgatorySize",
+                self.fetches.iter().map(|(_, parked)| self.awaited_by(parked).len() as i64).sum(),
+            ),
             (PRODUCE_EXPIRES, "ExpiresPerSec", i64::from(meters.produce_expires)),
             (FOLLOWER_EXPIRES, "ExpiresPerSec", i64::from(meters.follower_fetch_expires)),
             (CONSUMER_EXPIRES, "ExpiresPerSec", i64::from(meters.consumer_fetch_expires)),

@@ -8,12 +8,14 @@ use std::sync::Arc;
 use super::Broker;
 use super::lifecycle::BrokerState;
 use crate::base::config::ConfigResource;
+use crate::base::coordinator::CoordinatorType;
 use crate::base::id::TopicPartition;
 use crate::base::sort::sort;
 use crate::base::timer::Timer;
 use crate::input::Input;
 use crate::log::disk::Disk;
 use crate::log::metadata_record::MetadataRecord;
+use crate::message::fetch::Reader;
 use crate::message::{Body, Request, Response};
 
 impl Broker {
@@ -57,6 +59,8 @@ impl Broker {
     fn reach_of_message(&self, disk: &Disk, body: &Body, reached: &mut Vec<TopicPartition>) -> bool {
         match body {
             Body::Request(Request::Produce(produce)) => reached.extend(produce.batches.iter().map(|(id, _)| *id)),
+            // Only a follower's Fetch has an effect.
+            Body::Request(Request::Fetch(fetch)) if !matches!(fetch.reader, Reader::Replica { .. }) => {}
             Body::Request(Request::Fetch(fetch)) => {
                 reached.extend(fetch.partitions.iter().map(|p| p.partition));
                 reached
@@ -74,6 +78,19 @@ impl Broker {
             }
             // In other states the answer may open or close the logs.
             Body::Response(Response::BrokerHeartbeat(_)) => return self.lifecycle.state == BrokerState::Running,
+            Body::Request(
+                Request::JoinGroup(_)
+                | Request::SyncGroup(_)
+                | Request::LeaveGroup(_)
+                | Request::ConsumerGroupHeartbeat(_)
+                | Request::OffsetCommit(_),
+            ) => {
+                let topics = CoordinatorType::ALL.map(|kind| self.metadata.image.topic_ids.get(kind.topic()));
+                for &topic in topics.into_iter().flatten() {
+                    let logs = disk.logs.range(TopicPartition::new(topic, 0)..=TopicPartition::new(topic, i32::MAX));
+                    reached.extend(logs.map(|(id, _)| *id));
+                }
+            }
             Body::Request(Request::FindCoordinator(_) | Request::Heartbeat(_) | Request::OffsetFetch(_)) => {}
             Body::Request(Request::Metadata(_) | Request::ApiVersions(_) | Request::ListOffsets(_)) => {}
             _ => return false,

@@ -22,6 +22,7 @@ pub const INVARIANT: Invariant = Invariant {
 };
 
 mod group {
+    use replication::base::coordinator::CoordinatorType;
     use replication::base::id::TopicPartition;
     use replication::log::group_record::{GroupEntry, GroupRecord};
 
@@ -31,6 +32,12 @@ mod group {
 
     #[inline(never)]
     pub(super) fn check(world: &World, ghosts: &GroupGhosts, id: TopicPartition, report: &mut Report) {
+        // There are as many commits as partitions, so going through them for each partition would take quadratic time.
+        if world.cluster.metadata().and_then(|image| image.topic_ids.get(CoordinatorType::Group.topic()))
+            != Some(&id.topic)
+        {
+            return;
+        }
         let Some((leader, _)) = world.cluster.acting_leader(id) else { return };
         let Some(log) = world.cluster.log(leader, id) else { return };
         for ((group, partition), commit) in ghosts.acknowledged.iter().filter(|(_, commit)| commit.log == id) {

@@ -22,7 +22,7 @@ use crate::message::admin::NamedPartition;
 use crate::message::application::{Completion, ReadError};
 use crate::message::fetch::{FetchPartition, FetchRequest, FetchResponse, FetchedPartition};
 
-use crate::message::fetch_session::FetchSessionHandler;
+use crate::message::fetch_session::{FetchRequestData, FetchSessionHandler};
 use crate::outbox::Outbox;
 
 /// What a consumer does about a partition's error in a Fetch answer.
@@ -125,27 +125,11 @@ impl Consumer {
             if self.client.ready(node, at, settings, out).is_err() {
                 continue;
             }
-            let wanted = partitions.iter().map(|(asked, position)| FetchPartition {
-                partition: asked.id,
-                fetch_offset: position.offset,
-                current_leader_epoch: position.current_leader.epoch,
-                last_fetched_epoch: None,
-                log_start_offset: Offset::UNKNOWN,
-                partition_max_bytes: config.max_partition_fetch_bytes,
-            });
+            let wanted = partitions.iter().map(|(asked, position)| fetch_partition(asked.id, *position, config));
             let session = self.fetch_sessions.entry(node).or_default();
             let ids: Set<TopicPartition> = partitions.iter().map(|(asked, _)| asked.id).collect();
             let unwanted = session.partitions().keys().filter(|id| !ids.contains(id)).copied().collect();
-            let built = session.build(wanted.collect(), unwanted);
-            let request = Request::Fetch(FetchRequest {
-                reader: reader(config),
-                max_wait: config.fetch_max_wait,
-                min_bytes: config.fetch_min_bytes,
-                max_bytes: config.fetch_max_bytes,
-                session: built.session,
-                partitions: built.partitions,
-                forgotten: built.forgotten,
-            });
+            let request = fetch_request(session.build(wanted.collect(), unwanted), config);
             let asked = partitions.into_iter().map(|(asked, _)| asked).collect();
             self.client.send(node, request, Asked::Fetch(asked), at, settings, out);
         }
@@ -252,6 +236,29 @@ impl Consumer {
             }
         }
     }
+}
+
+pub(super) fn fetch_partition(id: TopicPartition, position: FetchPosition, config: &ConsumerConfig) -> FetchPartition {
+    FetchPartition {
+        partition: id,
+        fetch_offset: position.offset,
+        current_leader_epoch: position.current_leader.epoch,
+        last_fetched_epoch: None,
+        log_start_offset: Offset::UNKNOWN,
+        partition_max_bytes: config.max_partition_fetch_bytes,
+    }
+}
+
+pub(super) fn fetch_request(built: FetchRequestData, config: &ConsumerConfig) -> Request {
+    Request::Fetch(FetchRequest {
+        reader: reader(config),
+        max_wait: config.fetch_max_wait,
+        min_bytes: config.fetch_min_bytes,
+        max_bytes: config.fetch_max_bytes,
+        session: built.session,
+        partitions: built.partitions,
+        forgotten: built.forgotten,
+    })
 }
 
 pub(super) fn asked<Q>(name: &NamedPartition, id: TopicPartition, question: Q) -> AskedPartition<Q> {

@@ -14,6 +14,7 @@
 mod fetcher;
 pub mod group;
 mod offset_fetcher;
+mod steady;
 pub mod subscription;
 #[cfg(test)]
 mod tests;
@@ -69,6 +70,8 @@ pub struct Consumer {
     /// The metadata with which positions were compared last.
     validated_version: u32,
     group: Option<Box<GroupClient>>,
+    /// See `steady.rs`.
+    is_steady: bool,
 }
 
 impl Consumer {
@@ -80,6 +83,7 @@ impl Consumer {
             saved: Map::new(),
             fetch_sessions: Map::new(),
             validated_version: 0,
+            is_steady: false,
             group: match &config.process {
                 ProcessConfig::Consumer(config) => {
                     config.group_id.as_ref().map(|name| GroupClient::new(name, at, config))
@@ -94,10 +98,19 @@ impl Consumer {
             return;
         };
         let settings = ClientSettings::from(config);
+        let (was_steady, mut has_fetched) = (std::mem::take(&mut self.is_steady), false);
         match input {
             Input::Message(envelope) => {
                 if let Some(answered) = self.client.receive(envelope, at, &settings, out) {
-                    self.handle_answer(answered.asked, envelope, at, config, out);
+                    self.handle_answer(&answered.asked, envelope, at, config, out);
+                    if let (Asked::Fetch(asked), Body::Response(Response::Fetch(response)), Some(node)) =
+                        (answered.asked, &envelope.body, envelope.connection.to.broker())
+                    {
+                        if was_steady && self.stays_steady(response, at) {
+                            return self.fetch_again(node, asked, response, at, config, out);
+                        }
+                        has_fetched = true;
+                    }
                 }
             }
             Input::Timer(timer) => {
@@ -128,6 +141,7 @@ impl Consumer {
         }
         if !self.assigned.is_empty() {
             self.poll(at, config, &settings, out);
+            self.is_steady = has_fetched && self.is_fetching_everything(config);
         }
     }
 
@@ -194,7 +208,7 @@ impl Consumer {
 
     fn handle_answer(
         &mut self,
-        asked: Asked,
+        asked: &Asked,
         envelope: &Envelope,
         at: SimTime,
         config: &ConsumerConfig,
@@ -204,20 +218,20 @@ impl Consumer {
             return;
         };
         match (asked, response) {
-            (Asked::Group(asked), _) => self.member(at, config, out).handle_response(asked, response),
+            (Asked::Group(asked), _) => self.member(at, config, out).handle_response(*asked, response),
             (Asked::Fetch(asked), Response::Fetch(response)) => {
                 if let Some(session) =
                     envelope.connection.to.broker().and_then(|node| self.fetch_sessions.get_mut(&node))
                 {
                     session.handle_response(response);
                 }
-                self.handle_fetch_response(&asked, response, at, config, out);
+                self.handle_fetch_response(asked, response, at, config, out);
             }
             (Asked::ListOffsets(asked), Response::ListOffsets(response)) => {
-                self.handle_list_offsets_response(&asked, response, at, config, out);
+                self.handle_list_offsets_response(asked, response, at, config, out);
             }
             (Asked::Validation(asked), Response::OffsetForLeaderEpoch(response)) => {
-                self.handle_validation_response(&asked, response, at, config, out);
+                self.handle_validation_response(asked, response, at, config, out);
             }
             _ => {}
         }

@@ -106,7 +106,7 @@ impl Member<'_> {
         } else if let Some(target) = self.group.target.take() {
             self.take_up(target);
             self.group.next_auto_commit = self.at + self.config.auto_commit_interval;
-            self.group.owes_heartbeat = true;
+            self.group.owes_heartbeat = !self.is_classic();
         }
     }
 

@@ -147,6 +147,18 @@ impl GroupClient {
         self.has_commit(CommitKind::Sync) || self.has_commit(CommitKind::Async)
     }
 
+    /// Whether it is a stable member that only waits for its next timer.
+    pub(super) fn has_nothing_due(&self, at: SimTime) -> bool {
+        self.phase == Phase::Stable
+            && self.polls()
+            && !self.is_busy()
+            && self.target.is_none()
+            && self.coordinator.is_some()
+            && !self.owes_heartbeat
+            && self.next_heartbeat.min(self.next_auto_commit) > at
+            && self.wakes_at > Some(at)
+    }
+
     /// Whether it has more to do than heartbeats and commits by time.
     pub fn is_busy(&self) -> bool {
         let is_at_rest = matches!(self.phase, Phase::Stable | Phase::Unsubscribed | Phase::Failed);

@@ -1,0 +1,88 @@
+//! Fetches again without going through all assigned partitions.
+//!
+//! Kafka's consumer builds every Fetch from its whole assignment. While it is *steady*, every partition is in a Fetch that is on
+//! its way, and an answer without errors can only move positions. The next Fetch to that broker is then the last one with
+//! those positions, so it costs what has changed. Any other input ends the steady state.
+
+use super::fetcher::{fetch_partition, fetch_request};
+use super::subscription::{AskedPartition, FetchState};
+use super::{Asked, Consumer};
+use crate::base::config::ConsumerConfig;
+use crate::base::id::BrokerId;
+use crate::base::map::Map;
+use crate::base::offset::Offset;
+use crate::base::time::SimTime;
+use crate::client::settings::ClientSettings;
+use crate::message::fetch::FetchResponse;
+use crate::message::fetch_session::SessionId;
+use crate::outbox::Outbox;
+
+impl Consumer {
+    /// To be called when one of its settings has changed, since the next Fetch may then differ in every partition.
+    pub fn end_steady_state(&mut self) {
+        self.is_steady = false;
+    }
+
+    /// Whether the Fetch requests on their way are exactly those that it would send now.
+    pub(super) fn is_fetching_everything(&self, config: &ConsumerConfig) -> bool {
+        let is_current = |node: BrokerId, one: &AskedPartition<Offset>| {
+            let partition = self.assigned.get(&one.name)?;
+            let FetchState::Fetching(position) = partition.state else { return None };
+            let sent = self.fetch_sessions.get(&node)?.partitions().get(&one.id)?;
+            Some(
+                !partition.is_paused
+                    && partition.preferred_read_replica.is_none()
+                    && position.current_leader.leader == Some(node)
+                    && self.id_of(&one.name) == Some(one.id)
+                    && *sent == fetch_partition(one.id, position, config),
+            )
+        };
+        let mut count = 0;
+        for (node, _, asked) in self.client.in_flight() {
+            let Asked::Fetch(asked) = asked else { continue };
+            if !asked.iter().all(|one| is_current(node, one) == Some(true)) {
+                return false;
+            }
+            count += asked.len();
+        }
+        count == self.assigned.len()
+    }
+
+    /// Whether a steady consumer has nothing to do about this answer but to take its records and fetch again.
+    pub(super) fn stays_steady(&self, response: &FetchResponse, at: SimTime) -> bool {
+        !response.error.is_error()
+            && response.session_id != SessionId::NONE
+            && response.partitions.iter().all(|one| !one.error.is_error() && one.preferred_read_replica.is_none())
+            && self.group().is_none_or(|group| group.has_nothing_due(at))
+    }
+
+    /// Does what `poll` would after such an answer has been handled.
+    pub(super) fn fetch_again(
+        &mut self,
+        node: BrokerId,
+        mut asked: Vec<AskedPartition<Offset>>,
+        response: &FetchResponse,
+        at: SimTime,
+        config: &ConsumerConfig,
+        out: &mut Outbox,
+    ) {
+        let settings = &ClientSettings::from(config);
+        self.client.maybe_update_metadata(at, settings, out);
+        self.is_steady = self.client.ready(node, at, settings, out).is_ok();
+        if self.is_steady {
+            // By their place in the request, which is the order of the assignment.
+            let mut moved = Map::new();
+            for fetched in &response.partitions {
+                if let Some(place) = asked.iter().position(|one| one.id == fetched.partition)
+                    && let Some(position) = self.assigned[&asked[place].name].position()
+                {
+                    asked[place].question = position.offset;
+                    moved.insert(place, fetch_partition(fetched.partition, position, config));
+                }
+            }
+            let built = self.fetch_sessions.entry(node).or_default().build(moved.into_values().collect(), Vec::new());
+            self.client.send(node, fetch_request(built, config), Asked::Fetch(asked), at, settings, out);
+        }
+        self.client.maybe_update_metadata(at, settings, out);
+    }
+}
