@@ -116,7 +116,7 @@ impl Lab {
                 replica.leo = live["offset"].as_i64().unwrap_or(replica.leo);
             }
             let start = list_offsets(port, partition, crate::asking::DEBUGGING, EARLIEST, None).await;
-            start_offset = start.ok().and_then(|start| start["offset"].as_i64()).filter(|start| *start > 0);
+            start_offset = start.ok().and_then(|start| start["offset"].as_i64()).filter(|start| *start >= 0);
             replica.hw = high_watermark(port, partition, start_offset.unwrap_or(0)).await;
         }
         // A segment is deleted as a whole, some time after its records are gone for everybody.

@@ -14,6 +14,7 @@ use replication::log::log::Log;
 use crate::cluster::Cluster;
 use crate::gaps::Gaps;
 use crate::ghost::{Election, Harm, PartitionGhost};
+use crate::invariant::first_difference_from;
 use crate::queries::{Replica, accepts_requests};
 use crate::world::World;
 
@@ -37,6 +38,14 @@ impl PartitionGhost {
     pub(crate) fn has_stale_high_watermark(&self, broker: BrokerId, replica: &Replica) -> bool {
         self.stale_checkpoints.contains(&broker)
             && self.recovery.is_some_and(|recovery| replica.high_watermark > recovery.high_watermark)
+    }
+
+    /// Whether a replica that has just been loaded got its log start from before a loss, and so starts above all that is
+    /// committed.
+    pub(crate) fn has_stale_log_start(&self, checkpoint: Option<&Offset>, replica: &Replica) -> bool {
+        self.recovery.is_some()
+            && checkpoint == Some(&replica.log_start_offset)
+            && replica.log_start_offset > self.true_high_watermark
     }
 }
 
@@ -146,10 +155,11 @@ fn leader_of_healthy(cluster: &Cluster, partition: TopicPartition) -> Option<Rep
     is_healthy.then_some(leader)
 }
 
-/// Whether a log has the leader's records as far as it goes, and knows the epoch of its last one.
+/// Whether a log has the leader's records as far as it goes, and knows the epoch of its last one. A log that was truncated
+/// within a batch goes further than its last record, and never copies the leader's records in between.
 fn agrees(log: &Log, leaders: &Log) -> bool {
     let start = log.log_start_offset().max(leaders.log_start_offset());
     (log.latest_epoch().is_some() || log.log_start_offset() == log.log_end_offset())
         && log.log_end_offset() <= leaders.log_end_offset()
-        && log.batches_from(start).zip(leaders.batches_from(start)).all(|(own, other)| own == other)
+        && first_difference_from(start, log, leaders, log.log_end_offset()).is_none()
 }

@@ -31,6 +31,10 @@ pub struct Gaps {
     /// After committed records were lost, a replica crashed before it wrote its next checkpoint. It takes new records for
     /// committed, up to where the lost ones were. Source: Partition.createLog, ReplicaManager.checkpointHighWatermarks.
     pub stale_checkpoint: bool,
+    /// A replica truncated below its log start after committed records were lost, and crashed before it wrote its next
+    /// checkpoint. It restarts with the old log start, and with a high watermark there, above all that is committed.
+    /// Source: observed on 4.3.1; LogLoader.load, LogManager.truncateTo.
+    pub stale_log_start: bool,
 }
 
 impl Gaps {

@@ -282,6 +282,8 @@ impl Watching<'_> {
             && let Some(ghost) = self.ghosts.partition_mut(partition)
         {
             ghost.gaps.stale_checkpoint |= ghost.has_stale_high_watermark(broker, &after);
+            let checkpoint = disk.log_start_offset_checkpoint.get(&partition);
+            ghost.gaps.stale_log_start |= ghost.has_stale_log_start(checkpoint, &after);
         }
         // Loading a log and truncating it can be one step, so a log that was wholly deleted and then cut counts too.
         let has_records = |log: &Log| log.log_start_offset() < log.log_end_offset();

@@ -64,14 +64,14 @@ impl Replay {
         let state = self.process_state(NodeId::Broker(broker));
         let log = cluster.log(broker, partition);
         // The files of a broker that is down hold what it will find when it starts, deleted records included.
+        let checkpoint = slot.disk.log_start_offset_checkpoint.get(&partition).filter(|_| state == "down");
+        let checkpoint = checkpoint.copied().unwrap_or(Offset::ZERO);
         let on_disk = log.filter(|_| state == "down").cloned().map(|mut log| {
-            log.restore_log_start(
-                slot.disk.log_start_offset_checkpoint.get(&partition).copied().unwrap_or(Offset::ZERO),
-            );
+            log.restore_log_start(checkpoint);
             log
         });
         let log = on_disk.as_ref().or(log);
-        let start = log.map_or(0, |log| log.log_start_offset().0);
+        let start = log.map_or(0, |log| log.log_start_offset().max(checkpoint).0);
         let held = match slot.node() {
             Some(Node::Broker(process)) if state == "up" => process.partitions.get(&partition),
             _ => None,

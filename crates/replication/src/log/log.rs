@@ -209,8 +209,9 @@ impl Log {
 
     /// Opens the log after a restart. Epochs that began at or behind the end are dropped, whatever the stop was like. After an
     /// unclean stop the batches above the flushed part are gone through: the log is cut at the first corrupt one, and epochs
-    /// are found that the cache does not know. A log that then ends below the checkpointed start begins anew there.
-    /// Source: LogLoader.load, UnifiedLog.initializeLeaderEpochCache.
+    /// are found that the cache does not know. The log starts where the checkpoint says, even if it was truncated below that
+    /// offset since; one that ends below it begins anew there.
+    /// Source: LogLoader.load, recoverLog; UnifiedLog.initializeLeaderEpochCache.
     pub fn load(&mut self, clean: bool, checkpointed_start: Offset, expired_until: i64) {
         if !clean {
             self.restore_log_start(checkpointed_start);
@@ -218,9 +219,17 @@ impl Log {
             if let Some(cut) = corrupt.map(|batch| batch.base_offset) {
                 self.truncate_to(cut, NOTHING_EXPIRES);
             }
-            if self.log_end_offset < checkpointed_start {
-                self.truncate_fully_and_start_at(checkpointed_start);
-            }
+        }
+        // A truncation within a batch leaves the end above the last record, but only in memory.
+        let last = self.last_batch().or(self.hidden.last());
+        let end = last.map_or(self.segment_base_offset, |batch| batch.next_offset());
+        if end < self.log_end_offset {
+            self.truncate_to(end, NOTHING_EXPIRES);
+        }
+        if self.log_end_offset < checkpointed_start {
+            self.truncate_fully_and_start_at(checkpointed_start);
+        }
+        if !clean {
             let unflushed: Vec<(LeaderEpoch, Offset)> =
                 self.batches_from(self.recovery_point).map(|batch| (batch.leader_epoch, batch.base_offset)).collect();
             for (epoch, base_offset) in unflushed {
@@ -230,6 +239,7 @@ impl Log {
             }
         }
         self.epochs.truncate_from_end(self.log_end_offset);
+        self.maybe_increment_log_start_offset(checkpointed_start);
         self.epochs.truncate_from_start(self.log_start_offset);
         self.load_producers(clean, expired_until);
     }
@@ -446,6 +456,18 @@ mod tests {
         let mut log = log(1);
         log.load(false, Offset(4), NOTHING_EXPIRES);
         assert_eq!((log.log_start_offset(), log.log_end_offset()), (Offset(4), Offset(4)));
+    }
+
+    /// Source: LogLoader.recoverLog takes the end from LogSegment.readNextOffset.
+    #[test]
+    fn a_restart_closes_the_hole_that_a_truncation_within_a_batch_left() {
+        for clean in [true, false] {
+            let mut log = log(2);
+            log.truncate_to(Offset(3), NOTHING_EXPIRES);
+            assert_eq!(log.log_end_offset(), Offset(3));
+            log.load(clean, Offset(0), NOTHING_EXPIRES);
+            assert_eq!(log.log_end_offset(), Offset(2));
+        }
     }
 
     #[test]

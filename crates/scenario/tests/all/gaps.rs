@@ -7,6 +7,7 @@ use scenario::runner::{Runner, run};
 use scenario::story::Story;
 use simulation::exemption::{is_exempt, was_ever_exempt};
 use simulation::gaps::Gaps;
+use simulation::group::members_of;
 
 fn played(name: &str, more_lines: &str) -> Runner {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../{name}.story"));
@@ -17,7 +18,10 @@ fn played(name: &str, more_lines: &str) -> Runner {
 #[test]
 fn each_gap_is_reached_by_its_story_and_is_not_reported() {
     type IsOpen = fn(Gaps) -> bool;
-    let stories: [(&str, IsOpen); 10] = [
+    let stories: [(&str, IsOpen); 13] = [
+        ("scenario/cases/a_leader_restarts_with_a_log_start_above_all_that_is_committed", |gaps| gaps.stale_log_start),
+        ("scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log", |gaps| gaps.reused_offsets),
+        ("scenario/cases/reused_offsets_leave_two_members_with_one_partition", |gaps| gaps.reused_offsets),
         ("lab/stories/a_replica_restarts_with_a_high_watermark_from_before_a_loss", |gaps| gaps.stale_checkpoint),
         ("scenario/cases/a_leader_elected_again_in_its_sleep_counts_what_a_follower_has_cut_off", |gaps| {
             gaps.overslept
@@ -57,6 +61,26 @@ fn an_exemption_ends_when_the_replicas_are_in_sync_again() {
         assert!(was_ever_exempt(history.world(), partition));
         assert_eq!(is_exempt(history.world(), partition), expected);
     }
+}
+
+#[test]
+fn a_hole_in_a_log_keeps_its_partition_exempt_until_that_copy_is_replaced() {
+    let name = "scenario/cases/a_restarted_coordinator_rejoins_the_isr_with_a_hole_in_its_log";
+    for (more_lines, expected) in [("run 60s\n", true), ("lose-disk b2\nstart b2\nrun 60s\n", false)] {
+        let mut history = played(name, more_lines).history;
+        let partition = history.world().cluster.partition_named("__consumer_offsets", 0).unwrap();
+        assert_eq!(is_exempt(history.world(), partition), expected);
+        assert_eq!(history.check(), []);
+    }
+}
+
+#[test]
+fn reused_offsets_leave_two_members_with_one_partition() {
+    let history = played("scenario/cases/reused_offsets_leave_two_members_with_one_partition", "").history;
+    let cluster = &history.world().cluster;
+    let shard = cluster.group_shard(cluster.partition_named("__consumer_offsets", 0).unwrap()).unwrap();
+    let members = members_of(&shard.latest.groups["g"].membership);
+    assert_eq!(Vec::from_iter(members.iter().map(|member| member.assigned.len())), [4, 4]);
 }
 
 /// No exemption covers this gap, because the fuzzer does not let the producers of transactions expire.

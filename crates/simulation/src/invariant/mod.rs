@@ -325,7 +325,8 @@ fn first_difference(
     first_difference_from(start.max(deleted_below(world, partition)), a, b, bound)
 }
 
-fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
+/// The first offset in `start..bound` at which two logs differ.
+pub(crate) fn first_difference_from(start: Offset, a: &Log, b: &Log, bound: Offset) -> Option<Offset> {
     // A log start may lie within a batch.
     let below = |batch: &&Arc<RecordBatch>| batch.base_offset.max(start) < bound;
     let (mut left, mut right) = (a.batches_from(start).take_while(below), b.batches_from(start).take_while(below));

@@ -2,6 +2,9 @@
 //!
 //! A consumer that the group has removed may go on reading until it finds out. That every partition has exactly one
 //! reader in the end is checked by the fuzzer, once the faults are healed.
+//!
+//! It does not apply while replicas hold different records at reused offsets (`Gaps::reused_offsets`): one of them can lack
+//! the removal of a member and have the assignment of its successor. Source: ConsumerGroup.addPartitionEpochs.
 
 use super::{Check, Invariant};
 
@@ -10,7 +13,7 @@ pub const INVARIANT: Invariant = Invariant {
     statement: "no two members of a group hold the same partition",
     source: "CurrentAssignmentBuilder, RangeAssignor; KIP-848",
     check: Check::State(|world, partition, report| {
-        if world.ghosts.groups.is_some() {
+        if world.ghosts.groups.is_some() && !world.ghosts.gaps(partition).reused_offsets {
             group::check(world, partition, report);
         }
     }),
