@@ -36,7 +36,7 @@ impl Choice {
     }
 
     fn is_default(&self) -> bool {
-        self.act == Act::Due && self.answers.is_empty()
+        matches!(self.act, Act::Due) && self.answers.is_empty()
     }
 }
 

@@ -45,8 +45,14 @@ impl Schedule {
     #[inline]
     fn place_of(&self, due: Due) -> usize {
         let is_later = |(other, _): &(Due, Event)| *other > due;
-        let (far, near) = self.entries.split_at(self.entries.len().saturating_sub(4));
-        near.iter().rposition(is_later).map_or_else(|| far.partition_point(is_later), |n| far.len() + n + 1)
+        let mut far = self.entries.as_slice();
+        for _ in 0..4 {
+            match far {
+                [rest @ .., last] if !is_later(last) => far = rest,
+                _ => return far.len(),
+            }
+        }
+        far.partition_point(is_later)
     }
 
     pub(crate) fn take_next(&mut self) -> Option<(SimTime, Event)> {

@@ -142,7 +142,7 @@ pub fn fast_forward(world: &mut World, load: &mut SteadyProduce, length: Micros)
     let mut figures = Figures::default();
     while let Some(act) = load.next(&world.cluster, end) {
         let step = world.apply(&act, &mut decide, &mut notes);
-        if act == Act::Due {
+        if matches!(act, Act::Due) {
             figures.steps += 1;
             figures.idle_steps += u64::from(notes.work == 0 && step.completed.is_empty());
         }

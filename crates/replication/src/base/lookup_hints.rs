@@ -30,7 +30,8 @@ pub(super) fn slot(key: &(impl Hash + ?Sized), map_length: usize) -> usize {
 
 #[inline(always)]
 pub(super) fn get(slot: usize) -> usize {
-    PLACES.with(|places| places[slot].get().into())
+    // Unlike `with`, this is inlined also where the code is optimised for size.
+    PLACES.try_with(|places| places[slot].get().into()).unwrap_or(0)
 }
 
 pub(super) fn set(slot: usize, place: usize) {
@@ -44,6 +45,21 @@ impl Hasher for SlotHasher {
     #[inline(always)]
     fn write_u32(&mut self, number: u32) {
         self.0 = self.0.wrapping_add(number).wrapping_mul(0x9E37_79B9);
+    }
+
+    #[inline(always)]
+    fn write_u16(&mut self, number: u16) {
+        self.write_u32(number.into());
+    }
+
+    #[inline(always)]
+    fn write_i32(&mut self, number: i32) {
+        self.write_u32(number as u32);
+    }
+
+    #[inline(always)]
+    fn write_isize(&mut self, number: isize) {
+        self.write_u32(number as u32);
     }
 
     #[inline(always)]

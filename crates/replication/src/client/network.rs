@@ -135,7 +135,8 @@ impl<A> NetworkClient<A> {
 
     /// The application's unanswered requests, by broker and then in the order sent.
     pub fn in_flight(&self) -> impl Iterator<Item = (BrokerId, SimTime, &A)> {
-        self.connections.iter().flat_map(|(broker, connection)| {
+        let busy = self.connections.iter().filter(|(_, connection)| !connection.in_flight.is_empty());
+        busy.flat_map(|(broker, connection)| {
             connection.in_flight.iter().filter_map(|request| match &request.asked {
                 Asked::Application(asked) => Some((*broker, request.sent_at, asked)),
                 Asked::ApiVersions | Asked::Metadata => None,
@@ -145,7 +146,7 @@ impl<A> NetworkClient<A> {
 
     /// The same, to be changed in place.
     pub fn in_flight_mut(&mut self) -> impl Iterator<Item = &mut A> {
-        self.connections.values_mut().flat_map(|connection| {
+        self.connections.values_mut().filter(|connection| !connection.in_flight.is_empty()).flat_map(|connection| {
             connection.in_flight.iter_mut().filter_map(|request| match &mut request.asked {
                 Asked::Application(asked) => Some(asked),
                 Asked::ApiVersions | Asked::Metadata => None,

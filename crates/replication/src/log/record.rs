@@ -129,7 +129,7 @@ impl Record {
     }
 
     /// Bytes of the key and of the value, without making their text.
-    #[inline]
+    #[inline(always)]
     pub fn lengths(&self) -> [Option<usize>; 2] {
         let Payload { key, value, numbering, .. } = &*self.payload;
         let (key, value) = (key.as_deref().map(str::len), value.as_deref().map(str::len));
