@@ -14,7 +14,7 @@ const node = process.execPath;
 const quick = process.env.HIGHWATER_QUICK === '1';
 const profile = quick ? 'quick' : 'wasm';
 
-/** Little inlining and no unrolled loops, also in the crates that are optimised for speed. */
+/** Little inlining and no unrolled loops, also in the crates that are not optimised for size alone. */
 const codeSize = [
   '-inlinedefault-threshold=15',
   '-inlinehint-threshold=100',
@@ -22,12 +22,15 @@ const codeSize = [
   '-unroll-partial-threshold=0',
 ].map((option) => `-Cllvm-args=${option}`);
 
+/** Vector instructions copy a struct in half as many steps. Vectorised loops would only add code. */
+const simd = ['-Ctarget-feature=+simd128', '-Cno-vectorize-loops', '-Cno-vectorize-slp'];
+
 export function buildEngine() {
   startWasmBindgenBuild();
   const crates = ['-p', 'bindings', '-p', 'planner_bindings'];
   must('cargo', ['build', '--profile', profile, '--lib', ...crates, '--target', 'wasm32-unknown-unknown'], {
     CARGO_TARGET_DIR: join(root, 'target'),
-    CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : remapped()), ...codeSize].join('\x1f'),
+    CARGO_ENCODED_RUSTFLAGS: [...(quick ? [] : [...remapped(), ...simd]), ...codeSize].join('\x1f'),
   });
   buildWasmTools();
   must(node, ['tools/finish_modules.mjs', profile]);

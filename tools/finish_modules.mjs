@@ -20,10 +20,9 @@ const modules = [
     // The page starts a fresh instance of the engine when one has panicked.
     glue: ['--experimental-reset-state-function'],
     // Sorting by name brings similar functions together, which compresses better.
-    passes: ['--skip-pass=inlining-optimizing', '-O2', '--reorder-functions-by-name'],
+    passes: ['--reorder-functions-by-name'],
   },
-  // Fetched only for Your cluster, so a quick pass of the optimiser is enough.
-  { name: 'planner', crate: 'planner_bindings', glue: [], passes: ['-O1'] },
+  { name: 'planner', crate: 'planner_bindings', glue: [], passes: [] },
 ];
 
 /** What every browser of the last years has. `--all-features` would write modules that do not load. */
@@ -34,6 +33,7 @@ const features = [
   '--enable-mutable-globals',
   '--enable-reference-types',
   '--enable-multivalue',
+  '--enable-simd',
 ];
 
 /** @param {string} program @param {string[]} args */
@@ -51,7 +51,8 @@ async function finish({ name, crate, glue, passes }) {
   const output = ['--out-dir', folder, '--out-name', name];
   await run(join(wasmTools, 'wasm-bindgen'), ['--target', 'web', ...glue, ...output, compiled]);
   const file = join(folder, `${name}_bg.wasm`);
-  const optimise = ['node_modules/binaryen/bin/wasm-opt', '--low-memory-unused', ...passes, ...features];
+  // Higher levels take longer, and the packed module gets hardly smaller.
+  const optimise = ['node_modules/binaryen/bin/wasm-opt', '--low-memory-unused', '-O1', ...passes, ...features];
   if (profile !== 'quick') await run(process.execPath, [...optimise, file, '-o', file]);
   writeFileSync(stamp, hash);
 }

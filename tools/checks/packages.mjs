@@ -8,18 +8,20 @@ const inProduct = ['wasm-bindgen', 'web-sys', 'js-sys', 'serde', 'serde-wasm-bin
 const inTests = ['wasm-bindgen-test'];
 
 const manifest = 'crates/bindings/Cargo.toml';
+const tests = 'crates/bindings/src/in_browser.rs';
+const product = files('crates/bindings/src').filter((file) => file !== tests);
 const tables = read(manifest).split(/^(?=\[)/m);
 
 report([
-  ...inProduct.flatMap((name) => problems(name, 'dependencies', 'crates/bindings/src')),
-  ...inTests.flatMap((name) => problems(name, 'dev-dependencies', 'crates/bindings/tests')),
+  ...inProduct.flatMap((name) => problems(name, 'dependencies', product)),
+  ...inTests.flatMap((name) => problems(name, 'dev-dependencies', [tests])),
 ]);
 
-/** @param {string} name @param {string} table @param {string} folder */
-function problems(name, table, folder) {
+/** @param {string} name @param {string} table @param {string[]} sources */
+function problems(name, table, sources) {
   const listed = tables.find((text) => text.startsWith(`[${table}]`)) ?? '';
   if (!new RegExp(`^${name}[ .]`, 'm').test(listed)) return [`${manifest}: ${name} is missing from [${table}]`];
   const path = new RegExp(`\\b${name.replaceAll('-', '_')}::`);
-  const isUsed = files(folder).some((file) => path.test(read(file).replace(/\/\/.*$/gm, '')));
-  return isUsed ? [] : [`${folder}: no code uses ${name}`];
+  const isUsed = sources.some((file) => path.test(read(file).replace(/\/\/.*$/gm, '')));
+  return isUsed ? [] : [`crates/bindings: no code uses ${name}`];
 }

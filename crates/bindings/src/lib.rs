@@ -5,6 +5,8 @@
 mod console;
 mod editing;
 mod explanation;
+#[cfg(test)]
+mod in_browser;
 mod narration;
 mod opening;
 mod request;

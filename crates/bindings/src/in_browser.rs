@@ -21,15 +21,15 @@ fn object(json: &str) -> JsValue {
     JSON::parse(json).expect("valid JSON")
 }
 
-fn session_at_its_end() -> (bindings::Session, f64) {
-    let mut session = bindings::open(STORY, None, None, None, None).expect("a valid story");
+fn session_at_its_end() -> (crate::Session, f64) {
+    let mut session = crate::open(STORY, None, None, None, None).expect("a valid story");
     let end = get(&get(&session.timeline(0.0), "end"), "position").as_f64().expect("a number");
     (session, end)
 }
 
 #[wasm_bindgen_test]
 fn engine_tells_its_version() {
-    assert_eq!(bindings::engine_version(), env!("CARGO_PKG_VERSION"));
+    assert_eq!(crate::engine_version(), env!("CARGO_PKG_VERSION"));
 }
 
 #[derive(Hash)]
@@ -57,7 +57,7 @@ fn random_walks_come_to_the_digests_of_other_machines() {
 
 #[wasm_bindgen_test]
 fn a_mistake_in_a_story_is_thrown_with_its_place() {
-    let mistake = bindings::open("cluster brokers=3\ncrash b9", None, None, None, None).expect_err("there is no b9");
+    let mistake = crate::open("cluster brokers=3\ncrash b9", None, None, None, None).expect_err("there is no b9");
     assert_eq!(get(&mistake, "line"), 2);
     assert_eq!(get(&mistake, "code"), "unknown-broker");
 }
@@ -88,9 +88,9 @@ fn a_question_is_answered_and_a_malformed_one_gets_no_causes() {
 #[wasm_bindgen_test]
 fn a_slice_ends_at_its_deadline_and_changes_nothing_in_the_run() {
     let story = format!("{STORY}\nrun 60s");
-    let mut opening = bindings::start_opening(&story, None, None, None, None).expect("a valid story");
+    let mut opening = crate::start_opening(&story, None, None, None, None).expect("a valid story");
     assert_eq!(opening.advance_until(0.0), Ok(false));
     assert_eq!(opening.advance_until(f64::INFINITY), Ok(true));
-    let at_once = bindings::open(&story, None, None, None, None).expect("a valid story");
+    let at_once = crate::open(&story, None, None, None, None).expect("a valid story");
     assert_eq!(opening.finish().expect("it was played").digest(), at_once.digest());
 }
