@@ -22,7 +22,7 @@ console-meaning = { $kind ->
     [Isr] { $value ->
         [none] No replica is in sync.
        *[other] In-sync replicas: { $value }. acks=all waits for these, and the next leader is one of them. A follower stays
-            in the list until it has lagged for replica.lag.time.max.ms.
+            in the list until it has lagged for replica.lag.time.max.ms, or its broker is fenced or shuts down.
     }
     [Elr] { $value ->
         [none] No eligible leader replicas: no replica outside the ISR is known to hold every committed record.

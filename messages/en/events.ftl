@@ -34,7 +34,10 @@ event-acted = { $command ->
         [0] Messages { $link } are no longer slowed.
        *[other] Messages { $link } now take { DURATION($value) } longer.
     }
-    [hold] Messages { $link } are held.
+    [hold] { $value ->
+        [true] Requests { $link } are held.
+       *[other] Messages { $link } are held.
+    }
     [release] Held messages { $link } were released.
     [step] { $value ->
         [1] One held message { $link } was let through.

@@ -42,12 +42,13 @@ pub fn mentioned(change: &Change, after: &World) -> Vec<Mention> {
         Change::Told { completion: Completion::Sent { records, .. }, .. } => {
             pick(records.len() as i64, &|index| Some((*records.get(index as usize)?, None)))
         }
-        Change::ProduceSent { first, records, .. } => pick(i64::from(*records), &|index| {
+        Change::ProduceSent { first, records, .. } => {
             // A batch has consecutive records only if the producer sends to one partition.
-            let id = RecordId { n: first.n + index as u32, ..*first };
-            let batch_of = |id| Some(after.ghosts.record(id)?.1?.first);
-            (index == 0 || batch_of(id)? == batch_of(*first)?).then_some((id, None))
-        }),
+            let nth = |index| RecordId { n: first.n + index, ..*first };
+            let batch_of = |index| Some(after.ghosts.record(nth(index))?.1?.first);
+            let is_consecutive = (1..*records).all(|index| batch_of(index).is_some_and(|it| Some(it) == batch_of(0)));
+            pick(i64::from(*records), &|index| is_consecutive.then(|| (nth(index as u32), None)))
+        }
         _ => None,
     };
     found.unwrap_or_default()

@@ -25,6 +25,7 @@ pub fn describe(line: &Line, processes: &[String]) -> Message {
     let pair = |name: &dyn ToArg, value: &dyn ToArg| (name.to_arg(), value.to_arg());
     let (name, value) = match &line.command {
         Command::SlowDisk { per_append: by, .. } | Command::Slow { by, .. } => pair(&nothing, by),
+        Command::HoldRequests(_) => pair(&nothing, &true),
         Command::Step { count, .. } => pair(&nothing, count),
         Command::Rate { every, .. } => pair(&nothing, every),
         Command::Rule { rule, on } => pair(&rule.name(), on),

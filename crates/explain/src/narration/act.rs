@@ -42,11 +42,12 @@ pub fn caption(situation: &Situation<'_>) -> Caption {
             }
             _ => true,
         },
-        Some(Answer::Disconnected) => {
+        // A tool that is still running tries again.
+        Some(Answer::Disconnected) if situation.board.position >= situation.act.to.position => {
             let (headline, text) = (message!("narration-unanswered"), message!("narration-unanswered-text"));
             return Caption::new(Rank::Done, headline, text, &[Controller]);
         }
-        Some(Answer::NotExpected) | None => false,
+        Some(Answer::Disconnected | Answer::NotExpected) | None => false,
     };
     let mut caption = match situation.command() {
         Command::Admin(admin) => of_request(situation, &admin.request, done),

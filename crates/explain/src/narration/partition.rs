@@ -107,13 +107,15 @@ fn elected(situation: &Situation<'_>, partition: &PartitionView, leader: &Replic
     let reason = situation.since(Kind::Elected, partition).last().map(|election| &election.reason);
     // Until the leader has taken up its role, it is not settled what is lost.
     let is_settled = leader.standing == Standing::Leads && situation.losses.is_complete;
+    // A safe record that an earlier act has lost is missing from this leader too.
+    let id = situation.partition_id(partition);
+    let mut lost = situation.losses.batches.iter();
+    let has_lost = lost.any(|(batch, is_new)| *is_new || batch.partition == id && batch.committed.is_some());
     let text = match reason {
         Some(Reason::Unclean) => message!("narration-elected-unclean"),
         Some(Reason::LastKnownLeader) => message!("narration-elected-last-known"),
         _ if partition.under_min_isr => too_few(partition),
-        _ if !is_settled || situation.losses.batches.iter().any(|(_, is_new)| *is_new) => {
-            message!("narration-turn-to-it")
-        }
+        _ if !is_settled || has_lost => message!("narration-turn-to-it"),
         _ => record::news(situation, partition).unwrap_or_else(|| message!("narration-nothing-lost")),
     };
     let is_preferred = reason == Some(&Reason::Preferred);

@@ -1,6 +1,7 @@
 //! What is worth trying next in free play. Followed one after another, the suggestions show a failover, a lost record and
 //! a refusal. Each is run on a clone, and offered only if it reaches its goal there.
 
+use replication::base::config::Acks;
 use replication::base::id::{BrokerId, RecordId, TopicPartition};
 use replication::base::why::Why;
 use scenario::language::command::Command;
@@ -62,7 +63,8 @@ pub fn urgent(situation: &Situation<'_>) -> Option<Suggestion> {
         world.cluster.acting_leader(id).is_some() && Ledger::new(world, track).fate(batch) == Fate::Lost
     };
     let suggestion = line(situation, message!("narration-try-crash-now"), format!("crash b{leader}"), &is_lost)?;
-    Some(Suggestion { pauses: situation.losses.batches.is_empty(), ..suggestion })
+    // Playback waits only once, and that is kept for the lesson about acks=1.
+    Some(Suggestion { pauses: record.acks == Acks::Leader && situation.losses.batches.is_empty(), ..suggestion })
 }
 
 pub fn next(situation: &Situation<'_>) -> Option<Suggestion> {

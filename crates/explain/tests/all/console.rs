@@ -20,3 +20,15 @@ fn the_sentence_depends_on_the_value() {
         ["partition is offline", "The first, 3, is", "No replica is in sync", "Offset 42 in partition 0 of orders"];
     assert_eq!(meanings.zip(parts).filter(|(meaning, part)| meaning.contains(part)).count(), parts.len());
 }
+
+#[test]
+fn every_field_that_a_description_prints_during_a_move_is_explained() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2\nbegin\ncut b3-b1\nreassign t-0 replicas=1,3\nrun 1s";
+    let mut session = view::session_view::SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    session.seek(end);
+    let output = session.print("describe t").unwrap().remove(0).output;
+    assert!(output.contains("Adding Replicas: 3\tRemoving Replicas: 2"), "{output}");
+    let explained = spans(&output).iter().filter(|span| span.meaning.is_some()).count();
+    assert_eq!(explained, output.matches(": ").count(), "{output}");
+}

@@ -192,3 +192,10 @@ fn a_client_keeps_its_name_at_the_start_of_a_sentence() {
     let log = log_of("cluster brokers=1\nproducer billing\nbegin\npause billing\nresume billing\nstop billing\nrun 1s");
     assert!(log.starts_with("billing paused") && !log.contains("Billing"), "{log}");
 }
+
+#[test]
+fn a_batch_is_not_named_after_records_that_went_to_another_partition() {
+    let sends = String::from_iter((0..10).map(|n| format!("produce t k{n} partition={}\n", n % 2)));
+    let log = log_of(&format!("cluster brokers=1\ntopic t assignment=1/1\nbegin\n{sends}settle"));
+    assert!(log.contains("appended 5 records from k0 to k8") && !log.contains("k0 to k4"), "{log}");
+}

@@ -66,3 +66,16 @@ fn nothing_reaches_a_dead_broker_and_routine_requests_are_drawn_on_request() {
         assert_eq!(lines.iter().any(is_routine), routine);
     }
 }
+
+#[test]
+fn a_long_interval_is_cut_and_says_so() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nproduce t k count=100 rate=20\nrun 6s";
+    let mut session = SessionView::open(story).unwrap();
+    let end = session.timeline(0).end.position;
+    let catalog = Catalog::english();
+    let text = Vec::from_iter(export::text(&mut session, 0, end).iter().map(|line| catalog.text(line)));
+    // 300 events, and in a diagram 300 messages besides.
+    for (lines, most) in [(text, 302), (diagram(story, false), 601)] {
+        assert!(lines.len() <= most && lines[lines.len() - 1].ends_with("too long to show in full."), "{lines:#?}");
+    }
+}

@@ -164,7 +164,7 @@ fn the_wait_for_a_follower_and_the_shrinking_isr_are_told() {
 #[test]
 fn time_waits_for_the_reader_only_until_a_record_has_been_lost() {
     let mut user = User::new();
-    assert!(User::new().does("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
+    assert!(!User::new().does("produce orders value=v from=producer-acks-0", 3).suggestion().pauses);
     assert!(user.does("produce orders value=v from=producer-acks-1", 3).suggestion().pauses);
     user.follows("crash the leader now", 12).does("produce orders value=v from=producer-acks-1", 3);
     user.ends_with("Record H is safe.");

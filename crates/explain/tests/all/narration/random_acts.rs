@@ -27,6 +27,9 @@ const API_TIMEOUT: u64 = 60_000;
 /// After an act, the positions that are checked at most.
 const POSITIONS: usize = 16;
 
+/// Seeds that have found a false sentence always run.
+const ONCE_FAILED: [u64; 2] = [1085, 1798];
+
 fn seeds() -> Range<u64> {
     let Some(text) = std::env::var_os("HIGHWATER_SEEDS") else { return 0..60 };
     let text = text.to_string_lossy();
@@ -71,7 +74,8 @@ struct Coverage {
 #[test]
 fn every_sentence_is_true_and_no_change_is_untold() {
     let (offered, mut coverage) = (offered(), Coverage::default());
-    let failures = Vec::from_iter(seeds().filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
+    let all = seeds().chain(ONCE_FAILED.into_iter().filter(|seed| !seeds().contains(seed)));
+    let failures = Vec::from_iter(all.filter_map(|seed| play(seed, &offered, &mut coverage, |_| {}).err()));
     let Coverage { commands, sentences, positions, suggestions } = &coverage;
     let unused = Vec::from_iter(offered.iter().map(|command| &command.name).filter(|name| !commands.contains(*name)));
     println!(
