@@ -228,9 +228,17 @@ export class Acting {
   #arrive(arrival: Arrival | null): void {
     if (arrival === null) return;
     const { place, story } = arrival;
+    const { tab } = this.#presenter.state;
     const isOther = !isSameStory(story, this.#presenter.state.story);
     const selection = isOther
-      ? { selected: null, also: [], openPartition: null, draftError: null, ...openedViews(this.#presenter.state) }
+      ? {
+          selected: null,
+          also: [],
+          tab: tab === 'inspector' ? 'happened' : tab,
+          openPartition: null,
+          draftError: null,
+          ...openedViews(this.#presenter.state),
+        }
       : {};
     this.#presenter.set({
       story,

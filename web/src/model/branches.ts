@@ -28,7 +28,7 @@ interface Kept {
   isPrefix: boolean;
 }
 
-type Listed = Pick<State, 'branches' | 'branch' | 'compared' | 'undone'>;
+type Listed = Pick<State, 'branches' | 'branch' | 'compared' | 'undoes' | 'undone'>;
 
 /** Where to show a run after switching to it. */
 export interface Arrival {
@@ -239,8 +239,9 @@ export class Branches {
     });
     branches.sort((a, b) => a.id - b.id);
     const compared = shown.findLast((one) => one !== here && isSameStory(one.story, here?.story ?? null));
+    const undoes = here?.run.lastAction ?? null;
     const undone = this.#undone.at(-1) ?? null;
-    return { branches, branch: here?.id ?? null, compared: compared?.id ?? null, undone };
+    return { branches, branch: here?.id ?? null, compared: compared?.id ?? null, undoes, undone };
   }
 
   #listen(): void {

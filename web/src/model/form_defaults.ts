@@ -45,8 +45,11 @@ export function formDefaults(known: Known, command: string, subject: string): Re
       return { 'per-second': [10, 0, 1, 10, 100] };
     case 'consume':
       return { from: ['', 'earliest', 'latest', 'saved'] };
-    case 'commit':
+    case 'commit': {
+      // A member of a group commits all its partitions.
+      if (board.groups?.some(({ members }) => members.some(({ node }) => node === subject))) return {};
       return { partition: [board.consumers.find(({ node }) => node === subject)?.partitions[0]?.partition ?? ''] };
+    }
     case 'reassign':
       return { replicas: [partition?.assigned.join(',') ?? ''] };
     case 'retention':
@@ -55,7 +58,7 @@ export function formDefaults(known: Known, command: string, subject: string): Re
     case 'release-replica':
       return { broker: [`b${partition?.assigned.find((id) => id !== partition.leader) ?? partition?.leader}`] };
     case 'groups reset-offsets':
-      return { to: ['earliest', 'earliest', 'latest'] };
+      return { to: ['earliest', 'earliest', 'latest'], execute: ['true'] };
     default:
       return {};
   }

@@ -24,6 +24,7 @@ export interface Field {
   initial: string;
   /** Kafka's default, for a setting. */
   fallback: string;
+  isOptional: boolean;
   /** Others are folded. */
   isCommon: boolean;
 }
@@ -272,7 +273,16 @@ function fieldsOf(known: Known, command: CommandListing, subject: Subject, args:
   };
   const field = (name: string, help: string, choices: readonly string[], isRequired: boolean, fallback = ''): Field => {
     const [initial = isRequired ? (choices[0] ?? '') : '', ...presets] = defaults[name]?.map(String) ?? [];
-    return { name, help, choices, presets, initial, fallback, isCommon: isRequired || name in defaults };
+    return {
+      name,
+      help,
+      choices,
+      presets,
+      initial,
+      fallback,
+      isOptional: !isRequired,
+      isCommon: isRequired || name in defaults,
+    };
   };
   return [
     ...args.map(({ name, help, describe, kind, choices, must }) =>

@@ -12,6 +12,7 @@ import type {
   Suggestion,
 } from '../engine/explain';
 import type {
+  ActMark,
   Board,
   Caption,
   CommandListing,
@@ -151,6 +152,8 @@ export interface State {
   /** The branch on screen; `compared` is the one shown before it. */
   branch: number | null;
   compared: number | null;
+  /** The first line of the action that undo takes back. */
+  undoes: ActMark | null;
   /** The branch that redo returns to. */
   undone: number | null;
   draft: Draft;
@@ -217,6 +220,7 @@ export const initialState: State = {
   branches: [],
   branch: null,
   compared: null,
+  undoes: null,
   undone: null,
   draft: { topic: '', key: '', value: '', partition: 'auto', acks: 'all', headers: '', count: '', rate: '' },
   draftError: null,

@@ -1,7 +1,7 @@
 // Undo, redo, and the list of branches with their names.
 
 import { html, nothing, type TemplateResult } from 'lit/html.js';
-import { type Branch, isSameStory, lastAct } from '../model/branch';
+import { type Branch, isSameStory } from '../model/branch';
 import type { Send } from '../model/intent';
 import type { State } from '../model/state';
 import { branchWords, runName } from '../text/branch';
@@ -9,16 +9,15 @@ import { page, storyTitle } from '../text/page';
 import { type Icon, icon } from './icon';
 
 export function past(state: State, send: Send): TemplateResult | typeof nothing {
-  const { shown, branches, branch, undone, story } = state;
-  const act = shown === null ? undefined : lastAct(shown.timeline);
+  const { branches, branch, undoes: act, undone, story } = state;
   const other = branches.find(({ id }) => id === state.compared);
-  if (act === undefined && branches.length < 2) return nothing;
+  if (act === null && branches.length < 2) return nothing;
   const canCompare = other !== undefined && other.id !== branch && isSameStory(other.story, story);
   return html`<div class="past" part="past">
     ${branches.length < 2 ? nothing : kept(state, send)}
     <div class="past-ways">
       ${canCompare ? way('compare', branchWords.compare, runName(other), '', branchWords.compareTitle, () => send({ want: 'return-to', branch: other.id })) : nothing}
-      ${act === undefined ? nothing : way('undo', branchWords.undo, act.label, 'Control+Z', 'Control Z', () => send({ want: 'undo' }))}
+      ${act === null ? nothing : way('undo', branchWords.undo, act.label, 'Control+Z', 'Control Z', () => send({ want: 'undo' }))}
       ${undone === null ? nothing : way('redo', branchWords.redo, '', 'Control+Shift+Z', 'Control Shift Z', () => send({ want: 'redo' }))}
     </div>
   </div>`;

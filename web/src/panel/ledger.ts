@@ -122,7 +122,7 @@ function verdict({ message, prevention: { title, remedies } }: Problem, seen: Se
       html`<li>${settings.map((setting, n) => html`${n === 0 ? '' : ' '}<code>${say(setting)}</code>`)}: ${say(reason)}</li>`,
   );
   return html`<div class="verdict"><p>${withTerms(say(message), seen)}</p><p class="kept-with">${say(title)}</p>
-    ${items.length === 0 ? nothing : html`<ul class="settings">${items}</ul>`}</div>`;
+    ${items.length === 0 ? nothing : html`<ul class="remedies">${items}</ul>`}</div>`;
 }
 
 function legend(diskLayer: boolean, send: Send): TemplateResult {

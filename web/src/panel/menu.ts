@@ -95,7 +95,7 @@ function list(state: State, shown: Shown, { target, error }: OpenMenu, { section
     sections.flatMap(({ subject, offers }, i) => {
       const some = offers.filter(({ command, choice }) => isRare(command.name, choice) === rare);
       const title = some.length > 0 && i > 0 ? [html`<h3>${sectionTitle(subject.of, subject.name)}</h3>`] : [];
-      return [...title, ...some.map((offer) => offerEntry(state, offer, send))];
+      return [...title, ...some.map((offer) => offerEntry(offer, send))];
     });
   const more = [
     ...entries(true),
@@ -126,8 +126,8 @@ function entry(
 }
 
 /** An entry that runs at once has a second button if it has options. */
-function offerEntry(state: State, offer: Offer, send: Send): TemplateResult {
-  const intent = intentOf(state, offer);
+function offerEntry(offer: Offer, send: Send): TemplateResult {
+  const intent = intentOf(offer);
   const only = offer.only.length === 0 ? '' : ` (${words.only(offer.only)})`;
   const label = `${offerLabel(offer.label, offer.choice)}${intent.want === 'act' ? '' : ' …'}${only}`;
   const options = html`<button type="button" class="plain icon-button" aria-label=${words.optionsOf(offer.label)} title=${words.options}
@@ -142,7 +142,7 @@ function offerEntry(state: State, offer: Offer, send: Send): TemplateResult {
 }
 
 /** Printing, producing and settings have panels of their own. */
-function intentOf({ entered }: State, offer: Offer): Intent {
+function intentOf(offer: Offer): Intent {
   const [command, { of, name }] = [offer.command.name, offer.subject];
   const printing = (view: Partial<OpenConsole>): Intent => ({ want: 'console', of: { ...closedBefore, ...view } });
   const settings = (scope: ConfigOf['scope']): Intent => ({
@@ -163,7 +163,7 @@ function intentOf({ entered }: State, offer: Offer): Intent {
   if (command === 'config process') return settings(name.startsWith('c') ? 'controller' : 'broker');
   if (command === 'config topic' || command === 'config cluster') return settings('topic');
   if (command === 'produce' && of === 'partition') return { want: 'produce-to', partition: name };
-  return isPlain(offer) ? { want: 'act', line: lineOf(offer, entered) } : { want: 'offer', key: offer.key };
+  return isPlain(offer) ? { want: 'act', line: lineOf(offer, {}) } : { want: 'offer', key: offer.key };
 }
 
 /** Entries that stand for several story lines. */

@@ -1,5 +1,6 @@
 // A modal dialog with tabs. Its owner supplies the content and handles tab changes and closing.
 
+import { keyed } from 'lit/directives/keyed.js';
 import { html, nothing, render, type TemplateResult } from 'lit/html.js';
 import { sheet } from '../render/sheet';
 import { closeButton, tabList } from './controls';
@@ -53,6 +54,7 @@ export class TabbedDialog<Tab extends string> {
     this.#place.remove();
   }
 
+  /** Each tab gets a new panel, so that it is not scrolled as far as the one before. */
   #content(tab: Tab, closed: () => void): TemplateResult {
     const { name, tabs, words, panel, turn } = this.#owner;
     return html`<div class="tabbed-head"><h2 id="${name}-title">${words.title}</h2>${closeButton(words.close, closed)}</div>
@@ -62,6 +64,6 @@ export class TabbedDialog<Tab extends string> {
         tab,
         turn,
       )}
-      <div class="${name}-panel ${tab}" role="tabpanel" aria-label=${words.tabs[tab]}>${panel(tab)}</div>`;
+      ${keyed(tab, html`<div class="${name}-panel ${tab}" role="tabpanel" aria-label=${words.tabs[tab]}>${panel(tab)}</div>`)}`;
   }
 }

@@ -13,17 +13,25 @@ export interface ValueField {
   presets: readonly string[];
   /** What applies while the field is empty. */
   fallback: string;
+  /** It may be left empty. A second press then clears a choice. */
+  isOptional?: boolean;
 }
 
 /** With more choices than this, a field is a drop-down list. */
 const MOST_BUTTONS = 4;
 
 export function valueField(field: ValueField, value: string, enter: (value: string) => void): TemplateResult {
-  const { label, presets, fallback } = field;
+  const { label, presets, fallback, isOptional } = field;
   const chosen = value || fallback;
   if (field.choices.length > MOST_BUTTONS)
-    return select(label, asOptions([...new Set([chosen, ...field.choices])]), chosen, enter);
-  if (field.choices.length > 0) return choices(label, asOptions(field.choices), [chosen], enter);
+    return select(
+      label,
+      asOptions([...new Set([...(isOptional ? [fallback] : []), chosen, ...field.choices])]),
+      chosen,
+      enter,
+    );
+  if (field.choices.length > 0)
+    return choices(label, asOptions(field.choices), [chosen], (one) => enter(isOptional && one === value ? '' : one));
   return html`<div class="value-field">
     ${presets.length === 0 ? nothing : choices(menuWords.presets, asOptions(presets), [chosen], enter)}
     <input class="input" aria-label=${label} .value=${live(value)} placeholder=${fallback} spellcheck="false" autocapitalize="off"

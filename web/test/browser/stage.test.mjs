@@ -203,6 +203,7 @@ test('the details are closed at first, and stay open for who has opened them', a
     await engineThere(page);
     await page.waitForLoadState('networkidle');
     await page.reload();
+    await page.getByRole('tab', { name: 'Why' }).click();
     await page.getByRole('heading', { name: 'Why is the high watermark 42?' }).waitFor();
     await page.locator('.lanes').waitFor();
   });

@@ -115,6 +115,7 @@ it('undoes and redoes a control that runs several lines with one press', () => {
   const all = commands();
   expect(all.length).toBeGreaterThan(8);
   for (const expected of before.toReversed()) {
+    expect(store.state.undoes?.command, 'the button names the first line').toBe(all[expected.length]);
     store.send({ want: 'undo' });
     expect(commands()).toEqual(expected);
   }
