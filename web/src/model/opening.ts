@@ -31,14 +31,17 @@ export class Opening {
   readonly #playing: Playing;
   readonly #branches: Branches;
   readonly #slices: Slices;
+  /** The full page opens a story where its first step stops. An embed opens at `begin`, which host pages rely on. */
+  readonly #isPage: boolean;
   /** The requested place, while the reel can only show a position near it. */
   #exactly: { at: string; near: number } | null = null;
 
-  constructor(presenter: Presenter, playing: Playing, branches: Branches, slices: Slices) {
+  constructor(presenter: Presenter, playing: Playing, branches: Branches, slices: Slices, isPage: boolean) {
     this.#presenter = presenter;
     this.#playing = playing;
     this.#branches = branches;
     this.#slices = slices;
+    this.#isPage = isPage;
   }
 
   /** Opens a story by name or text; the first one of the list when nothing is wanted. */
@@ -101,7 +104,7 @@ export class Opening {
     if (run === null) return;
     const asked = at === null ? null : this.#markOf(at, run.timeline);
     this.#presenter.set({ openedAtSetUp: asked === null && head.name === null && !isFreePlay(run.timeline) });
-    this.#stand(asked ?? firstPlace(run), at);
+    this.#stand(asked ?? firstPlace(run, this.#isPage), at);
     this.prefill();
   }
 

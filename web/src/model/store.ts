@@ -59,7 +59,8 @@ export class Store {
       },
       (work, room) => this.#guarded(work, room),
     );
-    this.#opening = new Opening(this.#presenter, this.#playing, this.#branches, this.#slices);
+    // Only the full page has a storage.
+    this.#opening = new Opening(this.#presenter, this.#playing, this.#branches, this.#slices, storage !== noStorage);
     this.#links = new Links(this.#presenter, this.#playing, this.#opening, this.#branches, this.#slices);
     this.#acting = new Acting(this.#presenter, this.#playing, this.#branches, this.#slices);
     this.#menus = new Menus(this.#presenter, this.#playing, this.#acting);

@@ -1,5 +1,7 @@
 // What a request and its answer say on their way across the stage, in everyday words. The inspector has Kafka's names.
 
+import type { MessageView } from '../engine/view';
+
 const known: Readonly<Record<string, readonly [string, string]>> = {
   AlterPartition: ['change the ISR', 'ISR changed'],
   AlterPartitionReassignments: ['move the partition', 'accepted'],
@@ -18,4 +20,10 @@ const known: Readonly<Record<string, readonly [string, string]>> = {
 /** The names of most other requests read well as words: ElectLeaders is "elect leaders". */
 export function apiWords(api: string, isAnswer: boolean): string {
   return known[api]?.[Number(isAnswer)] ?? (isAnswer ? 'answer' : api.replace(/\B[A-Z]/g, ' $&').toLowerCase());
+}
+
+/** The error of an answer, whether it is about a partition or about the whole request. */
+export function errorOf({ parts, fields }: MessageView): string | null {
+  const error = parts[0]?.error ?? fields.find(({ name }) => name === 'errorCode')?.value ?? 'NONE';
+  return error === 'NONE' ? null : error;
 }

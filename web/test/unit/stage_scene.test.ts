@@ -94,6 +94,25 @@ describe('messages', () => {
     expect(scene(boards.cutOff).movers.map(({ label }) => label)).toContain('NOT_ENOUGH_REPLICAS');
   });
 
+  it('that refuse a whole request say so', () => {
+    const answer = boards.message('registration-answer', 'c1', 'b1', 0, 10);
+    const drawn = (value: string) => {
+      const message = {
+        ...answer,
+        api: 'BrokerRegistration',
+        idle: false,
+        parts: [],
+        fields: [{ name: 'errorCode', value }],
+      };
+      return scene({ ...boards.start, messages: [message] }, { focus: ['c1'] }).movers.map(({ glyph, label }) => [
+        glyph,
+        label,
+      ]);
+    };
+    expect(drawn('NONE')).toEqual([['done', 'registered']]);
+    expect(drawn('DUPLICATE_BROKER_REGISTRATION')).toEqual([['error', 'DUPLICATE_BROKER_REGISTRATION']]);
+  });
+
   it('follow their route at a steady pace round its corners', () => {
     const corners = [0, 100, 100].map((y, index) => ({ x: index === 2 ? 100 : 0, y }));
     expect([0, 0.5, 0.75, 2].map((share) => along(route(corners, 0), share))).toEqual([

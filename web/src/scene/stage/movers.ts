@@ -1,7 +1,7 @@
 // The messages on their way across the stage.
 
 import type { MessagePartView, MessageView } from '../../engine/view';
-import { apiWords } from '../../text/api';
+import { apiWords, errorOf } from '../../text/api';
 import { boardText } from '../../text/board';
 import { middle, right } from '../geometry';
 import { endsOf, type Flight, type Glyph, glyphOf, isAnswer, messageSaid } from '../message';
@@ -138,13 +138,9 @@ function otherMover(setting: Setting, message: MessageView): MoverScene[] {
     null,
     route([from, { x, y: from.y }, { x, y: to.y }, to], layout.em),
   );
-  return [
-    {
-      ...mover,
-      hasTrail: true,
-      label: message.idle ? '' : (message.parts[0]?.error ?? apiWords(message.api, isAnswer(message))),
-    },
-  ];
+  const error = errorOf(message);
+  const label = message.idle ? '' : (error ?? apiWords(message.api, isAnswer(message)));
+  return [{ ...mover, hasTrail: true, glyph: error === null ? mover.glyph : 'error', label }];
 }
 
 export function moverOf(
