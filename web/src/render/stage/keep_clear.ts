@@ -50,9 +50,19 @@ export function keepClear(stage: HTMLElement, { movers, layout }: StageScene, fr
     rect.x + rect.width <= layout.width &&
     rect.y + rect.height <= layout.height &&
     !taken.some((other) => overlap(rect, other));
-  /** Moves an element so that its `box` has its middle at the first free place. */
-  const move = (element: HTMLElement, box: Rect, places: Point[]): Rect | undefined => {
-    const free = places.map(({ x, y }) => ({ ...box, x: x - box.width / 2, y: y - box.height / 2 })).find(isFree);
+  /** Moves an element so that its `box` has its middle at the first free place. Each move costs the browser a new layout. */
+  const move = (element: HTMLElement, box: Rect, places: () => Point[]): Rect | undefined => {
+    if (isFree(box)) {
+      taken.push(box);
+      return box;
+    }
+    const boxAt = ({ x, y }: Point): Rect => ({
+      x: x - box.width / 2,
+      y: y - box.height / 2,
+      width: box.width,
+      height: box.height,
+    });
+    const free = places().map(boxAt).find(isFree);
     element.dataset.moved = free === undefined ? 'away' : (element.dataset.moved ?? '');
     if (free === undefined) return undefined;
     element.style.transform = `translate(${free.x - box.x}px, ${free.y - box.y}px)`;
@@ -66,29 +76,37 @@ export function keepClear(stage: HTMLElement, { movers, layout }: StageScene, fr
     const element = stops.byKey.get(`way|${key}`);
     const [body, label] = element?.children ?? [];
     if (element === undefined || body === undefined) continue;
-    const here = middle(measure(body));
-    const onWay = Array.from({ length: PLACES + 1 }, (_, i): Point => along(way, i / PLACES));
+    const whole = measure(body);
+    const here = middle(whole);
     const distance = ({ x, y }: Point) => Math.hypot(x - here.x, y - here.y);
-    const places = [here, ...onWay.sort((a, b) => distance(a) - distance(b))];
-    const beside = [0.5, -0.5, 1, -1, 2, -2].flatMap((side) =>
-      places.flatMap(({ x, y }) => [
-        { x: x + side * layout.em, y },
-        { x, y: y + side * layout.em },
-      ]),
-    );
+    const places = () => {
+      const onWay = Array.from({ length: PLACES + 1 }, (_, i): Point => along(way, i / PLACES));
+      return [here, ...onWay.sort((a, b) => distance(a) - distance(b))];
+    };
     // Records at full size would look like a second log if they stood far from where they are.
-    const near = places.filter((place) => cargo.length === 0 || distance(place) < 1.5 * layout.em);
-    let box = move(element, measure(body), near);
+    const isNear = (place: Point) => cargo.length === 0 || distance(place) < 1.5 * layout.em;
+    let box = move(element, whole, () => places().filter(isNear));
     if (box === undefined) {
       element.dataset.moved = 'small';
-      box = move(element, measure(body), [...places, ...beside]);
+      box = move(element, measure(body), () => withNeighbours(places(), layout.em));
     }
     if (box === undefined || !(label instanceof HTMLElement)) continue;
     const [words, { x, y }] = [measure(label), middle(box)];
     const [across, down] = [(box.width + words.width) / 2 + GAP, (box.height + words.height) / 2];
     const sides = [0, -down, down].flatMap((dy) => [across, -across, 0].map((dx) => ({ x: x + dx, y: y + dy })));
-    move(label, words, [middle(words), ...sides]);
+    move(label, words, () => sides);
   }
+}
+
+/** The places, and then those up to two `em` beside them, the nearest first. */
+function withNeighbours(places: Point[], em: number): Point[] {
+  const beside = [0.5, -0.5, 1, -1, 2, -2].flatMap((side) =>
+    places.flatMap(({ x, y }) => [
+      { x: x + side * em, y },
+      { x, y: y + side * em },
+    ]),
+  );
+  return [...places, ...beside];
 }
 
 /** Of all texts that stand still. */
