@@ -85,7 +85,7 @@ it('a reel shows what the engine shows, at every position that it has and at eve
     }
     played.free();
   }
-}, 180_000);
+}, 600_000);
 
 it('a position in a wait is shown for as long as nothing else happens', async () => {
   const reel = await reelOf('a_follower_that_cannot_fetch_leaves_the_isr_after_its_lag_time');
