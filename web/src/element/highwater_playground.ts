@@ -1,11 +1,6 @@
 // The custom element. Until it scrolls into view it loads nothing but this file, and shows its fallback content.
 
-import {
-  mainScriptRuns,
-  requestEngine,
-  requestEngineAfterMainScript,
-  startedDownloads,
-} from '../engine/early_download';
+import { mainScriptRuns, requestEngine, startedDownloads } from '../engine/early_download';
 import { stored } from '../engine/stored';
 import type { Intent } from '../model/intent';
 import type { Mounted } from './mounted';
@@ -157,7 +152,6 @@ export class HighwaterPlayground extends Base {
     const isOwn = this.matches('[src], :has(pre, script)');
     const coming = isOwn || this.link !== null ? null : { story, reel: stored.fetch(`${story}.reel`) };
     if (this.link === null && this.matches(OWN_STORY)) requestEngine();
-    else if (this.controls !== 'minimal') requestEngineAfterMainScript();
     this.#notice?.remove();
     const slow = setTimeout(() => this.#say('status', 'Loading the playground …'), SLOW_MS);
     const main = await import('./mounted').catch(() => null);

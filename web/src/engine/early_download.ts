@@ -1,5 +1,5 @@
-// Requests the packed engine before the main script runs, so that the network is not idle while that is compiled and evaluated.
-// This is part of the entry script. `download.ts` takes the request over.
+// Requests the packed engine before the main script runs, for an element whose first picture needs it. Where that picture comes from
+// a recording, an early request would delay it. This is part of the entry script. `download.ts` takes the request over.
 
 export interface StartedDownload {
   response: Promise<Response>;
@@ -29,13 +29,4 @@ export function requestEngine(): void {
   // Whoever takes the request over hears of a failure.
   response.catch(() => {});
   startedDownloads.set(address, { response, request });
-}
-
-/** Any earlier, the engine would take bandwidth from the first picture. */
-export function requestEngineAfterMainScript(): void {
-  new PerformanceObserver((entries, observer) => {
-    if (!entries.getEntries().some(({ name }) => name.endsWith('.mounted.js'))) return;
-    observer.disconnect();
-    requestEngine();
-  }).observe({ type: 'resource', buffered: true });
 }
