@@ -182,6 +182,8 @@ test('a run that takes long is played when one has agreed to it', async () => {
 test('another link while working keeps what was done, and the way back', async () => {
   await withDetails(site, desktop, async (page) => {
     await crashBroker(page, 3);
+    // While it plays, the run is computed on from frame to frame, and its text grows.
+    await control(page, 'Pause').click();
     const done = await of(page, 'text');
     const { link, position } = byAbout('a story of somebody, acted in');
     await go(page, link);
