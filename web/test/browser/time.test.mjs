@@ -15,6 +15,7 @@ import {
   slider,
   withDetails,
 } from './controls.mjs';
+import { openStory } from './legibility.mjs';
 import { of, openEmbed, openSite, withPage } from './site.mjs';
 
 let site;
@@ -128,8 +129,7 @@ test('outcomes, acts and bands are marks that lead to their places', async () =>
 
 test('a finding is a flag, and what is done by hand a pin, with the place where another run parts', async () => {
   await withDetails(site, desktop, async (page) => {
-    const name = 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs';
-    await page.locator('highwater-playground').evaluate((element, name) => element.setAttribute('story', name), name);
+    await page.evaluate(openStory, 'without_the_epoch_in_the_answer_a_fork_stays_in_the_logs');
     await page.getByRole('button', { name: /^I-07 does not hold in orders\.placed-0: / }).click({ force: true });
     await page.locator('.log').getByText(/I-07/).first().waitFor();
     await slider(page).press('Home');
@@ -238,10 +238,9 @@ test('a run that was left is there again when another story was opened in betwee
   await withDetails(site, desktop, async (page) => {
     await crashBroker(page, 3);
     const crashed = await of(page, 'text');
-    const element = page.locator('highwater-playground');
-    await element.evaluate((element) => element.setAttribute('story', 'replication_factor_one'));
-    await page.waitForFunction((text) => document.querySelector('highwater-playground').text !== text, crashed);
-    await element.evaluate((element) => element.setAttribute('story', 'the_life_of_a_batch'));
+    await page.evaluate(openStory, 'replication_factor_one');
+    assert.notEqual(await of(page, 'text'), crashed);
+    await page.evaluate(openStory, 'the_life_of_a_batch');
     await page.locator('.branches summary').getByText('original').click();
     await page.getByRole('button', { name: /^Go to “crash b3/ }).click();
     assert.ok((await of(page, 'text')).startsWith(crashed.split('\nrun to')[0]));
