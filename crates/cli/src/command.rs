@@ -6,7 +6,7 @@ use std::process::ExitCode;
 use clap::error::{ContextKind, ContextValue};
 use clap::{CommandFactory, FromArgMatches, Parser};
 
-use crate::{bless, budget, completions, fuzz, import, lab, narrate, plan, play, why};
+use crate::{bless, budget, completions, find_loss, fuzz, import, lab, narrate, plan, play, why};
 
 /// Runs stories on a model of Apache Kafka's replication.
 #[derive(Parser)]
@@ -28,6 +28,8 @@ enum Command {
     Import(import::Args),
     /// Print what restarts, failures and reassignments would do to your cluster
     Plan(plan::Args),
+    /// Search for the fewest faults that lose an acknowledged record, and print them as a story
+    FindLoss(find_loss::Args),
     /// Run random stories with faults, and save each violation as a story that reproduces it
     Fuzz(fuzz::Args),
     /// Run stories on a real Kafka cluster and compare it with the engine
@@ -50,6 +52,10 @@ pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
             eprint!("{error}");
             return Ok(ExitCode::from(planner::report::UNUSABLE_INPUT));
         }
+        Err(error) if error.use_stderr() && arguments.get(1).is_some_and(|command| command == "find-loss") => {
+            eprint!("{error}");
+            return Ok(ExitCode::from(find_loss::ERROR));
+        }
         // Not `error.exit()`: usage errors exit with 1 like all others, where clap would use 2.
         Err(error) if error.use_stderr() => return Err(with_suggestion(error).to_string().trim_end().into()),
         Err(help_or_version) => {
@@ -66,6 +72,7 @@ pub fn dispatch(arguments: &[String]) -> Result<ExitCode, String> {
         Command::Why(args) => why::run(&args),
         Command::Import(args) => import::run(&args),
         Command::Plan(args) => return Ok(plan::run(args)),
+        Command::FindLoss(args) => return Ok(find_loss::run(&args)),
         Command::Fuzz(args) => fuzz::run(&args),
         Command::Lab(args) => lab::run(&args),
         Command::Digests => play::digests(),

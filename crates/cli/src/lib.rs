@@ -9,6 +9,7 @@ mod bless;
 mod budget;
 mod command;
 mod completions;
+mod find_loss;
 mod fuzz;
 mod import;
 mod input;

@@ -226,3 +226,18 @@ fn explain_reports_a_wrong_story_and_one_without_acts() {
     let (status, output) = highwater(&["explain", "-"], b"cluster brokers=1\nbegin\nrun 1s");
     assert!(status == Some(0) && output.contains("no act after its begin"), "{output}");
 }
+
+#[test]
+fn find_loss_tells_a_loss_from_none_and_from_an_error_by_its_status() {
+    let set_up = b"cluster brokers=3\r\ntopic orders assignment=1,2,3\r\nproducer shop acks=1\r\nbegin\r\n";
+    let (status, story) = highwater(&["find-loss", "-", "--allow", "Isolate, crash"], set_up);
+    assert!(status == Some(1) && story.contains("\nisolate b1\n"), "{story}");
+    assert_eq!(highwater(&["check", "-"], story.as_bytes()), (Some(0), String::new()));
+    let (status, output) = highwater(&["find-loss", "-", "--faults=0", "--allow=crash"], set_up);
+    assert!(status == Some(0) && output.contains("up to 0 faults (crash). That is not a proof."), "{output}");
+    assert_eq!(highwater(&["find-loss", "-"], b"cluster brokers=3\ncrash b9").0, Some(2));
+    for wrong in [&["no.story"][..], &[], &["-", "--faults", "10"], &["-", "--allow", "fire"], &["-", "--fualts=1"]] {
+        let (status, output) = highwater(&[&["find-loss"], wrong].concat(), b"");
+        assert_eq!(status, Some(2), "{wrong:?}: {output}");
+    }
+}

@@ -2,11 +2,12 @@
 //!
 //! `model` runs the cluster, once for each plausible reading of the paste. `answers` drafts an answer on one reading, with
 //! `advice` that it has executed, and `verdict` combines the drafts. The command line ([`report`]) and the page
-//! ([`overview`], [`view`]) both use [`Planner`], sentences included.
+//! ([`overview`], [`view`]) both use [`Planner`], sentences included. [`loss`] searches for the faults that lose a record.
 
 pub mod advice;
 pub mod answer;
 mod answers;
+pub mod loss;
 mod model;
 pub mod overview;
 pub mod report;

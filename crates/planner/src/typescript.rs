@@ -5,6 +5,7 @@ use paste::layout::{Broker, Note, NoteKind};
 use ts_rs::{Config, TS};
 
 use crate::answer::{Answer, Fault, Finding, Outcome, Question, Step, Target, Tone};
+use crate::loss::{FaultKind, InjectedFault, LossCase, LossOutcome, LossReport, LossRequest, LossSource};
 use crate::overview::{BrokerRow, ControllerRow, GroupTable, LagRow, Overview, TopicRow};
 use crate::report::Request;
 use crate::view::{AnswerView, Column, Columns, Role};
@@ -40,6 +41,13 @@ fn the_typescript_types_are_those_of_the_planner() {
         Finding::decl,
         Step::decl,
         Request::decl,
+        LossRequest::decl,
+        LossSource::decl,
+        FaultKind::decl,
+        LossReport::decl,
+        LossCase::decl,
+        LossOutcome::decl,
+        InjectedFault::decl,
     ];
     let types = declarations.map(|declare| format!("\nexport {}\n", declare(&Config::new()))).concat();
     let expected =

@@ -147,3 +147,41 @@ export type PlanRequest = { health: boolean, "weak-spots": boolean, "rolling-res
  * A broker's id, a rack's name, or `rack:` and a name.
  */
 restart: Array<string>, crash: Array<string>, gone: Array<string>, lag: Array<string>, "ignore-topic": Array<string>, json: boolean, full: boolean, };
+
+export type LossRequest = { source: LossSource, 
+/**
+ * The most faults in one run.
+ */
+faults: number, allow: Array<FaultKind>, 
+/**
+ * How many of the faults may be a power loss or a lost disk. Without it, all of them.
+ */
+diskFaults: number | null, 
+/**
+ * Replaces the acks of the text's producers. It does not apply to a set-up.
+ */
+acks: string | null, };
+
+export type LossSource = { "kind": "set-up" } | { "kind": "run", position: number, } | { "kind": "paste" };
+
+export type FaultKind = "isolate" | "crash" | "power-loss" | "lose-disk";
+
+export type LossReport = { cases: Array<LossCase>, 
+/**
+ * What was assumed or left out when the text was read.
+ */
+notes: Array<string>, 
+/**
+ * How many sequences of moves were run, and how many different states they led to.
+ */
+runs: number, states: number, outcome: LossOutcome, };
+
+export type LossCase = { topic: string, copies: number, 
+/**
+ * The settings that decide about a loss, as `name=value`.
+ */
+settings: Array<string>, };
+
+export type LossOutcome = { "kind": "searching", faults: number, done: number, total: number, } | { "kind": "lost", case: number, faults: Array<InjectedFault>, story: string, } | { "kind": "not-found", neverAcknowledged: Array<number>, refusingWithOneDown: Array<number>, };
+
+export type InjectedFault = { kind: FaultKind, broker: number, };

@@ -6,6 +6,7 @@ mod follow;
 mod foretold;
 mod lag;
 mod language;
+mod loss;
 mod random;
 mod report;
 mod restored;

@@ -1,0 +1,200 @@
+//! The settings of one kind of partition, taken from a running cluster or a paste, and a small healthy cluster that has them.
+
+use paste::choices::Choices;
+use paste::facts::{MIN_ISR, Settings};
+use paste::layout::{Layout, NoteKind};
+use paste::words::{commas, count, list};
+use replication::base::config::{BrokerConfig, ControllerConfig, ProducerConfig, Setting, TopicConfig};
+use replication::base::id::NodeId;
+use simulation::world::World;
+
+use super::start::{producers, user_partitions};
+use crate::settings::{FLUSH_MESSAGES, keep_modelled_settings};
+
+const DEFAULT_COPIES: &str = "default.replication.factor";
+const DEFAULT_PRODUCER: &str = "producer";
+
+#[derive(Clone, Debug)]
+pub(super) struct Configuration {
+    pub topic: String,
+    pub replicas: Vec<i32>,
+    topic_settings: Settings,
+    cluster_settings: Settings,
+    /// Controllers that run inside brokers, and so share their faults. No fault strikes a separate controller, so a single one
+    /// stands for those.
+    combined_controllers: Vec<i32>,
+    rules_off: Vec<&'static str>,
+    producers: Vec<(String, Settings)>,
+    /// The names were pasted. `given` lines make the page keep such a story out of the address bar.
+    is_pasted: bool,
+}
+
+impl Configuration {
+    /// One for each kind of partition.
+    pub fn of_cluster(world: &World, acks: Option<&str>, is_pasted: bool) -> Vec<Configuration> {
+        let cluster = &world.cluster;
+        let Some(image) = cluster.metadata() else { return Vec::new() };
+        let controller = cluster.controllers().next().and_then(|id| cluster.slot(NodeId::Controller(id)));
+        let controller_settings =
+            controller.map(|slot| changed(ControllerConfig::SETTINGS, |name| slot.config.controller().get(name)));
+        let is_combined = cluster.quorum.as_ref().is_some_and(|quorum| quorum.setup.combined);
+        let voters = Vec::from_iter(cluster.voters().into_iter().map(|id| id.0).filter(|_| is_combined));
+        let mut senders = Vec::from_iter(producers(cluster).into_iter().map(|(id, config)| {
+            let mut settings = changed(ProducerConfig::SETTINGS, |name| config.get(name));
+            settings.remove("transactional.id");
+            (cluster.clients[usize::from(id.0)].to_string(), settings)
+        }));
+        if let Some(acks) = acks {
+            senders.retain(|(_, settings)| settings.get("acks").map_or("all", String::as_str) == acks);
+        }
+        if senders.is_empty() {
+            senders.push(default_producer(acks));
+        }
+        distinct(user_partitions(cluster).filter_map(|(partition, topic)| {
+            let registration = cluster.registration(partition)?;
+            let staying = registration.replicas.iter().filter(|id| !registration.removing_replicas.contains(id));
+            let broker = cluster.slot(NodeId::Broker(*registration.replicas.first()?))?.config.broker();
+            let mut cluster_settings = changed(BrokerConfig::SETTINGS, |name| broker.get(name));
+            cluster_settings.remove("broker.rack");
+            cluster_settings.extend(controller_settings.clone()?);
+            let config = image.topic_config(partition.topic);
+            Some(Configuration {
+                topic: topic.into(),
+                replicas: staying.map(|id| id.0).collect(),
+                topic_settings: changed(TopicConfig::SETTINGS, |name| config.get(name)),
+                cluster_settings,
+                combined_controllers: voters.clone(),
+                rules_off: cluster.rules.off().map(|rule| rule.name()).collect(),
+                producers: senders.clone(),
+                is_pasted,
+            })
+        }))
+    }
+
+    /// One for each kind of partition. What had to be assumed is added to `notes`.
+    pub fn of_paste(text: &str, acks: Option<&str>, notes: &mut Vec<String>) -> Result<Vec<Configuration>, String> {
+        let layout = read(text, notes)?;
+        let acks = acks.map(String::from).or(layout.producer.get("acks").map(|acks| acks.to_lowercase()));
+        match &acks {
+            None => notes.push("The text has no acks, so the Java producer's default is taken: acks=all.".into()),
+            Some(acks) if ProducerConfig::default().set("acks", acks).is_err() => {
+                return Err(format!("The text has acks={acks:.40}; expected 0, 1, all or -1."));
+            }
+            Some(_) => {}
+        }
+        let topics = || layout.topics.iter().filter(|topic| !topic.name.starts_with("__"));
+        let open = Vec::from_iter(topics().filter(|topic| topic.possible_min_isr.clone().count() > 1));
+        if !open.is_empty() {
+            let names = list(open.iter().map(|topic| &topic.name));
+            notes.push(format!("{names}: the text does not settle {MIN_ISR}, so the lowest possible value is taken."));
+        }
+        // The others are about the state of the cluster, which the search does not use.
+        let about_settings = layout.notes.iter().filter(|note| {
+            note.kind == NoteKind::NotUnderstood
+                || ["(ELR)", "other setting"].iter().any(|word| note.text.contains(word))
+        });
+        notes.extend(about_settings.map(ToString::to_string));
+        let partitions = topics().flat_map(|topic| topic.partitions.iter().map(move |partition| (topic, partition)));
+        let voters = if layout.is_combined() { layout.quorum.voters.clone() } else { Vec::new() };
+        Ok(distinct(partitions.map(|(topic, partition)| Configuration {
+            topic: topic.name.clone(),
+            replicas: partition.replicas.iter().copied().filter(|id| !partition.removing.contains(id)).collect(),
+            topic_settings: topic.settings.clone(),
+            cluster_settings: layout.settings.clone(),
+            combined_controllers: voters.clone(),
+            rules_off: Vec::new(),
+            producers: vec![default_producer(acks.as_deref())],
+            is_pasted: true,
+        })))
+    }
+
+    /// The lines of a story that set it up.
+    pub fn set_up(&self) -> String {
+        let Configuration { topic, combined_controllers: voters, .. } = self;
+        let brokers = commas(std::collections::BTreeSet::from_iter(self.replicas.iter().chain(voters)));
+        let quorum = match voters.is_empty() {
+            true => String::new(),
+            false => format!(" controller-ids={} process.roles=broker,controller", commas(voters)),
+        };
+        let mut lines = vec![format!("cluster ids={brokers}{quorum}{}", arguments(&self.cluster_settings))];
+        let (replicas, settings) = (commas(&self.replicas), arguments(&self.topic_settings));
+        lines.push(match self.is_pasted {
+            true => format!("given topic {topic}{settings}\ngiven partition {topic}-0 replicas={replicas}\nrestore"),
+            false => format!("topic {topic} assignment={replicas}{settings}"),
+        });
+        lines.extend(self.rules_off.iter().map(|rule| format!("rule {rule} off")));
+        lines.extend(self.producers.iter().map(|(name, settings)| format!("producer {name}{}", arguments(settings))));
+        lines.join("\n") + "\n"
+    }
+}
+
+/// Reads a paste that may have settings only.
+fn read(text: &str, notes: &mut Vec<String>) -> Result<Layout, String> {
+    let mut facts = paste::read(text)?;
+    // The name in a topic's own properties, in Kafka Streams and in Connect.
+    if let Some(copies) = facts.settings.remove("replication.factor") {
+        facts.settings.insert(DEFAULT_COPIES.into(), copies);
+    }
+    let stated_copies = facts.settings.get(DEFAULT_COPIES);
+    if let Some(copies) = stated_copies.filter(|copies| !copies.parse::<u16>().is_ok_and(|n| n > 0) && *copies != "-1")
+    {
+        return Err(format!("The text has a replication factor of {copies:.40}; expected a number from 1."));
+    }
+    let has_copies = stated_copies.is_some_and(|copies| copies != "-1")
+        || facts.topics.values().any(|topic| topic.replication_factor.is_some());
+    let mut layout = paste::resolve(&facts, &Choices::default())?;
+    if layout.topics.is_empty() {
+        let is_relevant = |name: &String| name.contains("unclean.leader") || name.contains("flush.");
+        if facts.producer.is_empty() && !facts.settings.keys().any(is_relevant) {
+            return Err(format!(
+                "No setting that bears on a loss was found in this text; expected acks, {MIN_ISR}, \
+                 a replication factor, or the output of kafka-topics --describe."
+            ));
+        }
+        facts.settings.insert(DEFAULT_COPIES.into(), "3".into());
+        layout = paste::resolve(&facts, &Choices::default())?;
+    }
+    if let Some(topic) = layout.topics.iter().find(|topic| topic.made_up && !has_copies) {
+        let copies = count(topic.partitions[0].replicas.len(), "copy");
+        notes.push(format!("The text has no replication factor, so the search assumes {copies}."));
+    }
+    // Properties of a topic that come without a heading are read as a broker's, which has another name for this one.
+    if let Some(messages) = layout.settings.remove(FLUSH_MESSAGES) {
+        layout.settings.insert("log.flush.interval.messages".into(), messages);
+    }
+    keep_modelled_settings(&mut layout);
+    Ok(layout)
+}
+
+/// Keeps the first of those that differ only in their names and brokers.
+fn distinct(all: impl Iterator<Item = Configuration>) -> Vec<Configuration> {
+    let mut seen = std::collections::BTreeSet::new();
+    all.filter(|one| {
+        let on_controllers = one.replicas.iter().filter(|id| one.combined_controllers.contains(id)).count();
+        let mut settings = one.topic_settings.clone();
+        settings.remove("max.message.bytes");
+        seen.insert((one.replicas.len(), on_controllers, settings))
+    })
+    .collect()
+}
+
+fn default_producer(acks: Option<&str>) -> (String, Settings) {
+    (DEFAULT_PRODUCER.into(), Settings::from([("acks".into(), acks.unwrap_or("all").into())]))
+}
+
+/// The settings that do not have their default value.
+fn changed(settings: &[Setting], value_of: impl Fn(&str) -> Option<String>) -> Settings {
+    let values = settings.iter().filter_map(|setting| Some((setting, value_of(setting.name)?)));
+    values
+        .filter(|(setting, value)| value != setting.default)
+        .map(|(setting, value)| (setting.name.into(), value))
+        .collect()
+}
+
+fn arguments(settings: &Settings) -> String {
+    let written = |value: &String| match value.chars().all(paste::is_name_character) {
+        true => value.clone(),
+        false => scenario::language::token::in_quotes(value),
+    };
+    settings.iter().map(|(name, value)| format!(" {name}={}", written(value))).collect()
+}

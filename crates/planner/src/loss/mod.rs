@@ -1,0 +1,245 @@
+//! "Can my settings lose a record?": a search for the fewest faults after which an acknowledged record is gone.
+//!
+//! `start` turns a story or a paste into the clusters to begin with. A `trial` is a clone of one, with the moves made so far.
+//! This file visits the trials in the order of their number of faults, and `story` writes down the first that loses the record.
+
+mod configuration;
+mod start;
+mod story;
+mod trial;
+
+use std::collections::{BTreeSet, VecDeque};
+use std::rc::Rc;
+
+use serde::{Deserialize, Serialize};
+
+use trial::{Move, Signature, Trial};
+
+pub use start::MAX_COPIES;
+
+pub const MAX_FAULTS: usize = 9;
+
+/// What can happen to a broker, the mildest first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "kebab-case")]
+pub enum FaultKind {
+    Isolate,
+    Crash,
+    PowerLoss,
+    LoseDisk,
+}
+
+impl FaultKind {
+    pub const ALL: [FaultKind; 4] = [FaultKind::Isolate, FaultKind::Crash, FaultKind::PowerLoss, FaultKind::LoseDisk];
+
+    /// Its command in a story.
+    pub fn command(self) -> &'static str {
+        match self {
+            FaultKind::Isolate => "isolate",
+            FaultKind::Crash => "crash",
+            FaultKind::PowerLoss => "power-loss",
+            FaultKind::LoseDisk => "lose-disk",
+        }
+    }
+
+    fn damages_disk(self) -> bool {
+        matches!(self, FaultKind::PowerLoss | FaultKind::LoseDisk)
+    }
+}
+
+/// What the text of a search is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub enum LossSource {
+    /// A story. The search begins at its `begin` line.
+    SetUp,
+    /// A story. The search takes the settings that it has after this many steps.
+    Run { position: u32 },
+    /// Configuration files or the output of Kafka's tools.
+    Paste,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Deserialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct LossRequest {
+    pub source: LossSource,
+    /// The most faults in one run.
+    pub faults: usize,
+    pub allow: Vec<FaultKind>,
+    /// How many of the faults may be a power loss or a lost disk. Without it, all of them.
+    pub disk_faults: Option<usize>,
+    /// Replaces the acks of the text's producers. It does not apply to a set-up.
+    pub acks: Option<String>,
+}
+
+/// A partition and a producer that are searched. They stand for all others with the same settings.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(rename_all = "camelCase")]
+pub struct LossCase {
+    pub topic: String,
+    pub copies: usize,
+    /// The settings that decide about a loss, as `name=value`.
+    pub settings: Vec<String>,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct InjectedFault {
+    pub kind: FaultKind,
+    pub broker: i32,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+#[serde(tag = "kind", rename_all = "kebab-case", rename_all_fields = "camelCase")]
+pub enum LossOutcome {
+    /// Of the `total` ways to add fault number `faults`, `done` have been tried.
+    Searching { faults: usize, done: usize, total: usize },
+    /// `case` is an index into the report's cases.
+    Lost { case: usize, faults: Vec<InjectedFault>, story: String },
+    /// These are indexes into the report's cases. Settings that refuse a record cannot lose it, so the user has to know.
+    NotFound { never_acknowledged: Vec<usize>, refusing_with_one_down: Vec<usize> },
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct LossReport {
+    pub cases: Vec<LossCase>,
+    /// What was assumed or left out when the text was read.
+    pub notes: Vec<String>,
+    /// How many sequences of moves were run, and how many different states they led to.
+    pub runs: usize,
+    pub states: usize,
+    pub outcome: LossOutcome,
+}
+
+/// A move that has not been tried yet, and the trial that it continues.
+type Pending = (Rc<Trial>, Move);
+
+/// A search that is computed in slices.
+#[derive(Debug)]
+pub struct LossSearch {
+    request: LossRequest,
+    starts: Vec<Trial>,
+    notes: Vec<String>,
+    visited: BTreeSet<Signature>,
+    /// Moves that add no fault. They go first, so a state is always reached with the fewest faults.
+    free_moves: VecDeque<Pending>,
+    /// Moves that add fault number `faults`, and how many there were.
+    fault_moves: VecDeque<Pending>,
+    fault_moves_total: usize,
+    faults: usize,
+    /// Moves that add the fault after that.
+    next_fault_moves: Vec<Pending>,
+    /// The cases in which some run got its record acknowledged.
+    acknowledged: BTreeSet<usize>,
+    runs: usize,
+    result: Option<LossOutcome>,
+}
+
+impl LossSearch {
+    /// Fails with a message for the user if the text cannot be read, or is beyond a limit.
+    pub fn new(text: &str, mut request: LossRequest) -> Result<LossSearch, String> {
+        if request.faults > MAX_FAULTS {
+            return Err(format!("{} faults were asked for; the search tries at most {MAX_FAULTS}.", request.faults));
+        }
+        request.allow.sort();
+        request.allow.dedup();
+        let (starts, notes) = start::prepare(text, &request)?;
+        let mut search = LossSearch {
+            request,
+            starts: starts.clone(),
+            notes,
+            visited: BTreeSet::new(),
+            free_moves: VecDeque::new(),
+            fault_moves: VecDeque::new(),
+            fault_moves_total: 0,
+            faults: 0,
+            next_fault_moves: Vec::new(),
+            acknowledged: BTreeSet::new(),
+            runs: 0,
+            result: None,
+        };
+        starts.into_iter().for_each(|start| search.visit(start));
+        Ok(search)
+    }
+
+    /// Goes on for about this many steps of the engine, or to the end of the search.
+    pub fn advance(&mut self, steps: u64) -> Result<LossReport, String> {
+        let mut spent = 0;
+        while self.result.is_none() && spent < steps {
+            let Some((parent, next)) = self.next_move() else {
+                self.result = Some(self.not_found());
+                break;
+            };
+            let mut trial = Trial::clone(&parent);
+            let is_made = trial.make(next);
+            self.runs += 1;
+            spent += trial.steps() - parent.steps();
+            if !is_made {
+                continue;
+            }
+            if trial.is_lost_for_good() {
+                let (case, faults) = (trial.case.index, trial.faults().collect());
+                self.result = Some(LossOutcome::Lost { case, faults, story: story::write(&trial)? });
+            } else {
+                self.visit(trial);
+            }
+        }
+        let (faults, total) = (self.faults, self.fault_moves_total);
+        let progress = LossOutcome::Searching { faults, done: total - self.fault_moves.len(), total };
+        Ok(LossReport {
+            cases: self.starts.iter().map(|start| start.case.summary.clone()).collect(),
+            notes: self.notes.clone(),
+            runs: self.runs,
+            states: self.visited.len(),
+            outcome: self.result.clone().unwrap_or(progress),
+        })
+    }
+
+    fn next_move(&mut self) -> Option<Pending> {
+        if self.free_moves.is_empty() && self.fault_moves.is_empty() {
+            // Of several losses with equally many faults, the one with the mildest is found first.
+            self.next_fault_moves.sort_by_key(|(trial, next)| trial.severity_after(*next));
+            self.fault_moves = std::mem::take(&mut self.next_fault_moves).into();
+            self.fault_moves_total = self.fault_moves.len();
+            self.faults += 1;
+        }
+        self.free_moves.pop_front().or_else(|| self.fault_moves.pop_front())
+    }
+
+    /// Queues the moves that continue a trial, unless an earlier trial has reached the same state.
+    fn visit(&mut self, trial: Trial) {
+        let damaged_disks = trial.faults().filter(|fault| fault.kind.damages_disk()).count();
+        let disk_faults_left = self.request.disk_faults.map(|most| most - damaged_disks);
+        if !self.visited.insert(trial.signature(disk_faults_left)) {
+            return;
+        }
+        self.acknowledged.extend(trial.is_acknowledged().then_some(trial.case.index));
+        let trial = Rc::new(trial);
+        self.free_moves.extend(trial.free_moves().into_iter().map(|next| (trial.clone(), next)));
+        if trial.faults().count() < self.request.faults {
+            let kinds = self.request.allow.iter().filter(|kind| !kind.damages_disk() || disk_faults_left != Some(0));
+            let moves = kinds.flat_map(|kind| trial.fault_moves(*kind));
+            self.next_fault_moves.extend(moves.map(|next| (trial.clone(), next)));
+        }
+    }
+
+    fn not_found(&self) -> LossOutcome {
+        let (accepting, never_acknowledged): (Vec<usize>, _) =
+            (0..self.starts.len()).partition(|case| self.acknowledged.contains(case));
+        let refusing = accepting.into_iter().filter(|case| !self.starts[*case].accepts_writes_with_one_down());
+        LossOutcome::NotFound { never_acknowledged, refusing_with_one_down: refusing.collect() }
+    }
+}
+
+impl std::fmt::Display for LossCase {
+    /// "orders: 3 copies, acks=all, min.insync.replicas=2".
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}: {}, {}", self.topic, paste::words::count(self.copies, "copy"), self.settings.join(", "))
+    }
+}

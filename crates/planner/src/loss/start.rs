@@ -1,0 +1,209 @@
+//! From a story or a paste to the trials with which a search begins: one for each kind of partition and producer.
+
+use std::rc::Rc;
+
+use paste::facts::MIN_ISR;
+use replication::base::config::{ProcessConfig, ProducerConfig};
+use replication::base::id::{ClientId, NodeId, RecordId, TopicPartition};
+use replication::base::time::Micros;
+use replication::quorum::image::ELR_FEATURE;
+use scenario::editing::{is_imported, is_plain_story};
+use scenario::language::command::{Command, Group};
+use scenario::runner::{Runner, run};
+use scenario::story::Story;
+use simulation::act::Act;
+use simulation::cluster::Cluster;
+use simulation::world::World;
+
+use super::configuration::Configuration;
+use super::trial::{Case, Trial};
+use super::{LossCase, LossRequest, LossSource};
+use crate::settings::{FLUSH_MESSAGES, UNCLEAN_ELECTION};
+
+/// The number of states grows steeply with it.
+pub const MAX_COPIES: usize = 6;
+/// Kinds of partition times kinds of producer.
+const MAX_CASES: usize = 24;
+/// Each fault waits for a session to end, and a story lasts an hour at most.
+const MAX_SESSION_TIMEOUT_MS: i64 = 60_000;
+/// Steps in a second in which nothing is done to the cluster. Three brokers with default settings take about 40.
+const MAX_IDLE_STEPS: u64 = 1_000;
+/// A set-up with more partitions, or more idle steps, is reduced to its settings.
+const MAX_PARTITIONS_OF_A_SET_UP: usize = 64;
+
+const HEALTHY: &str = "The search uses the settings only. It begins with every broker running and in sync.";
+
+/// The trials, and notes on what was assumed.
+pub(super) fn prepare(text: &str, request: &LossRequest) -> Result<(Vec<Trial>, Vec<String>), String> {
+    let (acks, mut notes, mut trials) = (request.acks.as_deref(), Vec::new(), Vec::new());
+    let configurations = match request.source {
+        LossSource::SetUp => {
+            let (mut set_up, mut world) = run_set_up(text)?;
+            if !producers(&world.cluster).iter().any(|(_, config)| can_send(config)) {
+                notes.push(
+                    "The set-up has no running producer without transactions, so one with acks=all is added.".into(),
+                );
+                let names = ["producer".to_string()].into_iter().chain((2..).map(|n| format!("producer-{n}")));
+                let name = names.into_iter().find(|name| world.cluster.client_named(name).is_none());
+                (set_up, world) = run_set_up(&format!("{set_up}producer {}\n", name.unwrap_or_default()))?;
+            }
+            let is_small = world.cluster.partitions().len() <= MAX_PARTITIONS_OF_A_SET_UP;
+            if is_small && world.cluster.feeds.is_empty() && is_calm(&world) {
+                add_trials(&set_up.into(), &world, &mut trials)?;
+                Vec::new()
+            } else {
+                notes.push("The set-up is too large or too busy to be cloned for every run.".into());
+                Configuration::of_cluster(&world, None, is_imported(text))
+            }
+        }
+        LossSource::Run { position } => {
+            Configuration::of_cluster(&run_to(text, position.into())?, acks, is_imported(text))
+        }
+        LossSource::Paste if is_plain_story(text) => Configuration::of_cluster(&run_set_up(text)?.1, acks, false),
+        LossSource::Paste => Configuration::of_paste(text, acks, &mut notes)?,
+    };
+    check_case_count(configurations.len())?;
+    notes.extend(configurations.first().map(|_| HEALTHY.into()));
+    for configuration in &configurations {
+        check_copies(&configuration.topic, configuration.replicas.len())?;
+        let (set_up, world) = run_set_up(&configuration.set_up())
+            .map_err(|error| format!("A cluster with these settings cannot be started: {error}"))?;
+        if !is_calm(&world) {
+            return Err(format!(
+                "With these settings an idle cluster takes over {MAX_IDLE_STEPS} steps a second, which is the most that the \
+                 search takes. Raise replica.fetch.wait.max.ms or broker.heartbeat.interval.ms, or use fewer controllers."
+            ));
+        }
+        add_trials(&set_up.into(), &world, &mut trials)?;
+    }
+    if trials.is_empty() {
+        return Err("There is no topic to send a record to. In a story, create one before `begin`.".into());
+    }
+    Ok((trials, notes))
+}
+
+/// The lines before `begin` without their captions, and the world after them.
+fn run_set_up(text: &str) -> Result<(String, World), String> {
+    let mut story = Story::parse(text).map_err(|error| error.to_string())?;
+    let begin = story.lines.iter().position(|line| line.command == Command::Begin);
+    story.lines.truncate(begin.unwrap_or(usize::MAX));
+    story.lines.retain(|line| line.group != Group::Narration || matches!(line.command, Command::Label(_)));
+    let runner = run(&story).map_err(|error| error.to_string())?;
+    Ok((story.lines.iter().map(|line| format!("{}\n", line.text)).collect(), runner.history.world().clone()))
+}
+
+/// The world at a position of a story. If it has no topic or no producer yet, the one at the story's end.
+fn run_to(text: &str, position: u64) -> Result<World, String> {
+    let story = Story::parse(text).map_err(|error| error.to_string())?;
+    let Runner { mut history, .. } = run(&story).map_err(|error| error.to_string())?;
+    let world = history.world_at(position.min(history.end()));
+    let is_ready = user_partitions(&world.cluster).next().is_some() && !producers(&world.cluster).is_empty();
+    Ok(if is_ready { world } else { history.world().clone() })
+}
+
+fn is_calm(world: &World) -> bool {
+    let mut probe = world.clone();
+    let end = probe.cluster.now + Micros(1_000_000);
+    (0..MAX_IDLE_STEPS).any(|_| probe.act(&Act::Due).at >= end || probe.cluster.next_due().is_none())
+}
+
+/// With the names of their topics. Kafka's own topics are left out.
+pub(super) fn user_partitions(cluster: &Cluster) -> impl Iterator<Item = (TopicPartition, &str)> {
+    let named = cluster.metadata().into_iter().flat_map(|image| {
+        image.partitions.keys().filter_map(|partition| Some((*partition, &**image.topic_name(partition.topic)?)))
+    });
+    named.filter(|(_, topic)| !topic.starts_with("__"))
+}
+
+/// Of the running producers, one for each value of acks, and one without transactions where there is a choice.
+pub(super) fn producers(cluster: &Cluster) -> Vec<(ClientId, &ProducerConfig)> {
+    let running = cluster.slots.iter().filter(|(_, slot)| slot.process.is_some() && !slot.paused);
+    let mut producers = Vec::from_iter(running.filter_map(|(id, slot)| match &slot.config.process {
+        ProcessConfig::Producer(config) => Some((id.client()?, config)),
+        _ => None,
+    }));
+    producers.sort_by_key(|(_, config)| (std::cmp::Reverse(config.acks), !can_send(config)));
+    producers.dedup_by_key(|(_, config)| config.acks);
+    producers
+}
+
+/// A transactional producer sends only within a transaction.
+fn can_send(config: &ProducerConfig) -> bool {
+    config.transactional_id.is_none()
+}
+
+fn add_trials(set_up: &Rc<str>, world: &World, trials: &mut Vec<Trial>) -> Result<(), String> {
+    let cluster = &world.cluster;
+    let Some(image) = cluster.metadata() else { return Ok(()) };
+    let controllers = cluster.controllers().filter_map(|id| cluster.slot(NodeId::Controller(id)));
+    let session = controllers.map(|slot| slot.config.controller().session_timeout.0).max().unwrap_or_default();
+    if session > MAX_SESSION_TIMEOUT_MS {
+        return Err(format!(
+            "broker.session.timeout.ms is {session}; the search takes at most {MAX_SESSION_TIMEOUT_MS}."
+        ));
+    }
+    let first = trials.len();
+    for (partition, topic) in user_partitions(cluster) {
+        let replicas = &image.partitions[&partition].replicas;
+        check_copies(topic, replicas.len())?;
+        for (producer, config) in producers(cluster).into_iter().filter(|(_, config)| can_send(config)) {
+            let case = Case {
+                index: trials.len(),
+                summary: LossCase {
+                    topic: topic.into(),
+                    copies: replicas.len(),
+                    settings: settings(cluster, partition, config),
+                },
+                set_up: set_up.clone(),
+                partition,
+                replicas: replicas.clone(),
+                record: RecordId { producer, n: cluster.sent_by(producer) },
+                acks: config.acks,
+                linger: config.linger.min(replication::base::time::Millis(MAX_SESSION_TIMEOUT_MS)).micros(),
+                // A new active controller starts each session anew, and TCP takes a while to notice a healed link.
+                reaction_timeout: Micros(2_000 * session as u64 + 20_000_000),
+            };
+            let trial = Trial::new(case, world.clone());
+            let is_alike = |other: &Trial| {
+                other.case.summary.settings == trial.case.summary.settings
+                    && other.replica_states() == trial.replica_states()
+            };
+            if !trials[first..].iter().any(is_alike) {
+                trials.push(trial);
+            }
+            check_case_count(trials.len())?;
+        }
+    }
+    Ok(())
+}
+
+/// acks and min ISR, and the other settings that decide about a loss unless they have their defaults.
+fn settings(cluster: &Cluster, partition: TopicPartition, producer: &ProducerConfig) -> Vec<String> {
+    let Some(image) = cluster.metadata() else { return Vec::new() };
+    let topic = image.topic_config(partition.topic);
+    let settings = [
+        producer.get("acks").map(|acks| format!("acks={acks}")),
+        Some(format!("{MIN_ISR}={}", topic.min_insync_replicas)),
+        topic.unclean_leader_election.then(|| format!("{UNCLEAN_ELECTION}=true")),
+        (topic.flush_messages < i64::MAX).then(|| format!("{FLUSH_MESSAGES}={}", topic.flush_messages)),
+        (!image.elr_enabled()).then(|| format!("{ELR_FEATURE}=0")),
+    ];
+    settings.into_iter().flatten().chain(cluster.rules.off().map(|rule| format!("{}=off", rule.name()))).collect()
+}
+
+fn check_copies(topic: &str, copies: usize) -> Result<(), String> {
+    match copies {
+        ..=MAX_COPIES => Ok(()),
+        _ => Err(format!("{topic} has {copies} copies; the search takes at most {MAX_COPIES}.")),
+    }
+}
+
+fn check_case_count(cases: usize) -> Result<(), String> {
+    match cases {
+        ..=MAX_CASES => Ok(()),
+        _ => Err(format!(
+            "There are more than {MAX_CASES} different combinations of topic and producer settings, which is the most that \
+             the search takes. Give it fewer topics at a time."
+        )),
+    }
+}

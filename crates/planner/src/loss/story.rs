@@ -1,0 +1,311 @@
+//! Writes a trial that lost its record as a story. Each line is run as it is written: captions and `expect` lines say what
+//! that run shows, and the ledger has to confirm the loss in it.
+
+use paste::words::{agree, brokers, commas, count};
+use replication::base::config::Acks;
+use replication::base::id::{BrokerId, NodeId};
+use scenario::language::command::Command;
+use scenario::language::declared::Declared;
+use scenario::language::error::StoryError;
+use scenario::language::limits;
+use scenario::language::token::in_quotes;
+use scenario::language::value::print_duration;
+use scenario::reading::all_facts;
+use scenario::runner::{Runner, run};
+use scenario::story::Story;
+use simulation::ghost::BatchGhost;
+use simulation::ledger::loss::{Cause, Lost, Setting};
+use simulation::ledger::{Fate, Ledger};
+
+use super::FaultKind;
+use super::trial::{Case, Event, KEY, Trial};
+
+struct Writer<'a> {
+    case: &'a Case,
+    runner: Runner,
+    declared: Declared,
+    text: String,
+    producer: String,
+    partition: String,
+    /// The leader when the last caption was written.
+    leader: Option<BrokerId>,
+    /// The faults of the whole story, and those written so far.
+    all_faults: usize,
+    faults: usize,
+    has_told_loss: bool,
+}
+
+pub(super) fn write(trial: &Trial) -> Result<String, String> {
+    let failed =
+        |cause: String| format!("The search found a loss, but by a mistake of ours its story does not replay: {cause}");
+    let mut writer = Writer::new(trial).map_err(|error| failed(error.to_string()))?;
+    writer.write_all(&trial.repaired().events).map_err(|error| failed(error.to_string()))?;
+    writer.loss().map(|_| writer.text.clone()).ok_or_else(|| failed("the record is kept".into()))
+}
+
+impl<'a> Writer<'a> {
+    fn new(trial: &'a Trial) -> Result<Writer<'a>, StoryError> {
+        let case = &*trial.case;
+        let set_up = Story::parse(&case.set_up)?;
+        let runner = run(&set_up)?;
+        let all_faults = trial.faults().count();
+        let summary = format!("An acknowledged record is lost with {}.", count(all_faults, "fault"));
+        Ok(Writer {
+            case,
+            producer: runner.history.world().cluster.clients[usize::from(case.record.producer.0)].to_string(),
+            partition: format!("{}-{}", case.summary.topic, case.partition.partition),
+            runner,
+            declared: set_up.declared,
+            text: format!("# {summary}\n# Topic {}.\n{}\n", case.summary, case.set_up),
+            leader: None,
+            all_faults,
+            faults: 0,
+            has_told_loss: false,
+        })
+    }
+
+    fn write_all(&mut self, events: &[Event]) -> Result<(), StoryError> {
+        let summary = &self.case.summary;
+        let headline = format!("These settings can lose a record with {}.", count(self.all_faults, "fault"));
+        let settings =
+            format!("{} has {}: {}.", self.partition, count(summary.copies, "copy"), summary.settings.join(", "));
+        self.line("begin")?;
+        self.say(&headline, &format!("{settings} The search found no way with fewer faults."))?;
+        for (index, event) in events.iter().enumerate() {
+            self.write_event(event)?;
+            // The ending tells the state after the last wait.
+            if matches!(event, Event::Wait(_)) && (index + 1 < events.len() || !self.has_told_loss) {
+                self.write_reaction()?;
+            }
+        }
+        self.write_ending()
+    }
+
+    fn write_event(&mut self, event: &Event) -> Result<(), StoryError> {
+        match event {
+            Event::Fault(kind, BrokerId(id)) => {
+                self.line(&format!("{} b{id}", kind.command()))?;
+                self.faults += 1;
+                let (what, text) = describe(*kind);
+                self.say(&format!("Fault {} of {}: broker {id} {what}.", self.faults, self.all_faults), text)
+            }
+            Event::Start(BrokerId(id)) => {
+                self.line(&format!("start b{id}"))?;
+                self.say(
+                    &format!("Broker {id} starts again."),
+                    "It registers with the controller, with what its disk holds now.",
+                )
+            }
+            Event::Resume(BrokerId(id)) => {
+                self.line(&format!("resume b{id}"))?;
+                self.say(&format!("Broker {id} continues."), "It still has what it had when it was paused.")
+            }
+            Event::Heal(BrokerId(id), links) => {
+                let name = |node: NodeId| scenario::reading::node_name(&self.runner.history.world().cluster, node);
+                let lines = match links {
+                    None => vec![format!("heal b{id}")],
+                    Some(links) => {
+                        links.iter().map(|one| format!("heal {}-{}", name(one.from), name(one.to))).collect()
+                    }
+                };
+                lines.iter().try_for_each(|line| self.line(line))?;
+                self.say(
+                    &format!("Broker {id} is connected again."),
+                    "Its process has run all the time, so its log is as it was.",
+                )
+            }
+            Event::Send => self.write_send(),
+            Event::Delay(time) => {
+                self.text +=
+                    "# The record is to reach the leader between two fetches of the follower that leads next.\n";
+                self.line(&format!("run {}", print_duration(time.0)))
+            }
+            Event::Wait(time) => self.line(&format!("run {}", print_duration(time.0))),
+        }
+    }
+
+    fn write_send(&mut self) -> Result<(), StoryError> {
+        let (topic, number, producer) =
+            (&self.case.summary.topic, self.case.partition.partition, self.producer.clone());
+        self.line(&format!("produce {topic} key={KEY} partition={number} from={producer}"))?;
+        // Records of the set-up may still be under way, so only a run tells the count.
+        let mut probe = self.runner.history.clone();
+        let deadline = probe.world().cluster.now + self.case.linger + self.case.reaction_timeout;
+        probe.run_until(|world| {
+            world.cluster.now > deadline
+                || world.ghosts.record(self.case.record).and_then(|(_, batch)| batch?.told).is_some()
+        });
+        let acknowledged = probe.world().ghosts.senders[&self.case.record.producer].acknowledged;
+        let waited = probe.world().cluster.now.0 - self.runner.mark().time;
+        let max =
+            if waited > limits::DEFAULT_WAIT { format!(" max={}", print_duration(waited)) } else { String::new() };
+        self.line(&format!("run until {producer} acknowledged={acknowledged}{max}"))?;
+        let promise = match self.case.acks {
+            Acks::None => "With acks=0 that means only that it was handed to the socket.",
+            Acks::Leader => "With acks=1 that means that the leader has appended it.",
+            _ => "With acks=all that means that every replica in the ISR has it.",
+        };
+        self.say(
+            &format!("The producer reports record {KEY} as a success."),
+            &format!("{promise} {}", self.whereabouts()),
+        )
+    }
+
+    /// The caption after a wait.
+    fn write_reaction(&mut self) -> Result<(), StoryError> {
+        let partition = self.partition.clone();
+        self.expect(&partition, "leader=none", &["leader", "isr"])?;
+        if let Some(loss) = self.loss().filter(|_| !self.has_told_loss) {
+            self.has_told_loss = true;
+            return self.say("The acknowledged record is lost.", &cause(&loss.cause));
+        }
+        let Some(registration) = self.runner.history.world().cluster.registration(self.case.partition) else {
+            return Ok(());
+        };
+        let headline = match registration.leader {
+            None => "The partition has no leader.".into(),
+            Some(leader) if Some(leader) == self.leader => format!("Broker {} still leads.", leader.0),
+            Some(leader) => format!("Broker {} leads now.", leader.0),
+        };
+        let ids = |ids: &[BrokerId]| if ids.is_empty() { "empty".into() } else { commas(ids.iter().map(|id| id.0)) };
+        let mut text = format!("The ISR is {}", ids(&registration.isr));
+        if !registration.elr.is_empty() {
+            text += &format!("; the ELR, whose members may lead once the ISR is empty, is {}", ids(&registration.elr));
+        }
+        self.say(&headline, format!("{text}. {}", self.whereabouts()).trim_end())
+    }
+
+    fn write_ending(&mut self) -> Result<(), StoryError> {
+        self.line("run 1s")?;
+        let remedies = self.loss().map(|loss| loss.kept_with).unwrap_or_default();
+        let ways = Vec::from_iter(remedies.iter().map(|way| Vec::from_iter(way.iter().map(setting)).join(" and ")));
+        let remedy = match ways.is_empty() {
+            true => "The ledger knows no setting that would have prevented this.".into(),
+            false => format!("This run would have ended otherwise with {}.", ways.join(", or with ")),
+        };
+        self.say("The faults are over, and the record stays lost.", &format!("{} {remedy}", self.whereabouts()))?;
+        let (producer, partition) = (self.producer.clone(), self.partition.clone());
+        self.expect(&producer, "sent=0", &["acknowledged", "lost"])?;
+        self.expect(&partition, "leader=none", &["leader", "leo"])?;
+        // A switched-off rule breaks invariants, and a story has to list those.
+        let findings = self.runner.history.track().findings().iter().map(|(_, finding)| finding.invariant);
+        let findings = Vec::from_iter(std::collections::BTreeSet::from_iter(findings));
+        if findings.is_empty() { Ok(()) } else { self.line(&format!("expect finding {}", findings.join(" "))) }
+    }
+
+    fn batch(&self) -> Option<BatchGhost> {
+        Some(self.runner.history.world().ghosts.record(self.case.record)?.1?.into_owned())
+    }
+
+    fn ledger(&self) -> Ledger<'_> {
+        Ledger::new(self.runner.history.world(), self.runner.history.track())
+    }
+
+    fn loss(&self) -> Option<Lost> {
+        let (batch, ledger) = (self.batch()?, self.ledger());
+        (ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost).then(|| ledger.lost(&batch))
+    }
+
+    /// A sentence on the logs that have the record. Empty before the send.
+    fn whereabouts(&self) -> String {
+        let Some(batch) = self.batch() else { return String::new() };
+        let holders = Vec::from_iter(self.ledger().holders(&batch).map(|(broker, ..)| broker.0));
+        match holders.len() {
+            0 => "The record is in no log.".into(),
+            n => format!("The record is in the {} of {}.", agree(n, "log", "logs"), brokers(&holders)),
+        }
+    }
+
+    fn say(&mut self, headline: &str, text: &str) -> Result<(), StoryError> {
+        let registration = self.runner.history.world().cluster.registration(self.case.partition);
+        self.leader = registration.and_then(|registration| registration.leader);
+        let id = self.runner.captions.len() + 1;
+        self.line(&format!("say step-{id} {} {}", in_quotes(headline), in_quotes(text)))
+    }
+
+    /// Writes an `expect` line with the present values of these facts. `any_fact` only serves to parse the subject.
+    fn expect(&mut self, subject: &str, any_fact: &str, names: &[&str]) -> Result<(), StoryError> {
+        let probe = scenario::language::line(1, &format!("expect {subject} {any_fact}"), &mut self.declared.clone())?;
+        let Some(Command::Expect(condition)) = probe.map(|line| line.command) else { return Ok(()) };
+        let mut facts = all_facts(&condition, &self.runner.history, &self.runner.memory);
+        facts.retain(|fact| {
+            fact.split_once('=').is_some_and(|(name, value)| names.contains(&name) && (name, value) != ("leo", "none"))
+        });
+        facts.iter_mut().filter(|fact| fact.ends_with('=')).for_each(|empty_list| *empty_list += "none");
+        self.line(&format!("expect {subject} {}", facts.join(" ")))
+    }
+
+    fn line(&mut self, text: &str) -> Result<(), StoryError> {
+        if let Some(line) = scenario::language::line(self.text.lines().count() as u32 + 1, text, &mut self.declared)? {
+            self.runner.line(&line, false)?;
+        }
+        self.text += text;
+        self.text.push('\n');
+        Ok(())
+    }
+}
+
+/// The end of a fault's headline, and its text.
+fn describe(kind: FaultKind) -> (&'static str, &'static str) {
+    match kind {
+        FaultKind::Isolate => ("is cut off", "It reaches no other broker and no controller. Clients still reach it."),
+        FaultKind::Crash => {
+            ("crashes", "Its process ends without a clean shutdown. Its files and the page cache survive.")
+        }
+        FaultKind::PowerLoss => ("loses power", "What it had not flushed to disk is gone."),
+        FaultKind::LoseDisk => ("loses its disk", "Its process ends, and it will start again with nothing."),
+    }
+}
+
+fn cause(cause: &Cause) -> String {
+    let then = |elected: &Option<(BrokerId, _)>| match elected {
+        Some((leader, _)) => format!(" Then broker {} was elected, without it.", leader.0),
+        None => String::new(),
+    };
+    let named = |ids: &[BrokerId]| brokers(&Vec::from_iter(ids.iter().map(|id| id.0)));
+    match cause {
+        Cause::NeverAppended { .. } => {
+            "No leader appended it, and with acks=0 the producer does not wait for an answer.".into()
+        }
+        Cause::NotCopied { appended_by, leader, .. } => {
+            format!("Broker {} had not copied it from broker {}, and was elected without it.", leader.0, appended_by.0)
+        }
+        Cause::DeposedLeader { appended_by, leader, .. } => {
+            format!("Broker {} accepted it before it heard that broker {} had been elected.", appended_by.0, leader.0)
+        }
+        Cause::UncleanElection { leader, .. } => {
+            format!(
+                "No replica of the ISR or ELR was available, so an unclean election chose broker {}, which did not have it.",
+                leader.0
+            )
+        }
+        Cause::LastKnownLeader { leader, .. } => {
+            format!("ISR and ELR were empty, so the last known leader, broker {}, was elected without it.", leader.0)
+        }
+        Cause::Unflushed { brokers, elected } => {
+            format!("It was only in the page cache of {} when the power failed.{}", named(brokers), then(elected))
+        }
+        Cause::DiskLost { brokers, elected } => {
+            format!("It went with the disk of {}.{}", named(brokers), then(elected))
+        }
+        Cause::RuleOff { leader, .. } => {
+            format!("Broker {} leads without it, because a rule of Kafka is switched off.", leader.0)
+        }
+        Cause::LeaderWithout { leader, .. } => format!("Broker {} leads without it.", leader.0),
+        Cause::TopicDeleted => "Its topic was deleted.".into(),
+    }
+}
+
+fn setting(setting: &Setting) -> String {
+    match setting {
+        Setting::Acks(Acks::Leader) => "acks=1".into(),
+        Setting::Acks(_) => "acks=all".into(),
+        Setting::MinInsyncReplicas(count) => format!("min.insync.replicas={count}"),
+        Setting::NoUncleanElection => "unclean.leader.election.enable=false".into(),
+        Setting::ReplicationFactor(copies) => format!("{copies} copies"),
+        Setting::FlushEveryMessage => "flush.messages=1".into(),
+        Setting::EligibleLeaderReplicas => "eligible.leader.replicas.version=1".into(),
+        Setting::Idempotence => "enable.idempotence=true".into(),
+        Setting::Rule(rule) => format!("the rule {} switched on", rule.name()),
+    }
+}

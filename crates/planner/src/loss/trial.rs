@@ -1,0 +1,452 @@
+//! One run of the search: a clone of the cluster, the moves that can be made on it, and its state in the abstract.
+//!
+//! Each event does to the world what its line in `story` does to a story's, so the story is the same run.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use replication::base::config::Acks;
+use replication::base::id::{BrokerId, NodeId, RecordId, TopicPartition};
+use replication::base::time::{Micros, SimTime};
+use replication::log::record::Payload;
+use replication::message::application::{Command, RecordToSend};
+use replication::message::{Connection, Purpose};
+use simulation::act::{Act, Direction, Links, Operation};
+use simulation::chooser::by_seed;
+use simulation::cluster::End;
+use simulation::ghost::BatchGhost;
+use simulation::ledger::{Fate, Ledger};
+use simulation::network::Path;
+use simulation::queries::{Role, image_of, is_running};
+use simulation::track::Track;
+use simulation::watch::Notes;
+use simulation::world::World;
+
+use super::{FaultKind, InjectedFault, LossCase};
+
+/// The key of the record that the search tries to lose.
+pub(super) const KEY: &str = "paid";
+
+/// While waiting, the cluster is inspected at this interval.
+const POLL_INTERVAL: Micros = Micros(250_000);
+/// A send that is not acknowledged this long after `linger.ms` counts as refused.
+const SEND_TIMEOUT: Micros = Micros(5_000_000);
+
+/// What all trials of one partition and producer share.
+#[derive(Debug)]
+pub(super) struct Case {
+    pub index: usize,
+    pub summary: LossCase,
+    /// The story's lines before `begin`.
+    pub set_up: Rc<str>,
+    pub partition: TopicPartition,
+    pub replicas: Vec<BrokerId>,
+    pub record: RecordId,
+    pub acks: Acks,
+    pub linger: Micros,
+    /// The longest wait for the cluster to react to a fault or a repair.
+    pub reaction_timeout: Micros,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Move {
+    Fault(FaultKind, BrokerId, AfterFault),
+    Send,
+    /// Times the send so that the record arrives just after the next leader's parked fetch has run out.
+    SendBetweenFetches,
+    Repair(BrokerId),
+    Wait,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum AfterFault {
+    /// Until the cluster has reacted.
+    Wait,
+    /// Before anybody has noticed the fault.
+    Send,
+    /// Before the broker's session has ended.
+    Restart,
+}
+
+/// What a line of the story does.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Event {
+    Fault(FaultKind, BrokerId),
+    Start(BrokerId),
+    Resume(BrokerId),
+    /// Heals all links of a broker, or only these while another broker has to stay isolated.
+    Heal(BrokerId, Option<Vec<Links>>),
+    /// Sends the record and waits for its acknowledgement.
+    Send,
+    /// Time passes before the send.
+    Delay(Micros),
+    /// Time passes while the cluster reacts.
+    Wait(Micros),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Health {
+    Healthy,
+    Isolated,
+    Paused,
+    Down,
+}
+
+/// Trials with equal signatures are taken to have the same future, and only the first is continued. It leaves out the time,
+/// epochs and the brokers' ids: that is what makes the search quick, and one reason why it proves nothing.
+#[derive(PartialEq, Eq, PartialOrd, Ord, Debug)]
+pub(super) struct Signature {
+    case: usize,
+    is_acknowledged: bool,
+    disk_faults_left: Option<usize>,
+    /// Sorted.
+    replicas: Vec<u32>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Trial {
+    pub case: Rc<Case>,
+    pub events: Vec<Event>,
+    world: World,
+}
+
+impl Trial {
+    pub fn new(case: Case, world: World) -> Trial {
+        Trial { case: Rc::new(case), events: Vec::new(), world }
+    }
+
+    pub fn steps(&self) -> u64 {
+        self.world.cluster.steps
+    }
+
+    pub fn faults(&self) -> impl Iterator<Item = InjectedFault> {
+        self.events.iter().filter_map(|event| match event {
+            Event::Fault(kind, broker) => Some(InjectedFault { kind: *kind, broker: broker.0 }),
+            _ => None,
+        })
+    }
+
+    /// Orders runs with equally many faults.
+    pub fn severity_after(&self, next: Move) -> u32 {
+        let added = if let Move::Fault(kind, ..) = next { Some(kind) } else { None };
+        self.faults().map(|fault| fault.kind).chain(added).map(|kind| 1 << (2 * kind as u32)).sum()
+    }
+
+    pub fn free_moves(&self) -> Vec<Move> {
+        let mut moves = Vec::new();
+        if !self.is_acknowledged() {
+            moves.push(Move::Send);
+            moves.extend((self.case.acks == Acks::Leader).then_some(Move::SendBetweenFetches));
+        }
+        moves.extend((!self.has_reacted()).then_some(Move::Wait));
+        moves.extend(self.distinct_replicas(|health| health != Health::Healthy).into_iter().map(Move::Repair));
+        moves
+    }
+
+    pub fn fault_moves(&self, kind: FaultKind) -> Vec<Move> {
+        // With all of Kafka's rules on, a quick restart waits for the old session to end, and acks=all waits for the ISR to
+        // change. Both then lead where a wait leads.
+        let has_rule_off = self.world.cluster.rules.off().next().is_some();
+        let may_send = !self.is_acknowledged() && (has_rule_off || self.case.acks != Acks::All);
+        let may_restart = has_rule_off && kind != FaultKind::Isolate;
+        let sequels = [(AfterFault::Send, may_send), (AfterFault::Wait, true), (AfterFault::Restart, may_restart)];
+        let mut moves = Vec::new();
+        for broker in self.distinct_replicas(|health| health == Health::Healthy) {
+            moves.extend(
+                sequels.iter().filter(|(_, applies)| *applies).map(|(then, _)| Move::Fault(kind, broker, *then)),
+            );
+        }
+        moves
+    }
+
+    /// Returns false if the move's record was not acknowledged. Such a run has nothing to lose.
+    pub fn make(&mut self, next: Move) -> bool {
+        match next {
+            Move::Fault(kind, broker, then) => {
+                self.inject(kind, broker);
+                match then {
+                    AfterFault::Wait => self.wait(),
+                    AfterFault::Send => return self.send(self.case.reaction_timeout),
+                    AfterFault::Restart => self.repair(broker),
+                }
+            }
+            Move::Send => return self.send(SEND_TIMEOUT),
+            Move::SendBetweenFetches => {
+                let Some(delay) = self.delay_to_miss_a_fetch() else { return false };
+                self.run_for(delay);
+                self.events.push(Event::Delay(delay));
+                return self.send(SEND_TIMEOUT);
+            }
+            Move::Repair(broker) => self.repair(broker),
+            Move::Wait => self.wait(),
+        }
+        true
+    }
+
+    pub fn is_acknowledged(&self) -> bool {
+        self.batch().is_some_and(|batch| Ledger::new(&self.world, &Track::default()).is_acknowledged(&batch))
+    }
+
+    /// Whether the ledger calls the record lost, and still does when every broker is back.
+    pub fn is_lost_for_good(&self) -> bool {
+        self.is_lost() && self.repaired().is_lost()
+    }
+
+    /// The trial after each replica has been repaired, one after another.
+    pub fn repaired(&self) -> Trial {
+        let mut trial = self.clone();
+        if !trial.has_reacted() {
+            trial.wait();
+        }
+        for &broker in &self.case.replicas {
+            // A broker can be both down and isolated.
+            for _ in 0..2 {
+                if trial.health(broker) != Health::Healthy {
+                    trial.repair(broker);
+                }
+            }
+        }
+        trial
+    }
+
+    /// Whether a record is acknowledged after any one of the running replicas has crashed.
+    pub fn accepts_writes_with_one_down(&self) -> bool {
+        self.distinct_replicas(|health| health == Health::Healthy).into_iter().all(|broker| {
+            let mut trial = self.clone();
+            trial.make(Move::Fault(FaultKind::Crash, broker, AfterFault::Wait)) && trial.make(Move::Send)
+        })
+    }
+
+    // ── the abstract state ──
+
+    pub fn signature(&self, disk_faults_left: Option<usize>) -> Signature {
+        Signature {
+            case: self.case.index,
+            is_acknowledged: self.is_acknowledged(),
+            disk_faults_left,
+            replicas: self.replica_states(),
+        }
+    }
+
+    pub fn replica_states(&self) -> Vec<u32> {
+        let mut states = Vec::from_iter(self.case.replicas.iter().map(|broker| self.replica_state(*broker)));
+        states.sort_unstable();
+        states
+    }
+
+    /// The facts about a replica that decide elections and the record's fate, one bit for each.
+    fn replica_state(&self, broker: BrokerId) -> u32 {
+        let (cluster, partition, node) = (&self.world.cluster, self.case.partition, NodeId::Broker(broker));
+        let Some(registration) = cluster.registration(partition) else { return 0 };
+        let health = self.health(broker);
+        let ended = self.world.ghosts.ends.iter().rev().find(|ended| ended.node == node && health == Health::Down);
+        let log = cluster.log(broker, partition);
+        let copy = log.and_then(|log| {
+            log.batches().rev().find(|batch| batch.records.iter().any(|record| record.id == self.case.record))
+        });
+        let controller = cluster.quorum.as_ref().and_then(|_| cluster.other_half(node)?.controller());
+        let facts = [
+            ended.is_some_and(|ended| ended.end == End::Stopped),
+            ended.is_some_and(|ended| ended.end == End::DiskLost),
+            self.is_unfenced(broker),
+            registration.leader == Some(broker),
+            self.next_leader() == Some(broker),
+            registration.isr.contains(&broker),
+            registration.elr.contains(&broker),
+            registration.last_known_elr.contains(&broker),
+            cluster.replica(broker, partition).is_some_and(|replica| replica.role == Role::Leader),
+            cluster.is_held_back(broker, partition),
+            copy.is_some(),
+            copy.zip(log).is_some_and(|(copy, log)| copy.base_offset < log.recovery_point()),
+            controller.is_some(),
+            controller.is_some() && controller == cluster.active_controller(),
+        ];
+        facts.into_iter().fold(health as u32, |bits, fact| bits << 1 | u32::from(fact))
+    }
+
+    /// Of replicas in the same state, only the first.
+    fn distinct_replicas(&self, is_wanted: impl Fn(Health) -> bool) -> Vec<BrokerId> {
+        let mut seen = std::collections::BTreeSet::new();
+        let wanted = self.case.replicas.iter().copied().filter(|broker| is_wanted(self.health(*broker)));
+        wanted.filter(|broker| seen.insert(self.replica_state(*broker))).collect()
+    }
+
+    fn health(&self, broker: BrokerId) -> Health {
+        let (cluster, node) = (&self.world.cluster, NodeId::Broker(broker));
+        let is_cut = |to| cluster.network.condition_of(Path { from: node, to, purpose: None }).cut;
+        match cluster.slot(node) {
+            Some(slot) if slot.paused => Health::Paused,
+            Some(slot) if slot.process.is_some() => {
+                let mut servers = self.links_of(broker).into_iter().filter(|links| links.to.client().is_none());
+                if servers.all(|links| is_cut(links.to)) { Health::Isolated } else { Health::Healthy }
+            }
+            _ => Health::Down,
+        }
+    }
+
+    fn is_unfenced(&self, broker: BrokerId) -> bool {
+        self.world.cluster.metadata().is_some_and(|image| image.is_active(broker))
+    }
+
+    /// The first follower of the assignment that is in the ISR.
+    fn next_leader(&self) -> Option<BrokerId> {
+        let registration = self.world.cluster.registration(self.case.partition)?;
+        let mut followers = registration.replicas.iter().copied().filter(|id| Some(*id) != registration.leader);
+        followers.find(|id| registration.isr.contains(id))
+    }
+
+    fn batch(&self) -> Option<BatchGhost> {
+        Some(self.world.ghosts.record(self.case.record)?.1?.into_owned())
+    }
+
+    fn is_lost(&self) -> bool {
+        let track = Track::default();
+        let ledger = Ledger::new(&self.world, &track);
+        self.batch().is_some_and(|batch| ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost)
+    }
+
+    /// Whether the controller has fenced exactly the faulty replicas, and the others know it and have caught up.
+    /// `simulation::settle` would wait for isolated brokers too.
+    fn has_reacted(&self) -> bool {
+        let (cluster, partition) = (&self.world.cluster, self.case.partition);
+        let Some(registration) = cluster.registration(partition).filter(|_| cluster.controller_is_up()) else {
+            return true;
+        };
+        let leader_end = cluster.acting_leader(partition).map(|(_, leader)| leader.log_end_offset);
+        self.case.replicas.iter().all(|&broker| {
+            if self.health(broker) != Health::Healthy {
+                return !self.is_unfenced(broker);
+            }
+            let knows_all = cluster.node(NodeId::Broker(broker)).is_some_and(|node| {
+                is_running(node)
+                    && image_of(node).is_some_and(|image| image.end_offset >= cluster.metadata_changed_at())
+            });
+            let has_caught_up = registration.isr.contains(&broker)
+                && cluster.log(broker, partition).map(|log| log.log_end_offset()) == leader_end;
+            let cannot_catch_up = registration.leader.is_none() || cluster.is_held_back(broker, partition);
+            self.is_unfenced(broker) && knows_all && (has_caught_up || cannot_catch_up)
+        })
+    }
+
+    // ── events ──
+
+    /// The links from a broker's process to all others. The process of a combined node has two halves.
+    fn links_of(&self, broker: BrokerId) -> Vec<Links> {
+        let (cluster, node) = (&self.world.cluster, NodeId::Broker(broker));
+        let own =
+            Vec::from_iter([node].into_iter().chain(cluster.quorum.as_ref().and_then(|_| cluster.other_half(node))));
+        let others = cluster.slots.keys().filter(|other| !own.contains(other));
+        others.flat_map(|other| own.iter().map(|id| Links::both(*id, *other))).collect()
+    }
+
+    fn inject(&mut self, kind: FaultKind, broker: BrokerId) {
+        self.events.push(Event::Fault(kind, broker));
+        match kind {
+            FaultKind::Isolate => {
+                for links in self.links_of(broker).into_iter().filter(|links| links.to.client().is_none()) {
+                    self.operate(Operation::Cut(links));
+                }
+            }
+            FaultKind::Crash => self.operate(Operation::Crash(NodeId::Broker(broker))),
+            FaultKind::PowerLoss => self.operate(Operation::PowerLoss(broker)),
+            FaultKind::LoseDisk => self.operate(Operation::LoseDisk(broker)),
+        }
+    }
+
+    fn repair(&mut self, broker: BrokerId) {
+        match self.health(broker) {
+            Health::Healthy => {}
+            Health::Down => {
+                self.events.push(Event::Start(broker));
+                self.operate(Operation::Start(NodeId::Broker(broker)));
+            }
+            Health::Paused => {
+                self.events.push(Event::Resume(broker));
+                self.operate(Operation::Resume(NodeId::Broker(broker)));
+            }
+            Health::Isolated => self.heal(broker),
+        }
+        self.wait();
+    }
+
+    fn heal(&mut self, broker: BrokerId) {
+        let others = self.case.replicas.iter().filter(|id| **id != broker && self.health(**id) == Health::Isolated);
+        let isolated = Vec::from_iter(others.map(|id| NodeId::Broker(*id)));
+        let mut healed = self.links_of(broker);
+        if !isolated.is_empty() {
+            let cluster = &self.world.cluster;
+            let stays_cut = |node| {
+                let other_half = cluster.quorum.as_ref().and_then(|_| cluster.other_half(node));
+                isolated.contains(&node) || other_half.is_some_and(|half| isolated.contains(&half))
+            };
+            healed.retain(|links| links.to.client().is_none() && !stays_cut(links.to));
+        }
+        healed.iter().for_each(|links| self.operate(Operation::Heal(*links)));
+        self.events.push(Event::Heal(broker, (!isolated.is_empty()).then_some(healed)));
+    }
+
+    /// Stops at the very step at which the producer reports its result, and returns whether that is a success.
+    fn send(&mut self, timeout: Micros) -> bool {
+        let id = self.case.record;
+        let payload = Arc::new(Payload::new(Some(KEY), Some(KEY)));
+        let records = [RecordToSend { id, payload, partition: Some(self.case.partition.partition) }];
+        let command = Command::Send { topic: self.case.summary.topic.as_str().into(), records: records.into() };
+        self.events.push(Event::Send);
+        self.operate(Operation::Command { client: id.producer, command });
+        self.run_until(self.world.cluster.now + self.case.linger + timeout, |world| {
+            world.ghosts.record(id).and_then(|(_, batch)| batch?.told).is_some()
+        });
+        self.is_acknowledged()
+    }
+
+    /// With acks=1 the producer's answer races with the followers' copy. It always wins if the record reaches the leader
+    /// while the follower has no fetch parked there.
+    fn delay_to_miss_a_fetch(&self) -> Option<Micros> {
+        let start = self.world.cluster.now;
+        let leader = self.world.cluster.registration(self.case.partition)?.leader?;
+        let (from, to) = (NodeId::Broker(self.next_leader()?), NodeId::Broker(leader));
+        let time_to_append = |delay| {
+            let mut probe = self.clone();
+            probe.run_for(delay);
+            probe.send(SEND_TIMEOUT);
+            Some(probe.batch()?.append?.at.since(start + delay))
+        };
+        // By then a new producer has its connections, so a send takes equally long at any later time.
+        let warm_up = Micros(1_000_000);
+        let lead_time = time_to_append(warm_up)?;
+        let earliest = start + warm_up + lead_time;
+        let answered_at = |world: &World| {
+            let answer = world.cluster.head(Connection { from, to, purpose: Purpose::Fetch }, Direction::Response);
+            answer.map(|answer| answer.sent_at).filter(|at| *at >= earliest)
+        };
+        let mut probe = self.clone();
+        probe.run_until(earliest + SEND_TIMEOUT, |world| answered_at(world).is_some());
+        Some(Micros(answered_at(&probe.world)?.since(start).0 - lead_time.0 + 1))
+    }
+
+    fn wait(&mut self) {
+        let mut waited = 0;
+        while waited == 0 || (waited < self.case.reaction_timeout.0 && !self.has_reacted()) {
+            self.run_for(POLL_INTERVAL);
+            waited += POLL_INTERVAL.0;
+        }
+        self.events.push(Event::Wait(Micros(waited)));
+    }
+
+    fn run_for(&mut self, time: Micros) {
+        let end = self.world.cluster.now + time;
+        self.run_until(end, |_| false);
+        self.world.act(&Act::Wait(end));
+    }
+
+    fn run_until(&mut self, end: SimTime, is_done: impl Fn(&World) -> bool) {
+        let (mut decide, mut notes) = (by_seed(self.world.cluster.seed), Notes::default());
+        while !is_done(&self.world) && self.world.cluster.next_due_at().is_some_and(|due| due <= end) {
+            self.world.apply(&Act::Due, &mut decide, &mut notes);
+        }
+    }
+
+    fn operate(&mut self, operation: Operation) {
+        self.world.act(&Act::Operate(operation));
+    }
+}

@@ -1,0 +1,210 @@
+//! The search for a lost record. The numbers of faults follow from Kafka's contract: acks=1 promises one copy, and with
+//! acks=all a record is lost only if every replica fails, and a disk or an unclean election does the rest (KIP-966).
+
+use planner::loss::FaultKind::{self, Crash, Isolate, LoseDisk, PowerLoss};
+use planner::loss::{LossOutcome, LossReport, LossRequest, LossSearch, LossSource};
+use scenario::story::Story;
+use simulation::ledger::{Fate, Ledger};
+
+const THREE: &str = "cluster brokers=3\ntopic orders assignment=1,2,3";
+
+fn request(source: LossSource, faults: usize, allow: &[FaultKind]) -> LossRequest {
+    LossRequest { source, faults, allow: allow.to_vec(), disk_faults: None, acks: None }
+}
+
+fn search(text: &str, request: LossRequest) -> LossReport {
+    LossSearch::new(text, request)
+        .and_then(|mut search| search.advance(u64::MAX))
+        .unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// The number of faults of the story found. That story has to pass `check`, keep to the request, and lose its record.
+#[track_caller]
+fn fewest_for(text: &str, request: LossRequest) -> Option<usize> {
+    let LossOutcome::Lost { story: text, faults, .. } = search(text, request.clone()).outcome else { return None };
+    let story = Story::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    let mut runner = scenario::runner::run(&story).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    assert_eq!(scenario::checking::unexpected(&story, &mut runner.history), [], "{text}");
+    let (_, played) = text.split_once("\nbegin\n").unwrap();
+    let lines_of = |kinds: &[FaultKind]| {
+        played.lines().filter(|line| kinds.iter().any(|kind| line.starts_with(kind.command()))).count()
+    };
+    assert_eq!((lines_of(&FaultKind::ALL), lines_of(&request.allow)), (faults.len(), faults.len()), "{text}");
+    let (world, track) = (runner.history.world(), runner.history.track());
+    let ledger = Ledger::new(world, track);
+    let mut newest = world.ghosts.senders.values().filter_map(|sender| sender.batches.iter().next_back());
+    assert!(newest.any(|batch| ledger.is_acknowledged(&batch) && ledger.fate(&batch) == Fate::Lost), "{text}");
+    Some(faults.len())
+}
+
+#[track_caller]
+fn fewest(set_up: &str, faults: usize, allow: &[FaultKind]) -> Option<usize> {
+    fewest_for(set_up, request(LossSource::SetUp, faults, allow))
+}
+
+fn refusal(text: &str, source: LossSource) -> String {
+    LossSearch::new(text, request(source, 3, &FaultKind::ALL)).unwrap_err()
+}
+
+#[test]
+fn three_copies_lose_a_record_with_the_known_numbers_of_faults() {
+    let no_lost_disk = &[Isolate, Crash, PowerLoss][..];
+    for (topic, acks, allow, expected) in [
+        ("", "1", no_lost_disk, Some(1)),
+        ("min.insync.replicas=1", "all", no_lost_disk, Some(3)),
+        ("min.insync.replicas=2 unclean.leader.election.enable=true", "all", &[Isolate, Crash], Some(3)),
+        ("min.insync.replicas=2", "all", no_lost_disk, Some(3)),
+        ("min.insync.replicas=2", "all", &[Isolate, Crash], None),
+    ] {
+        let set_up = format!("{THREE} {topic}\nproducer shop acks={acks}");
+        assert_eq!(fewest(&set_up, 3, allow), expected, "{set_up}");
+    }
+}
+
+#[test]
+fn any_one_fault_loses_a_record_that_was_not_replicated() {
+    for (seed, acks) in [(1, "0"), (1, "1"), (2, "1"), (3, "1")] {
+        for kind in FaultKind::ALL {
+            let set_up =
+                format!("cluster brokers=3 seed={seed}\ntopic orders assignment=1,2,3\nproducer shop acks={acks}");
+            assert_eq!(fewest(&set_up, 1, &[kind]), Some(1), "{kind:?}\n{set_up}");
+        }
+    }
+}
+
+#[test]
+fn a_flush_survives_a_power_loss_but_not_a_lost_disk() {
+    let single = "cluster brokers=1\ntopic orders";
+    assert_eq!(fewest(single, 2, &[PowerLoss]), Some(1));
+    assert_eq!(fewest(&format!("{single} flush.messages=1"), 2, &[Isolate, Crash, PowerLoss]), None);
+    assert_eq!(fewest(&format!("{single} flush.messages=1"), 2, &[LoseDisk]), Some(1));
+}
+
+#[test]
+fn the_search_begins_in_the_state_of_the_set_up_and_ignores_the_rest() {
+    let set_up = format!(
+        "{THREE}\nproducer shop\nsay a \"Dropped.\"\nstop b2 b3\nsettle\nbegin\nstart b2 b3\nexpect b1 state=down"
+    );
+    assert_eq!(fewest(&set_up, 3, &[PowerLoss]), Some(1));
+}
+
+#[test]
+fn larger_clusters_are_searched_by_their_weakest_partition() {
+    let five = "cluster brokers=5\ntopic orders assignment=1,2,3,4,5 min.insync.replicas=3";
+    assert_eq!(fewest(five, 2, &[PowerLoss]), None);
+    assert_eq!(fewest(&format!("{five}\ntopic logs assignment=4,5/5,1"), 2, &[PowerLoss]), Some(2));
+    let many = "cluster brokers=4\ntopic orders partitions=70 replication-factor=2\nproducer shop acks=1";
+    assert_eq!(fewest(many, 1, &[Isolate]), Some(1));
+    for quorum in ["controllers=3", "controllers=3 process.roles=broker,controller"] {
+        let set_up = format!("cluster brokers=3 {quorum}\ntopic orders assignment=1,2");
+        assert_eq!(fewest(&set_up, 2, &[PowerLoss]), Some(2), "{quorum}");
+    }
+}
+
+#[test]
+fn a_rule_that_is_switched_off_gives_a_story_that_lists_its_findings() {
+    let set_up =
+        format!("{THREE} min.insync.replicas=2\nrule new-incarnation-leaves-isr off\nrule old-session-ends-first off");
+    assert_eq!(fewest(&set_up, 1, &[PowerLoss]), Some(1));
+}
+
+/// The course's last level: any cuts, and one damaged disk. Only the usual advice holds and stays writable.
+#[test]
+fn min_isr_2_survives_one_damaged_disk_and_one_broker_down() {
+    let level = LossRequest { disk_faults: Some(1), ..request(LossSource::SetUp, 3, &[Isolate, LoseDisk]) };
+    assert_eq!(fewest_for(&format!("{THREE} min.insync.replicas=1"), level.clone()), Some(3));
+    for (min_isr, refusing) in [(2, vec![]), (3, vec![0])] {
+        let outcome = search(&format!("{THREE} min.insync.replicas={min_isr}"), level.clone()).outcome;
+        assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![], refusing_with_one_down: refusing });
+    }
+    let outcome = search(&format!("{THREE} max.message.bytes=1"), request(LossSource::SetUp, 0, &[])).outcome;
+    assert_eq!(outcome, LossOutcome::NotFound { never_acknowledged: vec![0], refusing_with_one_down: vec![] });
+}
+
+#[test]
+fn slices_give_the_same_report_as_one_call() {
+    let (set_up, request) =
+        ("cluster brokers=2\ntopic orders assignment=1,2", request(LossSource::SetUp, 2, &[PowerLoss]));
+    let mut sliced = LossSearch::new(set_up, request.clone()).unwrap();
+    let reports = std::iter::repeat_with(|| sliced.advance(1).unwrap()).enumerate();
+    let (calls, last) =
+        { reports }.find(|(_, report)| !matches!(report.outcome, LossOutcome::Searching { .. })).unwrap();
+    assert!(calls > 1);
+    assert_eq!(last, search(set_up, request));
+}
+
+#[test]
+fn a_run_gives_the_settings_at_its_position() {
+    let story = format!(
+        "{THREE}\nproducer shop\nproducer fast acks=1\nbegin\ncrash b3\nconfig topic orders min.insync.replicas=2\nsettle"
+    );
+    let begin = scenario::runner::run(&Story::parse(&story).unwrap()).unwrap().history.begin() as u32;
+    let cases = |position, acks: Option<&str>| {
+        let request = LossRequest { acks: acks.map(String::from), ..request(LossSource::Run { position }, 0, &[]) };
+        Vec::from_iter(search(&story, request).cases.iter().map(ToString::to_string))
+    };
+    let case = |acks: &str, min_isr: u8| format!("orders: 3 copies, acks={acks}, min.insync.replicas={min_isr}");
+    assert_eq!(cases(begin, None), [case("all", 1), case("1", 1)]);
+    assert_eq!(cases(u32::MAX, Some("0")), [case("0", 2)]);
+}
+
+#[test]
+fn pasted_settings_are_read_as_people_save_them() {
+    let unclean = "example: 3 copies, acks=all, min.insync.replicas=2, unclean.leader.election.enable=true";
+    for (text, expected) in [
+        ("default.replication.factor=3\nmin.insync.replicas=2\nunclean.leader.election.enable=true\nacks=all", unclean),
+        (
+            "\u{feff}# broker\r\nDefault.Replication.Factor = 3\r\nmin.insync.replicas: 2\r\n#acks=0\r\n\
+             unclean.leader.election.enable=TRUE\r\nacks=ALL\r\n",
+            unclean,
+        ),
+        (
+            "- KAFKA_DEFAULT_REPLICATION_FACTOR=3\n- KAFKA_MIN_INSYNC_REPLICAS=2\n\
+             - KAFKA_UNCLEAN_LEADER_ELECTION_ENABLE=true\nspring.kafka.producer.acks=-1",
+            unclean,
+        ),
+        ("acks=1", "example: 3 copies, acks=1, min.insync.replicas=1"),
+        (
+            "replication.factor=2\nflush.messages=1",
+            "example: 2 copies, acks=all, min.insync.replicas=1, flush.messages=1",
+        ),
+        (
+            "Topic: pay\tPartitionCount: 2\tReplicationFactor: 2\tConfigs: min.insync.replicas=2\n\
+             \tTopic: pay\tPartition: 0\tLeader: 7\tReplicas: 7,9\tIsr: 7\tElr: 9\tLastKnownElr:\n\
+             \tTopic: pay\tPartition: 1\tLeader: 8\tReplicas: 8,7\tIsr: 8,7\tElr:\tLastKnownElr:\nacks=0",
+            "pay: 2 copies, acks=0, min.insync.replicas=2",
+        ),
+    ] {
+        let cases = search(text, request(LossSource::Paste, 0, &[])).cases;
+        assert_eq!(Vec::from_iter(cases.iter().map(ToString::to_string)), [expected], "{text}");
+    }
+    let LossOutcome::Lost { story, .. } = search("acks=1", request(LossSource::Paste, 1, &[Crash])).outcome else {
+        panic!("a crash loses a record with acks=1")
+    };
+    assert!(scenario::editing::is_imported(&story), "pasted names stay out of the address bar");
+}
+
+#[test]
+fn what_cannot_be_searched_is_refused_with_its_cause() {
+    for (text, source, expected) in [
+        (
+            "cluster brokers=7\ntopic t replication-factor=7",
+            LossSource::SetUp,
+            "t has 7 copies; the search takes at most 6",
+        ),
+        ("cluster brokers=3\nbegin\ntopic t", LossSource::SetUp, "no topic"),
+        ("cluster brokers=3\n\nstart b1", LossSource::SetUp, "line 3"),
+        ("cluster brokers=1 broker.session.timeout.ms=90000\ntopic t", LossSource::SetUp, "at most 60000"),
+        (
+            "cluster brokers=2 replica.fetch.wait.max.ms=0\ntopic t assignment=1,2",
+            LossSource::SetUp,
+            "1000 steps a second",
+        ),
+        ("hello", LossSource::Paste, "No setting"),
+        ("acks=2", LossSource::Paste, "acks=2; expected 0, 1, all or -1"),
+        ("default.replication.factor=three", LossSource::Paste, "three; expected a number"),
+    ] {
+        let message = refusal(text, source);
+        assert!(message.contains(expected), "{text}: {message}");
+    }
+}
