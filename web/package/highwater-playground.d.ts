@@ -79,6 +79,7 @@ export interface HighwaterAttributes {
   controls?: 'minimal' | undefined;
   theme?: 'light' | 'dark' | undefined;
   link?: string | undefined;
+  'what-if'?: string | undefined;
   fragment?: boolean | '' | undefined;
 }
 

@@ -2,6 +2,7 @@
 //!
 //! Results are plain objects, with 64-bit integers as numbers. An error in a story is thrown as a plain `StoryError`.
 
+mod compare;
 mod console;
 mod editing;
 mod explanation;

@@ -22,6 +22,7 @@ const FORMAT: &[&str] = english!["format"];
 const SENTENCES: &[&str] = english![
     "acts",
     "common",
+    "compare",
     "console",
     "errors",
     "events",

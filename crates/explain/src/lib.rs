@@ -7,6 +7,7 @@ mod message;
 
 #[cfg(feature = "catalog")]
 mod catalog;
+pub mod compare;
 pub mod console;
 pub mod event;
 pub mod export;

@@ -62,6 +62,12 @@ export function dialogsOf(host: HTMLElement, root: ShadowRoot, linkCopied: (link
       }),
     }),
     new LazyDialog<State>({
+      part: 'comparison',
+      request: (state) => (state.whatIf === null ? null : state),
+      load: async (store) => new (await import('../compare/side_by_side')).SideBySide(root, store),
+      intent: (state) => ({ want: 'what-if', whatIf: state?.whatIf ?? null }),
+    }),
+    new LazyDialog<State>({
       part: 'console',
       // The console's prompt is no modal dialog: it follows every state.
       request: (state) => (state.console === null ? null : state),

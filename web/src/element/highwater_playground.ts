@@ -21,7 +21,7 @@ const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not(
 const OWN_STORY = '[src], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 export class HighwaterPlayground extends Base {
-  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link'];
+  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if'];
 
   declare story: string | null;
   declare src: string | null;

@@ -162,6 +162,9 @@ export class Mounted {
     const { privateLink, clusterOpen } = this.#linking.remembered;
     const link = this.#host.link ?? privateLink ?? null;
     if (clusterOpen) this.#early.push({ want: 'your-cluster', open: true });
+    const change = link === null ? this.#host.getAttribute('what-if') : null;
+    const time = this.#host.hasAttribute('at') ? 'shown' : null;
+    if (change !== null) this.#early.push({ want: 'what-if', whatIf: { change, time } });
     const work = this.#store === null ? this.#work.find() : null;
     if (work !== null) void this.#loadWork(work);
     else if (link === null) void this.#loadWritten();

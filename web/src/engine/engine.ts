@@ -12,6 +12,7 @@ import type {
   NextTimer,
   Printed,
   Suggestion,
+  WhatIf,
 } from './explain';
 import type { Shell } from './shell';
 import type {
@@ -53,6 +54,8 @@ export interface Engine {
   withoutExpectations(text: string): string;
   /** Changes the `cluster` line; `combined` runs the controllers in the brokers' processes. */
   withControllers(text: string, count: number, combined: boolean): string;
+  /** What can be changed in a run, given as `Session.text`, and the comparison for a change such as `acks=all`, if one is given. */
+  whatIf(text: string, change: string): WhatIf;
   /** Whether the story describes somebody's own cluster under its real names. */
   hasPastedNames(text: string): boolean;
   withReplacedNames(text: string, byHand: string): [text: string, byHand: string];

@@ -65,6 +65,50 @@ export type DiagramLine = { statement: string, text: Sentence,
  */
 wraps: boolean, };
 
+export type WhatIf = { settings: Array<WhatIfSetting>, 
+/**
+ * `None` if no change was asked for, or if there is a problem.
+ */
+report: WhatIfReport | null, problem: Sentence | null, };
+
+export type WhatIfSetting = { 
+/**
+ * A change is written `name=value`.
+ */
+name: string, isRule: boolean, 
+/**
+ * The values that would change something.
+ */
+values: Array<string>, 
+/**
+ * What the run has.
+ */
+label: Sentence, };
+
+export type WhatIfReport = { headline: Sentence, summary: Sentence, 
+/**
+ * The run as it was, and the changed one.
+ */
+sides: Array<WhatIfSide>, differenceTime: number | null, 
+/**
+ * The partition most worth looking at.
+ */
+partition: string | null, 
+/**
+ * About acts that make no sense in the second run, or are played differently there.
+ */
+notes: Array<Sentence>, };
+
+export type WhatIfSide = { story: string, label: Sentence, 
+/**
+ * At the end of the run.
+ */
+outcome: Sentence, harmed: boolean, 
+/**
+ * Pairs of a label and a value. Both sides have the same labels.
+ */
+facts: Array<[Sentence, Sentence]>, };
+
 export type Printed = { 
 /**
  * As one would type it, without the cluster's address.

@@ -32,6 +32,7 @@ function engineOf(reel: Reel, stories: readonly StoryListing[]): Engine {
     withSetting: throwNeedsEngine,
     withoutExpectations: throwNeedsEngine,
     withControllers: throwNeedsEngine,
+    whatIf: throwNeedsEngine,
     hasPastedNames: throwNeedsEngine,
     withReplacedNames: throwNeedsEngine,
     complete: throwNeedsEngine,

@@ -111,6 +111,8 @@ export type Intent =
   /** Opens the rule of this name beside where it was asked for; none closes it. */
   | { want: 'rule'; rule: { name: string; at: Place } | null }
   | { want: 'share'; open: boolean }
+  /** Null closes the comparison. */
+  | { want: 'what-if'; whatIf: WhatIfRequest | null }
   /** Opens the dialog for settings, rules and story text; null closes it. */
   | { want: 'edit'; editing: Editing | null }
   | { want: 'idle-messages'; shown: boolean }
@@ -118,5 +120,12 @@ export type Intent =
   | { want: 'dismiss' }
   | { want: 'stop-opening' }
   | { want: 'way-on' };
+
+export interface WhatIfRequest {
+  /** Such as `acks=all`; null while the user chooses. */
+  change: string | null;
+  /** The place in both runs (µs), or that of the run on screen. Null is their end. */
+  time: number | 'shown' | null;
+}
 
 export type Send = (intent: Intent) => void;

@@ -33,6 +33,8 @@ export interface Linked {
   pace: Pace | null;
   idleMessages: boolean;
   diskLayer: boolean;
+  /** A change to compare the run with, and the place in both runs (µs). */
+  whatIf?: { change: string; time: number };
 }
 
 /** A link whose story was found. */

@@ -64,7 +64,7 @@ export class Links {
   /** Shows a link on a reel; `settle` checks its outcome later. False if the reel lacks that exact moment. */
   openOnReel(engine: Engine, link: OpenedLink, found: () => void): boolean {
     const { linked, text, isAsMade } = link;
-    if (!isAsMade || linked.byHand !== '') return false;
+    if (!isAsMade || linked.byHand !== '' || linked.whatIf) return false;
     const run = new Run(engine, text);
     const { time } = placeOf(linked, run.timeline, engine.engineVersion());
     // A reel ends with its story. Only the engine knows what happens after that.
@@ -106,6 +106,7 @@ export class Links {
       pace: linked.pace ?? pace,
       idleMessages: linked.idleMessages,
       diskLayer: linked.diskLayer,
+      whatIf: linked.whatIf ?? null,
     };
     const place = this.#goTo(run, linked);
     this.#opening.prefill();

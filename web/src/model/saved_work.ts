@@ -35,7 +35,7 @@ export interface SavedBranches {
 export interface SavedWork {
   format: 1;
   branches: SavedBranches;
-  view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft'>;
+  view: Pick<State, 'selected' | 'openPartition' | 'pace' | 'idleMessages' | 'diskLayer' | 'draft' | 'whatIf'>;
   /** Acts that were still waiting for the engine. */
   waiting: Intent[];
 }

@@ -29,7 +29,7 @@ import type { Stopped } from './beyond';
 import type { Branch } from './branch';
 import type { OpenConsole } from './console';
 import type { Group } from './grouping';
-import type { Brought, Draft, Place, Tab } from './intent';
+import type { Brought, Draft, Place, Tab, WhatIfRequest } from './intent';
 import type { Rows } from './lanes';
 import type { OpenLedger } from './ledger';
 import type { Entered } from './menu';
@@ -166,6 +166,8 @@ export interface State {
   /** "Your cluster" is shown in the place of the stage. */
   clusterOpen: boolean;
   brought: Brought | null;
+  /** The run is compared with a changed one, in the place of the stage. */
+  whatIf: WhatIfRequest | null;
   /** The dialog with links and exports is open. */
   sharing: boolean;
   /** The dialog that changes the run as a whole is open. */
@@ -230,6 +232,7 @@ export const initialState: State = {
   finding: false,
   clusterOpen: false,
   brought: null,
+  whatIf: null,
   sharing: false,
   editing: null,
   idleMessages: false,

@@ -7,6 +7,7 @@ import type { Mark, StoryError } from '../engine/view';
 import type { Trouble, TroubleText } from '../text/trouble';
 import { Acting } from './acting';
 import { Branches } from './branches';
+import type { Comparison } from './comparison';
 import { type Download, Downloads } from './downloads';
 import { FREE_PLAY } from './free_play';
 import { Handover } from './handover';
@@ -28,6 +29,8 @@ export class Store {
   /** For what has to outlive a reload. */
   readonly storage: TabStorage;
   readonly download: Download;
+  /** Set while two runs are side by side. It then takes the intents that move in time. */
+  comparison: Comparison | null = null;
   readonly #downloads: Downloads;
   readonly #presenter: Presenter;
   readonly #playing: Playing;
@@ -142,8 +145,8 @@ export class Store {
   savedWork(): SavedWork | null {
     const branches = hasWork(this.state) ? this.#guarded(() => this.#branches.saved()) : null;
     if (!branches) return null;
-    const { selected, openPartition, pace, idleMessages, diskLayer, draft } = this.state;
-    const view = { selected, openPartition, pace, idleMessages, diskLayer, draft };
+    const { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf } = this.state;
+    const view = { selected, openPartition, pace, idleMessages, diskLayer, draft, whatIf };
     return { format: 1, branches, view, waiting: this.#handover.waitingActs };
   }
 
@@ -193,6 +196,7 @@ export class Store {
   }
 
   send(intent: Intent): void {
+    if (this.comparison?.handle(intent)) return;
     if (intent.want === 'way-on' && this.#downloads.retry()) return;
     const recorded = this.#placeOfRecorded(intent);
     if (recorded !== null) this.#guarded(() => this.#actOnReel(intent, recorded));
@@ -407,7 +411,7 @@ export class Store {
         return;
       case 'your-cluster':
         if (intent.open) this.#playing.pause();
-        presenter.set({ clusterOpen: intent.open, brought: intent.brought ?? null });
+        presenter.set({ clusterOpen: intent.open, brought: intent.brought ?? null, whatIf: null });
         return;
       case 'own-story':
         this.#opening.open(intent);
@@ -419,6 +423,10 @@ export class Store {
       case 'share':
         if (intent.open && state.playing !== null) this.#playing.pause();
         presenter.set({ sharing: intent.open, menu: null });
+        return;
+      case 'what-if':
+        if (state.playing !== null) this.#playing.pause();
+        presenter.set({ whatIf: intent.whatIf, menu: null, touched: true });
         return;
       case 'idle-messages':
         presenter.set({ idleMessages: intent.shown });

@@ -22,12 +22,14 @@ export function timeBar(state: State, bare: boolean, send: Send, openInFull: (()
   const { shown, lanesOpen } = state;
   if (shown === null) return html``;
   const isOpen = lanesOpen || (state.sideOpen && !bare);
+  const hasRun = lastAct(shown.timeline) !== undefined || (!shown.live && shown.next !== 'step');
   return html`<section class="time-bar ${lanesOpen ? 'lanes-open' : ''}" part="time-bar" aria-label=${timeWords.group} @keydown=${(event: KeyboardEvent) => timeKey(event, state, send)}>
     <div class="controls">${guard([state.playing, shown.live, lanesOpen && state], () => controls(state, shown, send))}</div>
     ${timeLine(shown, state, send)}
     <p class="fold-note">${passing(state)}</p>
     <div class="time-way">${primaryButton(state, send)}</div>
     <div class="views">
+      ${bare || isOpen || !hasRun ? nothing : html`<button type="button" class="way wide-only" @click=${() => send({ want: 'what-if', whatIf: { change: null, time: null } })}>${frameWords.whatIf}</button>`}
       ${bare || isOpen || lastAct(shown.timeline) === undefined ? nothing : html`<button type="button" class="way roomy" @click=${() => send({ want: 'undo' })}>${frameWords.undo}</button>`}
       ${shown.live && !bare ? html`<button type="button" class="way" aria-label=${frameWords.startOver} @click=${() => send({ want: 'free-play' })}>${icon('restart')}<span>${frameWords.startOver}</span></button>` : nothing}
       ${pictureSwitches(state, 'way roomy', send)}

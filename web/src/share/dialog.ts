@@ -156,7 +156,8 @@ export class ShareDialog {
           folder: folderOf(embed.folder),
           link: this.#link,
           story: subject.story,
-          at: subject.at,
+          at: this.#store?.comparison ? `${this.#store.comparison.time}us` : subject.at,
+          whatIf: this.#store?.comparison && this.#store.state.whatIf?.change,
           picture: subject.picture('light'),
           words: subject.words,
         });

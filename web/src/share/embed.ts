@@ -17,6 +17,8 @@ export interface Embed {
   /** The run as story text, and the moment in it. */
   story: string;
   at: string;
+  /** The change that the run is compared with. */
+  whatIf?: string | null | undefined;
   /** An SVG of the moment, and a sentence or two about it. */
   picture: string;
   words: string;
@@ -25,6 +27,7 @@ export interface Embed {
 export function embedCode(format: EmbedFormat, embed: Embed): string {
   const { folder, withScript, bare, link, story, at, picture, words } = embed;
   const controls = bare ? ' controls="minimal"' : '';
+  const whatIf = embed.whatIf ? ` what-if="${inert(embed.whatIf)}"` : '';
   const element = `<highwater-playground link="${escaped(link)}"${controls}>`;
   // React runs a script that it renders only if the script is `async`.
   const script = withScript
@@ -48,7 +51,7 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
     markdown: [
       ...script,
       [
-        `<highwater-playground at="${inert(at)}"${controls} markdown="1">`,
+        `<highwater-playground at="${inert(at)}"${whatIf}${controls} markdown="1">`,
         fenced(story),
         image,
         '</highwater-playground>',

@@ -20,7 +20,7 @@ export type Read = { linked: Linked } | { wrong: string };
 class Wrong extends Error {}
 
 export function write({ engine, outcome, story, byHand, at, ...view }: Linked): string {
-  const { selected, openPartition, pace, idleMessages, diskLayer } = view;
+  const { selected, openPartition, pace, idleMessages, diskLayer, whatIf } = view;
   return JSON.stringify({
     engine,
     outcome,
@@ -33,6 +33,7 @@ export function write({ engine, outcome, story, byHand, at, ...view }: Linked): 
     ...(pace === null ? {} : { pace: pace.kind === 'event' ? ['event', pace.speed] : ['steady', pace.rate] }),
     ...(idleMessages ? { idle: true } : {}),
     ...(diskLayer ? { disk: true } : {}),
+    ...(whatIf === undefined ? {} : { whatIf: [whatIf.change, whatIf.time] }),
   });
 }
 
@@ -52,7 +53,7 @@ export function read(json: string): Read {
   }
 }
 
-const known = 'engine outcome story hash text done at caption selected open pace idle disk'.split(' ');
+const known = 'engine outcome story hash text done at caption selected open pace idle disk whatIf'.split(' ');
 
 function linked(parsed: unknown): Linked {
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) throw new Wrong('JSON');
@@ -70,6 +71,7 @@ function linked(parsed: unknown): Linked {
     pace: fields.has('pace') ? pace(fields.get('pace')) : null,
     idleMessages: flag(fields, 'idle'),
     diskLayer: flag(fields, 'disk'),
+    ...(fields.has('whatIf') && { whatIf: whatIf(fields.get('whatIf')) }),
   };
 }
 
@@ -123,6 +125,13 @@ function pace(value: unknown): Pace | null {
   if ((kind !== 'event' && kind !== 'steady') || typeof number !== 'number') throw new Wrong('pace');
   if (kind === 'event') return eventSpeeds.includes(number) ? { kind, speed: number } : null;
   return steadyRates.includes(number) ? { kind, rate: number } : null;
+}
+
+/** The engine reads the change, and says so if it knows no such one. */
+function whatIf(value: unknown): NonNullable<Linked['whatIf']> {
+  const [change, time] = Array.isArray(value) && value.length === 2 ? value : [];
+  if (typeof change !== 'string' || change.length > NAME || !isWhole(time, 0, TIME)) throw new Wrong('whatIf');
+  return { change, time };
 }
 
 function flag(fields: Map<string, unknown>, name: string): boolean {

@@ -39,7 +39,7 @@ async function written(linked: Linked): Promise<string | null> {
 }
 
 export function linkedOf(run: Run, state: State, engine: Engine): Linked | null {
-  const { shown, selected, openPartition, pace, idleMessages, diskLayer } = state;
+  const { shown, selected, openPartition, pace, idleMessages, diskLayer, whatIf } = state;
   if (shown === null) return null;
   const { position, timeline } = shown;
   const { outcome, back } = run.outcomeAt(shown);
@@ -58,6 +58,7 @@ export function linkedOf(run: Run, state: State, engine: Engine): Linked | null 
     pace: pace.kind === 'event' && pace.speed === 1 ? null : pace,
     idleMessages,
     diskLayer,
+    ...(whatIf?.change && typeof whatIf.time === 'number' && { whatIf: { change: whatIf.change, time: whatIf.time } }),
   };
 }
 

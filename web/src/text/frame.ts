@@ -18,6 +18,7 @@ export const frameWords = {
   allBrokers: (count: number) => `Brokers without a copy are left out. Show all ${count}`,
   startOver: 'Start over',
   undo: 'Undo',
+  whatIf: 'What if …?',
   back: 'Back',
   slowed: 'slowed network in slow motion',
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,

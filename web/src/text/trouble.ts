@@ -31,6 +31,7 @@ const partNames = {
   cluster: 'Your cluster',
   planner: 'the planner',
   console: 'the console',
+  comparison: 'the comparison',
   internals: 'the layer of internals',
   overview: 'the overview of partitions',
   extension: 'the picture of controllers, groups and transactions',

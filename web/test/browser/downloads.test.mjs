@@ -68,6 +68,7 @@ const onDemand = [
   tool('Story text', editor),
   tool('Console', (page) => page.getByLabel('Kafka command')),
   tool('Metrics', (page) => page.getByRole('dialog', { name: /Metrics/i })),
+  tool('What if …?', (page) => page.locator('.what-if-choices')),
   { start: (page) => control(page, 'Internals').click(), isDone: sees((page) => page.locator('.st-internals')) },
   {
     async start(page) {
@@ -137,6 +138,7 @@ async function tour() {
 /** @param {Page} page */
 async function close(page) {
   if (await page.locator('dialog[open]').count()) await page.keyboard.press('Escape');
+  if (await page.locator('.what-if').isVisible()) await control(page, 'Close').click();
   if (await page.locator('.cluster-room').isVisible()) await control(page, 'Free play').click();
 }
 

@@ -1,4 +1,5 @@
 mod catalog;
+mod compare;
 mod console;
 mod events;
 mod exports;

@@ -1,0 +1,156 @@
+//! *What if …?*: plays the acts of a run again with one setting changed, and says how the two runs differ.
+//!
+//! The result is two story texts, which anybody can run alone. All times are µs since each story's own `begin`.
+
+mod difference;
+mod outcome;
+mod replay;
+mod rewrite;
+mod setting;
+
+use scenario::effort::Effort;
+use scenario::language::error::{Code, StoryError};
+use scenario::runner::{Runner, run_to_first_error};
+use scenario::story::{Story, split_recorded, text_lines};
+use serde::Serialize;
+use view::session_view::SessionView;
+
+use self::outcome::Outcome;
+use self::setting::{Change, Setting};
+use crate::Message;
+use crate::message::sentences;
+
+/// The work that each run may take (see `Effort`). A comparison is computed in one piece, so this bounds the wait.
+const WORK_LIMIT: u64 = 100_000;
+/// Further notes are only counted.
+const MAX_NOTES: usize = 12;
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WhatIf {
+    pub settings: Vec<WhatIfSetting>,
+    /// `None` if no change was asked for, or if there is a problem.
+    pub report: Option<WhatIfReport>,
+    pub problem: Option<Message>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WhatIfSetting {
+    /// A change is written `name=value`.
+    pub name: &'static str,
+    pub is_rule: bool,
+    /// The values that would change something.
+    pub values: Vec<String>,
+    /// What the run has.
+    pub label: Message,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WhatIfReport {
+    pub headline: Message,
+    pub summary: Message,
+    /// The run as it was, and the changed one.
+    pub sides: Vec<WhatIfSide>,
+    pub difference_time: Option<i64>,
+    /// The partition most worth looking at.
+    pub partition: Option<String>,
+    /// About acts that make no sense in the second run, or are played differently there.
+    pub notes: Vec<Message>,
+}
+
+#[derive(Serialize, Clone, PartialEq, Debug)]
+#[cfg_attr(test, derive(ts_rs::TS))]
+pub struct WhatIfSide {
+    pub story: String,
+    pub label: Message,
+    /// At the end of the run.
+    pub outcome: Message,
+    pub harmed: bool,
+    /// Pairs of a label and a value. Both sides have the same labels.
+    pub facts: Vec<(Message, Message)>,
+}
+
+/// `text` is a run as `Session::text` writes it. `change` is such as `acks=all`; an empty one only lists the settings.
+pub fn what_if(text: &str, change: &str) -> WhatIf {
+    let mut settings = Vec::new();
+    let report = play_original(text).and_then(|(text, first)| {
+        settings = Setting::all().filter_map(|setting| setting.offer(&first)).collect();
+        if change.is_empty() { Ok(None) } else { compare(text, first, &Change::parse(change)?).map(Some) }
+    });
+    match report {
+        Ok(report) => WhatIf { settings, report, problem: None },
+        Err(problem) => WhatIf { settings, report: None, problem: Some(problem) },
+    }
+}
+
+/// A last `run to … steps=` only says how far the page had computed. Without it, a link gives the same comparison.
+fn play_original(text: &str) -> Result<(String, Runner), Message> {
+    let mut lines = Vec::from_iter(text_lines(split_recorded(text).0));
+    while lines.pop_if(|line| line.starts_with("run to ") && line.contains(" steps=")).is_some() {}
+    let text = lines.join("\n");
+    let (runner, result) = run_to_first_error(&Story::parse(&text).map_err(problem)?, Effort::new(Some(WORK_LIMIT)));
+    result.map(|()| (text, runner)).map_err(problem)
+}
+
+fn compare(text: String, mut first: Runner, change: &Change) -> Result<WhatIfReport, Message> {
+    let (changed_text, mut second, mut notes) = replay::replay(&first, change)?;
+    let in_use = |setting: Setting| [setting.in_use(&first), setting.in_use(&second)];
+    let (values, idempotence) = (in_use(change.setting), in_use(Setting::Idempotence));
+    if values[0] == values[1] && values[1] != [change.value.as_str()] {
+        return Err(message!("compare-impossible", notes));
+    }
+    let last_line = replay::common_end(&mut first, &mut second);
+    let stories = [text, changed_text].map(|text| format!("{text}\n{last_line}\n"));
+    let open = |text| SessionView::open(text).map_err(|error| cannot_compare(&error.reason));
+    let mut views = [open(&stories[0])?, open(&stories[1])?];
+    let difference = difference::first_difference(&mut views);
+    let outcomes = [Outcome::of(&mut views[0]), Outcome::of(&mut views[1])];
+
+    let mut summary = vec![difference.summary.clone()];
+    if change.setting == Setting::Acks && idempotence[0] != idempotence[1] {
+        summary.push(message!("compare-idempotence-follows", on = change.value == "all"));
+    }
+    if let Setting::Rule(_) = change.setting {
+        summary.push(message!("compare-not-kafka"));
+    }
+    if notes.len() > MAX_NOTES {
+        let count = notes.split_off(MAX_NOTES).len();
+        notes.push(message!("compare-more-notes", count));
+    }
+    let side = |(index, story): (usize, String)| {
+        let mut facts = outcomes[index].facts(&outcomes[1 - index]);
+        facts.extend(difference.events.get(index).map(|event| (message!("compare-fact-difference"), event.clone())));
+        let (outcome, harmed) = outcomes[index].verdict();
+        WhatIfSide { story, label: change.setting.label(&values[index]), outcome, harmed, facts }
+    };
+    let [harmed, other_harmed] = outcomes.each_ref().map(|outcome| outcome.harmed_partition.clone());
+    Ok(WhatIfReport {
+        headline: outcomes[0].headline(&outcomes[1]),
+        summary: sentences(&summary),
+        sides: stories.into_iter().enumerate().map(side).collect(),
+        difference_time: difference.time,
+        partition: harmed.or(other_harmed).or(difference.partition),
+        notes,
+    })
+}
+
+fn problem(error: StoryError) -> Message {
+    if exceeds_limit(&error) { message!("compare-too-long") } else { cannot_compare(&error.message()) }
+}
+
+fn cannot_compare(reason: &str) -> Message {
+    message!("compare-failed", reason)
+}
+
+fn exceeds_limit(error: &StoryError) -> bool {
+    matches!(error.code, Code::TooMuchWork | Code::RunTooLong)
+}
+
+/// Internal topics keep their settings, and their events are not compared.
+fn is_internal(name: &str) -> bool {
+    name.starts_with("__")
+}

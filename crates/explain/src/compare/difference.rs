@@ -1,0 +1,102 @@
+//! Finds the first event of one run that the other lacks.
+//!
+//! Any change shifts messages by microseconds, and a long poll by up to half a second. So only events with consequences are
+//! compared, without their incidental numbers, and an event has its counterpart anywhere within `TOLERANCE`.
+
+use std::mem::discriminant;
+use std::slice;
+
+use view::event::{Event, Happened, PlainEvent};
+use view::session_view::SessionView;
+
+use super::is_internal;
+use crate::{Message, event};
+
+/// In µs.
+const TOLERANCE: i64 = 1_000_000;
+/// The events that are read of each run.
+const MAX_EVENTS: usize = 10_000;
+/// The arguments of an event's message that identify it.
+const COMPARED: &str =
+    "acks base_offset broker consumer error from invariant leader log_end_offset partition position producer to";
+
+pub struct Difference {
+    pub time: Option<i64>,
+    pub partition: Option<String>,
+    pub summary: Message,
+    /// What happens in each run; empty without a difference.
+    pub events: Vec<Message>,
+}
+
+struct Entry {
+    happened: Happened,
+    identity: Message,
+}
+
+pub fn first_difference(runs: &mut [SessionView; 2]) -> Difference {
+    // Where one run has more events than were read, nothing can be said from its last one on.
+    let mut horizon = i64::MAX;
+    let entries = runs.each_mut().map(|run| {
+        let events = run.happened_between(0, u64::MAX, MAX_EVENTS);
+        horizon = horizon.min(events.get(MAX_EVENTS - 1).map_or(i64::MAX, |last| last.time - TOLERANCE));
+        Vec::from_iter(events.into_iter().filter_map(entry))
+    });
+    let unmatched = |side: usize| {
+        let others = &entries[1 - side];
+        entries[side].iter().filter(move |entry| entry.happened.time < horizon && !has_counterpart(entry, others))
+    };
+    let firsts = (0..2).filter_map(|side| Some((side, &unmatched(side).next()?.happened)));
+    let Some((side, first)) = firsts.min_by_key(|(_, first)| first.time) else {
+        let until = (horizon < i64::MAX).then_some(horizon.max(0));
+        let partition = entries[0].first().and_then(|entry| partition_of(&entry.identity));
+        return Difference {
+            time: None,
+            partition,
+            summary: message!("compare-no-difference", until),
+            events: Vec::new(),
+        };
+    };
+    let describe = |happened| event::log(slice::from_ref(happened)).remove(0).message;
+    let event = describe(first);
+    let partition = partition_of(&event);
+    let is_alike = |other: &&Entry| {
+        discriminant(&other.happened.event) == discriminant(&first.event)
+            && partition_of(&other.identity) == partition
+            && other.identity.arg("producer") == event.arg("producer")
+    };
+    let instead = match unmatched(1 - side).find(is_alike) {
+        Some(Entry { happened, .. }) => {
+            message!("compare-instead", delay = happened.time - first.time, event = describe(happened))
+        }
+        None => message!("compare-never"),
+    };
+    let events = if side == 0 { vec![event, instead] } else { vec![instead, event] };
+    Difference { time: Some(first.time), partition, summary: message!("compare-difference", time = first.time), events }
+}
+
+fn entry(happened: Happened) -> Option<Entry> {
+    use Event::*;
+    let has_consequences = match &happened.event {
+        Appended { .. } | DuplicateRecognised { .. } | HighWatermarkMoved { leader: true, .. } => true,
+        Acknowledged { .. } | SendFailed { .. } | Answered { .. } | ConsumerRead { .. } => true,
+        IsrChanged { .. } | LeaderElected { .. } | Finding { .. } => true,
+        Refused { api, .. } => api == "Produce",
+        Plain(PlainEvent(plain)) => plain.kind == "truncated",
+        _ => false,
+    };
+    let mut identity = has_consequences.then(|| event::message(&happened.event))?;
+    identity.args.retain(|(name, _)| COMPARED.split(' ').any(|compared| compared == *name));
+    (!identity.text_arg("partition").is_some_and(is_internal)).then_some(Entry { happened, identity })
+}
+
+fn has_counterpart(entry: &Entry, others: &[Entry]) -> bool {
+    let time = entry.happened.time;
+    let (earlier, later) = others.split_at(others.partition_point(|other| other.happened.time < time));
+    let is_near = |other: &&Entry| (other.happened.time - time).abs() <= TOLERANCE;
+    let mut near = later.iter().take_while(is_near).chain(earlier.iter().rev().take_while(is_near));
+    near.any(|other| other.identity.id == entry.identity.id && other.identity.args == entry.identity.args)
+}
+
+fn partition_of(event: &Message) -> Option<String> {
+    event.text_arg("partition").map(String::from)
+}

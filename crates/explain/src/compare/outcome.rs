@@ -1,0 +1,175 @@
+//! What became of the records of a run at its end, and what that cost in time. The facts are the ledger's.
+
+use replication::base::id::RecordId;
+use replication::base::map::Map;
+use replication::base::sort::sort;
+use simulation::ghost::{BatchGhost, Outcome as Told};
+use simulation::history::History;
+use simulation::ledger::{Fate, Ledger, places};
+use view::name;
+use view::record_name::Names;
+use view::session_view::SessionView;
+
+use super::is_internal;
+use crate::message::sentences;
+use crate::{Message, records};
+
+/// What can go wrong with a record, the worst first. The names select the variants of `compare-harm`.
+const HARMS: [&str; 7] = ["lost", "read", "duplicated", "reordered", "failed", "unanswered", "uncommitted"];
+/// More records than this are counted and not named.
+const MAX_NAMES: usize = 3;
+
+#[derive(Default)]
+pub struct Outcome {
+    /// For each of `HARMS`: how many records, and the names of the first.
+    harms: [(u32, Vec<String>); HARMS.len()],
+    pub harmed_partition: Option<String>,
+    broken_invariant: Option<&'static str>,
+    /// Of the records that had no answer at `begin`: how many succeeded, and how long each waited (µs), in ascending order.
+    acknowledged: u32,
+    waits: Vec<u64>,
+    /// The name of the record that waited longest, and whether it still does.
+    slowest: Option<(String, bool)>,
+    /// The longest that a partition was without a leader in total (µs), and whether it still is.
+    leaderless: (u64, bool),
+}
+
+impl Outcome {
+    pub fn of(view: &mut SessionView) -> Outcome {
+        view.seek(u64::MAX);
+        let (history, begin) = (view.session().history(), view.session().begin().time);
+        let (world, names) = (history.world(), Names::new(history));
+        let ledger = Ledger::new(world, history.track());
+        let mut outcome = Outcome {
+            broken_invariant: history.track().findings().first().map(|(_, finding)| finding.invariant),
+            leaderless: leaderless(history, begin),
+            ..Outcome::default()
+        };
+        let mut slowest: Option<(u64, RecordId, bool)> = None;
+        for (producer, sender) in &world.ghosts.senders {
+            // By partition: the highest offset that an earlier batch of this producer has.
+            let mut highest = Map::new();
+            let batches = Vec::from_iter(sender.batches.iter().map(|batch| {
+                let offset = ledger.places_at_leader(&batch).next().map(|(place, _)| place.base_offset);
+                let highest = highest.entry(batch.partition).or_default();
+                let is_reordered = offset.is_some() && offset < *highest;
+                *highest = offset.max(*highest);
+                (harms(&ledger, &batch, is_reordered), batch.told, batch.partition)
+            }));
+            let unsent = (HARMS.map(|harm| harm == "unanswered"), None, None);
+            for (record, n) in sender.records.iter().zip(0..) {
+                let id = RecordId { producer: *producer, n };
+                let (harms, told, partition) = record.batch.and_then(|at| batches.get(at as usize)).unwrap_or(&unsent);
+                for ((count, named), _) in outcome.harms.iter_mut().zip(harms).filter(|(_, applies)| **applies) {
+                    *count += 1;
+                    named.extend((named.len() < MAX_NAMES).then(|| names.of(id)));
+                    if outcome.harmed_partition.is_none() {
+                        outcome.harmed_partition = partition.map(|id| name::partition(world.cluster.metadata(), id));
+                    }
+                }
+                let answered = told.map_or(world.cluster.now, |told| told.at);
+                if answered.0 > begin {
+                    let wait = answered.since(record.sent_at).0;
+                    outcome.waits.push(wait);
+                    outcome.acknowledged += u32::from(told.is_some_and(|told| is_success(told.outcome)));
+                    if slowest.is_none_or(|(longest, ..)| wait > longest) {
+                        slowest = Some((wait, id, told.is_none()));
+                    }
+                }
+            }
+        }
+        sort(&mut outcome.waits);
+        outcome.slowest = slowest.map(|(_, id, is_waiting)| (names.of(id), is_waiting));
+        outcome
+    }
+
+    /// The outcome in sentences, and whether anything went wrong.
+    pub fn verdict(&self) -> (Message, bool) {
+        let mut all = Vec::new();
+        for (harm, (count, names)) in HARMS.iter().zip(&self.harms).filter(|(_, (count, _))| *count > 0) {
+            let what = records::counted(if *count as usize <= MAX_NAMES { names } else { &[] }, *count);
+            all.push(message!("compare-harm", harm, what, count));
+        }
+        all.extend(self.broken_invariant.map(|invariant| message!("compare-invariant", invariant)));
+        if all.is_empty() { (message!("compare-no-harm"), false) } else { (sentences(&all), true) }
+    }
+
+    /// Names the worst thing in which two outcomes differ.
+    pub fn headline(&self, other: &Outcome) -> Message {
+        let differs = |(a, b): (u64, u64)| a.abs_diff(b) > a.max(b) / 2;
+        let longest = |outcome: &Outcome| outcome.waits.last().copied().unwrap_or(0);
+        let what = match (0..HARMS.len()).find(|harm| self.harms[*harm] != other.harms[*harm]) {
+            Some(harm) => HARMS[harm],
+            None if self.broken_invariant.is_some() != other.broken_invariant.is_some() => "invariant",
+            None if differs((longest(self), longest(other))) => "wait",
+            None if differs((self.leaderless.0, other.leaderless.0)) => "leaderless",
+            None => "nothing",
+        };
+        message!("compare-headline", what)
+    }
+
+    /// A fact is listed if it says something about either run.
+    pub fn facts(&self, other: &Outcome) -> Vec<(Message, Message)> {
+        let mut facts = Vec::new();
+        if !self.waits.is_empty() || !other.waits.is_empty() {
+            let (sent, acknowledged) = (self.waits.len(), self.acknowledged);
+            facts.push((message!("compare-fact-acknowledged"), message!("compare-acknowledged", acknowledged, sent)));
+            let waited = match (&self.slowest, self.waits.last()) {
+                (Some((name, is_waiting)), Some(longest)) => {
+                    let longest = message!("compare-longest-wait", longest, name, is_waiting);
+                    message!("compare-waits", longest, median = (sent > 2).then(|| self.waits[(sent - 1) / 2]))
+                }
+                _ => message!("compare-no-wait"),
+            };
+            facts.push((message!("compare-fact-wait"), waited));
+        }
+        let (time, still) = self.leaderless;
+        if time > 0 || other.leaderless.0 > 0 {
+            facts.push((message!("compare-fact-leaderless"), message!("compare-leaderless", time, still)));
+        }
+        facts
+    }
+}
+
+/// Which of `HARMS` apply to the records of a batch.
+fn harms(ledger: &Ledger<'_>, batch: &BatchGhost, is_reordered: bool) -> [bool; HARMS.len()] {
+    let (fate, told) = (ledger.fate(batch), batch.told.map(|told| told.outcome));
+    let is_acknowledged = told.is_some_and(is_success);
+    let is_unanswered = matches!(told, None | Some(Told::Unknown));
+    let was_read = || {
+        let readers = |place| Some(ledger.readers(batch.partition?, place, place.base_offset));
+        places(batch).filter_map(readers).any(|readers| !readers.is_empty())
+    };
+    [
+        is_acknowledged && fate == Fate::Lost,
+        fate == Fate::Lost && was_read(),
+        ledger.places_at_leader(batch).count() > 1,
+        is_reordered,
+        !is_acknowledged && !is_unanswered,
+        is_unanswered,
+        is_acknowledged && matches!(fate, Fate::Uncommitted | Fate::Undecided | Fate::Waiting),
+    ]
+}
+
+fn is_success(told: Told) -> bool {
+    matches!(told, Told::Acknowledged { .. })
+}
+
+/// By the controller's records: a crashed leader counts as leading until its session ends.
+fn leaderless(history: &History, begin: u64) -> (u64, bool) {
+    let cluster = &history.world().cluster;
+    let mut longest = (0, false);
+    for (partition, lane) in history.track().lanes() {
+        let (mut total, mut until) = (0, cluster.now.0);
+        for point in lane.leaders.iter().rev() {
+            let from = point.at.0.max(begin);
+            total += if point.leader.is_none() { until - from } else { 0 };
+            until = from;
+        }
+        if cluster.registration(*partition).is_some() && !is_internal(&name::partition(cluster.metadata(), *partition))
+        {
+            longest = longest.max((total, lane.leaders.last().is_some_and(|point| point.leader.is_none())));
+        }
+    }
+    longest
+}

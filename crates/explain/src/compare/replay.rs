@@ -1,0 +1,303 @@
+//! Writes the second story by playing the lines of the first run, one by one, on a cluster with the changed setting.
+//!
+//! Acts keep their times. A story often times an act by an event (`run until b1.orders-0 leo=3`), and the act misses its
+//! point if it comes a millisecond off. So such a wait is kept where it ends within `SLACK` of its time in the first run.
+//! Any other wait becomes `run to` that time. Captions and expectations are left out: they are about the first run.
+
+use replication::base::id::BrokerId;
+use replication::message::application::{Answer, Command as ClientCommand};
+use scenario::effort::Effort;
+use scenario::language::command::{Command, Line};
+use scenario::language::declared::Declared;
+use scenario::language::error::{Code, StoryError};
+use scenario::language::line;
+use scenario::language::value::{LinksName, NodeName, print_duration};
+use scenario::runner::{Done, Runner};
+use simulation::act::{Act, Operation};
+use simulation::settle::{NotSettled, settled};
+
+use super::rewrite::{Rewriter, with_explicit_producer};
+use super::setting::{Change, Setting, elects_uncleanly, sends};
+use super::{WORK_LIMIT, exceeds_limit, problem};
+use crate::Message;
+
+/// All times are in µs.
+const SECOND: u64 = 1_000_000;
+const SLACK: u64 = SECOND / 4;
+/// The set-up is not shown, so it may take this much longer.
+const SET_UP_SLACK: u64 = 15 * SECOND;
+/// After a user's last act: a follower that has fallen behind leaves the ISR within 45 s.
+const TAIL: u64 = 50 * SECOND;
+/// A producer gives up after `delivery.timeout.ms`, 120 s by default.
+const LONGEST_TAIL: u64 = 130 * SECOND;
+const TAIL_WORK: u64 = 30_000;
+
+struct Replay<'a> {
+    first: &'a Runner,
+    rewriter: Rewriter<'a>,
+    runner: Runner,
+    declared: Declared,
+    lines: Vec<String>,
+    notes: Vec<Message>,
+    /// The acts that were played: each in the first run, and its index in `runner.done`.
+    played: Vec<(&'a Done, usize)>,
+}
+
+/// The changed story, its run, and the notes about its acts.
+pub fn replay(first: &Runner, change: &Change) -> Result<(String, Runner, Vec<Message>), Message> {
+    let producers = sends(first).into_iter().filter_map(|done| match &done.line.command {
+        Command::Produce(produce) => Some(produce.from.name.as_str()),
+        _ => None,
+    });
+    let seed = first.done.iter().find_map(|done| match &done.line.command {
+        Command::Cluster(cluster) => Some(cluster.seed),
+        _ => None,
+    });
+    let mut replay = Replay {
+        first,
+        rewriter: Rewriter { change, producers: producers.collect() },
+        runner: Runner::new(seed.unwrap_or(1)),
+        declared: Declared::default(),
+        lines: vec![format!("# The same acts with {}={}.", change.setting.name(), change.value)],
+        notes: Vec::new(),
+        played: Vec::new(),
+    };
+    replay.runner.effort = Effort::new(Some(WORK_LIMIT));
+    first.done.iter().try_for_each(|done| replay.follow(done)).map_err(problem)?;
+    replay.note_idle_acts();
+    Ok((replay.lines.join("\n"), replay.runner, replay.notes))
+}
+
+impl<'a> Replay<'a> {
+    fn follow(&mut self, done: &'a Done) -> Result<(), StoryError> {
+        let Change { setting, value } = self.rewriter.change;
+        match &done.line.command {
+            Command::Begin => {
+                self.run_to(done.to.time)?;
+                self.attempt("begin", u64::MAX)
+            }
+            Command::Cluster(_) => {
+                self.attempt(&done.line.text, u64::MAX)?;
+                match setting {
+                    Setting::Rule(rule) if value == "off" => {
+                        self.attempt(&format!("rule {} off", rule.name()), u64::MAX)
+                    }
+                    _ => Ok(()),
+                }
+            }
+            Command::Rule { rule, .. } if *setting == Setting::Rule(*rule) => {
+                if !self.is_set_up() {
+                    self.note(message!("compare-note-overridden", line = done.line.text));
+                }
+                Ok(())
+            }
+            _ if done.line.group.acts() => self.act(done),
+            _ => self.wait(done),
+        }
+    }
+
+    fn wait(&mut self, done: &Done) -> Result<(), StoryError> {
+        let due = self.own_time(done.to.time);
+        let deadline = match done.line.command {
+            Command::RunUntil { .. } | Command::Settle { .. } if self.is_set_up() => due + SET_UP_SLACK,
+            Command::RunUntil { .. } | Command::Settle { .. } => due + SLACK,
+            // A short pause counts from the event before it. A long one brings the two clocks together again.
+            Command::Run(time) if time < 2 * SLACK => due + SLACK,
+            Command::RunTo { .. } => due,
+            _ if done.to.time > done.from.time => return self.run_to(due),
+            _ => return Ok(()),
+        };
+        let is_kept = self.attempt(&done.line.text, deadline).is_ok();
+        if is_kept && self.now() + SLACK >= due { Ok(()) } else { self.run_to(due) }
+    }
+
+    fn act(&mut self, done: &'a Done) -> Result<(), StoryError> {
+        let (line, Change { setting, value }) = (&done.line.text, self.rewriter.change);
+        if *setting == Setting::UncleanElection && value == "false" && elects_uncleanly(&done.line) {
+            self.note(message!("compare-note-overridden", line));
+            return self.wait(done);
+        }
+        if let Command::Lose(LinksName::One(link)) = &done.line.command
+            && let NodeName::Client(client) = &link.to
+            && (*setting, value.as_str()) == (Setting::Acks, "0")
+            && self.rewriter.producers.contains(&client.as_str())
+        {
+            self.note(message!("compare-note-no-answer", line));
+            return Ok(());
+        }
+        let delay = self.now().saturating_sub(self.own_time(done.from.time));
+        let changes_producers = matches!(setting, Setting::Acks | Setting::Idempotence);
+        let texts = with_explicit_producer(&done.line).filter(|_| changes_producers);
+        if texts.is_some() && self.is_set_up() {
+            self.keep_order_of_sends(&done.line);
+        }
+        for text in texts.unwrap_or_else(|| vec![line.clone()]) {
+            match self.act_as_changed(&text) {
+                Ok(()) => {}
+                Err(error) if exceeds_limit(&error) => return Err(error),
+                // Without its topic or its given state, the rest of the story would mean nothing.
+                Err(error) if self.is_set_up() && matches!(done.line.command, Command::Restore { .. }) => {
+                    return Err(error);
+                }
+                Err(error) => {
+                    self.note(message!("compare-note-left-out", line, reason = error.message()));
+                    return self.wait(done);
+                }
+            }
+        }
+        if !self.is_set_up() {
+            self.played.push((done, self.runner.done.len() - 1));
+            if delay > SLACK {
+                self.note(message!("compare-note-late", line, delay));
+            }
+        }
+        // An act such as `roll` takes time, and may be over sooner here.
+        let due = self.own_time(done.to.time);
+        if self.now() + SLACK < due { self.run_to(due) } else { Ok(()) }
+    }
+
+    /// Plays a line with the changed setting. If Kafka does not allow that, plays it as it is.
+    fn act_as_changed(&mut self, text: &str) -> Result<(), StoryError> {
+        let Some(parsed) = line(1, text, &mut self.declared.clone())? else { return Ok(()) };
+        let Some(changed) = self.rewriter.rewrite(&parsed, self.declared.brokers()) else {
+            return self.attempt(text, u64::MAX);
+        };
+        match self.attempt(&changed, u64::MAX) {
+            Ok(()) if self.is_set_up() || !matches!(parsed.command, Command::Admin(_) | Command::Configure { .. }) => {}
+            Ok(()) => self.note(message!("compare-note-rewritten", line = text, changed)),
+            Err(error) => {
+                self.attempt(text, u64::MAX)?;
+                self.note(message!("compare-note-unchanged", line = text, reason = error.message()));
+            }
+        }
+        Ok(())
+    }
+
+    /// An idempotent producer first waits for its id, so sends of one instant would reach the log in another order, and the
+    /// two stages would begin with different logs. A send of the set-up therefore waits for another producer's before it.
+    fn keep_order_of_sends(&mut self, send: &Line) {
+        let previous = self.runner.done.last().map(|done| &done.line.command);
+        let (Some(Command::Produce(previous)), Command::Produce(next)) = (previous, &send.command) else { return };
+        let (cluster, name) = (&self.runner.history.world().cluster, &previous.from.name);
+        if let Some(client) = cluster.client_named(name).filter(|_| *name != next.from.name) {
+            let wait = format!("run until {name} acknowledged={}", cluster.sent_by(client));
+            _ = self.attempt(&wait, self.now() + SLACK);
+        }
+    }
+
+    /// Notes the acts that were played, but that the controller refused or that aim at a broker without a copy.
+    fn note_idle_acts(&mut self) {
+        let holds_copy = |run: &Runner, broker: i32| {
+            let mut lanes = run.history.track().lanes().values();
+            lanes.any(|lane| lane.leaders.iter().any(|point| point.isr.contains(&BrokerId(broker))))
+        };
+        for (done, index) in std::mem::take(&mut self.played) {
+            let line = &done.line.text;
+            let error = refusal(&self.runner, &self.runner.done[index]);
+            if let Some(error) = error.filter(|_| error != refusal(self.first, done)) {
+                self.note(message!("compare-note-refused", line, error));
+            }
+            if self.rewriter.change.setting == Setting::Copies {
+                let processes = view::act::processes(done, &self.first.history);
+                let mut brokers = processes.iter().filter_map(|name| name.strip_prefix('b')?.parse().ok());
+                if let Some(broker) = brokers.find(|id| holds_copy(self.first, *id) && !holds_copy(&self.runner, *id)) {
+                    self.note(message!("compare-note-no-copy", line, broker));
+                }
+            }
+        }
+    }
+
+    /// Plays a line and adds it to the story. If it fails or ends after `deadline`, the run stays as it was.
+    fn attempt(&mut self, text: &str, deadline: u64) -> Result<(), StoryError> {
+        let mut declared = self.declared.clone();
+        let Some(mut line) = line(1, text, &mut declared)? else { return Ok(()) };
+        let (before, lines_done) = (self.runner.mark(), self.runner.done.len());
+        if let Command::RunUntil { max, .. } | Command::Settle { max } = &mut line.command {
+            *max = deadline.saturating_sub(before.time).min(*max);
+        }
+        let mut result = self.runner.line(&line, false);
+        if result.is_ok() && self.now() > deadline {
+            result = Err(StoryError::new(Code::NeverHappened, line.at, text, "it ends too late"));
+        }
+        if result.is_ok() {
+            self.declared = declared;
+            self.lines.push(text.into());
+        } else {
+            self.runner.history.cut_at(before.position);
+            self.runner.done.truncate(lines_done);
+        }
+        result
+    }
+
+    fn run_to(&mut self, time: u64) -> Result<(), StoryError> {
+        if time <= self.now() { Ok(()) } else { self.attempt(&run_to_line(time - self.runner.memory.zero), u64::MAX) }
+    }
+
+    /// A time of the first run on the clock of the second, whose `begin` may be later.
+    fn own_time(&self, time: u64) -> u64 {
+        if self.runner.begin.is_some() { time - self.first.memory.zero + self.runner.memory.zero } else { time }
+    }
+
+    fn now(&self) -> u64 {
+        self.runner.mark().time
+    }
+
+    fn is_set_up(&self) -> bool {
+        self.first.begin.is_some() && self.runner.begin.is_none()
+    }
+
+    fn note(&mut self, note: Message) {
+        if !self.notes.contains(&note) {
+            self.notes.push(note);
+        }
+    }
+}
+
+/// The error with which the controller answered an administrator's request.
+fn refusal(run: &Runner, done: &Done) -> Option<&'static str> {
+    let Command::Admin(_) = done.line.command else { return None };
+    let tag = (done.from.position..done.to.position).find_map(|position| match run.history.act_at(position) {
+        Act::Operate(Operation::Command { command: ClientCommand::Request { tag, .. }, .. }) => Some(tag),
+        _ => None,
+    })?;
+    let Answer::Response(response) = run.history.track().answer(tag, run.history.end())? else { return None };
+    response.errors().iter().find(|(error, _)| error.is_error()).map(|(error, _)| error.name())
+}
+
+/// The `run to` line at which both runs end: when no producer waits for an answer and no election is pending in either.
+pub fn common_end(first: &mut Runner, second: &mut Runner) -> String {
+    let elapsed = |run: &Runner| run.mark().time - run.memory.zero;
+    let mut end = elapsed(first).max(elapsed(second));
+    // A story waits for the consequences of its acts. What a user did ends with the last act.
+    let is_placed = |done: &Done| matches!(done.line.command, Command::RunTo { steps: Some(_), .. });
+    let is_by_hand = first.done.iter().any(is_placed) || first.done.last().is_some_and(|done| done.line.group.acts());
+    let (earliest, latest) = (if is_by_hand { end + TAIL } else { end }, end + LONGEST_TAIL);
+    (first.effort, second.effort) = (Effort::new(Some(TAIL_WORK)), Effort::new(Some(TAIL_WORK)));
+    let mut run_both = |time: u64| {
+        let mut is_open = false;
+        for run in [&mut *first, &mut *second] {
+            let line = Line { command: Command::RunTo { time, steps: None }, ..(*run.done[0].line).clone() };
+            run.line(&line, false).ok()?;
+            is_open |= is_undecided(run);
+        }
+        Some(is_open)
+    };
+    let mut is_open = run_both(end) == Some(true);
+    while end < latest && (is_open || end < earliest) {
+        let Some(still_open) = run_both(end + SECOND) else { break };
+        (end, is_open) = (end + SECOND, still_open);
+    }
+    run_to_line(end)
+}
+
+fn is_undecided(run: &Runner) -> bool {
+    use NotSettled::*;
+    let pending = settled(run.history.world()).err().unwrap_or_default();
+    // An application that goes on sending always has records without an answer.
+    !pending.iter().any(|what| matches!(what, RecordsToSend { .. }))
+        && pending.iter().any(|what| matches!(what, RecordsUntold { .. } | SessionRuns(_) | LeaderNotActing(_)))
+}
+
+fn run_to_line(time: u64) -> String {
+    format!("run to {}", print_duration(time))
+}

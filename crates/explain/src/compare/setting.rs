@@ -1,0 +1,181 @@
+//! The settings that a comparison can change, and the values that a run has for them.
+
+use replication::base::config::Acks;
+use replication::base::rule::Rule;
+use replication::base::set::Set;
+use replication::message::Request;
+use replication::message::admin::ElectionType;
+use scenario::language::command::{Command, Line, RawRequest};
+use scenario::runner::{Done, Runner};
+
+use super::{WhatIfSetting, is_internal};
+use crate::Message;
+
+/// As many brokers as the stage shows.
+const MAX_COPIES: usize = 8;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Setting {
+    Acks,
+    MinIsr,
+    Copies,
+    Idempotence,
+    UncleanElection,
+    Rule(Rule),
+}
+
+#[derive(Debug)]
+pub struct Change {
+    pub setting: Setting,
+    pub value: String,
+}
+
+impl Change {
+    pub fn parse(text: &str) -> Result<Change, Message> {
+        let lower = text.to_ascii_lowercase();
+        let (name, value) = lower.split_once('=').unwrap_or_default();
+        let (name, value) = match (name.trim(), value.trim()) {
+            ("acks", "-1") => ("acks", "all"),
+            ("replication-factor" | "replication.factor", value) => ("copies", value),
+            other => other,
+        };
+        let setting = Setting::all().find(|setting| setting.name() == name);
+        let setting = setting.filter(|setting| setting.values(MAX_COPIES).iter().any(|known| known == value));
+        Ok(Change { setting: setting.ok_or_else(|| message!("compare-unknown-change", text))?, value: value.into() })
+    }
+}
+
+impl Setting {
+    pub fn all() -> impl Iterator<Item = Setting> {
+        use Setting::*;
+        [Acks, MinIsr, Copies, Idempotence, UncleanElection]
+            .into_iter()
+            .chain(self::Rule::ALL.iter().copied().map(Rule))
+    }
+
+    pub fn name(self) -> &'static str {
+        match self {
+            Setting::Acks => "acks",
+            Setting::MinIsr => "min.insync.replicas",
+            Setting::Copies => "copies",
+            Setting::Idempotence => "enable.idempotence",
+            Setting::UncleanElection => "unclean.leader.election.enable",
+            Setting::Rule(rule) => rule.name(),
+        }
+    }
+
+    fn values(self, brokers: usize) -> Vec<String> {
+        let words: &[&str] = match self {
+            Setting::MinIsr | Setting::Copies => {
+                return (1..=brokers.min(MAX_COPIES)).map(|count| count.to_string()).collect();
+            }
+            Setting::Acks => &["0", "1", "all"],
+            Setting::Idempotence | Setting::UncleanElection => &["false", "true"],
+            Setting::Rule(_) => &["off", "on"],
+        };
+        words.iter().map(|word| word.to_string()).collect()
+    }
+
+    /// `None` if the run has nothing that the setting applies to.
+    pub fn offer(self, run: &Runner) -> Option<WhatIfSetting> {
+        let in_use = self.in_use(run);
+        let brokers = run.done.iter().find_map(|done| match &done.line.command {
+            Command::Cluster(cluster) => Some(cluster.brokers.len()),
+            _ => None,
+        })?;
+        let mut values = self.values(brokers);
+        values.retain(|value| in_use != [value.as_str()]);
+        let (name, is_rule, label) = (self.name(), matches!(self, Setting::Rule(_)), self.label(&in_use));
+        (!in_use.is_empty() && !values.is_empty()).then_some(WhatIfSetting { name, is_rule, values, label })
+    }
+
+    pub fn label(self, values: &[String]) -> Message {
+        let name = self.name();
+        match self {
+            Setting::Copies => message!("compare-label-copies", values, one = values == ["1"]),
+            Setting::Rule(_) => {
+                message!("compare-label-rule", name, state = if let [value] = values { value } else { "both" })
+            }
+            _ => message!("compare-label", name, values),
+        }
+    }
+
+    /// Every value that the setting has in a run: of the producers that send, or of the topics.
+    pub fn in_use(self, run: &Runner) -> Vec<String> {
+        let mut values = Set::new();
+        let mut add = |value: &str| _ = values.insert(value.to_string());
+        let flag = |on: bool| if on { "true" } else { "false" };
+        for done in sends(run) {
+            match (self, &done.line.command) {
+                (Setting::Acks, Command::Produce(produce)) => add(acks_word(produce.config.acks)),
+                (Setting::Acks, Command::Request { request: RawRequest::Produce { acks, .. }, .. }) => {
+                    add(acks_word(*acks))
+                }
+                (Setting::Idempotence, Command::Produce(produce)) => add(flag(produce.config.enable_idempotence)),
+                _ => {}
+            }
+        }
+        if self == Setting::UncleanElection && run.done.iter().any(|done| elects_uncleanly(&done.line)) {
+            add("true");
+        }
+        if !matches!(self, Setting::Acks | Setting::Idempotence) {
+            let mut history = run.history.clone();
+            // Only a request to the controller or a `rule` line changes these, so the state before each is enough.
+            let may_change = |done: &&Done| matches!(done.line.command, Command::Admin(_) | Command::Rule { .. });
+            let changes = shown(run).filter(may_change).map(|done| done.from.position);
+            for position in changes.chain([history.end()]) {
+                let cluster = history.world_at(position).cluster;
+                if let Setting::Rule(rule) = self {
+                    add(if cluster.rules.on(rule) { "on" } else { "off" });
+                }
+                let Some(image) = cluster.metadata() else { continue };
+                for (partition, registration) in &image.partitions {
+                    let config = image.topic_config(partition.topic);
+                    match self {
+                        _ if image.topic_name(partition.topic).is_none_or(|name| is_internal(name)) => {}
+                        Setting::MinIsr => add(&config.min_insync_replicas.to_string()),
+                        Setting::Copies => {
+                            add(&(registration.replicas.len() - registration.removing_replicas.len()).to_string())
+                        }
+                        Setting::UncleanElection => add(flag(config.unclean_leader_election)),
+                        _ => {}
+                    }
+                }
+            }
+        }
+        values.into_iter().collect()
+    }
+}
+
+/// The lines after `begin`.
+fn shown(run: &Runner) -> impl Iterator<Item = &Done> {
+    let begin = run.done.iter().position(|done| matches!(done.line.command, Command::Begin));
+    run.done[begin.unwrap_or(0)..].iter()
+}
+
+/// The lines that send records while the run is shown. If there are none, those of the set-up.
+pub fn sends(run: &Runner) -> Vec<&Done> {
+    let is_send = |done: &&Done| {
+        matches!(done.line.command, Command::Produce(_) | Command::Request { request: RawRequest::Produce { .. }, .. })
+    };
+    let begin = run.begin.map_or(0, |begin| begin.position);
+    let is_shown = |done: &&Done| {
+        done.from.position >= begin
+            || matches!(&done.line.command, Command::Produce(produce) if produce.every.is_some())
+    };
+    let any_shown = run.done.iter().filter(is_send).any(|done| is_shown(&done));
+    run.done.iter().filter(|done| is_send(done) && (!any_shown || is_shown(done))).collect()
+}
+
+pub fn elects_uncleanly(line: &Line) -> bool {
+    let Command::Admin(admin) = &line.command else { return false };
+    matches!(&admin.request, Request::ElectLeaders(request) if request.election == ElectionType::Unclean)
+}
+
+fn acks_word(acks: Acks) -> &'static str {
+    match acks {
+        Acks::None => "0",
+        Acks::Leader => "1",
+        _ => "all",
+    }
+}

@@ -1,0 +1,248 @@
+//! *What if …?* The expected outcomes follow from Kafka's documentation of each setting.
+
+use explain::compare::{WhatIfReport, what_if};
+use explain::{Catalog, Message};
+use scenario::catalog::{STORIES, find};
+use view::ledger::LedgerCounts;
+use view::session_view::SessionView;
+
+const FREE_PLAY: &str = include_str!("../../../../web/src/model/free_play.story");
+const NO_HARM: &str = "No record is lost or stored twice.";
+
+thread_local!(static CATALOG: Catalog = Catalog::english());
+
+fn say(message: &Message) -> String {
+    CATALOG.with(|catalog| catalog.format(message))
+}
+
+fn report(text: &str, change: &str) -> WhatIfReport {
+    let result = what_if(text, change);
+    result.report.unwrap_or_else(|| panic!("{change}: {}", say(&result.problem.unwrap())))
+}
+
+fn problem(text: &str, change: &str) -> String {
+    say(&what_if(text, change).problem.expect("there is a problem"))
+}
+
+fn outcomes(report: &WhatIfReport) -> [String; 2] {
+    [0, 1].map(|side| say(&report.sides[side].outcome))
+}
+
+fn notes(report: &WhatIfReport) -> Vec<String> {
+    report.notes.iter().map(say).collect()
+}
+
+fn fact(report: &WhatIfReport, label: &str) -> [String; 2] {
+    [0, 1].map(|side| say(&report.sides[side].facts.iter().find(|(name, _)| say(name) == label).expect(label).1))
+}
+
+fn shipped(name: &str) -> &'static str {
+    find(name).unwrap().text
+}
+
+/// Leaders, logs and answers at the end of a story, and the ledger's counts.
+fn run_alone(text: &str) -> (u64, LedgerCounts) {
+    let mut view = SessionView::open(text).unwrap_or_else(|error| panic!("{}\n{text}", error.message));
+    view.seek(u64::MAX);
+    (view.outcome_digest(), view.ledger(0).counts)
+}
+
+/// Writes the story twice, with each of `variants` for `?`. In both directions the comparison must come out as these two do
+/// when they run alone.
+fn check(story: &str, variants: [&str; 2], changes: [&str; 2], expected: [&str; 2]) -> WhatIfReport {
+    let stories = variants.map(|variant| story.replace('?', variant));
+    let [_, forwards] = [[1, 0], [0, 1]].map(|order| {
+        let report = report(&stories[order[0]], changes[order[1]]);
+        assert_eq!(outcomes(&report), order.map(|variant| expected[variant]));
+        for (side, variant) in report.sides.iter().zip(order) {
+            let end = side.story.lines().last().unwrap();
+            let (digest, counts) = run_alone(&format!("{}\n{end}", stories[variant]));
+            assert_eq!(run_alone(&side.story), (digest, counts), "{}", side.story);
+            assert_eq!(counts.lost_though_promised > 0, expected[variant].contains("is lost, although"));
+            assert_eq!(counts.duplicated > 0, expected[variant].contains("more than once"));
+        }
+        assert!(report.difference_time.is_some());
+        report
+    });
+    forwards
+}
+
+#[test]
+fn acks_1_loses_what_only_the_crashed_leader_had_and_acks_all_sends_it_again() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=2\nproducer app acks=?
+produce t warm from=app\nrun 1s\nbegin\nhold b1>b2:fetch\nhold b1>b3:fetch\nrun 1s
+produce t D from=app\nrun 1s\ncrash b1\nrelease all\nrun 15s";
+    let lost = "Record D is lost, although its send succeeded.";
+    let report = check(story, ["1", "all"], ["acks=1", "acks=all"], [lost, NO_HARM]);
+    assert_eq!(say(&report.headline), "The same acts. One change decides what is lost.");
+    assert_eq!([0, 1].map(|side| say(&report.sides[side].label)), ["acks=1", "acks=all"]);
+    // linger.ms is 5 ms; the new leader is named when the session of 9 s has ended.
+    assert!((1_005_000..1_007_000).contains(&report.difference_time.unwrap()));
+    let [at_once, later] = fact(&report, "First difference");
+    assert!(at_once.contains("because the leader wrote it") && later.contains("s later: app was told"), "{later}");
+    let [short, long] = fact(&report, "Longest wait of a send");
+    assert!(short.starts_with("5.") && short.ends_with(" ms, for record D"), "{short}");
+    let seconds: f64 = long.strip_suffix(" s, for record D").unwrap().parse().unwrap();
+    assert!((8.0..12.5).contains(&seconds), "{long}");
+}
+
+#[test]
+fn min_insync_replicas_decides_whether_a_lone_leader_takes_a_record() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3 min.insync.replicas=?\nproducer app retries=0
+begin\nstop b2\nrun 5s\nstop b3\nrun 5s\nproduce t D from=app\nrun 1s";
+    let failed = "The producer got an error for record D.";
+    let report = check(story, ["1", "2"], ["min.insync.replicas=1", "min.insync.replicas=2"], [NO_HARM, failed]);
+    assert_eq!(fact(&report, "Sends that succeeded"), ["1 of 1", "0 of 1"]);
+}
+
+#[test]
+fn a_single_copy_goes_with_its_disk() {
+    let story = "cluster brokers=3\ntopic t assignment=?\nproducer app
+begin\nproduce t D partition=1 from=app\nrun 1s\nlose-disk b2\nrun 15s\nstart b2\nrun 15s";
+    let lost = "Record D is lost, although its send succeeded.";
+    let report = check(story, ["1,2,3/2,3,1", "1/2"], ["copies=3", "copies=1"], [NO_HARM, lost]);
+    assert_eq!(report.partition.as_deref(), Some("t-1"));
+    assert_eq!(fact(&report, "No leader was named for")[0], "no time at all");
+}
+
+const LOST_ANSWER: &str = "produce t warm from=app\nrun 1s\nbegin\nproduce t D from=app\nlose b1>app\nrun 5s";
+const TWICE: &str = "Record D is stored more than once.";
+
+#[test]
+fn without_idempotence_a_retry_is_a_duplicate() {
+    let story =
+        format!("cluster brokers=3\ntopic t assignment=1,2,3\nproducer app enable.idempotence=?\n{LOST_ANSWER}");
+    check(&story, ["true", "false"], ["enable.idempotence=true", "enable.idempotence=false"], [NO_HARM, TWICE]);
+}
+
+#[test]
+fn an_unclean_election_trades_a_record_for_a_leader() {
+    let story = "cluster brokers=2\ntopic t assignment=1,2 unclean.leader.election.enable=?\nproducer app
+begin\nstop b2\nrun 5s\nproduce t D from=app\nrun 1s\ncrash b1\nrun 1s\nstart b2\nrun 30s\nstart b1\nrun 10s";
+    let changes = ["unclean.leader.election.enable=false", "unclean.leader.election.enable=true"];
+    let report = check(story, ["false", "true"], changes, [NO_HARM, "Record D is lost, although its send succeeded."]);
+    assert_eq!(fact(&report, "No leader was named for")[1], "no time at all");
+}
+
+#[test]
+fn without_a_rule_its_invariant_breaks() {
+    let story = format!("cluster brokers=3\n?\ntopic t assignment=1,2,3\nproducer app\n{LOST_ANSWER}");
+    let changes = ["duplicates-are-recognised=on", "duplicates-are-recognised=off"];
+    let broken = format!("{TWICE} The invariant I-23 was violated.");
+    let report = check(&story, ["", "rule duplicates-are-recognised off"], changes, [NO_HARM, &broken]);
+    assert!(say(&report.summary).ends_with("is not Kafka."));
+}
+
+#[test]
+fn an_act_cannot_override_the_change() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nproducer app linger.ms=0\nbegin
+produce t A from=app\nproduce t B acks=1 from=app\nslow app-acks-1 by=1ms\nproduce t C acks=0
+request produce b1 t-0 key=D acks=1\nconfig topic t min.insync.replicas=3
+kafka-configs.sh --alter --topic t --add-config min.insync.replicas=1
+kafka-reassign-partitions.sh --execute --reassignment-json-file '{\"partitions\":[{\"topic\":\"t\",\"partition\":0,\"replicas\":[3,2]}]}'
+run 5s";
+    let acks = report(story, "acks=all");
+    assert_eq!([0, 1].map(|side| say(&acks.sides[side].label)), ["acks=0, 1 and all", "acks=all"]);
+    assert_eq!(notes(&acks), [""; 0]);
+    let mut second = SessionView::open(&acks.sides[1].story).unwrap();
+    second.seek(u64::MAX);
+    assert_eq!(Vec::from_iter(second.ledger(9).rows.into_iter().map(|row| row.acks)), ["all"; 4]);
+
+    let min_isr = report(story, "min.insync.replicas=2");
+    assert_eq!(say(&min_isr.sides[1].label), "min.insync.replicas=2");
+    assert_eq!(
+        notes(&min_isr)[0],
+        "“config topic t min.insync.replicas=3” is played as “config topic t min.insync.replicas=2”."
+    );
+    assert_eq!(say(&report(story, "copies=1").sides[1].label), "1 copy");
+}
+
+#[test]
+fn an_act_that_makes_no_sense_in_the_second_run_is_named() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nhold b3>b1:fetch only=requests\nrun 1s
+step b3>b1:fetch\nproduce t D\nlose b1>producer\nrun 1s";
+    assert_eq!(
+        notes(&report(story, "copies=2")),
+        [
+            "“step b3>b1:fetch” is left out: cannot let a message through: no message is held on this connection.",
+            "“hold b3>b1:fetch only=requests” is played, but broker 3 holds no copy."
+        ]
+    );
+    assert_eq!(
+        notes(&report(story, "acks=0")),
+        ["“lose b1>producer” is left out: with acks=0 there is no answer to lose."]
+    );
+    let unclean = shipped("unclean_election_loses_committed_records");
+    assert_eq!(
+        notes(&report(unclean, "unclean.leader.election.enable=true")),
+        ["“elect unclean orders.placed-0” is answered with ELECTION_NOT_NEEDED."]
+    );
+    let clean = report(unclean, "unclean.leader.election.enable=false");
+    assert_eq!(notes(&clean), ["“elect unclean orders.placed-0” is left out, because it would undo the change."]);
+    assert_eq!(clean.sides.iter().map(|side| side.harmed).collect::<Vec<_>>(), [true, false]);
+}
+
+#[test]
+fn a_pasted_cluster_gets_fewer_or_more_copies() {
+    let story = "cluster brokers=4\ngiven topic t\ngiven partition t-0 leader=3 replicas=1,2,3 isr=2,3\nrestore
+begin\nproduce t D\nrun 1s";
+    assert!(report(story, "copies=2").sides[1].story.contains("\ngiven partition t-0 replicas=1,2 isr=2\n"));
+    assert!(report(story, "copies=4").sides[1].story.contains(" leader=3 replicas=1,2,3,4 isr=2,3,4\n"));
+}
+
+#[test]
+fn free_play_begins_with_the_same_log_on_both_sides_however_far_it_was_computed() {
+    let acts = "run to 3.2s steps=1\nproduce orders value=order from=producer-acks-1\nrun 200ms\ncrash b1";
+    let text = format!("{FREE_PLAY}{acts}\n");
+    let compared = report(&text, "acks=all");
+    assert_eq!(outcomes(&compared), ["Record G is lost, although its send succeeded.", NO_HARM]);
+    assert_eq!(report(&format!("{text}run to 15s steps=1\n"), "acks=all"), compared);
+    let [first, second] = [0, 1].map(|side| {
+        let rows = SessionView::open(&compared.sides[side].story).unwrap().ledger(9).rows;
+        let mut log = Vec::from_iter(rows.into_iter().map(|row| (row.places[0].offset, row.name)));
+        log.sort();
+        log
+    });
+    assert_eq!(first, second);
+}
+
+#[test]
+fn a_change_is_read_as_people_type_it_or_refused_with_its_reason() {
+    let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nproduce t D acks=1\nrun 1s";
+    assert_eq!(report(&story.replace('\n', "\r\n"), " ACKS = -1 "), report(story, "acks=all"));
+    assert_eq!(report(story, "replication-factor=2"), report(story, "copies=2"));
+    assert!(problem(story, "acks=2").starts_with("“acks=2” is no change"));
+    assert!(problem(story, "copies=4").contains("too few brokers"));
+    assert!(problem(story, "enable.idempotence=true").contains("Must set acks to all"));
+    assert!(problem(&format!("{story}\nrun 50min"), "acks=0").contains("too long"));
+}
+
+/// Every fifth story by default; `HIGHWATER_ALL_STORIES=1` takes all, and prints each comparison.
+#[test]
+fn shipped_stories_take_every_change_and_do_not_differ_from_themselves() {
+    let all = std::env::var_os("HIGHWATER_ALL_STORIES").is_some();
+    for story in STORIES.iter().step_by(if all { 1 } else { 5 }) {
+        let offered = what_if(story.text, "");
+        assert_eq!(offered.problem, None, "{}", story.name);
+        let unused_rule = offered.settings.iter().find(|setting| setting.values == ["off"]).unwrap();
+        let same = report(story.text, &format!("{}=on", unused_rule.name));
+        assert_eq!((same.difference_time, notes(&same)), (None, vec![]), "{}", story.name);
+        assert_eq!(run_alone(&same.sides[0].story), run_alone(&same.sides[1].story), "{}", story.name);
+
+        for setting in offered.settings.iter().filter(|setting| !setting.is_rule || setting.values != ["off"]) {
+            let change = format!("{}={}", setting.name, setting.values[usize::from(setting.values.len() > 1)]);
+            let result = what_if(story.text, &change);
+            let Some(report) = result.report else {
+                assert_eq!(result.problem.as_ref().unwrap().id, "compare-impossible", "{} {change}", story.name);
+                println!("{} {change}: {}", story.name, say(&result.problem.unwrap()));
+                continue;
+            };
+            let is_claim = |line: &str| ["say ", "expect ", "show ", "ask "].iter().any(|word| line.starts_with(word));
+            assert!(!report.sides[1].story.lines().any(is_claim), "{} {change}", story.name);
+            let facts = report.sides.iter().flat_map(|side| &side.facts).map(|(_, value)| say(value));
+            let words = [say(&report.headline), say(&report.summary)].into_iter().chain(outcomes(&report));
+            let words = Vec::from_iter(words.chain(facts).chain(notes(&report)));
+            println!("{} {change}: {}", story.name, words.join(" | "));
+        }
+    }
+}

@@ -1,0 +1,126 @@
+// Two runs on one time line. Each counts time from its own begin, so a model time is a place in both.
+
+import type { Engine, Seen } from '../engine/engine';
+import type { WhatIfReport } from '../engine/explain';
+import type { Moment, Timeline } from '../engine/timeline';
+import type { Mark } from '../engine/view';
+import { type Course, placeAt, wallOf } from './course';
+import { liveCourse } from './free_play';
+import { ALWAYS_SEEN, groupsOf } from './grouping';
+import type { Intent } from './intent';
+import { eventCourse } from './pacing';
+import { type Direction, Frames, Playback } from './playback';
+import { eventsNeeded } from './recent_events';
+import { Run } from './run';
+import type { Shown } from './state';
+
+/** Lighter moments, such as a fetch, are no stop for *Back* and *Next*. */
+const STOP_WEIGHT = 4;
+
+/** The runs number their steps differently, so on the shared time line a position is a time. */
+const markAt = (time: number): Mark => ({ position: time, time });
+
+export class Comparison {
+  readonly report: WhatIfReport;
+  /** The run as it was, and the changed one. */
+  readonly runs: readonly [Run, Run];
+  readonly course: Course;
+  /** µs. */
+  readonly end: number;
+  time: number;
+  /** The partition that both stages show. */
+  partition: string | null;
+  readonly #stops: readonly number[];
+  readonly #changed: () => void;
+  readonly #playback = new Playback();
+  readonly #frames = new Frames((now) => this.#advance(now));
+
+  /** `changed` is called whenever the time or the direction of play has changed. */
+  constructor(engine: Engine, report: WhatIfReport, isFreePlay: boolean, changed: () => void) {
+    this.report = report;
+    this.runs = report.sides.map(({ story }) => new Run(engine, story)) as [Run, Run];
+    this.partition = report.partition;
+    this.#changed = changed;
+    const [first, second] = [this.runs[0].timeline, this.runs[1].timeline];
+    this.end = first.end.time;
+    this.time = this.end;
+    const stop = (time: number): Moment => ({ ...markAt(time), kind: 'stop', weight: ALWAYS_SEEN, partition: null });
+    const moments = [...first.moments, ...second.moments]
+      .map((moment) => ({ ...moment, position: moment.time }))
+      .concat(stop(report.differenceTime ?? this.end), stop(this.end))
+      .sort((a, b) => a.time - b.time);
+    const shared: Timeline = { ...first, begin: markAt(0), end: markAt(this.end), moments, captions: [], acts: [] };
+    const groups = groupsOf(shared, shared.end, this.partition);
+    const stops = groups.filter(({ weight }) => weight >= STOP_WEIGHT);
+    this.#stops = stops.map(({ place }) => place.time);
+    this.course = isFreePlay ? liveCourse(shared.begin, shared.end, stops) : eventCourse(shared, shared.end, groups);
+  }
+
+  get playing(): Direction | null {
+    return this.#playback.direction;
+  }
+
+  /** Milliseconds along the course. */
+  wallAt(time: number): number {
+    return time >= this.end ? this.course.length : wallOf(this.course, markAt(time));
+  }
+
+  /** One side at a time. It has no captions, because those of a story are true only of the run that they were written for. */
+  shownAt(side: number, time: number, seen: Seen, base: Shown): Shown {
+    const run = this.runs[side] as Run;
+    const timeline = { ...run.timeline, captions: [] };
+    const position = run.positionOf(time);
+    const board = run.board(position, seen);
+    const happened = run.happened(position, eventsNeeded(timeline, board));
+    const focus = this.partition === null ? [] : [this.partition];
+    return { ...base, timeline, position, time, board, happened, focus, caption: null, narration: null };
+  }
+
+  /** Carries out an intent that moves in time or picks a partition, and returns whether it was one. */
+  handle(intent: Intent): boolean {
+    if (intent.want === 'share') this.seek(this.time);
+    if (intent.want === 'play') this.#play(intent.direction);
+    else if (intent.want === 'pause') this.seek(this.time);
+    else if (intent.want === 'scrub') this.seek(placeAt(this.course, intent.wall)?.time ?? 0);
+    else if (intent.want === 'step' || intent.want === 'moment') this.#step(intent.by);
+    else if (intent.want === 'next' || intent.want === 'back') this.#step(intent.want === 'next' ? 1 : -1);
+    else if (intent.want === 'open-partition') {
+      this.partition = intent.partition;
+      this.#changed();
+    } else return false;
+    return true;
+  }
+
+  seek(time: number): void {
+    this.#playback.stop();
+    this.time = Math.floor(Math.min(this.end, Math.max(0, time)));
+    this.#changed();
+  }
+
+  free(): void {
+    this.#frames.cancel();
+    for (const run of this.runs) run.free();
+  }
+
+  #step(by: 1 | -1): void {
+    const stops = this.#stops;
+    this.seek(
+      by > 0 ? (stops.find((time) => time > this.time) ?? this.end) : (stops.findLast((time) => time < this.time) ?? 0),
+    );
+  }
+
+  #play(direction: Direction): void {
+    if (direction === 'forwards' && this.time >= this.end) this.time = 0;
+    this.#playback.start(this.course, markAt(this.time), direction);
+    this.#frames.ask();
+    this.#changed();
+  }
+
+  #advance(now: number): void {
+    const frame = this.#playback.advance(now);
+    if (frame === null) return;
+    this.time = frame.place.time;
+    if (!frame.ended) this.#frames.ask();
+    this.#changed();
+  }
+}
