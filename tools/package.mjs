@@ -24,6 +24,7 @@ export function assemblePackage() {
     'web/package': '.',
     LICENSE: 'LICENSE',
     'docs/embedding.md': 'README.md',
+    'docs/pictures.md': 'pictures.md',
     'docs/stories.md': 'stories.md',
   };
   for (const [from, to] of Object.entries(sources)) cpSync(join(root, from), join(folder, to), { recursive: true });

@@ -5,6 +5,7 @@ import { parseArgs } from 'node:util';
 import { version } from '../../package.json';
 import { check } from './check';
 import { copy } from './copy';
+import { PICTURE_HELP } from './picture_help';
 import { PLAN_HELP, plan } from './plan';
 
 const HELP = `Usage:
@@ -13,16 +14,19 @@ const HELP = `Usage:
       --update writes the recorded output of .story files, and of stories in pages that have a line ---.
   highwater-playground copy FOLDER
       Copies the files that a site serves into FOLDER, such as static/highwater.
+${PICTURE_HELP}
 ${PLAN_HELP}
 
-Exit status of check and copy: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
+Exit status of check, copy and picture: 0 on success, 1 if a story fails or none is found, 2 if the command cannot run.`;
 
 async function main(): Promise<number> {
   const words = process.argv.slice(2);
   const asksForHelp = words.includes('--help') || words.includes('-h');
   if (words[0] === 'plan' && !asksForHelp) return plan(words.slice(1));
+  // The rasteriser and the stage load only for this command.
+  if (words[0] === 'picture' && !asksForHelp) return (await import('./picture')).pictureCommand(words.slice(1));
   const { values, positionals } = parseArgs({
-    args: asksForHelp && words[0] === 'plan' ? ['--help'] : words,
+    args: asksForHelp ? ['--help'] : words,
     allowPositionals: true,
     options: {
       update: { type: 'boolean', short: 'u', default: false },
@@ -41,7 +45,7 @@ async function main(): Promise<number> {
     );
   } else
     throw new Error(
-      `Expected "check PATTERN...", "copy FOLDER" or "plan FILE...", found "${positionals.join(' ')}".\n\n${HELP}`,
+      `Expected "check PATTERN...", "copy FOLDER", "picture STORY" or "plan FILE...", found "${positionals.join(' ')}".\n\n${HELP}`,
     );
   return 0;
 }

@@ -1,7 +1,7 @@
-// Hands a text to the browser as a file to save.
+// Hands a text or a blob to the browser as a file to save.
 
-export function download(name: string, text: string, type: string): void {
-  const address = URL.createObjectURL(new Blob([text], { type }));
+export function download(name: string, content: string | Blob, type: string): void {
+  const address = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement('a');
   link.href = address;
   link.download = name;

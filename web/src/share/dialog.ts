@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { showsPastedNames } from '../model/imported';
 import type { Store } from '../model/store';
 import { noStorage } from '../model/tab_storage';
-import { download } from '../panel/download';
 import { TabbedDialog } from '../panel/tabbed_dialog';
 import { shareWords as words } from '../text/share';
 import { pageAddress } from './address';
@@ -12,7 +11,9 @@ import { checkbox } from './checkbox';
 import style from './dialog.css?inline';
 import { embedCode, folderOf } from './embed';
 import { type EmbedChoices, embedForm, rememberedChoices } from './embed_form';
+import { intervalFields } from './interval_fields';
 import { pastedNamesPanel } from './pasted_names';
+import { PictureTab } from './picture_tab';
 import { Subject } from './subject';
 
 const tabs = ['link', 'embed', 'story', 'picture', 'text', 'diagram'] as const;
@@ -21,7 +22,6 @@ type Tab = (typeof tabs)[number];
 interface Chosen {
   tab: Tab;
   embed: EmbedChoices;
-  dark: boolean;
   idle: boolean;
   /** µs of the run. */
   from: number;
@@ -35,12 +35,13 @@ export class ShareDialog {
   readonly #root: ShadowRoot;
   readonly #copied: (link: string) => void;
   readonly #dialog: TabbedDialog<Tab>;
+  readonly #picture = new PictureTab((said) => this.#choose({ said }));
   #store: Store | null = null;
   #subject: Subject | null = null;
   /** The run has pasted names, and the person has not said yet what to do with them. */
   #asksAboutNames = false;
   #link: string | null = null;
-  #chosen: Chosen = { tab: 'link', embed: rememberedChoices(), dark: false, idle: false, from: 0, to: 0, said: '' };
+  #chosen: Chosen = { tab: 'link', embed: rememberedChoices(), idle: false, from: 0, to: 0, said: '' };
   /** The markup and what it was made of: an interval is told once. */
   #content = { of: '', text: '' };
 
@@ -59,13 +60,15 @@ export class ShareDialog {
   open(store: Store): void {
     const subject = Subject.of(store);
     if (subject === null) return;
+    this.#release();
     this.#store = store;
     this.#subject = subject;
     this.#asksAboutNames = showsPastedNames(store);
     this.#link = null;
     this.#content = { of: '', text: '' };
-    const dark = getComputedStyle(this.#host).colorScheme.includes('dark') && isDark(this.#host);
-    this.#choose({ from: subject.caption, to: subject.now, said: '', dark });
+    const isDarkPage = getComputedStyle(this.#host).colorScheme.includes('dark') && isDark(this.#host);
+    this.#picture.open(subject, isDarkPage ? 'dark' : 'light');
+    this.#choose({ from: subject.caption, to: subject.now, said: '' });
     void subject.link.then((link) => {
       if (this.#subject !== subject) return;
       this.#link = link ?? '';
@@ -75,12 +78,19 @@ export class ShareDialog {
   }
 
   close(): void {
-    this.#subject = null;
+    this.#release();
     this.#draw();
   }
 
   end(): void {
+    this.#release();
     this.#dialog.end();
+  }
+
+  #release(): void {
+    this.#picture.close();
+    this.#subject?.free();
+    this.#subject = null;
   }
 
   #choose(change: Partial<Chosen>): void {
@@ -111,17 +121,17 @@ export class ShareDialog {
     const missing = this.#missing(text);
     return html`<div class="share-scroll"><p class="share-about">${words.about[tab]}</p>
       ${this.#choices()}
-      ${tab === 'picture' ? this.#preview(text) : nothing}
+      ${tab === 'picture' ? this.#picture.preview() : nothing}
       ${
         missing === null
           ? html`<label class="share-content ${tab}"><span class="unseen">${words.content[tab]}</span>
               <textarea readonly spellcheck="false" rows=${tab === 'link' ? 3 : 6} .value=${text} @focus=${selectAll}></textarea></label>`
           : html`<p>${missing}</p>`
       }
-      ${tab === 'embed' ? this.#preview(text) : nothing}</div>
+      ${tab === 'embed' ? this.#embedPreview() : nothing}</div>
       <div class="share-ways">
         <button type="button" class="primary" ?disabled=${missing !== null || text === ''} @click=${() => this.#copy(text)}>${words.copy[tab]}</button>
-        ${tab === 'picture' ? html`<button type="button" class="quiet-button" @click=${() => this.#download(text)}>${words.download}</button>` : nothing}
+        ${tab === 'picture' ? this.#picture.buttons() : nothing}
         <span class="share-said" role="status">${said}</span>
         ${tab === 'link' && this.#link ? html`<span class="quiet share-length">${words.length(text.length)}</span>` : nothing}
       </div>`;
@@ -131,18 +141,20 @@ export class ShareDialog {
     const { tab, embed } = this.#chosen;
     const needsLink = tab === 'link' || (tab === 'embed' && embed.format !== 'markdown');
     if (needsLink && this.#link === '') return words.tooLong;
+    if (tab === 'picture') return this.#picture.refusal;
     return (tab === 'text' || tab === 'diagram') && text === '' ? words.nothing : null;
   }
 
   #text(): string {
-    const { tab, embed, dark, idle, from, to } = this.#chosen;
-    const of = JSON.stringify([tab, embed, dark, idle, from, to, this.#link]);
-    if (this.#content.of !== of) this.#content = { of, text: this.#made() };
+    const { tab, embed, idle, from, to } = this.#chosen;
+    if (tab === 'picture') return this.#picture.svg;
+    const of = JSON.stringify([tab, embed, idle, from, to, this.#link]);
+    if (this.#content.of !== of) this.#content = { of, text: this.#made(tab) };
     return this.#content.text;
   }
 
-  #made(): string {
-    const { tab, embed, dark, idle, from, to } = this.#chosen;
+  #made(tab: Exclude<Tab, 'picture'>): string {
+    const { embed, idle, from, to } = this.#chosen;
     const subject = this.#subject;
     if (subject === null) return '';
     const page = pageAddress(this.#host);
@@ -158,13 +170,11 @@ export class ShareDialog {
           story: subject.story,
           at: this.#store?.comparison ? `${this.#store.comparison.time}us` : subject.at,
           whatIf: this.#store?.comparison && this.#store.state.whatIf?.change,
-          picture: subject.picture('light'),
+          picture: subject.embedPicture,
           words: subject.words,
         });
       case 'story':
         return subject.story;
-      case 'picture':
-        return subject.picture(dark ? 'dark' : 'light');
       case 'text':
         return subject.text(from, to);
       case 'diagram':
@@ -172,24 +182,23 @@ export class ShareDialog {
     }
   }
 
-  #preview(text: string): TemplateResult | typeof nothing {
-    const { tab, embed } = this.#chosen;
-    if (tab === 'picture') return html`<div class="share-preview">${picture(text)}</div>`;
-    if (tab !== 'embed' || !this.#link) return nothing;
+  #embedPreview(): TemplateResult | typeof nothing {
+    const { embed } = this.#chosen;
+    if (!this.#link) return nothing;
     return html`<div class="share-preview embed" role="group" aria-label=${words.preview}>
       <highwater-playground link=${this.#link} controls=${embed.bare ? 'minimal' : nothing}></highwater-playground>
     </div>`;
   }
 
   #choices(): TemplateResult | typeof nothing {
-    const { tab, embed, dark, idle } = this.#chosen;
+    const { tab, embed, idle } = this.#chosen;
     switch (tab) {
       case 'link':
         return pageAddress(this.#host).startsWith('file:') ? html`<p class="share-about">${words.onDisk}</p>` : nothing;
       case 'embed':
         return embedForm(embed, this.#store?.storage !== noStorage, (choices) => this.#choose({ embed: choices }));
       case 'picture':
-        return html`<div class="share-choices">${checkbox(words.dark, dark, () => this.#choose({ dark: !dark }))}</div>`;
+        return this.#picture.choices();
       case 'text':
         return html`<div class="share-choices">${this.#interval()}</div>`;
       case 'diagram':
@@ -200,22 +209,9 @@ export class ShareDialog {
   }
 
   #interval(): TemplateResult | typeof nothing {
-    const { from, to } = this.#chosen;
-    const subject = this.#subject;
-    if (subject === null) return nothing;
-    const { begin, end, caption, now } = subject;
-    const time = (label: string, value: number, set: (micros: number) => void) => {
-      const changed = (event: Event) => {
-        const seconds = (event.target as HTMLInputElement).valueAsNumber;
-        if (Number.isFinite(seconds)) set(Math.min(end, Math.max(begin, Math.round(seconds * 1e6))));
-      };
-      return html`<label class="share-time">${label}
-        <input type="number" step="any" min=${begin / 1e6} max=${end / 1e6} .value=${String(value / 1e6)} @change=${changed} /> ${words.seconds}</label>`;
-    };
-    return html`${time(words.from, from, (micros) => this.#choose({ from: micros }))}
-      ${time(words.to, to, (micros) => this.#choose({ to: micros }))}
-      <button type="button" class="quiet-button" @click=${() => this.#choose({ from: caption, to: now })}>${words.sinceCaption}</button>
-      <button type="button" class="quiet-button" @click=${() => this.#choose({ from: begin, to: end })}>${words.wholeRun}</button>`;
+    return this.#subject === null
+      ? nothing
+      : intervalFields(this.#chosen, this.#subject, (times) => this.#choose(times));
   }
 
   // ── what is done with it ──
@@ -234,20 +230,10 @@ export class ShareDialog {
     if (tab === 'link' && this.#link) this.#copied(this.#link);
     this.#choose({ said });
   }
-
-  #download(text: string): void {
-    download(words.fileName(this.#subject?.title ?? ''), text, 'image/svg+xml');
-    this.#choose({ said: words.downloaded });
-  }
 }
 
 function selectAll(event: Event): void {
   (event.target as HTMLTextAreaElement).select();
-}
-
-/** Parsed as the file will be: what is not well formed would show here. */
-function picture(svg: string): Element {
-  return document.importNode(new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement, true);
 }
 
 /** Which of the two the page shows: the paper says it. */

@@ -1,23 +1,27 @@
 // What is shared: read once when the dialog opens, for time stands as long as it is open.
 
 import type { Mark } from '../engine/view';
-import { hasOverview } from '../model/picture';
 import type { Run } from '../model/run';
 import type { Shown, State } from '../model/state';
 import type { Store } from '../model/store';
-import { frameOf } from '../scene/frame';
+import { frameWords } from '../text/frame';
 import { say } from '../text/messages';
 import { storyTitle } from '../text/page';
 import { shareWords } from '../text/share';
 import { placeOf } from './address';
 import { asMermaid, asText } from './exports';
 import { makeLink } from './make';
-import type { Theme } from './picture/palette';
-import { type Moment, picture } from './picture/picture';
+import { type Camera, RunCamera } from './picture/camera';
+import { picture, sizesOf } from './picture/picture';
+
+/** px. An embed's picture is scaled to a column of text, so its stage is a narrow one. */
+const EMBED_WIDTH = 680;
 
 export class Subject {
   readonly #store: Store;
-  readonly #moment: Moment;
+  /** The camera's own copy of the run. */
+  #fork: Run | null = null;
+  #camera: Camera | null = null;
   readonly #shown: Shown;
   readonly title: string;
   /** Nothing where it would be too long. */
@@ -26,20 +30,23 @@ export class Subject {
   /** Times (µs) of the run that can be asked about, and where the caption or the act on screen began. */
   readonly begin: number;
   readonly end: number;
+  /** Where the time bar ends. Free play is computed further than that. */
+  readonly endOfPlay: number;
   readonly now: number;
   readonly caption: number;
 
   constructor(store: Store, state: State, shown: Shown) {
-    const { timeline, caption, board, position } = shown;
+    const { timeline, board, position } = shown;
     this.#store = store;
     this.#shown = shown;
-    this.title = state.story?.name == null ? shareWords.ownStory : storyTitle(state.story.title);
-    this.#moment = { frame: frameOf(state, shown), caption, story: this.title };
+    const untitled = shown.live ? frameWords.freePlay : shareWords.ownStory;
+    this.title = state.story?.name == null ? untitled : storyTitle(state.story.title);
     this.link = makeLink(store);
     this.story = store.storyText ?? '';
     this.begin = timeline.begin.time;
     this.now = Math.floor(shown.time);
     this.end = Math.max(timeline.end.time, this.now);
+    this.endOfPlay = Math.max(shown.end.time, this.now);
     const began = [...timeline.captions, ...timeline.acts.filter(({ byHand }) => byHand)];
     const before = began.filter((mark) => mark.position < position && mark.time < board.time);
     this.caption = Math.max(this.begin, ...before.map(({ time }) => time));
@@ -54,8 +61,27 @@ export class Subject {
     return placeOf(this.#shown);
   }
 
-  picture(theme: Theme): string {
-    return picture(this.#moment, theme, hasOverview(this.#store.state));
+  get place(): Mark {
+    return { position: this.#shown.position, time: this.#shown.time };
+  }
+
+  /** Null if the engine has stopped. */
+  withCamera<T>(work: (camera: Camera) => T): T | null {
+    return this.#store.read((run, { openPartition, overview, idleMessages, diskLayer }) => {
+      const options = { openPartition, overview, idleMessages, diskLayer };
+      this.#fork ??= run.fork();
+      this.#camera ??= new RunCamera(this.#store.engine, this.#fork, this.title, options);
+      return work(this.#camera);
+    });
+  }
+
+  get embedPicture(): string {
+    const shots = this.withCamera((camera) => [camera.shot(this.place)]);
+    return shots === null ? '' : picture(shots, 'light', sizesOf(shots, EMBED_WIDTH)).svg;
+  }
+
+  free(): void {
+    this.#fork?.free();
   }
 
   /** A sentence or two on this moment: its caption, else what happened last. */

@@ -1,6 +1,6 @@
 // Texts about links and of the Share dialog.
 
-import { clock, plural, sentenceCase } from './quantity';
+import { sentenceCase } from './quantity';
 import type { TroubleText } from './trouble';
 
 /** What is wrong with a link, and what to do about it. */
@@ -72,14 +72,6 @@ function otherwise(isSameEngine: boolean): string {
     : 'This link is from another version, and comes out otherwise.';
 }
 
-/** Texts of an exported picture. */
-export const pictureWords = {
-  foot: (story: string, time: number) => `${story} · at ${clock(time)} s · Highwater`,
-  title: (story: string, time: number, headline: string | null) =>
-    `${story}, at ${clock(time)} s${headline === null ? '' : `: ${headline}`}`,
-  many: (partitions: number, brokers: number) => `${partitions} partitions on ${plural(brokers, 'broker')}.`,
-} as const;
-
 export const shareWords = {
   title: 'Share',
   close: 'Close',
@@ -96,7 +88,7 @@ export const shareWords = {
     embed: 'Plays from this moment in your own page. Until it has loaded, readers see its picture.',
     story:
       'The whole run as story text, including your actions. You can edit it, save it, and run it on the command line.',
-    picture: 'This moment as a self-contained SVG.',
+    picture: 'For a README, a wiki, a chat or a slide: the stage and its caption as a file that needs no script.',
     text: 'The event log between two times.',
     diagram: 'The messages between two times as a Mermaid diagram, which GitHub and many documentation tools render.',
   },
@@ -119,17 +111,7 @@ export const shareWords = {
   onDisk: 'This link names a file on your computer. The part that begins with # opens in any copy of the playground.',
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying. It is selected: press Ctrl+C, or ⌘C on a Mac.',
-  download: 'Download SVG',
-  downloaded: 'Downloaded.',
-  fileName: (story: string) =>
-    `${
-      story
-        .toLowerCase()
-        .replace(/[^a-z0-9]+/g, '-')
-        .replace(/^-|-$/g, '') || 'highwater'
-    }.svg`,
   preview: 'What it looks like',
-  dark: 'Dark background',
   from: 'From',
   to: 'To',
   seconds: 's',

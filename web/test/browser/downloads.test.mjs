@@ -65,6 +65,15 @@ const afterPrefetch = [
 /** @type {Step[]} */
 const onDemand = [
   ...afterPrefetch,
+  {
+    async start(page) {
+      await control(page, 'Share').click();
+      await page.getByRole('tab', { name: 'Picture' }).click();
+      await control(page, 'Download PNG').click();
+    },
+    isDone: sees((page) => page.getByText(/Downloaded .*\.png/)),
+    retry: (page) => control(page, 'Download PNG').click(),
+  },
   tool('Story text', editor),
   tool('Console', (page) => page.getByLabel('Kafka command')),
   tool('Metrics', (page) => page.getByRole('dialog', { name: /Metrics/i })),

@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
+import { GifReader } from 'omggif';
+import { PNG } from 'pngjs';
 import { seriousViolations } from './accessibility.mjs';
 import { control, crashBroker, desktop, slider } from './controls.mjs';
 import { of, openEmbed, openPage, openSite, shown, withPage } from './site.mjs';
@@ -125,8 +127,7 @@ test('the story, the picture, the text and the diagram are those of the run', as
       return { wrong: parsed.querySelectorAll('parsererror').length, texts };
     }, svg);
     assert.equal(found.wrong, 0);
-    for (const words of ['broker 1', 'orders.placed-0', 'order-service · acks=all'])
-      assert.ok(found.texts.includes(words), words);
+    for (const words of ['broker 1', 'orders.placed-0', 'order-service']) assert.ok(found.texts.includes(words), words);
     const download = page.waitForEvent('download');
     await dialog(page).getByRole('button', { name: 'Download SVG' }).click();
     const file = await download;
@@ -143,6 +144,55 @@ test('the story, the picture, the text and the diagram are those of the run', as
     await share(page, 'Sequence');
     await dialog(page).getByRole('button', { name: 'The whole run' }).click();
     assert.match(await copy(page, 'Copy diagram'), /^---\ntitle: "The life of a batch"\n---\nsequenceDiagram\n/);
+  });
+});
+
+test('a moment is saved as PNG and an interval as GIF, which can be stopped; the run stays where it is', async () => {
+  await withPage(site, { ...desktop, acceptDownloads: true }, async (page) => {
+    await act(page);
+    const here = [await of(page, 'position'), await of(page, 'digest')];
+    const saved = async (name) => {
+      const download = page.waitForEvent('download');
+      await control(page, name).click();
+      return readFileSync(await (await download).path());
+    };
+    await share(page, 'Picture');
+    await dialog(page).getByLabel('Dark background').check();
+    const { width, outside } = await dialog(page)
+      .locator('.share-preview svg')
+      .evaluate((svg) => ({
+        width: svg.viewBox.baseVal.width,
+        outside: [...svg.querySelectorAll('text')].filter(
+          (text) => text.getBoundingClientRect().right > svg.getBoundingClientRect().right,
+        ).length,
+      }));
+    const png = PNG.sync.read(await saved('Download PNG'));
+    const darkPaper = [0x15, 0x18, 0x1d, 255];
+    assert.deepEqual([png.width, [...png.data.subarray(0, 4)], outside], [2 * width, darkPaper, 0]);
+
+    await control(page, 'Animated GIF …').click();
+    await control(page, 'The whole run').click();
+    await dialog(page).getByLabel('4×').check();
+    let downloads = 0;
+    page.on('download', () => downloads++);
+    // No frame can be drawn until the test lets it, so the GIF is still being made when Stop is pressed.
+    await page.evaluate(() => Object.defineProperty(Image.prototype, 'onload', { configurable: true, set() {} }));
+    await control(page, 'Download GIF').click();
+    await dialog(page).getByRole('progressbar').waitFor();
+    assert.equal(await seriousViolations(page), '');
+    await control(page, 'Stop').click();
+    await dialog(page).getByText('Stopped.').waitFor();
+    await page.evaluate(() => delete Image.prototype.onload);
+
+    await dialog(page).getByLabel('From').fill('0.01');
+    await dialog(page).getByRole('spinbutton', { name: 'To' }).fill('0.011');
+    await page.keyboard.press('Tab');
+    const gif = new GifReader(await saved('Download GIF'));
+    const pixels = new Uint8Array(4 * gif.width * gif.height);
+    gif.decodeAndBlitFrameRGBA(0, pixels);
+    assert.deepEqual([gif.width, [...pixels.subarray(0, 4)], downloads], [width, darkPaper, 1]);
+    assert.ok(gif.numFrames() > 1);
+    assert.deepEqual([await of(page, 'position'), await of(page, 'digest')], here);
   });
 });
 

@@ -8,6 +8,7 @@ import { dirname, join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { fromMarkdown } from 'mdast-util-from-markdown';
+import { GifReader } from 'omggif';
 import { generators } from '../docs/generators.mjs';
 import { installPackage } from '../docs/installed.mjs';
 import { story } from '../docs/pages.mjs';
@@ -161,6 +162,66 @@ test('plan answers one question, and its exit status is the verdict', () => {
     'missing.txt': 1,
   };
   for (const [words, status] of Object.entries(statuses)) assert.equal(ask(words).status, status, words);
+});
+
+const pictured = `cluster brokers=2
+topic t assignment=1,2
+begin
+say one "<b>One</b> & só" "]]><script>alert(1)</script>"
+produce t key=k
+settle
+say two "Two." "It is written."`;
+
+test('picture writes the same SVG, PNG and GIF again, however the story was saved', () => {
+  const saved = Buffer.from(`\ufeff${pictured.replaceAll('\n', '\r\n')}`, 'utf16le');
+  const cwd = folderWith({ 'a/my.story': pictured, 'b/my.story': saved });
+  const [svg, png, gif] = [
+    '--at one --out x.svg',
+    '--at TWO --theme dark --out x.PNG',
+    '--from one --to two --speed 40 --width 600 --out x.gif',
+  ].map((words) => {
+    const [first, second] = ['a', 'b'].map((folder) => {
+      const { status, stderr } = command(join(cwd, folder), 'picture', 'my.story', ...words.split(' '));
+      assert.deepEqual([status, stderr], [0, '']);
+      return readFileSync(join(cwd, folder, words.slice(-5)));
+    });
+    assert.ok(first?.equals(/** @type {Buffer} */ (second)), words);
+    return first;
+  });
+  assert.ok(svg && png && gif);
+  assert.ok(String(svg).includes('>&lt;b&gt;One&lt;/b&gt; &amp; só</text>'));
+  assert.doesNotMatch(String(svg), /<(script|b|foreignObject)\b/);
+  // A stage of 1000 px with its margins, at twice the size.
+  assert.deepEqual([png.toString('latin1', 1, 4), png.readUInt32BE(16)], ['PNG', 2096]);
+  const reader = new GifReader(gif);
+  const pixels = new Uint8Array(4 * reader.width * reader.height);
+  reader.decodeAndBlitFrameRGBA(0, pixels);
+  assert.ok(reader.numFrames() > 1);
+  const headline = pixels.subarray(0, 4 * reader.width * 60);
+  assert.ok(headline.filter((value) => value < 60).length > 1000, 'the headline is drawn, so the font was found');
+});
+
+test('picture says what is wrong, and then writes nothing', () => {
+  const files = {
+    'my.story': pictured,
+    'broken.story': 'cluster brokers=1\ncrash b7',
+    'zh.story': pictured.replace('só', '漢'),
+  };
+  const cwd = folderWith(files);
+  const cases = /** @type {const} */ ([
+    ['my.story --at three --out x.svg', 2, /Expected one, two, begin, end, or a time up to/],
+    ['my.story --out x.jpg', 2, /expected one of .svg, .png, .gif/],
+    ['my.story --from two --to one --out x.gif', 2, /--to lies before --from/],
+    ['the_life_of_a_batch --out x.gif', 2, /the limit is 60 s/],
+    ['broken.story --out x.svg', 1, /^broken.story:2:\d+: /],
+  ]);
+  for (const [words, status, message] of cases) {
+    const done = command(cwd, 'picture', ...words.split(' '));
+    assert.equal(done.status, status, words);
+    assert.match(done.stderr, message);
+  }
+  assert.deepEqual(readdirSync(cwd).sort(), Object.keys(files).sort());
+  assert.match(command(cwd, 'picture', 'zh.story', '--out', 'x.png').stderr, /^No font has 漢, /);
 });
 
 test('the examples of the README run', () => {

@@ -3,11 +3,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Board } from '../../src/engine/view';
 import type { Frame } from '../../src/scene/frame';
-import { lengthOf } from '../../src/scene/length';
 import { escaped, plain } from '../../src/share/picture/markup';
-import { palette } from '../../src/share/picture/palette';
-import { type Moment, picture } from '../../src/share/picture/picture';
-import { cut, lines } from '../../src/share/picture/words';
+import { palette, type Theme } from '../../src/share/picture/palette';
+import { picture as draw, type Shot } from '../../src/share/picture/picture';
+import { cut, lines, widthOf } from '../../src/share/picture/words';
 import * as boards from '../fixtures/boards';
 import { frame } from '../fixtures/frame';
 import { many } from '../fixtures/many';
@@ -17,6 +16,11 @@ const caption = {
   headline: 'One follower is not enough.',
   text: 'acks=all waits for every replica in the ISR. Broker 3 is in it and stands, as far as the leader knows, at 42.',
 };
+
+type Moment = Pick<Shot, 'caption' | 'story'> & { frame: Frame };
+
+const picture = ({ frame, ...shot }: Moment, theme: Theme, hasOverview = false) =>
+  draw([{ ...shot, panes: [{ frame, hasOverview }] }], theme).svg;
 
 function moment(board: Board, more: Partial<Frame> = {}, of: Partial<Moment> = {}): Moment {
   return { frame: frame(board, more), caption, story: 'The life of a batch', ...of };
@@ -48,7 +52,7 @@ describe('a picture of a moment', () => {
   it('is self-contained: no style, script, id or reference', () => {
     for (const board of told) {
       for (const { name, attributes } of everything(parse(picture(moment(board), 'light')))) {
-        expect(['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text']).toContain(name);
+        expect(['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan']).toContain(name);
         for (const [key, value] of attributes) {
           expect(key).not.toMatch(/^(on|style$|class$|id$|href$|xlink)/);
           expect(value).not.toMatch(/url\(/);
@@ -177,7 +181,9 @@ describe('hostile words', () => {
     const root = parse(svg);
     const names = new Set(everything(root).map(({ name }) => name));
     expect(
-      [...names].filter((name) => !['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text'].includes(name)),
+      [...names].filter(
+        (name) => !['svg', 'title', 'desc', 'g', 'path', 'rect', 'circle', 'text', 'tspan'].includes(name),
+      ),
     ).toEqual([]);
     expect(svg).not.toMatch(/[\p{Cc}\u202a-\u202e\u2066-\u2069\u200e\u200f]/u);
     expect(root.children[0]?.text).toContain(plain(words));
@@ -208,8 +214,26 @@ describe('words', () => {
     expect(cut('orders.placed', 1000, 13)).toBe('orders.placed');
     const short = cut('orders.placed', 50, 13);
     expect(short).toMatch(/^orde?r?…$/);
-    expect(lengthOf(short, 13)).toBeLessThanOrEqual(50);
+    expect(widthOf(short, 13)).toBeLessThanOrEqual(50);
     expect(lines('one two three', 60, 13)).toEqual(['one two', 'three']);
+  });
+
+  it('wrap between Chinese characters, and never before a closing sign', () => {
+    const text = '领导者崩溃了，控制器选出新的领导者（broker 2）。';
+    for (let width = 100; width < 300; width += 7) {
+      const wrapped = lines(text, width, 16);
+      expect(wrapped.join('').replaceAll(' ', '')).toBe(text.replaceAll(' ', ''));
+      for (const line of wrapped) {
+        expect(widthOf(line, 16)).toBeLessThanOrEqual(width);
+        expect(line).not.toMatch(/^[，。）]|（$/);
+      }
+    }
+  });
+
+  it('break a word that is longer than a line, and end after the most lines', () => {
+    expect(lines('mmmmmmm', 30, 10)).toEqual(['mmm', 'mmm', 'm']);
+    const long = lines('la réplica '.repeat(100_000), 200, 16);
+    expect([long.length, long.at(-1)?.at(-1)]).toEqual([8, '…']);
   });
 
   it('have the colours of the page', () => {

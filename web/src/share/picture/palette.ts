@@ -5,20 +5,37 @@ import { tokens } from '../../tokens/tokens';
 
 export type Theme = 'light' | 'dark';
 
-/** A colour by the name of its token: `ink`, `epoch-0`. */
+/** A colour by the name of its token, `epoch-0`, or a mix of two, `epoch-0 8% card`. */
 export type Palette = (name: string) => string;
 
-export function palette(theme: Theme): Palette {
-  const pairs = tokens.matchAll(/--hw-([\w-]+): light-dark\((#\w+), (#\w+)\)/g);
-  const colours = new Map([...pairs].map(([, name, light, dark]) => [name, theme === 'light' ? light : dark]));
-  return (name) => {
-    const colour = colours.get(name);
-    if (colour === undefined) throw new Error(`There is no colour ${name}`);
-    return colour;
-  };
+export type Rgb = [number, number, number];
+
+export const rgbOf = (hex: string) => [1, 3, 5].map((at) => Number.parseInt(hex.slice(at, at + 2), 16)) as Rgb;
+
+/** As `color-mix(in srgb, …)` does. */
+function mix(colour: string, percent: number, ground: string): string {
+  const below = rgbOf(ground);
+  const channels = rgbOf(colour).map((value, i) => (value * percent + (below[i] ?? 0) * (100 - percent)) / 100);
+  return `#${channels.map((value) => Math.round(value).toString(16).padStart(2, '0')).join('')}`;
 }
 
-/** A list of fonts, by the name of its token. */
+export function palette(theme: Theme): Palette {
+  const side = theme === 'light' ? 1 : 2;
+  const pairs = tokens.matchAll(/--(?:hw-)?[\w-]+: light-dark\((#\w+), (#\w+)\)/g);
+  const colours = new Map([...pairs].map((pair) => [pair[0].replace(/^--(hw-)?|:.*/g, ''), pair[side] as string]));
+  const colour: Palette = (name) => {
+    const known = colours.get(name);
+    if (known !== undefined) return known;
+    const [, top, percent, ground] = name.match(/^(\S+) (\d+)% (\S+)$/) ?? [];
+    if (!top || !ground) throw new Error(`There is no colour ${name}`);
+    return mix(colour(top), Number(percent), colour(ground));
+  };
+  const card = tokens.match(/--card: .*light-dark\((#\w+), (#\w+)\) (\d+)%/) as RegExpMatchArray;
+  colours.set('card', mix(card[side] as string, Number(card[3]), colour('paper')));
+  return colour;
+}
+
+/** A list of fonts, by the name of its token. Without quotes, which the command line's rasteriser takes for part of a name. */
 export function font(name: 'font' | 'mono'): string {
-  return tokens.match(new RegExp(`--hw-${name}: (.+);`))?.[1] ?? 'sans-serif';
+  return tokens.match(new RegExp(`--hw-${name}: (.+);`))?.[1]?.replaceAll('"', '') ?? 'sans-serif';
 }

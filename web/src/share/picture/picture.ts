@@ -1,85 +1,133 @@
-// The moment on screen as a picture that stands alone: an SVG of the stage and the overview, its caption, and all of it in
-// words for who cannot see it. No style sheet, no script, no id, nothing fetched.
+// Moments of a run as a picture that stands alone: an SVG of the stage and the overview, the caption, and all of it in words for
+// who cannot see it. No style sheet, no script, no id, nothing fetched.
 
 import type { Caption } from '../../engine/view';
 import type { Frame } from '../../scene/frame';
 import { round } from '../../scene/route';
 import type { StageScene } from '../../scene/stage/scene';
 import { boardText } from '../../text/board';
-import { pictureWords } from '../../text/share';
+import { pictureWords } from '../../text/picture';
 import { element, type Markup } from './markup';
 import { overviewDrawing } from './overview';
-import { font, palette, type Theme } from './palette';
-import { stageDrawing } from './stage';
-import { lines, textElement, type Word } from './words';
+import { font, type Palette, palette, type Theme } from './palette';
+import { stageDrawing, stageHeight, stageWidth } from './stage';
+import { cut, lines, textElement, type Word } from './words';
 
-export interface Moment {
+type Words = Pick<Caption, 'headline' | 'text'>;
+
+/** One run at one moment. */
+export interface Pane {
   frame: Frame;
-  caption: Pick<Caption, 'headline' | 'text'> | null;
-  /** `The life of a batch` */
+  hasOverview: boolean;
+  /** What tells it from the run beside it. */
+  label?: Words;
+}
+
+/** One moment, of one run or of two side by side. */
+export interface Shot {
   story: string;
+  caption: Words | null;
+  panes: Pane[];
+  /** Says that a wait is being shortened. */
+  note?: string;
 }
 
-const margin = 20;
-const em = 13;
+/** In px: the width of one pane, and the heights of the parts from top to bottom. */
+export type Sizes = Record<'width' | 'caption' | 'label' | 'overview' | 'stage', number>;
 
-export function picture({ frame, caption, story }: Moment, theme: Theme, withOverview = false): string {
-  const { board } = frame;
+export interface Picture {
+  svg: string;
+  width: number;
+  height: number;
+}
+
+const [MARGIN, GAP, FOOT, PANE_BESIDE_ANOTHER] = [24, 32, 44, 700];
+const CAPTION = { headline: 26, text: 17 };
+const LABEL = { headline: 18, text: 15 };
+
+const totalWidth = (width: number, panes: number) => panes * width + (panes - 1) * GAP;
+
+/** Sizes that fit all the shots, so that nothing jumps in an animation. */
+export function sizesOf(shots: readonly Shot[], wantedWidth?: number): Sizes {
+  const panes = shots.flatMap((shot) => shot.panes);
+  const most = <T>(items: readonly T[], size: (item: T) => number) => Math.ceil(Math.max(0, ...items.map(size)));
+  const count = shots[0]?.panes.length ?? 1;
+  const width = wantedWidth ?? (count > 1 ? PANE_BESIDE_ANOTHER : most(panes, ({ frame }) => stageWidth(frame)));
+  const colour = palette('light');
+  const overviews = [...new Set(panes.flatMap(({ frame, hasOverview }) => (hasOverview ? frame.board : [])))];
+  return {
+    width,
+    caption: most(shots, ({ caption }) => paragraph(caption, totalWidth(width, count), CAPTION).height),
+    label: most(panes, ({ label }) => paragraph(label ?? null, width, LABEL).height),
+    overview: most(overviews, (board) => overviewDrawing(board, width, colour).height + 16),
+    stage: most(panes, ({ frame }) => stageHeight(frame, width)),
+  };
+}
+
+/** Several shots stand one below the other. */
+export function picture(shots: readonly Shot[], theme: Theme, sizes = sizesOf(shots)): Picture {
   const colour = palette(theme);
-  const stage = stageDrawing(frame, colour, withOverview);
-  const head = heading(caption, stage.width);
-  const overview = withOverview ? overviewDrawing(board, stage.width, colour) : null;
-  const stageTop = head.height + (overview === null ? 0 : overview.height + em);
-  const width = stage.width + 2 * margin;
-  const height = Math.ceil(stageTop + stage.height + 2 * em + margin / 2);
-  const placed = (top: number, shapes: Markup[]) =>
-    element('g', { transform: `translate(${margin} ${round(top)})` }, ...shapes);
-  const foot: Word = {
-    ...{ x: width - margin, y: height - em, anchor: 'end', fill: 'quiet', size: 0.85 * em },
-    text: pictureWords.foot(story, frame.time),
-  };
-  const said = [
-    ...(caption === null ? [] : [`${caption.headline} ${caption.text}`]),
-    ...(withOverview ? [pictureWords.many(board.partitionCount, board.brokers.length)] : []),
-    ...saidOf(stage.scene),
-  ];
-  const drawing = [
-    element('rect', { width, height, fill: colour('paper') }),
-    ...(overview === null ? [] : [placed(head.height, overview.shapes)]),
-    placed(stageTop, stage.shapes),
-    ...[...head.words, foot].map((word) => textElement(word, colour)),
-  ];
-  return element(
+  const width = totalWidth(sizes.width, shots[0]?.panes.length ?? 1) + 2 * MARGIN;
+  const each = MARGIN + sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT;
+  const height = shots.length * each;
+  const drawings = shots.map((shot) => shotDrawing(shot, sizes, colour));
+  const [{ story, caption, panes }] = shots as [Shot];
+  const size = { viewBox: `0 0 ${width} ${height}`, width, height };
+  const svg = element(
     'svg',
-    {
-      xmlns: 'http://www.w3.org/2000/svg',
-      viewBox: `0 0 ${width} ${height}`,
-      width,
-      height,
-      role: 'img',
-      'font-family': font('font'),
-      'font-size': em,
-    },
-    element('title', {}, pictureWords.title(story, frame.time, caption?.headline ?? null)),
-    element('desc', {}, said.join(' ')),
-    ...drawing,
-  ).text;
+    { xmlns: 'http://www.w3.org/2000/svg', ...size, role: 'img', 'font-family': font('font') },
+    element('title', {}, pictureWords.title(story, panes[0]?.frame.time ?? 0, caption?.headline ?? null)),
+    element('desc', {}, drawings.flatMap(({ said }) => said).join(' ')),
+    element('rect', { width, height, fill: colour('paper') }),
+    ...drawings.flatMap(({ shapes }, index) => [
+      ...(index === 0 ? [] : [element('rect', { y: index * each, width, height: 1, fill: colour('wire') })]),
+      placed(MARGIN, index * each + MARGIN, shapes),
+    ]),
+  );
+  return { svg: svg.text, width, height };
 }
 
-function heading(caption: Moment['caption'], width: number): { words: Word[]; height: number } {
-  if (caption === null) return { words: [], height: margin };
+const placed = (x: number, y: number, shapes: Markup[]) =>
+  element('g', { transform: `translate(${x} ${round(y)})` }, ...shapes);
+
+function shotDrawing({ story, caption, panes, note = '' }: Shot, sizes: Sizes, colour: Palette) {
+  const width = totalWidth(sizes.width, panes.length);
+  const texts = (words: Word[]) => words.map((word) => textElement(word, colour));
+  const sentences = (words?: Words | null) => (words ? [`${words.headline} ${words.text}`] : []);
+  const said = sentences(caption);
+  const drawn = panes.map(({ frame, hasOverview, label }, column) => {
+    const { board } = frame;
+    const stage = stageDrawing(frame, colour, sizes.width, sizes.stage);
+    const many = hasOverview ? [pictureWords.many(board.partitionCount, board.brokers.length)] : [];
+    said.push(...sentences(label), ...many, ...saidOf(stage.scene));
+    return placed(column * (sizes.width + GAP), sizes.caption, [
+      ...texts(paragraph(label ?? null, sizes.width, LABEL).words),
+      ...(hasOverview ? [placed(0, sizes.label, overviewDrawing(board, sizes.width, colour).shapes)] : []),
+      placed(0, sizes.label + sizes.overview, stage.shapes),
+    ]);
+  });
+  const y = sizes.caption + sizes.label + sizes.overview + sizes.stage + FOOT / 2;
+  const foot = pictureWords.foot(cut(story, width / 2.5, 13), panes[0]?.frame.time ?? 0);
+  const words: Word[] = [
+    ...paragraph(caption, width, CAPTION).words,
+    { x: width, y, anchor: 'end', fill: 'quiet', size: 13, text: foot },
+    ...(note === '' ? [] : [{ x: 0, y, fill: 'accent', size: 14, text: note }]),
+  ];
+  return { shapes: [...texts(words), ...drawn], said };
+}
+
+function paragraph(said: Words | null, width: number, sizes: typeof CAPTION): { words: Word[]; height: number } {
+  if (said === null) return { words: [], height: 0 };
   const words: Word[] = [];
-  let y = margin;
-  const say = (text: string, size: number, fill: string, bold: boolean): void => {
-    y += 0.7 * size;
-    words.push({ x: margin, y, text, size, fill, bold });
-    y += 0.7 * size;
-  };
-  const [large, small] = [1.45 * em, 1.05 * em];
-  for (const line of lines(caption.headline, width, large, { bold: true })) say(line, large, 'ink', true);
-  y += 0.2 * em;
-  for (const line of lines(caption.text, Math.min(width, 46 * em), small)) say(line, small, 'quiet', false);
-  return { words, height: y + 1.5 * em };
+  let y = 0;
+  for (const part of ['headline', 'text'] as const) {
+    const [size, bold] = [sizes[part], part === 'headline'];
+    for (const text of lines(said[part], Math.min(width, 70 * size), size, { bold })) {
+      words.push({ x: 0, y: y + 0.67 * size, text, size, bold, fill: bold ? 'ink' : 'quiet' });
+      y += 1.35 * size;
+    }
+  }
+  return { words, height: y + 0.7 * sizes.text };
 }
 
 /** What those hear who cannot see the stage: every broker that is not as usual, every partition and every replica. */

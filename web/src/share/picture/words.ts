@@ -1,12 +1,17 @@
-// Words in a picture: where they stand, and how long they are, about. What reads the picture has its own fonts, so lengths are
-// estimated on the long side, and what may be too long is cut.
+// Text in a picture, and its width. An SVG is shown with the reader's fonts, so text is measured in DejaVu Sans: the widest of the
+// usual ones, and the one that the command line draws with.
 
-import { lengthOf } from '../../scene/length';
 import { round } from '../../scene/route';
+import advances from './advances.json';
 import { element, type Markup } from './markup';
 import { font, type Palette } from './palette';
 
-export interface Word {
+export interface Face {
+  bold?: boolean;
+  mono?: boolean;
+}
+
+export interface Word extends Face {
   x: number;
   /** Of the line of text, its middle. */
   y: number;
@@ -14,32 +19,64 @@ export interface Word {
   /** Name of a colour. */
   fill: string;
   size: number;
-  bold?: boolean;
-  mono?: boolean;
   anchor?: 'start' | 'middle' | 'end';
+  /** Follows the text in the same line, and is not bold. */
+  rest?: { text: string; fill: string };
+}
+
+/** Chinese, Japanese and Korean characters, and emoji. */
+const FULL_WIDTH = /[\u2e80-\ud7ff\uf900-\uffef\u{10000}-\u{10ffff}]/u;
+
+/** In hundredths of an em. `advances.json` has the font's advance widths from U+0020 to U+00FF. */
+function advanceOf(letter: string, { bold, mono }: Face): number {
+  if (FULL_WIDTH.test(letter)) return letter.length > 1 ? 130 : 100;
+  if (mono) return 61;
+  const base = letter > '\xff' ? letter.normalize('NFD') : letter;
+  return advances[bold ? 'bold' : 'regular'][base.charCodeAt(0) - 32] || (/\p{Ll}/u.test(letter) ? 80 : 100);
+}
+
+export function widthOf(text: string, size: number, face: Face = {}): number {
+  let width = 0;
+  for (const letter of text) width += advanceOf(letter, face);
+  return (width * size) / 100;
+}
+
+/** The longest beginning that fits. */
+function fitting(text: string, width: number, size: number, face: Face): string {
+  let [kept, free] = ['', width];
+  for (const letter of text) {
+    free -= widthOf(letter, size, face);
+    if (free < 0) break;
+    kept += letter;
+  }
+  return kept;
 }
 
 /** As much as fits, with a sign that there is more. */
-export function cut(text: string, width: number, size: number, look: { bold?: boolean; mono?: boolean } = {}): string {
-  if (lengthOf(text, size, look) <= width) return text;
-  const letters = [...text];
-  while (letters.length > 0 && lengthOf(`${letters.join('')}…`, size, look) > width) letters.pop();
-  return `${letters.join('')}…`;
+export function cut(text: string, width: number, size: number, face: Face = {}): string {
+  if (text === '' || widthOf(text, size, face) <= width) return text;
+  return `${fitting(text, width - widthOf('…', size, face), size, face)}…`;
 }
 
-/** In lines; a word longer than a line is cut. */
-export function lines(text: string, width: number, size: number, look: { bold?: boolean } = {}): string[] {
+/** What no line break may part: a word, or a Chinese character with the punctuation around it. The blank before it comes along. */
+const UNBREAKABLE = / ?[（“《「]*(?:[\u2e80-\ud7ff]|[^ \u2e80-\ud7ff（《「]+)[，。、；：！？）”》」,.;:!?)]*| ?\S/gu;
+
+/** Up to `most` lines. A word that is longer than a line is broken. */
+export function lines(text: string, width: number, size: number, face: Face = {}, most = 8): string[] {
   const all: string[] = [];
-  for (const word of text.split(/\s+/).filter(Boolean)) {
-    const last = all.at(-1);
-    const longer = last === undefined ? word : `${last} ${word}`;
-    if (last !== undefined && lengthOf(longer, size, look) <= width) all[all.length - 1] = longer;
-    else all.push(cut(word, width, size, look));
+  for (const [part] of text.replace(/\s+/g, ' ').trim().matchAll(UNBREAKABLE)) {
+    if (all.length > 0 && widthOf(all.at(-1) + part, size, face) <= width) {
+      all[all.length - 1] += part;
+      continue;
+    }
+    for (let rest = part.trimStart(); rest !== '' && all.length <= most; rest = rest.slice(all.at(-1)?.length))
+      all.push(fitting(rest, width, size, face) || rest);
+    if (all.length > most) return [...all.slice(0, most - 1), cut(`${all[most - 1]} …`, width, size, face)];
   }
   return all;
 }
 
-export function textElement({ x, y, text, fill, size, bold, mono, anchor }: Word, colour: Palette): Markup {
+export function textElement({ x, y, text, fill, size, bold, mono, anchor, rest }: Word, colour: Palette): Markup {
   return element(
     'text',
     {
@@ -47,10 +84,14 @@ export function textElement({ x, y, text, fill, size, bold, mono, anchor }: Word
       y: round(y + 0.35 * size),
       fill: colour(fill),
       'font-size': round(size),
-      'font-weight': bold ? 650 : null,
+      'font-weight': bold ? 700 : null,
       'font-family': mono ? font('mono') : null,
       'text-anchor': anchor === undefined || anchor === 'start' ? null : anchor,
     },
     text,
+    // Some programs drop an ordinary blank at the beginning of a span.
+    rest?.text
+      ? element('tspan', { fill: colour(rest.fill), 'font-weight': 400 }, rest.text.replace(/^ /, '\xa0'))
+      : '',
   );
 }

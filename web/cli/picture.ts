@@ -1,0 +1,155 @@
+// `highwater-playground picture`: a moment or an interval of a story as SVG, PNG or GIF, drawn by the page's own export.
+
+import { mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { basename, dirname, extname } from 'node:path';
+import { parseArgs } from 'node:util';
+import { type Engine, isStoryError } from '../src/engine/engine';
+import { stopOf } from '../src/engine/timeline';
+import type { Mark } from '../src/engine/view';
+import { firstPlace } from '../src/model/first_place';
+import { Run } from '../src/model/run';
+import { RunCamera } from '../src/share/picture/camera';
+import { film, storyboard } from '../src/share/picture/interval';
+import { type Picture, picture, sizesOf } from '../src/share/picture/picture';
+import { gif, pngScale } from '../src/share/picture/pixels';
+import { loadMessages } from '../src/text/messages';
+import { storyTitle } from '../src/text/page';
+import { sentenceCase } from '../src/text/quantity';
+import { startEngine } from './engine';
+import { PICTURE_HELP } from './picture_help';
+import { Rasteriser } from './rasteriser';
+import { SourceFile } from './source_file';
+
+const text = { type: 'string' } as const;
+const options = {
+  at: text,
+  from: text,
+  to: text,
+  out: { type: 'string', short: 'o' },
+  theme: text,
+  speed: text,
+  width: text,
+  font: { type: 'string', multiple: true },
+} as const;
+
+/** px. Below the first, the stage would take its form for phones, which a picture does not draw. */
+const [LEAST_WIDTH, MOST_WIDTH] = [600, 1232];
+
+function requestOf(args: string[]) {
+  const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
+  const { at, from, to, out, font = [] } = values;
+  const [story, ...more] = positionals;
+  if (story === undefined || more.length > 0 || out === undefined)
+    throw new Error(`Expected one STORY and --out FILE.\n\n${PICTURE_HELP}`);
+  const format = oneOf('The extension of --out', extname(out), ['.svg', '.png', '.gif']);
+  const isInterval = format === '.gif' || from !== undefined || to !== undefined;
+  if (isInterval && at !== undefined)
+    throw new Error(
+      '--at names one moment, for an SVG or PNG. A GIF or an interval takes --from and --to in its place.',
+    );
+  return {
+    ...{ story, at, from, to, out, font, format, isInterval },
+    theme: oneOf('--theme', values.theme ?? 'light', ['light', 'dark']),
+    speed: numberIn('--speed', values.speed?.replace(/[x×]$/i, '') ?? '1', 0.25, 100),
+    width:
+      values.width === undefined
+        ? undefined
+        : Math.round(numberIn('--width', values.width.replace(/px$/i, ''), LEAST_WIDTH, MOST_WIDTH)),
+  };
+}
+
+function oneOf<const Word extends string>(name: string, found: string, words: Word[]): Word {
+  const word = words.find((word) => word === found.toLowerCase());
+  if (word === undefined) throw new Error(`${name} is "${found}"; expected one of ${words.join(', ')}.`);
+  return word;
+}
+
+function numberIn(name: string, found: string, least: number, most: number): number {
+  if (Number(found) >= least && Number(found) <= most) return Number(found);
+  throw new Error(`${name} is "${found}"; expected a number from ${least} to ${most}.`);
+}
+
+/** A file wins over a shipped story of the same name. */
+function storyOf(engine: Engine, story: string): { text: string; title: string } {
+  const stats = statSync(story, { throwIfNoEntry: false });
+  if (stats !== undefined && !stats.isDirectory()) {
+    const title = basename(story, extname(story)).replace(/[_-]+/g, ' ');
+    return { text: new SourceFile(story).text, title: sentenceCase(storyTitle(title)) };
+  }
+  const shipped = engine.stories().find(({ name }) => name === story.toLowerCase().replace(/[- ]/g, '_'));
+  if (shipped !== undefined) return { text: engine.storyText(shipped.name), title: storyTitle(shipped.title) };
+  const names = engine.stories().map(({ name }) => name);
+  throw new Error(`${story} is neither a file nor a shipped story. The stories are ${names.join(', ')}.`);
+}
+
+/** A caption's id means the place where its step stops, because there the picture shows what the caption says. */
+function placeOf(run: Run, typed: string): Mark {
+  const { begin, end, captions } = run.timeline;
+  const wanted = typed.trim().toLowerCase();
+  const caption = captions.find(({ id }) => id === typed) ?? captions.find(({ id }) => id.toLowerCase() === wanted);
+  if (caption !== undefined) return stopOf(caption);
+  if (wanted === 'begin') return firstPlace(run);
+  if (wanted === 'end') return end;
+  const [, number, unit = ''] = wanted.match(/^(\d*\.?\d+) ?(µs|us|ms|s)$/) ?? [];
+  const micros = Math.round(Number(number) * ({ ms: 1e3, s: 1e6 }[unit] ?? 1));
+  if (begin.time + micros <= end.time)
+    return { position: run.positionOf(begin.time + micros), time: begin.time + micros };
+  const places = [...new Set([...captions.map(({ id }) => id), 'begin', 'end'])].join(', ');
+  throw new Error(
+    `There is no place "${typed}". Expected ${places}, or a time up to ${(end.time - begin.time) / 1e6}s.`,
+  );
+}
+
+export async function pictureCommand(args: string[]): Promise<number> {
+  const request = requestOf(args);
+  const engine = startEngine();
+  await loadMessages();
+  const { text, title } = storyOf(engine, request.story);
+  let run: Run;
+  try {
+    run = new Run(engine, text);
+  } catch (error) {
+    if (!isStoryError(error)) throw error;
+    console.error(`${request.story}:${error.line}:${error.column}: ${error.reason}`);
+    return 1;
+  }
+  const file = await drawFile(new RunCamera(engine, run, title), request);
+  mkdirSync(dirname(request.out), { recursive: true });
+  writeFileSync(request.out, file);
+  console.log(`${request.out}: ${Math.ceil(file.length / 1000)} KB`);
+  return 0;
+}
+
+async function drawFile(camera: RunCamera, request: ReturnType<typeof requestOf>): Promise<Uint8Array> {
+  const { at, theme, width, format } = request;
+  const { run } = camera;
+  const from = request.from === undefined ? firstPlace(run) : placeOf(run, request.from);
+  const to = request.to === undefined ? camera.endOfPlay : placeOf(run, request.to);
+  if (from.time > to.time || from.position > to.position) throw new Error('--to lies before --from.');
+  const frames = format === '.gif' ? film(camera, { from, to }, request.speed) : null;
+  const still = (): Picture => {
+    const shots = request.isInterval
+      ? storyboard(camera, { from, to })
+      : [camera.shot(at === undefined ? firstPlace(run, true) : placeOf(run, at))];
+    return picture(shots, theme, sizesOf(shots, width));
+  };
+  if (format === '.svg') return Buffer.from(still().svg);
+
+  const rasteriser = await Rasteriser.start(request.font);
+  const letters = new Set<string>();
+  const render = (drawn: Picture, scale: number, as: 'png' | 'rgba') => {
+    for (const letter of drawn.svg.replace(/<title>.*<\/desc>/, '')) letters.add(letter);
+    return rasteriser.render(drawn.svg, scale, as);
+  };
+  const png = (drawn: Picture) => render(drawn, pngScale(drawn), 'png');
+  const rasterise = async (drawn: Picture) => render(drawn, 1, 'rgba');
+  const file = frames === null ? png(still()) : await gif(frames, { theme, width, rasterise, progress });
+  const missing = rasteriser.missing(letters);
+  if (missing.length > 0)
+    console.error(`No font has ${missing.slice(0, 20).join(' ')}, so boxes stand there. Add one with --font FILE.`);
+  return file;
+}
+
+function progress(done: number): void {
+  if (process.stderr.isTTY) process.stderr.write(done < 1 ? `\r${Math.floor(100 * done)} %` : '\r    \r');
+}

@@ -1,0 +1,47 @@
+// Draws an SVG without a browser. It never reads the system's fonts, so the pixels are the same on every machine.
+
+import { readFileSync } from 'node:fs';
+import { initWasm, Resvg, type ResvgRenderOptions } from '@resvg/resvg-wasm';
+import { beside } from '../src/engine/beside';
+import { escaped } from '../src/share/picture/markup';
+
+const FONTS = ['DejaVuSans', 'DejaVuSans-Bold', 'DejaVuSansMono', 'DejaVuSansMono-Bold'];
+/** No font has this code point, so it is drawn as the box that stands for a missing character. */
+const UNASSIGNED = '\u0378';
+/** Each look-up loads the fonts anew. */
+const MOST_LOOKED_UP = 500;
+
+export class Rasteriser {
+  readonly #font: NonNullable<ResvgRenderOptions['font']>;
+
+  /** `moreFonts` are files with the characters that DejaVu lacks. */
+  static async start(moreFonts: readonly string[]): Promise<Rasteriser> {
+    await initWasm(readFileSync(new URL(beside('resvg.wasm'))));
+    return new Rasteriser([...FONTS.map((name) => new URL(beside(`${name}.ttf`))), ...moreFonts]);
+  }
+
+  constructor(files: readonly (string | URL)[]) {
+    this.#font = { fontBuffers: files.map((file) => readFileSync(file)), defaultFontFamily: 'DejaVu Sans' };
+  }
+
+  render(svg: string, scale: number, as: 'png' | 'rgba'): Uint8Array {
+    const parsed = new Resvg(svg, { font: this.#font, fitTo: { mode: 'zoom', value: scale } });
+    const image = parsed.render();
+    const bytes = as === 'png' ? image.asPng() : image.pixels;
+    image.free();
+    parsed.free();
+    return bytes;
+  }
+
+  /** Those of the characters that none of the fonts has. */
+  missing(letters: Iterable<string>): string[] {
+    const pixels = (letter: string) => {
+      const text = `<text y="20" font-size="20" font-family="DejaVu Sans">${escaped(letter)}</text>`;
+      const svg = `<svg xmlns="http://www.w3.org/2000/svg" width="24" height="28">${text}</svg>`;
+      return Buffer.from(this.render(svg, 1, 'rgba'));
+    };
+    const box = pixels(UNASSIGNED);
+    const unusual = [...letters].filter((letter) => letter > '\xff').slice(0, MOST_LOOKED_UP);
+    return unusual.filter((letter) => pixels(letter).equals(box));
+  }
+}

@@ -1,0 +1,30 @@
+// PNG and GIF files in the browser, which draws the SVG onto a canvas. This script loads when the first such file is asked for.
+
+import type { Film } from './picture/interval';
+import type { Picture } from './picture/picture';
+import { type GifOptions, gif, pngScale } from './picture/pixels';
+
+async function paint({ svg, width, height }: Picture, scale: number, canvas: HTMLCanvasElement) {
+  const image = new Image();
+  await new Promise((resolve, reject) => {
+    image.onload = resolve;
+    image.onerror = reject;
+    image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
+  });
+  if (canvas.height !== scale * height) Object.assign(canvas, { width: scale * width, height: scale * height });
+  const context = canvas.getContext('2d', { willReadFrequently: true }) as CanvasRenderingContext2D;
+  context.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return context;
+}
+
+export async function pngFile(drawn: Picture): Promise<Blob> {
+  const { canvas } = await paint(drawn, pngScale(drawn), document.createElement('canvas'));
+  return new Promise((resolve, reject) => canvas.toBlob((blob) => (blob === null ? reject() : resolve(blob))));
+}
+
+export async function gifFile(frames: Film, options: Omit<GifOptions, 'rasterise'>): Promise<Blob> {
+  const canvas = document.createElement('canvas');
+  const rasterise = async (drawn: Picture) =>
+    (await paint(drawn, 1, canvas)).getImageData(0, 0, drawn.width, drawn.height).data;
+  return new Blob([(await gif(frames, { ...options, rasterise })) as BlobPart], { type: 'image/gif' });
+}

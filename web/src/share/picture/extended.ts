@@ -1,0 +1,81 @@
+// The quorum, the groups and the marks on logs in a picture, as the style sheets of render/stage/extended have them.
+
+import { middle, right } from '../../scene/geometry';
+import type { GroupScene } from '../../scene/stage/extended/groups';
+import type { MarkScene } from '../../scene/stage/extended/marks';
+import type { QuorumScene, VoterScene } from '../../scene/stage/extended/quorum';
+import { GLOW, type Pen, recordLook } from './pen';
+import { lines, widthOf } from './words';
+
+export function drawQuorum(pen: Pen, { heading, voters, place }: QuorumScene): void {
+  const { rect, title, facts, warns } = heading;
+  const rest = { text: facts && ` ${facts}`, fill: warns ? 'warning' : 'quiet' };
+  const at = { x: rect.x + 0.8 * pen.small, y: middle(rect).y };
+  pen.text(title, at, { fill: 'ink', bold: true, rest, room: rect.width });
+  for (const voter of voters) drawVoter(pen, voter, place);
+}
+
+function drawVoter(pen: Pen, voter: VoterScene, place: QuorumScene['place']): void {
+  const { controller, member, card, head, isWorking, flagAfter, note } = voter;
+  const { em, small } = pen;
+  const [tone, isDown, isQuiet] = [`epoch-${voter.tone}`, controller.state === 'down', place === 'quiet'];
+  const claims = ['leader', 'candidate', 'prospective'].includes(member.role ?? '');
+  const radius = (place === 'beside' ? 1 : 0.7) * em;
+  if (isWorking && !isQuiet) pen.box(card, radius, { fill: `${tone} 8% card`, stroke: tone, width: 2 });
+  else if (isDown) pen.box(card, radius, { stroke: 'wire', width: 1.5, dashed: true });
+  else if (claims && !isWorking) pen.box(card, radius, { fill: 'card', stroke: 'warning', width: 2, dashed: true });
+  else pen.box(card, radius, place === 'within' ? { fill: 'raised' } : { fill: 'card', stroke: 'line' });
+  if (isDown) pen.hatch(card);
+  const [x, y, room] = [head.x + 0.8 * em, middle(head).y, head.width - em];
+  const width = Math.min(room, Math.max(8.5 * em, widthOf(voter.role, small, { bold: isWorking }) + 0.8 * em));
+  const height = Math.min(head.height - 4, 2.5 * em);
+  if (voter.lit) pen.box({ x: x - 0.4 * em, y: y - height / 2, width, height }, 0.5 * em, { fill: GLOW });
+  const nameAt = { x, y: isQuiet ? y : y - 0.6 * small };
+  pen.processName(voter.name, nameAt, controller.state === 'running', isQuiet ? small : em, room);
+  const fill = voter.warns ? 'warning' : isWorking ? tone : 'quiet';
+  pen.text(voter.role, { x, y: y + 0.6 * em }, { fill, bold: isWorking, room });
+  for (const { rect, words, tone, state, doomed } of voter.batches) {
+    const look = recordLook(`epoch-${tone}`, state, doomed);
+    pen.box(rect, 0.45 * small, look);
+    const rows = words.map((text, row) => ({ text, size: small, bold: row > 0, fill: look.ink, room: rect.width - 4 }));
+    pen.stack(rect, rows, 0.15 * small);
+    pen.taken.push(rect);
+  }
+  if (flagAfter !== null)
+    pen.flag(
+      right(flagAfter) + 2,
+      flagAfter.y,
+      flagAfter.height,
+      place === 'above' ? 0.4 * em : 0.2 * flagAfter.height,
+    );
+  if (note === null) return;
+  const look = { fill: note.warns ? 'warning' : 'quiet', room: note.rect.width };
+  pen.text(note.words, { x: note.rect.x, y: middle(note.rect).y }, look);
+}
+
+export function drawGroup(pen: Pen, { card, head, title, lag, status, warns }: GroupScene, isWide: boolean): void {
+  const { small } = pen;
+  pen.box(card, small, { fill: 'card', stroke: 'wire' });
+  const [x, y, room] = [head.x + 0.8 * small, head.y + 1.1 * small, head.width - 1.1 * small];
+  pen.text(title, { x, y }, { fill: 'ink', bold: true, room, rest: { text: isWide ? '' : ` ${lag}`, fill: 'ink' } });
+  const rows = isWide ? [lag, ...status.flatMap((words) => lines(words, room, small, {}, 2))] : [status.join(' · ')];
+  for (const [index, words] of rows.slice(0, 3).entries()) {
+    const fill = isWide && index === 0 ? 'ink' : warns ? 'warning' : 'quiet';
+    pen.text(words, { x, y: y + (1.45 + 1.2 * index) * small }, { fill, room });
+  }
+}
+
+const markTones = { position: 'ink', saved: 'epoch-2', pending: 'epoch-2', stable: 'warning' };
+
+export function drawMarks(pen: Pen, marks: readonly MarkScene[]): void {
+  for (const { kind, stem } of marks) {
+    if (stem === null) continue;
+    pen.box(stem, 0, { fill: markTones[kind] });
+    if (kind !== 'stable') pen.path(`M${stem.x + 1} ${stem.y - 2}l7 9h-14z`, { fill: markTones[kind] });
+  }
+  for (const { kind, words, rect } of marks) {
+    const [stroke, isFilled] = [markTones[kind], kind === 'saved' || kind === 'stable'];
+    pen.box(rect, 4, { fill: isFilled ? stroke : 'card', stroke, width: 2, dashed: kind === 'pending' });
+    pen.text(words, middle(rect), { fill: isFilled ? 'on-epoch' : stroke, anchor: 'middle' });
+  }
+}

@@ -1,0 +1,135 @@
+// The brokers of a picture with their logs, as render/stage/rows.css has them.
+
+import { middle, type Rect } from '../../scene/geometry';
+import { round } from '../../scene/route';
+import type { CellName, PanelScene, RecordScene } from '../../scene/stage/replica';
+import type { HeadingScene, RowScene, StageScene } from '../../scene/stage/scene';
+import { cellOf } from '../../scene/stage/setting';
+import { boardText } from '../../text/board';
+import { stageText } from '../../text/stage';
+import { element } from './markup';
+import { foldedShapes } from './overview';
+import { GLOW, inset, type Pen, recordLook } from './pen';
+import { lines, widthOf } from './words';
+
+export function drawHeading(pen: Pen, { partition, rect, facts, warns }: HeadingScene, { lit }: StageScene): void {
+  const { small } = pen;
+  const at = { x: rect.x + 0.8 * small, y: middle(rect).y };
+  const room = Math.max(4 * small, rect.width - widthOf(facts, small) - 1.7 * small);
+  const { width } = pen.text(partition.name, at, { fill: 'ink', mono: true, bold: true, room });
+  const look = { fill: warns ? 'warning' : 'quiet', ground: lit.includes('isr') ? GLOW : undefined };
+  pen.text(facts, { ...at, x: at.x + width + 0.9 * small }, { ...look, room: rect.width - width - small });
+}
+
+export function drawRow(pen: Pen, { broker, card, name, panels, replicas, tiles, state, rack, lit }: RowScene): void {
+  const { em, small } = pen;
+  const title = boardText.broker(broker.id);
+  const isDown = broker.state === 'down';
+  pen.box(card, em, isDown ? { stroke: 'wire', width: 1.5, dashed: true } : { fill: 'card', stroke: 'line' });
+  const [x, room, step] = [name.x + em, name.width - 1.2 * em, 1.3 * small];
+  const most = Math.max(1, Math.min(3, Math.floor((name.height - 1.6 * em) / step)));
+  const below = lines(`${rack} ${state}`, room, small, {}, most);
+  const y = middle(name).y - (below.length * step) / 2;
+  const height = 1.6 * em + below.length * step;
+  const width = below.length === 0 ? Math.min(room, widthOf(title, em, { bold: true }) + 1.75 * em) : room;
+  if (lit) pen.box({ x: x - 0.4 * em, y: y - 0.8 * em, width, height }, 0.5 * em, { fill: GLOW });
+  pen.processName(title, { x, y }, broker.state === 'running', em, room);
+  for (const [index, words] of below.entries())
+    pen.text(words, { x, y: y + 0.65 * em + (index + 0.5) * step }, { fill: state === '' ? 'quiet' : 'warning' });
+  for (const [column, rect] of panels.entries()) {
+    const panel = replicas[column];
+    const absent = panel === null ? boardText.noReplica : stageText.noTopic;
+    if (panel) drawLog(pen, panel);
+    else pen.text(absent, middle(rect), { anchor: 'middle' });
+  }
+  pen.shapes.push(...tiles.flatMap((tile) => foldedShapes(tile, pen.colour)));
+}
+
+function groundOf({ replica: { standing }, tone }: PanelScene): string {
+  return standing === 'leads' ? `epoch-${tone} 8% card` : standing === 'offline' ? 'paper' : 'raised';
+}
+
+function drawLog(pen: Pen, scene: PanelScene): void {
+  const { panel, grid, replica, flag, stable } = scene;
+  const { em } = pen;
+  const [tone, top, height] = [`epoch-${scene.tone}`, panel.y + grid.top, grid.cellHeight];
+  const isDoubtful = replica.standing === 'believes-to-lead' || replica.adding || replica.removing;
+  const stroke = isDoubtful ? 'warning' : replica.standing === 'leads' ? tone : undefined;
+  pen.box(panel, 0.7 * em, { fill: groundOf(scene), stroke, width: 2, dashed: isDoubtful });
+  if (replica.standing === 'offline') pen.hatch(panel);
+  const next = inset(cellOf(scene, replica.logEndOffset), 2);
+  if (replica.role === 'leader') pen.box(next, 0.45 * grid.text, { stroke: `${tone} 40% card`, dashed: true });
+  for (const record of scene.records) drawRecord(pen, scene, record, cellOf(scene, record.offset));
+  for (const [index, record] of scene.cut.entries()) {
+    const first = cellOf(scene, scene.cut[0]?.offset ?? 0);
+    const cell = inset({ ...first, x: first.x + index * grid.cellWidth }, 0.075 * grid.cellWidth);
+    const begin = pen.shapes.length;
+    drawRecord(pen, scene, { ...record, doomed: true }, cell);
+    pen.path(`M${cell.x + 6} ${middle(cell).y}h${cell.width - 12}`, { stroke: 'error', width: 1.5 });
+    const transform = `rotate(12 ${round(middle(cell).x)} ${round(middle(cell).y)})`;
+    pen.shapes.push(element('g', { transform }, ...pen.shapes.splice(begin)));
+  }
+  if (scene.hasEarlier) pen.text('…', { x: grid.x(grid.first), y: top + height / 2 }, { anchor: 'end', size: 11 });
+  if (stable !== null)
+    pen.path(`M${stable} ${top - 0.2 * height}v${1.2 * height + 4}`, { stroke: 'warning', width: 3, dashed: true });
+  if (flag !== null) pen.flag(flag, top, height, 0.2 * height);
+}
+
+type DrawnRecord = CellName & Partial<RecordScene> & { offset: number };
+
+function drawRecord(pen: Pen, { grid }: PanelScene, record: DrawnRecord, cell: Rect): void {
+  const { name, size, offset, nature, mark } = record;
+  const isMarker = nature?.endsWith('marker');
+  const tone = `epoch-${isMarker ? 4 : (record.tone ?? 0)}`;
+  const look = recordLook(tone, record.state ?? '', record.doomed);
+  const [rect, radius] = [inset(cell, 2), (isMarker ? 1 : 0.45) * grid.text];
+  const edge = nature === 'open' ? 'warning' : mark === 'duplicate' || mark === 'reordered' ? 'error' : null;
+  if (nature === 'aborted') Object.assign(look, { fill: `${tone} 8% card`, ink: 'quiet' });
+  if (record.lit) pen.box(inset(rect, -4), radius + 4, { fill: 'card', stroke: 'accent', width: 2 });
+  pen.box(rect, radius, { ...look, stroke: edge ?? look.stroke });
+  if (edge !== null) pen.box(inset(rect, 2.5), radius - 2, { stroke: 'card', width: 2 });
+  if (nature === 'aborted')
+    pen.path(`M${rect.x + rect.width - 4} ${rect.y + 4}l${8 - rect.width} ${rect.height - 8}`, {
+      stroke: 'error 55% card',
+      width: 2,
+    });
+  pen.taken.push(rect);
+  const digits = { fill: look.ink, mono: true, bold: true };
+  const named = [
+    { ...digits, text: name, size },
+    { ...digits, text: String(offset), ...(name === '' ? { size: grid.text } : { size: pen.small, bold: false }) },
+  ];
+  const inline = { ...digits, text: name, size, rest: { text: ` ${offset}`, fill: look.ink } };
+  const word = { text: record.word ?? '', size: 0.93 * pen.small, fill: look.ink };
+  pen.stack(rect, [...(grid.isInline && name !== '' ? [inline] : named), word], Math.max(0, (cell.height - 37) / 9));
+}
+
+/** Drawn after the arrows, so that no line crosses a word. */
+export function drawLogWords(pen: Pen, scene: PanelScene, { lit }: StageScene): void {
+  const { panel, grid, replica, warns } = scene;
+  const { small } = pen;
+  const [top, height, leads] = [panel.y + grid.top, grid.cellHeight, replica.standing === 'leads'];
+  const [ground, below] = [groundOf(scene), top + height + 0.65 * small];
+  const quiet = warns ? 'warning' : 'quiet';
+  const y = panel.y + Math.min(Math.max(0.2 * small, grid.top - 2.8 * small), 0.6 * small) + 0.6 * small;
+  pen.text(
+    scene.role,
+    { x: panel.x + 0.85 * small + scene.indent, y },
+    {
+      ...{ bold: true, fill: leads ? `epoch-${scene.tone}` : quiet, rest: { text: scene.marks, fill: quiet } },
+      ...{ ground: scene.lit ? GLOW : ground, room: panel.width - 1.2 * small - scene.indent },
+    },
+  );
+  for (const { kind, words, x, width, labelX } of scene.spans) {
+    const fill = kind === 'lag' ? 'ink' : kind === 'behind' ? 'warning' : 'error';
+    const [from, side] = kind === 'behind' ? [top + 0.88 * height, 0.12 * height] : [top, -4];
+    if (width > 0) pen.path(`M${x + 3} ${from}v${side}h${width - 6}v${-side}`, { stroke: fill, width: 2 });
+    const at = { x: labelX ?? 0, y: kind === 'behind' ? below : top - 6 - 0.6 * small };
+    if (labelX !== null) pen.text(words, at, { fill, bold: kind !== 'behind' });
+  }
+  for (const { words, x, ends, warns } of scene.notes) {
+    const look = { fill: warns ? 'warning' : 'quiet', bold: warns, anchor: ends ? 'end' : 'start' } as const;
+    const isLit = leads && lit.includes('high-watermark');
+    pen.text(words, { x: x + (ends ? -0.45 : 0.45) * small, y: below }, { ...look, ground: isLit ? GLOW : ground });
+  }
+}

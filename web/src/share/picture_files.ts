@@ -1,0 +1,102 @@
+// Makes and saves the files of Share → Picture, with progress and a way to stop.
+
+import { html, nothing, type TemplateResult } from 'lit/html.js';
+import { inTime } from '../engine/download';
+import { download } from '../panel/download';
+import { pictureTabWords as words } from '../text/picture';
+import type { Film } from './picture/interval';
+import type { Theme } from './picture/palette';
+import type { Picture } from './picture/picture';
+
+type Encoders = typeof import('./canvas');
+
+/** The page gets a turn at least this often (ms), to paint the progress and to hear *Stop*. */
+const SLICE_MS = 40;
+
+export class PictureFiles {
+  readonly #changed: (said: string) => void;
+  /** The file being made, and its progress from 0 to 1. */
+  #job: { done: number } | null = null;
+
+  /** `changed` redraws the dialog with this status. */
+  constructor(changed: (said: string) => void) {
+    this.#changed = changed;
+  }
+
+  get isBusy(): boolean {
+    return this.#job !== null;
+  }
+
+  saveSvg(name: string, { svg }: Picture): void {
+    this.#changed(saved(`${name}.svg`, new Blob([svg], { type: 'image/svg+xml' })));
+  }
+
+  savePng(name: string, drawn: Picture): Promise<void> {
+    return this.#save(`${name}.png`, ({ pngFile }) => pngFile(drawn));
+  }
+
+  saveGif(name: string, frames: Film, theme: Theme): Promise<void> {
+    return this.#save(`${name}.gif`, ({ gifFile }, progress) => gifFile(frames, { theme, progress }));
+  }
+
+  stop(): void {
+    this.#job = null;
+  }
+
+  progressBar(): TemplateResult | typeof nothing {
+    if (this.#job === null) return nothing;
+    const stop = ({ target }: Event) => {
+      // This button is about to go.
+      (target as HTMLElement).parentElement?.querySelector<HTMLElement>('button:enabled')?.focus();
+      this.stop();
+      this.#changed(words.stopped);
+    };
+    return html`<progress .value=${this.#job.done} aria-label=${words.making}></progress>
+      <button type="button" class="quiet-button" @click=${stop}>${words.stop}</button>`;
+  }
+
+  async #save(name: string, make: (encoders: Encoders, progress: (done: number) => Promise<void>) => Promise<Blob>) {
+    if (this.#job !== null) return;
+    const job = { done: 0 };
+    this.#job = job;
+    this.#changed(words.loading);
+    let lastTurn = performance.now();
+    const progress = async (done: number) => {
+      if (this.#job === job && performance.now() - lastTurn > SLICE_MS) {
+        job.done = done;
+        this.#changed('');
+        await nextTask();
+        lastTurn = performance.now();
+      }
+      if (this.#job !== job) throw new DOMException('stopped', 'AbortError');
+    };
+    let said: string = words.notLoaded;
+    try {
+      const encoders = await inTime('share', import('./canvas'));
+      said = words.failed;
+      if (this.#job !== job) return;
+      this.#changed('');
+      const file = await make(encoders, progress);
+      if (this.#job === job) said = saved(name, file);
+    } catch (error) {
+      if (error instanceof RangeError) said = error.message;
+    }
+    if (this.#job !== job) return;
+    this.#job = null;
+    this.#changed(said);
+  }
+}
+
+function saved(name: string, file: Blob): string {
+  download(name, file, file.type);
+  return words.saved(name, Math.ceil(file.size / 1000));
+}
+
+/** Unlike a timer, a message is not delayed in a hidden tab. */
+function nextTask(): Promise<unknown> {
+  return new Promise((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = () => resolve(port1.close());
+    port2.postMessage(null);
+  });
+}
