@@ -12,6 +12,8 @@ use crate::{Arg, Message, ToArg};
 
 /// The limit for events and for messages. A larger diagram is unreadable.
 const LIMIT: usize = 300;
+/// Messages that are looked at, as most of them may turn out to be repeated fetches.
+const SEARCH_LIMIT: usize = 20 * LIMIT;
 
 /// A statement of a diagram, such as `n0->>n1: `, and the text that completes it.
 #[derive(Serialize, Clone, PartialEq, Debug)]
@@ -68,11 +70,16 @@ struct Row {
     text: Message,
 }
 
-/// Messages as arrows in the order in which they ended, and notes for the events that no arrow shows. Heartbeats, idle
-/// fetches, Metadata and ApiVersions are drawn only with `routine`.
+/// Messages as arrows in the order in which they ended, and notes for the events that no arrow shows. Heartbeats, empty
+/// responses, repeated fetches, Metadata and ApiVersions are drawn only with `routine`.
 pub fn diagram(view: &mut SessionView, from: u64, to: u64, routine: bool) -> Vec<DiagramLine> {
     let (events, is_truncated) = events(view, from, to);
-    let travelled = view.travelled_where(from, to, &|message| routine || !is_routine(message), LIMIT + 1);
+    let most = if routine { LIMIT + 1 } else { SEARCH_LIMIT };
+    let mut travelled = view.travelled_where(from, to, &|message| routine || !is_routine(message), most);
+    let is_truncated = is_truncated || travelled.len() == most;
+    if !routine {
+        drop_repeated_fetches(&mut travelled);
+    }
     let mut positions = Vec::from_iter(events.iter().map(|event| event.position));
     positions.dedup();
     let actors = view.actors(&positions);
@@ -132,6 +139,26 @@ fn is_routine(message: &MessageView) -> bool {
     message.idle
         || matches!(message.kind, MessageKind::Metadata | MessageKind::MetadataAnswer)
         || message.api == "ApiVersions"
+}
+
+/// Drops each Fetch that asks for the same as the one before it on its connection, and fares the same. The retry after an error
+/// stays.
+fn drop_repeated_fetches(travelled: &mut Vec<Travelled>) {
+    let mut latest: Vec<Travelled> = Vec::new();
+    travelled.retain(|one| {
+        let message = &one.message;
+        if message.parts.iter().any(|part| part.error.is_some()) {
+            latest.retain(|fetch| fetch.message.from != message.to || fetch.message.to != message.from);
+        }
+        if !matches!(message.kind, MessageKind::Fetch | MessageKind::ConsumerFetch) {
+            return true;
+        }
+        let place =
+            latest.iter().position(|fetch| fetch.message.from == message.from && fetch.message.to == message.to);
+        let before = place.map(|place| latest.swap_remove(place));
+        latest.push(one.clone());
+        before.is_none_or(|before| before.lost != one.lost || before.message.parts != message.parts)
+    });
 }
 
 fn arrow(Travelled { message, ended, lost }: &Travelled, all: &[Travelled], to: u64) -> Row {
@@ -202,7 +229,7 @@ fn note(happened: &Happened, actors: &[(u64, String)]) -> Option<Row> {
     let processes = match &happened.event {
         Event::ProduceSent { .. } | Event::Fetched { .. } | Event::FetchAnswered { .. } => return None,
         Event::Acknowledged { .. } | Event::Refused { .. } | Event::Answered { .. } => return None,
-        Event::Acted { .. } => Vec::new(),
+        Event::Acted { given, .. } => Vec::from_iter(subject.filter(|_| given.is_some())),
         Event::LinkCut { from, to }
         | Event::LinkHealed { from, to }
         | Event::LinkHeld { from, to }

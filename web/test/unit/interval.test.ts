@@ -5,6 +5,7 @@ import type { Engine } from '../../src/engine/engine';
 import { Run } from '../../src/model/run';
 import { embedCode } from '../../src/share/embed';
 import { asMermaid, asText } from '../../src/share/exports';
+import { plain } from '../../src/share/picture/markup';
 import { loadMessages, say } from '../../src/text/messages';
 // @ts-expect-error: a script without types.
 import { startEngine } from '../fixtures/engine_in_node.mjs';
@@ -25,22 +26,22 @@ const textOf = (run: Run, title: string) =>
   asText(title, run.exportText(run.timeline.begin.position, run.timeline.end.position));
 
 describe('an interval of the first story', () => {
-  it('has the arrows of the batch in the order in which they arrive', () => {
+  it('has the arrows of the batch in the order in which they arrive', async () => {
     const run = open('the_life_of_a_batch');
     const { captions } = run.timeline;
     const told = captions.find(({ headline }) => headline === 'The producer is told.');
-    const { participants, arrows } = readMermaid(diagramOf(run, false, told?.position));
+    const { participants, arrows } = await readMermaid(diagramOf(run, false, told?.position));
     expect(participants.slice(0, 4)).toEqual(['order-service', 'broker 1', 'broker 2', 'broker 3']);
     const placed = arrows.filter(({ text }) => text.endsWith('orders.placed-0'));
     const way = placed.map(({ from, to, line, text }) => `${from} ${line} ${to}: ${text.replace(/, .*/, '')}`);
     const inOrder = [
-      'order-service ->> broker 1: 3 records',
-      'broker 1 -->> broker 2: records 42–44',
-      'broker 2 ->> broker 1: fetch at 45',
+      'order-service solid broker 1: 3 records',
+      'broker 1 dotted broker 2: records 42–44',
+      'broker 2 solid broker 1: fetch at 45',
     ];
     expect(way.filter((one) => inOrder.includes(one))).toEqual(inOrder);
-    expect(way).toContain('broker 1 -->> broker 3: records 42–44');
-    expect(way).toContain('broker 3 ->> broker 1: fetch at 45');
+    expect(way).toContain('broker 1 dotted broker 3: records 42–44');
+    expect(way).toContain('broker 3 solid broker 1: fetch at 45');
   });
 
   it('has a note where the high watermark moved, after the fetch that moved it', () => {
@@ -80,11 +81,11 @@ describe('an interval of the first story', () => {
 });
 
 describe('every story', () => {
-  it('can be drawn and told', () => {
+  it('can be drawn and told', async () => {
     for (const { name } of engine.stories()) {
       const run = open(name);
       for (const routine of [false, true]) {
-        const { arrows } = readMermaid(diagramOf(run, routine));
+        const { arrows } = await readMermaid(diagramOf(run, routine));
         expect(arrows.length, name).toBeGreaterThan(0);
         expect(arrows.length, name).toBeLessThanOrEqual(300);
       }
@@ -106,14 +107,15 @@ const hostile = [
 ];
 
 describe('hostile words', () => {
-  it.each(hostile)('%j ends no line and begins nothing', (words) => {
+  it.each(hostile)('%j ends no line and begins nothing', async (words) => {
     const lines = [
       { statement: 'participant n0 as ', text: words, wraps: false },
       { statement: 'n0->>n0: ', text: words, wraps: false },
       { statement: 'Note over n0: ', text: `${words} `.repeat(20), wraps: true },
     ];
-    const read = readMermaid(asMermaid(words, lines));
-    expect([read.participants.length, read.arrows.length, read.notes.length]).toEqual([1, 1, 1]);
+    const read = await readMermaid(asMermaid(words, lines));
+    expect([read.participants.length, read.arrows.length, read.notes.length, read.others]).toEqual([1, 1, 1, 0]);
+    expect(read.arrows[0]?.text).toBe(plain(words));
     const text = asText(words, [words]);
     expect(text).not.toMatch(/[^\P{Cc}\n]|\u202e/u);
   });

@@ -68,6 +68,25 @@ fn nothing_reaches_a_dead_broker_and_routine_requests_are_drawn_on_request() {
 }
 
 #[test]
+fn an_idle_follower_fetches_once_and_again_when_it_has_something_new_to_say() {
+    let story =
+        "cluster brokers=2\ntopic t assignment=1,2\nrun 1s\nbegin\nrun 3s\nproduce t k\nrun 3s\ncrash b1\nrun 4s";
+    let fetches = |routine| {
+        Vec::from_iter(diagram(story, routine).into_iter().filter(|line| line.contains("[broker 1]: fetch at")))
+    };
+    let expected = [
+        "[broker 2]->>[broker 1]: fetch at 0, t-0",
+        "[broker 2]->>[broker 1]: fetch at 1, t-0",
+        "[broker 2]-x[broker 1]: fetch at 1, t-0 (not delivered)",
+    ];
+    assert_eq!(fetches(false), expected);
+    // replica.fetch.wait.max.ms is 500: two fetches a second.
+    assert!(fetches(true).len() >= 12);
+    let given = diagram(story, false).into_iter().find(|line| line.contains("was given")).unwrap();
+    assert!(given.starts_with("Note over [producer]: "), "{given}");
+}
+
+#[test]
 fn a_long_interval_is_cut_and_says_so() {
     let story = "cluster brokers=3\ntopic t assignment=1,2,3\nbegin\nproduce t k count=100 rate=20\nrun 6s";
     let mut session = SessionView::open(story).unwrap();
