@@ -46,6 +46,7 @@ const checks = [
   types('Browser test types', 'web/test/browser'),
   types('Package types', 'web/cli'),
   afterBuild('repo', 'Downloads are within web/budget.json', 'node tools/budget.mjs --check'),
+  afterBuild('repo', 'No translation is broken', 'node tools/translations.mjs --quiet'),
   afterBuild('web', 'Web unit tests', 'vitest run --config web/vite.config.mjs'),
   afterBuild('web', 'The installed package', nodeTests('web/test/package')),
   { ...afterBuild('wasm', 'The shipped engine in Node', nodeTests('web/test/engine')), needs: [build, compile] },

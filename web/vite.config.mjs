@@ -6,11 +6,12 @@ import { gunzipSync } from 'node:zlib';
 import { defineConfig } from 'vite';
 import { packedEngine } from '../tools/packed_engine.mjs';
 import { reels } from '../tools/reels/reels.mjs';
+import { compactFluent, translations } from '../tools/translations/build.mjs';
 import { galleryFiles } from './gallery/files.ts';
 
 const top = fileURLToPath(new URL('..', import.meta.url));
 
-export default defineConfig({
+const english = defineConfig({
   root: top,
   base: './',
   publicDir: false,
@@ -34,10 +35,40 @@ export default defineConfig({
     },
   },
   worker: { plugins: () => [noAddressInGlue()] },
-  plugins: [filesBesideTheScript(), packedEngine(), noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
+  plugins: [
+    filesBesideTheScript(),
+    packedEngine(),
+    noAddressInGlue(),
+    runtimeWithin(),
+    compiledOnArrival(),
+    compactFluent(),
+    translations(inLanguage),
+  ],
   // The time limits only catch a test that hangs: a busy machine must not reach them.
   test: { include: ['web/test/unit/**/*.test.ts'], testTimeout: 120_000, hookTimeout: 300_000 },
 });
+
+export default english;
+
+/** The same scripts under other names, without the entry script. */
+function inLanguage(code, plugins) {
+  const { root, base, publicDir, worker, build } = english;
+  const output = { ...build.rolldownOptions.output, chunkFileNames: `highwater-playground.${code}_[name].js` };
+  return {
+    ...{ root, base, publicDir, worker, configFile: false, logLevel: 'warn' },
+    build: {
+      ...build,
+      write: false,
+      lib: {
+        entry: 'web/src/element/mounted.ts',
+        formats: ['es'],
+        fileName: () => `highwater-playground.${code}_mounted.js`,
+      },
+      rolldownOptions: { ...build.rolldownOptions, output, preserveEntrySignatures: 'allow-extension' },
+    },
+    plugins: [...plugins, noAddressInGlue(), runtimeWithin(), compiledOnArrival()],
+  };
+}
 
 function filesBesideTheScript() {
   return {

@@ -6,7 +6,14 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { shippedStories } from '../shipped_stories.mjs';
 import { record } from './record.mjs';
-import { sources } from './sentences.mjs';
+import { formatted, sources } from './sentences.mjs';
+
+const MESSAGES = '.messages';
+
+/** For each file of `reels`, its sentences as pairs of English text and message. */
+export function messagesOfReels(engineFolder) {
+  return JSON.parse(readFileSync(join(engineFolder, 'reels', MESSAGES), 'utf8'));
+}
 
 /** Names of files and what is in them. */
 export async function reels(engineFolder) {
@@ -28,7 +35,13 @@ export async function reels(engineFolder) {
     mkdirSync(folder);
     // Imported only now: Vite's configuration loads this file, and the engine's glue may not be built yet.
     const { startEngine } = await import(new URL('../engine_in_node.mjs', import.meta.url).href);
-    for (const [file, packed] of record(startEngine())) writeFileSync(join(folder, file), packed);
+    const messages = {};
+    for (const [file, packed] of record(startEngine())) {
+      writeFileSync(join(folder, file), packed);
+      messages[file] = [...formatted];
+      formatted.clear();
+    }
+    writeFileSync(join(folder, MESSAGES), JSON.stringify(messages));
     writeFileSync(stamp, hash);
   }
   const files = readdirSync(folder).filter((file) => !file.startsWith('.'));

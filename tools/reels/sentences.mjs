@@ -5,7 +5,16 @@ import { createFormatter } from '../../web/src/text/formatter.ts';
 
 const folder = new URL('../../messages/en/', import.meta.url);
 export const sources = readdirSync(folder).map((file) => readFileSync(new URL(file, folder), 'utf8'));
-const format = createFormatter(sources);
+const inEnglish = createFormatter(sources);
+
+/** The message behind each sentence that was formatted. Translations are made from these. */
+export const formatted = new Map();
+
+function format(message) {
+  const text = inEnglish(message);
+  if (typeof message === 'object') formatted.set(text, message);
+  return text;
+}
 
 /** A narration or a suggestion with its sentences formatted. Null stays null. */
 export function narrationWithText(value) {

@@ -80,6 +80,7 @@ export interface HighwaterAttributes {
   theme?: 'light' | 'dark' | undefined;
   link?: string | undefined;
   'what-if'?: string | undefined;
+  lang?: string | undefined;
   fragment?: boolean | '' | undefined;
 }
 

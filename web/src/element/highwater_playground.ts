@@ -4,6 +4,7 @@ import { mainScriptRuns, requestEngine, startedDownloads } from '../engine/early
 import { stored } from '../engine/stored';
 import type { Intent } from '../model/intent';
 import type { Mounted } from './mounted';
+import { translatedScripts } from './translated_scripts';
 
 /** Attributes that the page's address can set. */
 const inAddress = ['story', 'at', 'controls', 'theme'] as const;
@@ -21,7 +22,7 @@ const opensFreePlay = (host: HTMLElement) => host.matches('[data-free-play]:not(
 const OWN_STORY = '[src], :has([type="text/x-highwater"], .language-highwater, .highlight-highwater)';
 
 export class HighwaterPlayground extends Base {
-  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if'];
+  static readonly observedAttributes = ['story', 'src', 'at', 'controls', 'link', 'what-if', 'lang'];
 
   declare story: string | null;
   declare src: string | null;
@@ -49,14 +50,24 @@ export class HighwaterPlayground extends Base {
   disconnectedCallback(): void {
     this.#seen.disconnect();
     this.removeEventListener('click', this.#clicked);
-    this.#wanted = false;
-    this.#mounted?.unmount();
-    this.#mounted = null;
+    this.#stop();
     this.#early = [];
   }
 
+  #stop(): void {
+    this.#wanted = false;
+    this.#mounted?.unmount();
+    this.#mounted = null;
+  }
+
   attributeChangedCallback(name: string, before: string | null, now: string | null): void {
-    if (before !== now) this.#mounted?.attributeChanged(name);
+    if (before === now) return;
+    if (name !== 'lang') this.#mounted?.attributeChanged(name);
+    else if (this.#wanted) {
+      // Each language has its own scripts, so the element starts again.
+      this.#stop();
+      void this.#show();
+    }
   }
 
   /** Steps applied since the run began, at the moment shown; nothing before there is a picture. */
@@ -135,9 +146,9 @@ export class HighwaterPlayground extends Base {
   /** Copies query parameters to attributes, so that a plain iframe can choose a story. */
   #readAddress(): void {
     const said = new URLSearchParams(location.search);
-    for (const name of inAddress) {
+    for (const name of [...inAddress, 'lang']) {
       const value = said.get(name);
-      if (value !== null && !this.hasAttribute(name)) this.setAttribute(name, value);
+      if (value !== null && (name === 'lang' || !this.hasAttribute(name))) this.setAttribute(name, value);
     }
   }
 
@@ -154,10 +165,11 @@ export class HighwaterPlayground extends Base {
     if (this.link === null && this.matches(OWN_STORY)) requestEngine();
     this.#notice?.remove();
     const slow = setTimeout(() => this.#say('status', 'Loading the playground …'), SLOW_MS);
-    const main = await import('./mounted').catch(() => null);
+    const { lang } = this;
+    const main = await (translatedScripts[lang.slice(0, 2).toLowerCase()]?.() ?? import('./mounted')).catch(() => null);
     clearTimeout(slow);
     this.#notice?.remove();
-    if (!this.#wanted || !this.isConnected || this.#mounted !== null) return;
+    if (!this.#wanted || !this.isConnected || this.#mounted !== null || lang !== this.lang) return;
     if (main === null) return this.#fail();
     mainScriptRuns();
     this.#mounted = main.mount(this, { stored, startedDownloads, opensFreePlay }, coming);

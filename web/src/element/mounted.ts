@@ -15,11 +15,13 @@ import { Store } from '../model/store';
 import { noStorage, type TabStorage, tabStorage } from '../model/tab_storage';
 import { fallback } from '../panel/fallback';
 import { clickerKey } from '../panel/keys';
-import { fetchPanels, onArrival, panelsStyle } from '../panel/on_demand';
+import { fetchPanels, onArrival, onDemand, panelsStyle } from '../panel/on_demand';
 import style from '../panel/panel.css?inline';
 import { loading, playground } from '../panel/playground';
 import { trouble } from '../panel/trouble';
 import { fitRemTo, sheet } from '../render/sheet';
+import { documentTitle } from '../text/document';
+import { language } from '../text/language';
 import { partLoading, partMissing, type Trouble, troubleText } from '../text/trouble';
 import { tokens } from '../tokens/tokens';
 import { containKeys } from './contain_keys';
@@ -106,6 +108,10 @@ export class Mounted {
     host.addEventListener('fullscreenchange', this.#redraw);
     addEventListener('keydown', this.#pageKey);
     if (this.#isPage && !this.#isBare && wereDetailsOpen()) this.#early.push({ want: 'details', open: true });
+    if (language && host.matches('[data-free-play]')) {
+      document.documentElement.lang = language.tag;
+      document.title = documentTitle;
+    }
     this.#open();
   }
 
@@ -298,6 +304,7 @@ export class Mounted {
       if (load === this.#loads) await this.#bringEngine();
       if (load !== this.#loads) return;
       await Promise.all([fetchPanels(), this.#bringStoryList()]);
+      if (this.#storage !== noStorage) onDemand('offerLanguage')(false, this.#root);
       // Whoever needs a text asks again, and hears of a failure then.
       await this.#supply.storyTexts().catch(() => {});
     });

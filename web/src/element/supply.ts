@@ -12,7 +12,9 @@ import { type ShippedStory, withStories } from '../engine/stories';
 import type { StoryListing } from '../engine/view';
 import { FREE_PLAY_REEL } from '../model/free_play';
 import type { Wanted } from '../model/opening';
+import { language } from '../text/language';
 import { loadMessages } from '../text/messages';
+import { translatedEngine, withTranslatedFiles } from '../text/translation';
 
 /** How long (ms) to wait for a reel or the cards. The page can do without them. */
 const OPTIONAL_FILE_MS = 5_000;
@@ -46,9 +48,9 @@ export class Supply {
   #all: readonly ShippedStory[] | null = null;
 
   constructor(stored: Stored, receiver: Receiver, coming: Coming | null) {
-    this.#stored = stored;
+    this.#stored = language ? withTranslatedFiles(stored, language.code, coming) : stored;
     this.#receiver = receiver;
-    this.#coming = coming;
+    this.#coming = language ? null : coming;
   }
 
   /** The reel of a shipped story, by default of the first one. Null if there is none. */
@@ -113,7 +115,10 @@ export class Supply {
     const shipped = () => this.#all ?? [...this.#fromReels.values()];
     return {
       ...host,
-      engine: { ...withStories(host.engine, shipped), stories: () => this.#listings() },
+      engine: {
+        ...withStories(language ? translatedEngine(host.engine) : host.engine, shipped),
+        stories: () => this.#listings(),
+      },
       library: { lacks: (name) => this.#lacks(name), storyWanted: this.#receiver.storyWanted },
     };
   }

@@ -2,7 +2,9 @@
 
 import MiniSearch from 'minisearch';
 import type { ListedStory } from '../engine/story_card';
+import { language } from '../text/language';
 import { fillerWords, phrases, synonyms } from '../text/story_finder';
+import { inSearchTerms } from './translated_search';
 
 /** Where a word stands says how much the story is about it. */
 const WEIGHTS = { question: 3, title: 2, keywords: 2, group: 2, summary: 1, name: 0.5 };
@@ -42,7 +44,10 @@ export function storySearch(stories: readonly ListedStory[]): (query: string) =>
 }
 
 function termsOf(text: string): string[] {
-  const plain = phrases.reduce((text, [phrase, word]) => text.replace(phrase, word), text.toLowerCase());
+  const plain = phrases.reduce(
+    (text, [phrase, word]) => text.replace(phrase, word),
+    (language ? inSearchTerms(text, language.search) : text).toLowerCase(),
+  );
   const words = plain.match(/[\p{L}\p{N}]+/gu) ?? [];
   return words
     .filter((word) => !fillerWords.has(word))

@@ -205,6 +205,13 @@ export class Branches {
     this.free();
     this.#listen();
     const { engine } = this.#presenter.room;
+    // The page may be in another language now.
+    for (const head of heads)
+      if (head?.name)
+        Object.assign(
+          head,
+          engine.stories().find(({ name }) => name === head.name),
+        );
     this.#all = all.map(({ head, text, byHand, played, ...rest }) => ({
       ...rest,
       story: heads[head] ?? null,

@@ -4,6 +4,8 @@
 
 import { stopOf, type Timeline } from '../engine/timeline';
 import type { Caption, Mark } from '../engine/view';
+import { language } from '../text/language';
+import { inEnglish } from '../text/translation';
 import { type Course, CourseBuilder } from './course';
 import { ALWAYS_SEEN, type Group } from './grouping';
 
@@ -92,7 +94,7 @@ function isSeenInACrowd({ weight, captions }: Group): boolean {
 function holdFor(group: Group, caption: Caption | undefined): number {
   const seen = group.weight < 4 ? 0 : 150 * (group.weight - 2);
   if (group.captions === 0) return seen;
-  const letters = caption === undefined ? 0 : caption.headline.length + caption.text.length;
+  const letters = caption === undefined ? 0 : (language ? inEnglish(caption) : caption.headline + caption.text).length;
   return Math.max(seen, Math.min(5000, 1200 + 20 * letters));
 }
 

@@ -10,12 +10,13 @@ import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
 import { page } from '../text/page';
 import { toolsButtonOf } from './controls';
+import { onDemand, panelsStyle } from './on_demand';
 import { pictureSwitches } from './picture_switches';
 
 /** Moving in time changes nothing in it, so it is drawn only when one of its inputs has changed. */
 export function header(state: State, send: Send): unknown {
   const { clusterOpen, story, shown, console, ledger, idleMessages, diskLayer } = state;
-  const inputs = [clusterOpen, story, shown?.live, console, ledger, idleMessages, diskLayer];
+  const inputs = [clusterOpen, story, shown?.live, console, ledger, idleMessages, diskLayer, panelsStyle()];
   return guard([...inputs, state.internals, hasOverview(state), offersOverview(state)], () => content(state, send));
 }
 
@@ -38,6 +39,7 @@ function content(state: State, send: Send): TemplateResult {
       ${state.shown === null ? nothing : tools(state, send)}
       <button type="button" class="help-button" @click=${() => send({ want: 'help', open: true })}>${page.help}</button>
       ${layers(state, send)}
+      ${onDemand('languageChoice')(false)}
     </div>
     <button type="button" class="way share-button" aria-haspopup="dialog" ?disabled=${state.shown === null}
       @click=${() => send({ want: 'share', open: true })}>${page.share}</button>

@@ -5,8 +5,9 @@ import { html, nothing, type TemplateResult } from 'lit/html.js';
 import { beside, hasPageBeside } from '../engine/beside';
 import type { Send } from '../model/intent';
 import { embeddedWords } from '../text/embedded';
-import { glossary } from '../text/glossary';
-import { type HelpRow, helpKeys, helpWords, page } from '../text/page';
+import { glossary, termOf } from '../text/glossary';
+import { type HelpRow, helpKeys, helpWords } from '../text/help';
+import { page } from '../text/page';
 import { closeButton, fold } from './controls';
 import { leftOutPart } from './left_out';
 
@@ -37,7 +38,7 @@ function content(send: Send): TemplateResult {
     ${keys(helpKeys.everywhere)}
     ${fold(helpWords.onBoard, keys(helpKeys.onBoard))}
     ${fold(helpWords.inTimeBar, keys(helpKeys.inTimeBar))}
-    ${fold(helpWords.terms, html`<dl class="terms">${glossary.map(({ term, definition }) => html`<dt>${term}</dt><dd>${definition}</dd>`)}</dl>`)}
+    ${fold(helpWords.terms, html`<dl class="terms">${glossary.map((entry) => html`<dt>${termOf(entry)}</dt><dd>${entry.definition}</dd>`)}</dl>`)}
     ${leftOutPart()}`;
 }
 

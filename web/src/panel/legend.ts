@@ -2,6 +2,7 @@
 
 import { html, render, type TemplateResult } from 'lit/html.js';
 import { legendWords as words } from '../text/legend';
+import { stageText } from '../text/stage';
 import { icon } from './icon';
 
 const cell = (state: string, tone = 0, isDoomed = false) =>
@@ -13,7 +14,7 @@ const samples: Record<keyof typeof words.signs, () => unknown> = {
   epoch: () => cell('below', 1),
   lost: () => cell('above', 0, true),
   flag: () => html`<span class="st-flag"></span>`,
-  fetch: () => html`<span class="st-fetch">fetch 3</span>`,
+  fetch: () => html`<span class="st-fetch">${stageText.fetch(3)}</span>`,
   ring: () => '◎',
   distance: () => html`<span class="st-span" data-span="behind"></span>`,
   earlier: () => '…',

@@ -7,6 +7,7 @@ import type { Send, Tab } from '../model/intent';
 import { hasOverview, MOST_BROKERS } from '../model/picture';
 import type { State } from '../model/state';
 import { frameWords } from '../text/frame';
+import { language } from '../text/language';
 import { page, storyTitle } from '../text/page';
 import { partLoading } from '../text/trouble';
 import { caption } from './caption';
@@ -35,7 +36,7 @@ const selection = onDemand('selection');
 
 export function playground(state: State, bare: boolean, send: Send, openInFull: (() => void) | null): TemplateResult {
   const { shown } = state;
-  return html`<section class="playground ${bare ? 'bare' : ''}" aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => anywhereKey(event, state, send)}>
+  return html`<section class="playground ${bare ? 'bare' : ''}" lang=${language ? language.tag : 'en'} aria-label=${page.playground(storyTitle(state.story?.title ?? ''))} @keydown=${(event: KeyboardEvent) => anywhereKey(event, state, send)}>
       ${bare ? nothing : header(state, send)}
       <div class="cluster-room" ?hidden=${bare || !state.clusterOpen || state.waiting || state.loading === 'cluster' || state.opening !== null}></div>
       <div class="main">

@@ -3,6 +3,7 @@
 import { html, type TemplateResult } from 'lit/html.js';
 import { partitionInView } from '../model/question';
 import type { State } from '../model/state';
+import { boardText } from '../text/board';
 import { define } from '../text/glossary';
 import { page, positionWords } from '../text/page';
 import { term } from './terms';
@@ -27,7 +28,7 @@ export function positions({ shown, selected, openPartition }: State, off: string
           const knows =
             leaderKnows === null ? positionWords.itself : leaderKnows < 0 ? positionWords.unknown : leaderKnows;
           return html`<tr class=${role}>
-            <th scope="row">broker ${broker} <span class="quiet">${role}</span></th>
+            <th scope="row">${boardText.broker(broker)} <span class="quiet">${positionWords.roles[role] ?? role}</span></th>
             <td>${logEndOffset}</td>
             <td class=${role === 'follower' && leaderKnows !== logEndOffset ? 'behind' : ''}>${knows}</td>
             <td>${highWatermark ?? positionWords.itself}</td>

@@ -1,7 +1,7 @@
 // Underlines the glossary's terms in a text, and opens their definitions.
 
 import { html, type TemplateResult } from 'lit/html.js';
-import { type Entry, markTerms } from '../text/glossary';
+import { type Entry, markTerms, termOf } from '../text/glossary';
 import { placeNear, placeOf } from './controls';
 
 export function withTerms(text: string, seen?: Set<Entry>): (string | TemplateResult)[] {
@@ -29,7 +29,7 @@ function open(event: Event, entry: Entry): void {
   const root = (event.currentTarget as HTMLElement).getRootNode() as ShadowRoot;
   const popover = root.getElementById('definition');
   if (popover === null) return;
-  (popover.querySelector('strong') as HTMLElement).textContent = entry.term;
+  (popover.querySelector('strong') as HTMLElement).textContent = termOf(entry);
   (popover.querySelector('p') as HTMLElement).textContent = entry.definition;
   popover.showPopover();
   placeNear(popover, placeOf(event));

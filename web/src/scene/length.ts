@@ -1,5 +1,7 @@
 // Estimates the width of text, erring on the wide side, so that labels can be placed without measuring.
 
+import { language } from '../text/language';
+
 const narrow = /[iIjlt.,;:'|!()[\] f·]/;
 const wide = /[mwMW@%—…★☆✓✕]/;
 const tall = /[A-Z0-9]/;
@@ -19,10 +21,10 @@ export function lengthOf(text: string, size: number, { bold = false, mono = fals
   return ems * size * (bold ? 1.05 : 1);
 }
 
-/** How many lines the text takes when it wraps at spaces. */
+/** How many lines the text takes when it wraps at spaces, and after Chinese characters. */
 export function linesOf(text: string, width: number, size: number): number {
   let [lines, line] = [1, ''];
-  for (const word of text.split(' ')) {
+  for (const word of text.split(language ? / |(?<=[\u2e80-\uffef])/ : ' ')) {
     const longer = `${line} ${word}`.trim();
     if (line === '' || lengthOf(longer, size) <= width) line = longer;
     else [lines, line] = [lines + 1, word];

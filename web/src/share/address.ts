@@ -2,10 +2,11 @@
 
 import { beside } from '../engine/beside';
 import type { Shown } from '../model/state';
+import { language } from '../text/language';
 
 /** The page that opens a link: this one if it is the playground's own, else the one beside the script. */
 export function pageAddress(host: HTMLElement): string {
-  if (!host.hasAttribute('fragment')) return beside('./');
+  if (!host.hasAttribute('fragment')) return beside(language ? `./?lang=${language.code}` : './');
   const address = new URL(location.href);
   address.hash = '';
   // The link replaces these parameters.

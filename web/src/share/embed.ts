@@ -1,5 +1,6 @@
 // The code of an embed, in the forms that pages are written in. Each has the picture of the moment as its fallback.
 
+import { language } from '../text/language';
 import { shareWords } from '../text/share';
 import { escaped } from './picture/markup';
 
@@ -26,8 +27,12 @@ export interface Embed {
 
 export function embedCode(format: EmbedFormat, embed: Embed): string {
   const { folder, withScript, bare, link, story, at, picture, words } = embed;
-  const controls = bare ? ' controls="minimal"' : '';
   const whatIf = embed.whatIf ? ` what-if="${inert(embed.whatIf)}"` : '';
+  const controls = `${bare ? ' controls="minimal"' : ''}${language ? ` lang="${language.code}"` : ''}`;
+  const pageLink = (...parameters: string[]) => {
+    const query = [...parameters, ...(language ? [`lang=${language.code}`] : [])].join('&');
+    return escaped(`${folder}index.html${query && `?${query}`}${link}`);
+  };
   const element = `<highwater-playground link="${escaped(link)}"${controls}>`;
   // React runs a script that it renders only if the script is `async`.
   const script = withScript
@@ -42,7 +47,7 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
       element,
       // As wide as the text around it. By an attribute, because a strict content security policy refuses inline style.
       withoutBraces(picture).replace(/ width="[\d.]+" height="[\d.]+" role/, ' width="100%" role'),
-      `<p>${inert(words)} <a href="${escaped(`${folder}index.html${link}`)}">${shareWords.playIt}</a></p>`,
+      `<p>${inert(words)} <a href="${pageLink()}">${shareWords.playIt}</a></p>`,
       '</highwater-playground>',
       '</div>',
     ],
@@ -58,7 +63,7 @@ export function embedCode(format: EmbedFormat, embed: Embed): string {
       ].join('\n\n'),
     ],
     iframe: [
-      `<iframe src="${escaped(`${folder}index.html${bare ? '?controls=minimal' : ''}${link}`)}" title="${inert(words)}" width="100%" height="640" loading="lazy"></iframe>`,
+      `<iframe src="${bare ? pageLink('controls=minimal') : pageLink()}" title="${inert(words)}" width="100%" height="640" loading="lazy"></iframe>`,
       `<noscript>${image}</noscript>`,
     ],
   };

@@ -6,7 +6,7 @@ import { listed, nodeName } from './quantity';
 /** Only actions on processes are described. */
 export function comingAct({ command, processes }: Pick<ActMark, 'command' | 'processes'>): string | null {
   const verb = coming[command];
-  const names = listed(processes.map(nodeName)).replace(/^controller (.*) controller /, 'controllers $1 ');
+  const names = listed(processes.map(nodeName)).replace(/^controller (.*) controller /, 'controllers $1 ' as const);
   return verb === undefined ? null : `${verb} ${processes.length > 3 ? `${processes.length} processes` : names}`;
 }
 

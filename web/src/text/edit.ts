@@ -21,9 +21,9 @@ export const settingWords = {
     consumer: 'Consumer',
   },
   scope: 'Show the settings of',
-  owner: (scope: ConfigScope) => `Which ${scope}`,
-  nobody: (scope: ConfigScope) => `There is no ${scope}.`,
-  others: (count: number, scope: ConfigScope) => `${count} more ${scope} settings`,
+  owner: (scope: ConfigScope) => `Which ${scopeName(scope)}`,
+  nobody: (scope: ConfigScope) => `There is no ${scopeName(scope)}.`,
+  others: (count: number, scope: ConfigScope) => `${count} more ${scopeName(scope)} settings`,
   dynamic: 'Changes apply to the running cluster.',
   atStart: 'Read at startup, so a change reruns the story.',
   isSet: 'set',
@@ -41,6 +41,8 @@ export const settingWords = {
   withoutActs: 'Rerun without my actions',
   asText: 'Open in the editor',
 } as const;
+
+const scopeName = (scope: ConfigScope): string => settingWords.scopes[scope].toLowerCase();
 
 export const ruleWords = {
   about:

@@ -29,8 +29,8 @@ const numberOf = (value: FluentValue | undefined) => (value as FluentNumber).val
 const itemsOf = (value: FluentValue | undefined) => (value as List).value;
 
 /** `sources` are the Fluent files of one language. The result throws if a message or an argument is missing. */
-export function createFormatter(sources: readonly string[]): (value: Arg) => string {
-  const bundle = new FluentBundle('en', {
+export function createFormatter(sources: readonly string[], locale = 'en'): (value: Arg) => string {
+  const bundle = new FluentBundle(locale, {
     useIsolating: false,
     // A long sentence may be wrapped in its file.
     transform: (text) => text.replaceAll('\n', ' '),

@@ -1,10 +1,13 @@
 // The page's glossary, and finding its terms in a text.
 
+import { language } from './language';
+
 export interface Entry {
   term: string;
   /** Other spellings and inflections. */
   forms?: readonly string[];
   definition: string;
+  translatedTerm?: string | undefined;
 }
 
 export const glossary: readonly Entry[] = [
@@ -274,11 +277,22 @@ const byForm = new Map<string, Entry>(
   glossary.flatMap((entry) => [entry.term, ...(entry.forms ?? [])].map((form) => [form.toLowerCase(), entry] as const)),
 );
 
+/** A translation adds its own forms. The English ones stay, for texts that are not translated. */
+if (language) {
+  for (const entry of glossary) {
+    const forms = language.terms[entry.term] ?? [];
+    for (const form of forms) byForm.set(form.toLowerCase(), entry);
+    entry.translatedTerm = forms[0];
+  }
+}
+
+const allForms = [...byForm.keys()]
+  .sort((a, b) => b.length - a.length)
+  .map((form) => form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
+  .join('|');
+/** Whole words only. Chinese characters are not word characters here, so a term is found in the middle of a sentence. */
 const anyForm = new RegExp(
-  `(?<![\\w.-])(${[...byForm.keys()]
-    .sort((a, b) => b.length - a.length)
-    .map((form) => form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'))
-    .join('|')})(?![\\w-]|\\.\\w)`,
+  language ? `(?<![\\wÀ-ɏ.-])(${allForms})(?![\\wÀ-ɏ-]|\\.\\w)` : `(?<![\\w.-])(${allForms})(?![\\w-]|\\.\\w)`,
   'gi',
 );
 
@@ -302,12 +316,18 @@ export function markTerms(text: string, seen = new Set<Entry>()): Span[] {
 
 /** An epoch is a leader's, unless the text is about a producer's batches or a transaction's coordinator. */
 function entryOf(form: string, text: string): Entry | undefined {
+  if (language) {
+    const otherSense = language.otherSenses[byForm.get(form)?.term ?? ''];
+    if (otherSense !== undefined && new RegExp(otherSense, 'i').test(text)) return undefined;
+  }
   // A transaction, a group's offset and metadata are committed in other senses than a record.
   if (form === 'committed' && /transaction|group|member|majority|quorum|voter/i.test(text)) return undefined;
   if (form !== 'epoch') return byForm.get(form);
   if (/coordinator|group|quorum|vote|controller \d/i.test(text)) return undefined;
   return byForm.get(/sequence number|producer \d|its epoch/i.test(text) ? 'producer epoch' : form);
 }
+
+export const termOf = (entry: Entry): string => (language && entry.translatedTerm) || entry.term;
 
 /** None if the field's own description suffices. */
 export function definitionOf(name: string): Entry | undefined {

@@ -16,6 +16,7 @@ export const groupText = {
   /** Empty while there is nothing to remark. */
   state: ({ state }: GroupView) =>
     state === null || state === 'Stable' ? '' : state === 'Empty' ? 'no members' : 'rebalancing',
+  inPartition: (words: string, partition: string) => `${words}, in ${partition}`,
   addMember: 'Add a member',
   more: (count: number) => `+${count} more`,
   /** Each of these has a long and a short form. */

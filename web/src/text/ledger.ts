@@ -8,8 +8,8 @@ export const ledgerWords = {
   close: 'Close the ledger',
   part: 'What to show',
   parts: [
-    ['records', 'Records'],
-    ['costs', 'Costs'],
+    ['records' as const, 'Records'],
+    ['costs' as const, 'Costs'],
   ],
   caption: 'One row per record that was handed to send(), the newest first',
   record: 'Record',
@@ -52,7 +52,7 @@ export const ledgerWords = {
 export type FateSign = Fate | 'twice';
 
 export function fateSign(row: LedgerRow): FateSign {
-  return row.onceWith === null ? row.fate : 'twice';
+  return row.onceWith === null ? row.fate : ('twice' as const);
 }
 
 const fates: Record<Fate, string> = {

@@ -27,9 +27,9 @@ export const menuWords = {
   way: 'Direction',
   ways: (from: string, to: string) =>
     [
-      ['both', 'both ways'],
-      ['there', `${from} → ${to}`],
-      ['back', `${to} → ${from}`],
+      ['both' as const, 'both ways'],
+      ['there' as const, `${from} → ${to}`],
+      ['back' as const, `${to} → ${from}`],
     ] as const,
   purpose: 'Traffic',
   allTraffic: 'all traffic',
@@ -57,6 +57,18 @@ const fieldLabels: Readonly<Record<string, string>> = {
   max: 'Time limit',
   wait: 'Wait for',
   to: 'New offset',
+  name: 'Name',
+  key: 'Key',
+  value: 'Value',
+  count: 'Count',
+  headers: 'Headers',
+  partition: 'Partition',
+  partitions: 'Partitions',
+  assignment: 'Assignment',
+  replicas: 'Replicas',
+  'replication-factor': 'Replication factor',
+  group: 'Group',
+  from: 'From',
 };
 
 /** Kafka's settings keep their spelling. */
@@ -74,10 +86,19 @@ function titleOrName(node: string, i: number): string {
   return i === 0 ? titleName(node) : nodeName(node);
 }
 
+const sectionNames: Readonly<Record<string, string>> = {
+  cluster: 'Cluster',
+  topic: 'Topic',
+  partition: 'Partition',
+  producer: 'Producer',
+  consumer: 'Consumer',
+  group: 'Group',
+};
+
 /** The heading of a menu section: `Topic orders.placed`. */
 export function sectionTitle(of: string, name: string): string {
   if (of === 'controller') return 'Quorum';
-  return of === 'broker' || of === 'connection' ? titleName(name) : `${sentenceCase(of)} ${name}`;
+  return of === 'broker' || of === 'connection' ? titleName(name) : `${sectionNames[of] ?? sentenceCase(of)} ${name}`;
 }
 
 export function offerLabel(label: string, choice: string): string {

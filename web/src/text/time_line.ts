@@ -41,9 +41,10 @@ export function isrSaid(isr: readonly number[], interval: Interval): string {
   return `ISR ${brokers(isr)}, ${fromTo(interval)}.`;
 }
 
-const signs: Record<string, (records: string) => string> = {
+const signs: Record<string, (records: string, count: number) => string> = {
   sent: (records) => `A producer sent ${records}`,
-  acknowledged: (records) => `A producer was told that ${records} are stored`,
+  acknowledged: (records, count) =>
+    count === 1 ? 'A producer was told that 1 record is stored' : `A producer was told that ${records} are stored`,
   refused: () => 'A broker refused records; the producer may try again',
   failed: (records) => `A call failed permanently${records === '' ? '' : `, ${records}`}`,
   read: (records) => `A consumer read ${records}`,
@@ -51,9 +52,9 @@ const signs: Record<string, (records: string) => string> = {
 
 export function clientSaid(mark: { sign: string; count: number; records: number; time: number }): string {
   const { sign, count, records, time } = mark;
-  const said = signs[sign]?.(records === 0 ? 'records' : plural(records, 'record')) ?? sign;
+  const said = signs[sign]?.(records === 0 ? 'records' : plural(records, 'record'), records) ?? sign;
   const often = count === 1 ? '' : `, ${count} times from here on`;
-  return `${said.replace('1 record are', '1 record is')}${often}, ${clock(time)} s.`;
+  return `${said}${often}, ${clock(time)} s.`;
 }
 
 export function actSaid(line: string, byHand: boolean, time: number): string {

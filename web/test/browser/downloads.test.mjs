@@ -213,9 +213,11 @@ const stepOf = await tour();
 const [packed, plain] = ['highwater-playground.wasm.xz', 'highwater-playground.wasm'];
 /** Other pages and their files. All stories' reels are loaded alike, so one test below stands for them. */
 const notOfThePage = /\.html$|^gallery\.|^stories$|^stories\/(?!free_play).*\.reel$/;
+/** These take the place of English files. */
+const ofTranslation = /playground\.[a-z]{2}_|^stories\/\w+\.[a-z]{2}$/;
 const files = readdirSync('dist', { recursive: true })
   .map((name) => String(name).replaceAll('\\', '/'))
-  .filter((file) => !notOfThePage.test(file));
+  .filter((file) => !notOfThePage.test(file) && !ofTranslation.test(file));
 
 test('the tour downloads every file, except the plain module', () => {
   assert.deepEqual(

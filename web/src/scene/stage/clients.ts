@@ -3,7 +3,9 @@
 import type { ConsumerView, ProducerView } from '../../engine/view';
 import { FREE_PLAY_PRODUCERS } from '../../model/free_play';
 import { boardText } from '../../text/board';
+import { language } from '../../text/language';
 import { stageText as text } from '../../text/stage';
+import { inEnglish } from '../../text/translation';
 import type { Frame } from '../frame';
 import { bottom, middle, type Point, type Rect, right } from '../geometry';
 import { lengthOf } from '../length';
@@ -102,7 +104,8 @@ export function clientsScene(
     );
 
   const size = smallText(em);
-  const named = live ? [] : (`${frame.caption?.headline} ${frame.caption?.text}`.match(/[\w-]+/g) ?? []);
+  const said = language ? inEnglish(frame.caption) : `${frame.caption?.headline} ${frame.caption?.text}`;
+  const named = live ? [] : (said.match(/[\w-]+/g) ?? []);
   const listIn = ({ width, height }: Rect, records: ListedRecord[] = [], textLines: number, padding: number) => {
     const count = Math.floor((height / size - textLines * TEXT_LINE - padding) / RECORD_LINE + 0.01);
     return recordLines(records, width - 0.6 * size, count, size, named);

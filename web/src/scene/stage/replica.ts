@@ -3,6 +3,7 @@
 import type { BrokerView, PartitionView, RecordView, ReplicaView } from '../../engine/view';
 import { CUT_SHOWN } from '../../model/recent_events';
 import { boardText } from '../../text/board';
+import { offsets } from '../../text/quantity';
 import { stageText as text } from '../../text/stage';
 import { epochTones } from '../../tokens/tokens';
 import type { Frame } from '../frame';
@@ -220,7 +221,7 @@ function tailNote(
   const note = (words: string, offset: number) => ({
     words: grid.hasNotes
       ? words
-      : `${records.find((one) => one.offset === offset)?.name ?? `offset ${offset}`} ${words}`,
+      : `${records.find((one) => one.offset === offset)?.name ?? offsets(offset, 1)} ${words}`,
     x: grid.x(offset),
     ends: false,
     warns: true,

@@ -92,7 +92,7 @@ function placesFor(
       kind,
       question,
       words,
-      said: `${words}, in ${partition.name}`,
+      said: groupText.inPartition(words, partition.name),
       rect: { x: left, y, width, height },
       stem: isInSight ? { ...stem, x: x - 1, width: 2 } : null,
     };

@@ -1,0 +1,66 @@
+// Lists what each translation lacks. docs/translations.md explains the files.
+//
+//   npm run translations [-- CODE…] [--update] [--quiet]
+//
+// --update  stamps new Fluent messages, adds missing texts to the JSON files as null, and removes unused ones
+// --quiet   lists only what is broken
+//
+// The exit status is 1 only for a broken translation: a missing or outdated one is shown in English.
+
+import { existsSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { root, Stop, script } from './command.mjs';
+import * as english from './translations/english.mjs';
+import { fluentEntries, updateFluent } from './translations/fluent.mjs';
+import { entriesOf, languages, messages, readJson } from './translations/languages.mjs';
+
+const STATES = ['current', 'missing', 'outdated', 'unstamped', 'unused', 'broken'];
+
+await script(async () => {
+  const options = { update: { type: 'boolean' }, quiet: { type: 'boolean' } };
+  const { values, positionals } = parseArgs({ options, allowPositionals: true });
+  const codes = languages().map(({ code }) => code);
+  const unknown = positionals.find((code) => !codes.includes(code));
+  if (unknown !== undefined)
+    throw new Stop(`There is no messages/${unknown}/language.json. Languages: ${codes.join(', ')}.`);
+  const sources = await englishTexts();
+  for (const code of positionals.length > 0 ? positionals : codes) {
+    if (values.update) update(code, sources);
+    const entries = [
+      ...sources.flatMap(([file, texts]) => entriesOf(file, texts, readJson(join(messages, code, file)))),
+      ...fluentEntries(messages, code),
+    ];
+    const listed = entries.filter(({ state }) => (values.quiet ? state === 'broken' : state !== 'current'));
+    for (const entry of listed) console.log(lineOf(code, entry));
+    const counts = STATES.map((state) => [entries.filter((entry) => entry.state === state).length, state]);
+    console.log(`${code}: ${counts.flatMap(([count, state]) => (count > 0 ? `${count} ${state}` : [])).join(', ')}`);
+    if (listed.some(({ state }) => state === 'broken')) process.exitCode = 1;
+  }
+});
+
+async function englishTexts() {
+  const { engine, ...others } = english;
+  const sources = Object.entries(others).map(([name, texts]) => [`${name}.json`, texts()]);
+  if (existsSync(join(root, 'web/engine/engine_bg.wasm'))) return [...sources, ['engine.json', await engine()]];
+  console.log('engine.json is left out: it needs `npm run build` first.');
+  return sources;
+}
+
+function lineOf(code, { file, context, english, state, problem }) {
+  const text = file.endsWith('.json') ? ` ${JSON.stringify(english)}` : '';
+  return `messages/${code}/${file}: ${state}: ${context}${text}${problem === undefined ? '' : `: ${problem}`}`;
+}
+
+function update(code, sources) {
+  updateFluent(messages, code);
+  for (const [file, texts] of sources) {
+    const path = join(messages, code, file);
+    const [before, after] = [readJson(path), {}];
+    for (const { context, english } of texts) {
+      after[context] ??= {};
+      after[context][english] = before[context]?.[english] ?? null;
+    }
+    writeFileSync(path, `${JSON.stringify(after, null, 2)}\n`);
+  }
+}

@@ -1,0 +1,29 @@
+// Prepares translated text for the story search, which expects words without accents and with spaces between them.
+
+import type { Language } from '../text/language';
+
+const CHINESE = /\p{Script=Han}+/gu;
+
+const withoutAccents = (text: string) => text.toLowerCase().normalize('NFD').replace(/\p{M}/gu, '');
+
+let known: { replacements: Map<string, string>; pattern: RegExp } | undefined;
+
+/** Drops filler words, replaces synonyms by their first, and cuts the remaining Chinese into overlapping pairs of characters. */
+export function inSearchTerms(text: string, words: Language['search']): string {
+  known ??= knownWords(words);
+  const { replacements, pattern } = known;
+  return withoutAccents(text)
+    .replace(pattern, (word) => ` ${replacements.get(word)} `)
+    .replace(CHINESE, (run) => ` ${[...run.slice(1)].map((_, i) => run.slice(i, i + 2)).join(' ') || run} `);
+}
+
+function knownWords({ fillerWords, synonyms }: Language['search']) {
+  const split = (words: string) => withoutAccents(words).match(/[\p{L}\p{N}]+/gu) ?? [];
+  const replacements = new Map<string, string>(split(fillerWords).map((word) => [word, '']));
+  for (const [first = '', ...others] of synonyms.map(split))
+    for (const word of [first, ...others]) replacements.set(word, first);
+  const alternatives = [...replacements.keys()]
+    .sort((a, b) => b.length - a.length)
+    .map((word) => (/^\w/.test(word) ? `\\b${word}\\b` : word));
+  return { replacements, pattern: new RegExp(alternatives.join('|') || '(?!)', 'gu') };
+}

@@ -1,0 +1,57 @@
+// The full page's language switch, and its one offer of the browser's language. index.html reads the stored choice.
+
+import { html, nothing, render } from 'lit/html.js';
+import { language } from '../text/language';
+import { languageWords as words } from '../text/language_choice';
+import { translations } from '../text/languages';
+
+const KEY = 'highwater-language';
+const current = language ? language.code : 'en';
+
+/** An embed's language is its author's choice, so the style sheet hides the switch there. */
+export function languageChoice(): unknown {
+  if (translations.length === 0) return nothing;
+  const options = [{ code: 'en', name: 'English' }, ...translations].map(
+    ({ code, name }) => html`<option value=${code} lang=${code} ?selected=${code === current}>${name}</option>`,
+  );
+  return html`<div class="language-choice" ?data-translated=${current !== 'en'}>
+    <label>${words.label} <select @change=${({ target }: Event) => switchTo((target as HTMLSelectElement).value)}>${options}</select></label>
+    <p>${words.modelMade}</p>
+  </div>`;
+}
+
+/** Offers the first of the browser's languages that the page has, unless that is English. */
+export function offerLanguage(root: ShadowRoot): void {
+  const codes = navigator.languages.map((tag) => tag.slice(0, 2).toLowerCase());
+  const best = codes.find((code) => code === 'en' || translations.some((one) => one.code === code));
+  const offered = translations.find(({ code }) => code === best);
+  if (offered === undefined || root.host.hasAttribute('lang')) return;
+  try {
+    if (localStorage.getItem(KEY) !== null) return;
+    localStorage.setItem(KEY, current);
+  } catch {
+    // Without storage the offer would come at every visit.
+    return;
+  }
+  const note = Object.assign(document.createElement('aside'), { className: 'language-offer', lang: offered.code });
+  root.append(note);
+  render(
+    html`<p role="status">${offered.offer}</p>
+      <button type="button" class="primary" @click=${() => switchTo(offered.code)}>${offered.accept}</button>
+      <button type="button" class="way" @click=${() => note.remove()}>${offered.decline}</button>`,
+    note,
+  );
+}
+
+/** A reload keeps the user's work, and loads the scripts of the other language. */
+function switchTo(code: string): void {
+  try {
+    if (window === window.top) localStorage.setItem(KEY, code);
+  } catch {
+    // The address still has the choice.
+  }
+  const address = new URL(location.href);
+  address.searchParams.set('lang', code);
+  history.replaceState(history.state, '', address);
+  location.reload();
+}

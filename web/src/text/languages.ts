@@ -1,0 +1,12 @@
+// The translations that the page can switch to. tools/translations/build.mjs fills the list; the one-file script has none.
+
+/** In its own language. */
+export interface Translation {
+  code: string;
+  name: string;
+  offer: string;
+  accept: string;
+  decline: string;
+}
+
+export const translations: readonly Translation[] = [];

@@ -1,0 +1,114 @@
+// Translates what is English when it reaches the page: reels, story cards, the captions of shipped stories and the engine's
+// lists. Only translated builds contain this file.
+//
+// Stories run in English, so that links and the stage's highlights are the same in every language. A caption is translated only
+// if its id, headline and text are those of a shipped one, which leaves users' own text alone.
+
+import type { Engine, Session } from '../engine/engine';
+import type { Stored } from '../engine/stored';
+import type { Caption, TimelinePart } from '../engine/view';
+
+/** Translations by `keyOf` their English. */
+export type Dictionary = Readonly<Record<string, string>>;
+
+/** The fields of the engine's lists that are shown as text. */
+const LISTED_TEXT = ['label', 'summary', 'help', 'meaning', 'says', 'without'];
+const ASKED_TEXT = ['question', 'text', 'explanation'];
+const CHALLENGE_TEXT = ['title', 'text', 'goals', 'label', 'hints', 'closing'];
+
+/**
+ * A hash (FNV-1a) in place of the English, which need not be downloaded then. `scope` ties a text to what it is
+ * part of: a caption's id, a question, or a challenge's task.
+ */
+export function keyOf(scope: string, english: string): string {
+  let hash = 0x811c9dc5;
+  for (const letter of `${scope}\n${english}`) hash = Math.imul(hash ^ letter.charCodeAt(0), 0x01000193);
+  return (hash >>> 0).toString(36) + english.length.toString(36);
+}
+
+let engineDictionary: Dictionary = {};
+
+/** The catalog calls this as it loads, which is before the engine answers. */
+export function setEngineDictionary(dictionary: Dictionary): void {
+  engineDictionary = dictionary;
+}
+
+type Words = Pick<Caption, 'headline' | 'text'> & { english?: string };
+
+export function translatedCaption(caption: Caption, dictionary: Dictionary): Caption & Words {
+  const [headline, text] = [caption.headline, caption.text].map((one) => one && dictionary[keyOf(caption.id, one)]);
+  if (headline === undefined || text === undefined) return caption;
+  return { ...caption, headline, text, english: inEnglish(caption) };
+}
+
+/** What a caption says in the story's text. Record names and the reading time are taken from that. */
+export function inEnglish(caption: Words | null): string {
+  return caption?.english ?? `${caption?.headline} ${caption?.text}`;
+}
+
+/** `started` is a reel that the element has requested already. A file without its dictionary counts as missing. */
+export function withTranslatedFiles(
+  stored: Stored,
+  code: string,
+  started: { story: string; reel: Promise<string | null> } | null,
+): Stored {
+  const requests = new Map(started === null ? [] : [[`${started.story}.reel`, started.reel]]);
+  return {
+    ...stored,
+    async fetch(file) {
+      const english = requests.get(file) ?? stored.fetch(file);
+      requests.delete(file);
+      const [text, dictionary] = await Promise.all([english, stored.fetch(dictionaryFile(file, code))]);
+      return text === null || dictionary === null ? null : translatedJson(text, JSON.parse(dictionary));
+    },
+  };
+}
+
+/** `free_play_reel.es` for `free_play.reel`. */
+export const dictionaryFile = (file: string, code: string): string => `${file.replace('.', '_')}.${code}`;
+
+export function translatedJson(text: string, dictionary: Dictionary): string {
+  return JSON.stringify(JSON.parse(text), (name, value) => {
+    if (name === 'captions') return (value as Caption[]).map((caption) => translatedCaption(caption, dictionary));
+    return typeof value === 'string' ? (dictionary[keyOf('', value)] ?? value) : value;
+  });
+}
+
+const translatedClasses = new WeakSet<object>();
+
+export function translatedEngine(engine: Engine): Engine {
+  // Sessions come from `open`, `fork` and `finish`, so their class is the one place that covers all.
+  const { prototype } = (engine as Engine & { Session: { prototype: Session } }).Session;
+  if (!translatedClasses.has(prototype)) {
+    translatedClasses.add(prototype);
+    translateResult<TimelinePart>(prototype, 'timeline', (part) => ({
+      ...part,
+      captions: part.captions.map((caption) => translatedCaption(caption, engineDictionary)),
+    }));
+    translateResult<{ question: string }[]>(prototype, 'asks', (asks) =>
+      asks.map((ask) => withTranslatedFields(ask, ASKED_TEXT, ask.question)),
+    );
+    translateResult<{ title: string } | null>(prototype, 'challenge', (challenge) =>
+      challenge ? withTranslatedFields(challenge, CHALLENGE_TEXT, challenge.title) : challenge,
+    );
+  }
+  const translated = { ...engine };
+  for (const list of ['commands', 'configs', 'rules', 'eventRules'] as const)
+    translateResult(translated, list, (listings) => withTranslatedFields(listings, LISTED_TEXT, ''));
+  return translated;
+}
+
+function translateResult<Result>(owner: object, method: string, translate: (result: Result) => Result): void {
+  const original = Reflect.get(owner, method);
+  Reflect.set(owner, method, function (this: unknown, ...args: unknown[]) {
+    return translate(original.apply(this, args));
+  });
+}
+
+function withTranslatedFields<T>(value: T, fields: readonly string[], scope: string): T {
+  const translated = (text: string) => engineDictionary[keyOf(scope, text)] ?? text;
+  return JSON.parse(JSON.stringify(value), (name, field) => {
+    if (!fields.includes(name) || field === null) return field;
+    return Array.isArray(field) ? field.map(translated) : translated(field);
+  });
+}
