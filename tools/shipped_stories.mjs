@@ -5,6 +5,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 
 const folder = new URL('../crates/scenario/stories/', import.meta.url);
 
+/** Only the course asks, so a story that somebody has embedded or linked to never starts to. */
+const QUESTION_LINE = /^(ask|answer|reveal)\b.*\n/gm;
+
 /**
  * In the order of the catalogue, `stories.json`. Stories without an entry there come last.
  * @returns {import('../web/src/engine/stories').ShippedStory[]}
@@ -19,7 +22,7 @@ export function shippedStories() {
     .map((name) => ({ name, title: name.replaceAll('_', ' '), group: null }));
   return [...listed, ...others].map(({ name, title, group }) => {
     const [script = ''] = readFileSync(new URL(`${name}.story`, folder), 'utf8').split(/(?<=\n)---\n/);
-    return { listing: { name, title, summary: summaryOf(script), group }, text: script };
+    return { listing: { name, title, summary: summaryOf(script), group }, text: script.replace(QUESTION_LINE, '') };
   });
 }
 

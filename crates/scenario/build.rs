@@ -1,4 +1,5 @@
-//! Ships the stories without their recorded output: the page plays them, it does not compare them.
+//! Ships the stories without their recorded output: the page plays them, it does not compare them. Their questions
+//! belong to the course, which reads the files themselves.
 
 use std::path::PathBuf;
 use std::{env, fs};
@@ -11,6 +12,8 @@ fn main() {
         let path = entry.expect("a folder can be listed").path();
         let text = fs::read_to_string(&path).expect("a story is text");
         let script = text.split_once("\n---\n").map_or(text.as_str(), |(script, _)| script);
+        let is_question = |line: &str| matches!(line.split_whitespace().next(), Some("ask" | "answer" | "reveal"));
+        let script = Vec::from_iter(script.lines().filter(|line| !is_question(line))).join("\n");
         let name = path.file_name().expect("it has a name");
         fs::write(to.join(name), script).expect("the build folder can be written");
     }

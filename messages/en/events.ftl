@@ -77,6 +77,7 @@ event-acted = { $command ->
     [reassign] An operator asked to move { $name } to the replicas { $value }.
     [reassign-plan] An operator asked to move { AND($name) }.
     [reassign-cancel] An operator asked to cancel the move of { AND($name) }.
+    [finish] The test began.
     [unregister] An operator asked to unregister { NODE($nodes) }.
     [add-voter] An operator asked to add { NODE($nodes) } to the voters.
     [remove-voter] An operator asked to remove { NODE($nodes) } from the voters.

@@ -8,6 +8,7 @@ mod editing;
 mod explanation;
 #[cfg(test)]
 mod in_browser;
+mod lesson;
 mod narration;
 mod opening;
 mod request;

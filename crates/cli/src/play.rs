@@ -1,7 +1,7 @@
 //! The commands for stories: `list`, `run`, `trace`, `check` and `digests`.
 
 use scenario::catalog::STORIES;
-use scenario::checking::{finding_text, unexpected};
+use scenario::checking::{finding_text, lesson, unexpected};
 use scenario::effort::Effort;
 use scenario::language::command::Command;
 use scenario::language::error::StoryError;
@@ -78,7 +78,7 @@ pub fn check(files: &[String]) -> Outcome {
     if failures.is_empty() { Ok(()) } else { Err(failures.join("\n")) }
 }
 
-/// Checks the story's expectations, and all invariants at each step. Violations caused by a switched-off rule are
+/// Checks the story's expectations, its questions or challenge, and all invariants at each step. Violations caused by a switched-off rule are
 /// printed.
 fn check_one(file: &str) -> Outcome {
     let (story, mut runner) = run_story(file, &read_story(file, &[])?)?;
@@ -89,7 +89,10 @@ fn check_one(file: &str) -> Outcome {
     }
     let texts: Vec<String> =
         found.iter().map(|(at, finding)| format!("{file}: {}", finding_text(world, *at, finding))).collect();
-    if texts.is_empty() { Ok(()) } else { Err(texts.join("\n")) }
+    if !texts.is_empty() {
+        return Err(texts.join("\n"));
+    }
+    lesson::check(&story).map_err(|error| format!("{file}: {error}"))
 }
 
 pub fn digests() -> Outcome {

@@ -1,5 +1,7 @@
 //! Checks every invariant along a whole run: what each step touched, and everything at the end.
 
+pub mod lesson;
+
 use replication::base::id::NodeId;
 use replication::base::raft::METADATA_PARTITION;
 use replication::base::set::Set;

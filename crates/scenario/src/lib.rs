@@ -2,14 +2,16 @@
 //!
 //! `language` parses a story, `runner` runs it on a `simulation::History`, `reading` evaluates its expectations,
 //! and `recording` writes its output. `session` adds a user's actions, `rebuild`
-//! changes static settings, and `catalog` lists the shipped stories. This crate changes the cluster only through acts.
+//! changes static settings, `challenge` judges a player's moves, and `catalog` lists the shipped stories. This crate changes the cluster only through acts.
 
 pub mod catalog;
+pub mod challenge;
 pub mod checking;
 pub mod editing;
 pub mod effort;
 mod group_facts;
 pub mod language;
+mod ledger_facts;
 mod raft_facts;
 mod raw_request;
 pub mod reading;

@@ -23,7 +23,9 @@ use simulation::world::World;
 
 use crate::group_facts;
 use crate::language::condition::{Condition, FactKind, Found, Subject, Wanted};
+use crate::language::formula::Formula;
 use crate::language::value::{NodeName, PartitionName};
+use crate::ledger_facts;
 use crate::printed::Printout;
 use crate::raft_facts;
 
@@ -85,6 +87,30 @@ pub fn unmet(condition: &Condition, history: &History, memory: &Memory) -> Vec<S
     wrong.collect()
 }
 
+pub fn holds(formula: &Formula, history: &History, memory: &Memory) -> bool {
+    let is_met = |condition: &Condition| {
+        let mut compared = condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label);
+        compared
+            .all(|(spec, wanted)| wanted.is_met_by(&fact(&condition.subject, spec.name, condition, history, memory)))
+    };
+    formula.alternatives.iter().any(|terms| terms.iter().all(|term| is_met(&term.condition) != term.is_negated))
+}
+
+/// The present values of the facts that a formula names: `orders-0 leader=2, shop lost=0`.
+pub fn facts_of(formula: &Formula, history: &History, memory: &Memory) -> String {
+    let mut found = Vec::new();
+    for condition in formula.alternatives.iter().flatten().map(|term| &term.condition) {
+        let mut text = condition.subject_text.clone();
+        for (spec, _) in condition.facts.iter().filter(|(spec, _)| spec.kind != FactKind::Label) {
+            text += &format!(" {}={}", spec.name, fact(&condition.subject, spec.name, condition, history, memory));
+        }
+        if !found.contains(&text) {
+            found.push(text);
+        }
+    }
+    found.join(", ")
+}
+
 /// Every fact of a condition's subject as `name=value`, whether the condition asks for it or not.
 pub fn all_facts(condition: &Condition, history: &History, memory: &Memory) -> Vec<String> {
     let names = condition.subject.facts().iter().filter(|spec| spec.kind != FactKind::Label).map(|spec| spec.name);
@@ -95,12 +121,15 @@ fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History,
     let world = history.world();
     let cluster = &world.cluster;
     let found = match subject {
+        _ if name == "contains" => contained_key(condition, &fact(subject, "log", condition, history, memory)),
         Subject::Replica { broker, partition: of } => {
             partition(cluster, of).and_then(|partition| replica_fact(cluster, BrokerId(*broker), partition, name))
         }
         Subject::Partition(of) => partition(cluster, of).and_then(|partition| partition_fact(cluster, partition, name)),
         Subject::Server(server) => node(cluster, server).and_then(|id| server_fact(cluster, id, name)),
-        Subject::Producer(producer) => cluster.client_named(producer).map(|id| producer_fact(world, id, name)),
+        Subject::Producer(producer) => cluster
+            .client_named(producer)
+            .map(|id| ledger_facts::of_producer(history, id, name).unwrap_or_else(|| producer_fact(world, id, name))),
         Subject::Position { consumer, partition: of } => {
             cluster.client_named(consumer).and_then(|consumer| position_fact(world, consumer, of, name))
         }
@@ -123,12 +152,21 @@ fn fact(subject: &Subject, name: &str, condition: &Condition, history: &History,
             })
         }
         Subject::Quorum => raft_facts::of_quorum(cluster, name),
-        Subject::Consumer(consumer) => cluster.client_named(consumer).and_then(|id| consumer_fact(world, id, name)),
+        Subject::Consumer(consumer) => cluster
+            .client_named(consumer)
+            .and_then(|id| ledger_facts::of_consumer(history, id, name).or_else(|| consumer_fact(world, id, name))),
         Subject::Group(group) => group_facts::of_group(cluster, group, name),
         Subject::GroupOffset { group, partition } => group_facts::of_offset(cluster, group, partition, name),
         Subject::Time => Some(time_fact(condition, cluster, memory)),
     };
     found.unwrap_or(Found::Nothing)
+}
+
+/// The key that the condition's `contains` asks for, if the log has it.
+fn contained_key(condition: &Condition, log: &Found) -> Option<Found> {
+    let (_, wanted) = condition.facts.iter().find(|(spec, _)| spec.name == "contains")?;
+    let (Wanted::Text(key), Found::Text(keys)) = (wanted, log) else { return None };
+    keys.split(',').any(|known| known == key).then(|| Found::Text(key.clone()))
 }
 
 fn brokers<'a>(ids: impl IntoIterator<Item = &'a BrokerId>) -> Found {
@@ -214,6 +252,7 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
         "epoch" => Found::Number(i64::from(registration.leader_epoch.0)),
         "partition-epoch" => Found::Number(i64::from(registration.partition_epoch.0)),
         "isr" => brokers(&registration.isr),
+        "isr-size" => Found::Number(registration.isr.len() as i64),
         "elr" => brokers(&registration.elr),
         "last-known-elr" => brokers(&registration.last_known_elr),
         "replicas" => brokers(&registration.replicas),
@@ -233,6 +272,9 @@ fn partition_fact(cluster: &Cluster, partition: TopicPartition, name: &str) -> O
 fn server_fact(cluster: &Cluster, id: NodeId, name: &str) -> Option<Found> {
     if name == "state" {
         return Some(Found::Text(state(cluster, id).into()));
+    }
+    if name == "restarts" {
+        return Some(Found::Number(i64::from(cluster.slot(id)?.incarnation) - 1));
     }
     if name == "renamed-logs" {
         return Some(Found::list(&simulation::names::renamed_logs(cluster, &cluster.slot(id)?.disk)));
@@ -287,6 +329,7 @@ fn producer_fact(world: &World, id: ClientId, name: &str) -> Found {
     match name {
         "sent" => Found::Number(sender.records.len() as i64),
         "acknowledged" => Found::Number(sender.acknowledged.into()),
+        "failed" if sender.told == sender.acknowledged => Found::Number(0),
         "failed" => {
             let failed = told().filter(|(_, outcome)| matches!(outcome, Outcome::Failed(_)));
             Found::Number(failed.map(|(batch, _)| i64::from(batch.records)).sum())

@@ -50,10 +50,11 @@ pub fn with_controllers(text: &str, count: u32, combined: bool) -> Result<String
     Ok(written.join("\n") + "\n")
 }
 
-/// The story with its `expect` and `show` lines as comments: another setting may well change what they rely on.
+/// The story with its `expect` and `show` lines and its questions as comments: another setting may well change what they rely on.
 pub fn without_expectations(text: &str) -> String {
     let (script, _) = split_recorded(text);
-    let is_check = |word: &str| ["expect", "show"].iter().any(|check| word.eq_ignore_ascii_case(check));
+    let is_check =
+        |word: &str| ["expect", "show", "ask", "answer", "reveal"].iter().any(|check| word.eq_ignore_ascii_case(check));
     let checks = |line: &&str| line.split_whitespace().next().is_some_and(is_check);
     let mut text: Vec<String> = text_lines(script)
         .map(|line| match checks(&line) {

@@ -12,6 +12,7 @@ mod dispatch;
 mod given;
 mod groups;
 mod kafka_tool;
+mod lesson;
 mod processes;
 mod raft;
 mod requests;
@@ -29,7 +30,9 @@ use simulation::history::{History, Position};
 use simulation::names::Label;
 
 use self::captions::ShowLine;
+pub use self::lesson::Question;
 use self::waiting::Task;
+use crate::challenge::Attempt;
 use crate::effort::Effort;
 use crate::language::command::{Command, Line, Pace};
 use crate::language::error::{Code, StoryError};
@@ -82,6 +85,9 @@ pub struct Runner {
     pub done: Vec<Done>,
     pub captions: Vec<Caption>,
     pub paces: Vec<(Mark, Pace)>,
+    pub questions: Vec<Question>,
+    /// Set if the story is a challenge.
+    pub attempt: Option<Attempt>,
     /// Where the story begins to be shown.
     pub begin: Option<Mark>,
     /// The remaining work budget.
@@ -103,6 +109,8 @@ impl Runner {
             done: Vec::new(),
             captions: Vec::new(),
             paces: Vec::new(),
+            questions: Vec::new(),
+            attempt: None,
             begin: None,
             effort: Effort::new(None),
             current: None,
@@ -137,6 +145,9 @@ impl Runner {
     /// Carries out a line up to where it has to wait. `resume` does the rest.
     pub(crate) fn start_line(&mut self, line: Arc<Line>, by_hand: bool) -> Outcome {
         let from = self.mark();
+        if let Some(attempt) = &mut self.attempt {
+            attempt.admit(&line, from.position)?;
+        }
         let printed = self.command(&line).inspect_err(|_| self.tasks.clear())?;
         self.current = Some(Done { line, from, to: from, by_hand, printed });
         Ok(())
@@ -168,6 +179,7 @@ impl Runner {
         }
         let step = self.history.advance(act);
         self.watch_for_stop();
+        self.judge_step();
         Ok(step)
     }
 

@@ -6,16 +6,18 @@
 
 use std::sync::Arc;
 
+use simulation::act::Act;
 use simulation::history::{History, Position};
 
 use self::opening::Opening;
+use crate::challenge::Attempt;
 use crate::language::command::{Command, Line};
 use crate::language::declared::Declared;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::print_duration;
 use crate::language::{limits, line};
 use crate::printed::{Printout, Tool};
-use crate::runner::{Caption, Done, Mark, Runner, run};
+use crate::runner::{Caption, Done, Mark, Question, Runner, run};
 use crate::story::{Story, split_recorded, text_lines};
 
 pub mod by_hand;
@@ -63,6 +65,15 @@ impl Session {
 
     pub fn captions(&self) -> &[Caption] {
         &self.runner.captions
+    }
+
+    pub fn questions(&self) -> &[Question] {
+        &self.runner.questions
+    }
+
+    /// `None` if the story is no challenge.
+    pub fn attempt(&self) -> Option<&Attempt> {
+        self.runner.attempt.as_ref()
     }
 
     /// Where the story begins to be shown; its time is time zero.
@@ -120,7 +131,7 @@ impl Session {
     }
 
     fn may_be_done_by_hand(line: &Line) -> Result<(), StoryError> {
-        if !matches!(line.command, Command::Begin | Command::TraceAll) {
+        if !matches!(line.command, Command::Begin | Command::TraceAll | Command::Lesson(_)) {
             return Ok(());
         }
         Err(StoryError::new(
@@ -153,11 +164,13 @@ impl Session {
         history.seek(history.end());
         let until = until.min(limits::MODEL_TIME);
         let last = last.min(history.end() + STEPS_AT_ONCE).min(limits::STEPS);
-        history.run_until(|world| {
-            let due = world.cluster.next_due_at();
-            world.cluster.steps >= last || due.is_none_or(|due| due.0 > until)
-        });
-        self.runner.mark()
+        let runner = &mut self.runner;
+        let is_due = |history: &History| history.world().cluster.next_due_at().is_some_and(|due| due.0 <= until);
+        while runner.history.position() < last && is_due(&runner.history) {
+            runner.history.advance(&Act::Due);
+            runner.judge_step();
+        }
+        runner.mark()
     }
 
     /// The run as a story: the text as it was typed, as far as the run follows it, and then what was done by hand.
@@ -206,6 +219,7 @@ impl Session {
         runner.history.cut_at(position);
         runner.done.retain(|done| done.to.position <= position);
         runner.cut_captions_at(position);
+        runner.cut_lesson_at(position);
         runner.paces.retain(|(at, _)| at.position <= position);
         self.declared = declared(&self.runner.done);
         let declared = &self.declared;

@@ -1,6 +1,6 @@
-//! Checks a story for a documentation build: its expectations, and every invariant after every step.
+//! Checks a story for a documentation build: its expectations, its questions or challenge, and every invariant after every step.
 
-use scenario::checking::{finding_text, unexpected};
+use scenario::checking::{finding_text, lesson, unexpected};
 use scenario::language::error::{Code, StoryError as Mistake};
 use scenario::recording::recording;
 use scenario::runner::run;
@@ -23,5 +23,6 @@ fn output_of(text: &str) -> Result<String, Mistake> {
         let expected = format!("if the story means to show that, add: expect finding {}", finding.invariant);
         return Err(Mistake::new(Code::ExpectationFailed, (1, 1), found, expected));
     }
+    lesson::check(&story)?;
     Ok(recording(&mut runner, story.traces_all()))
 }

@@ -20,6 +20,7 @@ pub mod health;
 mod internal;
 pub mod lane;
 pub mod ledger;
+pub mod lesson;
 pub mod txn_fact;
 
 pub mod metric;

@@ -132,6 +132,12 @@ fn declarations() -> String {
         ConfigValueView,
         StoryListing,
         StoryError,
+        crate::lesson::Ask,
+        crate::lesson::AskAnswer,
+        crate::lesson::Challenge,
+        crate::lesson::ChallengeMove,
+        crate::lesson::Verdict,
+        crate::lesson::GoalState,
     );
     let signs = scenario::language::sign::Sign::ALL.map(|(_, name)| format!("{name:?}"));
     text.push_str(&format!("\nexport type SignName = {};\n", signs.join(" | ")));

@@ -16,7 +16,9 @@ import type {
 } from './explain';
 import type { Shell } from './shell';
 import type {
+  Ask,
   Board,
+  Challenge,
   CommandListing,
   ConfigListing,
   ConfigView,
@@ -33,6 +35,7 @@ import type {
   StoryError,
   StoryListing,
   TimelinePart,
+  Verdict,
 } from './view';
 
 export interface Engine {
@@ -138,6 +141,12 @@ export interface Session {
   narration(position: number): Narration | null;
   /** What to try next. The engine has run it on a clone. */
   suggestion(position: number): Suggestion | null;
+  /** The questions whose `reveal` the run has reached. A reel has none. */
+  asks(): Ask[];
+  /** Null if the story is no challenge. */
+  challenge(): Challenge | null;
+  /** Seeks to a position and says how the challenge stands there. Null if the story is no challenge. */
+  judge(position: number): Verdict | null;
   /** All explicit settings at the position last passed to `board`. */
   configs(): ConfigView[];
   /** The partition that a record with this key goes to, by the hash of the key; nothing for an unknown topic. */

@@ -143,6 +143,18 @@ export class RecordedSession implements Session {
     return null;
   }
 
+  asks(): [] {
+    return [];
+  }
+
+  challenge(): null {
+    return null;
+  }
+
+  judge(): null {
+    return null;
+  }
+
   text(): string {
     return this.#reel.text;
   }

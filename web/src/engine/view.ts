@@ -1218,6 +1218,58 @@ message: string,
  */
 reason: string, };
 
+export type Ask = { id: string, at: Mark, question: string, answers: Array<AskAnswer>, 
+/**
+ * Where the run has proved the right answer.
+ */
+reveal: Mark, };
+
+export type AskAnswer = { text: string, isRight: boolean, 
+/**
+ * Why it is right, or what would have had to be different.
+ */
+explanation: string, };
+
+export type Challenge = { title: string, text: string, goals: Array<string>, moves: Array<ChallengeMove>, 
+/**
+ * The number of moves in the solution, if there is one.
+ */
+fewest: number | null, 
+/**
+ * A search finds no shorter solution. Otherwise it is only the best known.
+ */
+isShortest: boolean, hints: Array<string>, 
+/**
+ * The lines to act at the start, the ending's included.
+ */
+solution: string, closing: string, 
+/**
+ * The line that plays the ending, if the goal is judged after one.
+ */
+ending: string | null, };
+
+export type ChallengeMove = { line: string, label: string, limit: number | null, };
+
+export type Verdict = { 
+/**
+ * One for each goal.
+ */
+parts: Array<GoalState>, 
+/**
+ * Made so far, or until it was solved.
+ */
+moves: number, 
+/**
+ * For each move: whether it can be made now.
+ */
+available: Array<boolean>, solvedAt: Mark | null, 
+/**
+ * It cannot be solved from here.
+ */
+failed: boolean, };
+
+export type GoalState = "holds" | "open" | "broken";
+
 export type SignName = "fetches" | "high-watermark" | "isr" | "followers" | "producer" | "consumer" | "controller" | "epochs" | "racks" | "disks" | "preferred" | "saved-offsets" | "quorum" | "generation" | "keys" | "sequences";
 
 export type Event = { "kind": "acted", line: string, } | { "kind": "produce-sent", producer: string, to: number, partition: string, records: number, acks: string, } | { "kind": "appended", broker: number, partition: string, baseOffset: number, logEndOffset: number, highWatermark: number, epoch: number, } | { "kind": "copied", broker: number, partition: string, leader: number, baseOffset: number, logEndOffset: number, } | { "kind": "fetched", broker: number, leader: number, partition: string, fetchOffset: number, knew: number, learnt: Learnt, } | { "kind": "fetch-answered", broker: number, leader: number, partition: string, baseOffset: number, records: number, highWatermark: number, } | { "kind": "high-watermark-moved", broker: number, partition: string, from: number, to: number, leader: boolean, 

@@ -4,13 +4,13 @@ import { hash } from './hash';
 import released from './released_hashes.json';
 
 /** Commands that describe or check a run without changing it. */
-const NARRATION = new Set(['say', 'focus', 'show', 'pace', 'expect']);
+const NARRATION = new Set(['say', 'focus', 'show', 'pace', 'expect', 'ask', 'answer', 'reveal']);
 
 /** A word of a story line. Double quotes hold blanks together. */
 const WORD = /(?:"(?:\\.|[^"\\])*"|[^\s"])+/g;
 
 /**
- * Stays the same when only comments, captions, expectations or spacing are edited.
+ * Stays the same when only comments, captions, questions, expectations or spacing are edited.
  *
  * Links of version 0.1.0 hold a hash of the story's whole text. `released_hashes.json` maps the commands of each story of that
  * version to that hash, so such a story keeps it until its commands change. The file never needs an update.

@@ -53,7 +53,7 @@ pub struct SentId {
 /// The narration at the session's current position. `None` while there is no act to tell of.
 pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> {
     let situation = &Situation::read(view, audience)?;
-    let urgent = suggestion::urgent(situation);
+    let urgent = suggestion::urgent(situation).filter(|_| situation.session.attempt().is_none());
     let caption = choose(situation, urgent.is_some());
     let mut headline = caption.headline;
     if let Some(partition) = caption.partition.as_ref().filter(|name| situation.needs_naming(name)) {
@@ -75,7 +75,11 @@ pub fn narrate(view: &mut SessionView, audience: Audience) -> Option<Narration> 
 }
 
 /// What is worth trying next at the session's current position. It has been run on a clone, and did what it promises.
+/// A challenge has hints instead.
 pub fn suggest(view: &mut SessionView) -> Option<Suggestion> {
+    if view.session().attempt().is_some() {
+        return None;
+    }
     suggestion::next(&Situation::read(view, Audience::Page)?)
 }
 

@@ -50,7 +50,9 @@ impl<'a> Situation<'a> {
         let acts = told_acts(session, audience);
         let act = *acts.last()?;
         let caption = session.captions().iter().rfind(|caption| caption.at.position <= position);
-        if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > act.from.position + 1) {
+        // A challenge's ending brings its own captions.
+        let first_told = act.from.position + u64::from(act.line.command != Command::Finish);
+        if audience == Audience::Page && caption.is_some_and(|caption| caption.at.position > first_told) {
             return None;
         }
         let processes = view::act::processes(act, session.history());

@@ -77,8 +77,10 @@ impl Driver<'_> {
             return Ok(());
         }
         let command = &line.command;
-        let is_caption =
-            matches!(command, Command::Say { .. } | Command::Focus(_) | Command::ShowUntil(_) | Command::ShowFor(_));
+        let is_caption = matches!(
+            command,
+            Command::Say { .. } | Command::Focus(_) | Command::ShowUntil(_) | Command::ShowFor(_) | Command::Lesson(_)
+        );
         if !is_caption && !matches!(command, Command::Produce(_) | Command::Label(_)) {
             self.send_batches().await?;
         }
@@ -172,11 +174,14 @@ impl Driver<'_> {
             | Command::ShowUntil(_)
             | Command::ShowFor(_)
             | Command::Pace(_)
+            | Command::Lesson(_)
             | Command::Label(_)
             | Command::Expect(_)
             | Command::ExpectPrinted { .. } => Ok(()),
             Command::Rule { .. }
             | Command::ExpectFinding(_)
+            | Command::ExpectCompound(_)
+            | Command::Finish
             | Command::HoldRequests(_)
             | Command::Configure { .. }
             | Command::Rate { .. }

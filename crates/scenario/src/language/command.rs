@@ -18,7 +18,9 @@ use tools::CommandLine;
 use replication::log::record::numbered;
 
 use super::condition::Condition;
+use super::formula::Formula;
 use super::group::GroupCommand;
+use super::lesson::LessonCommand;
 use super::raft::QuorumCommand;
 use super::sign::Focus;
 use super::txn::TxnCommand;
@@ -36,12 +38,15 @@ pub enum Group {
     Time,
     Narration,
     Checking,
+    Questions,
+    Challenges,
+    Finishing,
 }
 
 impl Group {
     /// Whether commands of this group change the cluster, other than by advancing time.
     pub fn acts(self) -> bool {
-        !matches!(self, Group::Time | Group::Narration | Group::Checking)
+        !matches!(self, Group::Time | Group::Narration | Group::Checking | Group::Questions | Group::Challenges)
     }
 
     pub const ALL: &[(Group, &str)] = &[
@@ -53,6 +58,9 @@ impl Group {
         (Group::Time, "Time"),
         (Group::Narration, "Narration"),
         (Group::Checking, "Checking"),
+        (Group::Questions, "Questions"),
+        (Group::Challenges, "Challenges"),
+        (Group::Finishing, "Playing a challenge"),
     ];
 }
 
@@ -209,6 +217,8 @@ pub enum Command {
     Pace(Pace),
     Label(String),
     Expect(Condition),
+    /// An `expect` with `not`, `and` or `or`.
+    ExpectCompound(Formula),
     /// Invariants, by their numbers.
     ExpectFinding(Vec<&'static str>),
     /// The lines that were printed last.
@@ -220,6 +230,10 @@ pub enum Command {
     /// A call of one of Kafka's tools that no single story command stands for.
     KafkaTool,
     TraceAll,
+    /// A part of a question or a challenge.
+    Lesson(Box<LessonCommand>),
+    /// Plays the ending of the challenge.
+    Finish,
 }
 
 /// An administrator's request to the controller.

@@ -120,6 +120,7 @@ static REPLICA: &[FactSpec] = &[
         "of a follower: its log end offset as its leader knows it; -1 before its first fetch",
     ),
     fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
+    fact("contains", FactKind::Text, "one of the keys in log"),
 ];
 static PARTITION: &[FactSpec] = &[
     fact("leader", FactKind::Broker, "in the controller's metadata"),
@@ -146,6 +147,8 @@ static PARTITION: &[FactSpec] = &[
         "recovering from an unclean election until its leader reports back, else recovered",
     ),
     fact("read-committed", FactKind::Text, "the part of log that a read_committed consumer is given"),
+    fact("contains", FactKind::Text, "one of the keys in log"),
+    fact("isr-size", FactKind::Number, "how many replicas are in isr"),
 ];
 static SERVER: &[FactSpec] = &[
     word_fact(
@@ -154,6 +157,7 @@ static SERVER: &[FactSpec] = &[
         "starting, running, fenced, stopping, paused or down",
     ),
     fact("renamed-logs", FactKind::Text, "log directories set aside, sorted: orders-0-delete,orders-1-stray; or none"),
+    fact("restarts", FactKind::Number, "how often it has been started again"),
     // Metrics of brokers.
     fact("UnderReplicatedPartitions", FactKind::Number, "led here with assigned replicas outside the ISR"),
     fact("UnderMinIsrPartitionCount", FactKind::Number, "led here with fewer ISR members than min.insync.replicas"),
@@ -203,6 +207,8 @@ static PRODUCER: &[FactSpec] = &[
     fact("sent", FactKind::Number, "records handed to send() so far"),
     fact("acknowledged", FactKind::Number, "records acknowledged so far"),
     fact("failed", FactKind::Number, "records failed permanently so far"),
+    fact("lost", FactKind::Number, "acknowledged records that the partition has gone on without"),
+    fact("duplicated", FactKind::Number, "records that are in the leader's log more than once"),
     word_fact(
         "error",
         &["none", "TimeoutException", "IllegalStateException", "TransactionAbortedException"],
@@ -254,6 +260,8 @@ static POSITION: &[FactSpec] = &[
 static CONSUMER: &[FactSpec] = &[
     fact("assigned", FactKind::Text, "the partitions it reads, sorted: orders-0,orders-1; or none"),
     fact("received", FactKind::Number, "records given to its application, over all its starts"),
+    fact("duplicated", FactKind::Number, "records given to its application more than once"),
+    fact("read-then-lost", FactKind::Number, "records given to its application that the partition has lost since"),
     fact("epoch", FactKind::Number, "its generation or member epoch; -1 while it is no member"),
     word_fact(
         "commit",
@@ -511,7 +519,8 @@ impl Wanted {
         match fact.kind {
             FactKind::Number => {
                 let (from, to) = text.split_once("..").unwrap_or((text, text));
-                let range = number(from).zip(number(to)).filter(|(from, to)| from <= to);
+                let to = if to.is_empty() { Some(i64::MAX) } else { number(to) };
+                let range = number(from).zip(to).filter(|(from, to)| from <= to);
                 match range {
                     Some((_, ..-1)) if !may_be_negative => Err(bad("no count, offset or epoch is below -1")),
                     Some((from, to)) => Ok(Wanted::Numbers(from, to)),
@@ -520,7 +529,8 @@ impl Wanted {
             }
             FactKind::Time => {
                 let (from, to) = text.split_once("..").unwrap_or((text, text));
-                let range = duration(from).zip(duration(to)).filter(|(from, to)| from <= to);
+                let to = if to.is_empty() { Some(u64::MAX) } else { duration(to) };
+                let range = duration(from).zip(to).filter(|(from, to)| from <= to);
                 range
                     .map(|(a, b)| Wanted::Times(a, b))
                     .ok_or_else(|| bad("expected a time or a range such as 30s..45s"))
@@ -596,8 +606,10 @@ impl fmt::Display for Wanted {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Wanted::Numbers(from, to) if from == to => write!(f, "{from}"),
+            Wanted::Numbers(from, i64::MAX) => write!(f, "{from}.."),
             Wanted::Numbers(from, to) => write!(f, "{from}..{to}"),
             Wanted::Times(from, to) if from == to => f.write_str(&print_duration(*from)),
+            Wanted::Times(from, u64::MAX) => write!(f, "{}..", print_duration(*from)),
             Wanted::Times(from, to) => write!(f, "{}..{}", print_duration(*from), print_duration(*to)),
             Wanted::Text(text) | Wanted::Label(text) => f.write_str(text),
             Wanted::Brokers(ids) => f.write_str(&join(ids)),

@@ -7,6 +7,7 @@ use replication::base::set::Set;
 use simulation::restore::GivenTopic;
 
 use super::error::{Code, StoryError, choices};
+use super::lesson::DeclaredLesson;
 use super::limits;
 use super::raft::DeclaredQuorum;
 use super::spelling::keyword;
@@ -58,6 +59,9 @@ pub struct Declared {
     /// Records asked for so far.
     pub records: u64,
     pub begun: bool,
+    /// Ids of questions.
+    pub questions: Set<String>,
+    pub lesson: DeclaredLesson,
 }
 
 impl Declared {
@@ -122,6 +126,8 @@ impl Declared {
             "label" => {
                 self.labels.insert(name);
             }
+            "ask" => self.lesson.answers = Some(0),
+            "challenge" => self.lesson.challenge = self.lesson.challenge.or(Some((0, 0))),
             _ => {}
         }
     }

@@ -68,6 +68,10 @@ codes! {
     // The run.
     /// What was found is a verb phrase, "crash b1", and what was expected is the cause.
     NotPossible = "not-possible" "cannot {}",
+    /// A challenge has no such move, or not any more.
+    NotAllowed = "not-allowed" "this challenge does not allow {}",
+    /// A run refutes what a question or a challenge claims.
+    LessonFailed = "lesson-failed" "{}",
     ExpectationFailed = "expectation-failed" "found {}",
     NeverHappened = "never-happened" "this has not happened: {}",
     NotSettled = "not-settled" "still unsettled: {}",

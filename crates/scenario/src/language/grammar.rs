@@ -48,6 +48,9 @@ pub fn page() -> String {
     out.push_str(include_str!("introduction.md"));
     for (group, title) in Group::ALL {
         let _ = write!(out, "\n## {title}\n");
+        if matches!(group, Group::Questions | Group::Challenges) {
+            out.push_str("\n[Questions and challenges](challenges.md) shows how these lines work together.\n");
+        }
         COMMANDS.iter().filter(|spec| spec.group == *group).for_each(|spec| command(&mut out, spec));
     }
     signs(&mut out);
@@ -179,7 +182,9 @@ fn conditions(out: &mut String) {
         "\n## Facts\n\n\
          `expect` and `run until` take a subject and facts about it. A replica's facts are what that broker believes; a\n\
          partition's are the controller's record and the leader's offsets. The two can disagree.\n\n\
-         Numbers and times can be ranges: `3..5`, `30s..45s`. Brokers are ids in any order, `1,2,3`, or `none`.\n",
+         Numbers and times can be ranges: `3..5`, `30s..45s`, or `3..` for at least 3. Brokers are ids in any order, `1,2,3`, or `none`.\n\n\
+         `expect`, `answer` and `goal` can join conditions with `not`, `and` and `or`, which bind in that order:\n\
+         `expect not orders-0 contains=order-1 or shop lost=0 and shop failed=0`. The lab skips such an `expect`.\n",
     );
     for (what, written, facts) in SUBJECTS {
         let _ = write!(
@@ -208,7 +213,9 @@ fn bounds(out: &mut String) {
         "\n## Limits\n\n\
          A text has at most {} bytes and {} lines of {} characters. A cluster has at most {} brokers; a story at most {} topics\n\
          of {} partitions ({} together), {} clients and {} records. A run lasts at most {} s of model time and {} steps,\n\
-         including its set-up before `begin`. A name has at most {} characters.\n",
+         including its set-up before `begin`. A name has at most {} characters.\n\n\
+         At most {} conditions can be joined. A question has at most {} answers. A challenge has at most {} moves and as many goals,\n\
+         and its set-up with any one of its lines sends at most {} records.\n",
         limits::TEXT_BYTES,
         limits::LINES,
         limits::LINE_CHARACTERS,
@@ -221,5 +228,9 @@ fn bounds(out: &mut String) {
         limits::MODEL_TIME / 1_000_000,
         limits::STEPS,
         limits::NAME_CHARACTERS,
+        limits::TERMS,
+        limits::ANSWERS,
+        limits::CHALLENGE_PARTS,
+        limits::CHALLENGE_RECORDS,
     );
 }

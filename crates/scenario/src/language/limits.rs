@@ -36,3 +36,14 @@ pub const MODEL_TIME: u64 = 3_600 * 1_000_000;
 pub const STEPS: u64 = 1_000_000;
 /// How long `run until` and `settle` wait when no `max=` is given, in µs: one minute.
 pub const DEFAULT_WAIT: u64 = 60 * 1_000_000;
+/// Conditions joined by `and` and `or`.
+pub const TERMS: usize = 16;
+/// Answers of a question.
+pub const ANSWERS: usize = 6;
+/// Moves of a challenge, and parts of its goal.
+pub const CHALLENGE_PARTS: usize = 24;
+/// Records of a challenge's set-up, together with those of any one of its lines. A goal may look at each of them after every step.
+pub const CHALLENGE_RECORDS: u64 = 1_000;
+/// Moves in a row, and steps in all, that the search for a shorter solution tries.
+pub const SEARCH_MOVES: usize = 8;
+pub const SEARCH_STEPS: u64 = 3_000_000;

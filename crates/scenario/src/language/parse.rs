@@ -1,8 +1,10 @@
 //! From text to commands, line by line, checking names as it goes.
 
-use super::command::{Group, Line};
+use super::command::{Command, Group, Lab, Line};
+use super::condition::Condition;
 use super::declared::Declared;
 use super::error::{Code, StoryError, choices};
+use super::formula::Formula;
 use super::registry::{COMMANDS, find};
 use super::spec::{Args, Extra, Need, Spec};
 use super::spelling::{corrected, keyword};
@@ -39,6 +41,11 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declared) -> Re
         declared.given.clear();
         return Err(StoryError::new(Code::UnexpectedWord, at, spec.name, "expected restore after the given lines"));
     }
+    if spec.name == "expect" && Formula::is_compound(&words[1..]) {
+        let command = Command::ExpectCompound(Formula::read(&words[1..], at, declared)?);
+        let text = words[1..].iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written());
+        return Ok(Some(Line { at, text, group: spec.group, lab: Lab::Skips, command, tool: None }));
+    }
     let mut args = Args { at, command: spec, values: Vec::new(), extra: Vec::new(), declared, may_be_refused };
     read(&mut args, number, &arguments).map_err(|error| match second_word_meant(&words) {
         // `run untill …` was taken for `run` with a wrong time.
@@ -60,6 +67,15 @@ pub(super) fn plain_line(number: u32, text: &str, declared: &mut Declared) -> Re
         arguments.iter().fold(spec.name.to_string(), |line, word| line + " " + &word.written())
     };
     Ok(Some(Line { at, text, group: spec.group, lab: spec.lab, command, tool: None }))
+}
+
+/// Reads a subject and its facts, as `expect` does. There is at least one word.
+pub(super) fn condition(words: &[Token], number: u32, declared: &mut Declared) -> Result<Condition, StoryError> {
+    let command = find("expect", None).expect("it is a command");
+    let (at, words) = ((number, words[0].column), corrected(command, words, declared));
+    let mut args = Args { at, command, values: Vec::new(), extra: Vec::new(), declared, may_be_refused: false };
+    read(&mut args, number, &words)?;
+    args.condition()
 }
 
 /// The command that the words begin with, and its arguments in clean spelling.

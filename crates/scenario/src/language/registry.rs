@@ -4,6 +4,7 @@
 
 mod admin;
 mod arguments;
+mod challenges;
 mod checks;
 mod clients;
 mod cluster;
@@ -12,6 +13,7 @@ mod given;
 mod groups;
 mod narration;
 mod processes;
+mod questions;
 mod raft;
 mod requests;
 mod settings;
@@ -43,6 +45,8 @@ pub static COMMANDS: LazyLock<Vec<Spec>> = LazyLock::new(|| {
         groups::COMMANDS,
         transactions::COMMANDS,
         raft::COMMANDS,
+        questions::COMMANDS,
+        challenges::COMMANDS,
     ]
     .concat()
 });

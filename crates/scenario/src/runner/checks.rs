@@ -5,8 +5,9 @@ use replication::base::set::Set;
 use super::{Outcome, Runner};
 use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
+use crate::language::formula::Formula;
 use crate::language::value::At;
-use crate::reading::unmet;
+use crate::reading::{facts_of, holds, unmet};
 
 impl Runner {
     pub(super) fn expect(&self, condition: &Condition, at: At) -> Outcome {
@@ -16,6 +17,14 @@ impl Runner {
         }
         let found = format!("{} {}", condition.subject_text, found.join(" "));
         Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {condition}")))
+    }
+
+    pub(super) fn expect_compound(&self, formula: &Formula, at: At) -> Outcome {
+        if holds(formula, &self.history, &self.memory) {
+            return Ok(());
+        }
+        let found = facts_of(formula, &self.history, &self.memory);
+        Err(StoryError::new(Code::ExpectationFailed, at, found, format!("expected {formula}")))
     }
 
     pub(super) fn expect_finding(&self, invariants: &[&str], at: At) -> Outcome {

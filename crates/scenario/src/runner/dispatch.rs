@@ -87,6 +87,9 @@ impl Runner {
                 Ok(())
             }
             Command::Expect(condition) => self.expect(condition, at),
+            Command::ExpectCompound(formula) => self.expect_compound(formula, at),
+            Command::Lesson(command) => self.lesson(command, at),
+            Command::Finish => self.finish(at),
             Command::ExpectFinding(invariants) => self.expect_finding(invariants, at),
             Command::ExpectPrinted { lines, among_others } => self.expect_printed(lines, *among_others, at),
             Command::Print(tool) => return Ok(Some(self.print(tool).output)),

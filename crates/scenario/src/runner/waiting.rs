@@ -3,12 +3,15 @@
 //! Waiting is what makes a line long. So a command queues it as tasks, which the runner works off one step at a time and can
 //! interrupt between any two steps.
 
+use std::sync::Arc;
+
 use replication::base::id::{NodeId, TopicPartition};
 use replication::base::time::SimTime;
 use simulation::act::{Act, Operation};
 use simulation::settle::is_settled;
 
 use super::{Outcome, Runner};
+use crate::language::command::Line;
 use crate::language::condition::Condition;
 use crate::language::error::{Code, StoryError};
 use crate::language::value::{At, print_duration};
@@ -24,6 +27,9 @@ pub(super) enum Task {
     SetClock(u64),
     Steps(u64),
     Operate(Box<Operation>),
+    /// Starts a line of a challenge's ending.
+    Line(Arc<Line>),
+    CloseEnding,
     /// Fails if the goal is not reached within `max` of `since`, which is set when the task starts.
     Await {
         goal: Goal,
@@ -72,8 +78,12 @@ impl Runner {
     pub(super) fn work_off_tasks(&mut self, pause_at: u64, at: At) -> Outcome {
         let mut tasks = std::mem::take(&mut self.tasks);
         while let Some(task) = tasks.front_mut().filter(|_| self.history.cost() < pause_at) {
-            if self.work_on(task, at)? {
+            if self.work_on(task, at).or_else(|error| self.is_skipped_by_ending(&error).then_some(true).ok_or(error))? {
                 tasks.pop_front();
+            }
+            // What a `Task::Line` has queued comes before the lines after it.
+            while let Some(queued) = self.tasks.pop_back() {
+                tasks.push_front(queued);
             }
         }
         self.tasks = tasks;
@@ -87,6 +97,12 @@ impl Runner {
         let is_due_by = |time: u64| due.is_some_and(|due| due.0 <= time);
         match task {
             Task::Operate(operation) => return self.operate((**operation).clone(), at).map(|()| true),
+            Task::Line(line) => return self.command(line).map(|_| true),
+            Task::CloseEnding => {
+                let now = self.mark();
+                self.attempt.iter_mut().for_each(|attempt| attempt.close_ending(now));
+                return Ok(true);
+            }
             Task::SetClock(time) if now < *time => return self.advance(&Act::Wait(SimTime(*time)), at).map(|_| true),
             Task::RunThrough(time) if is_due_by(*time) => {}
             Task::Steps(left @ 1..) => *left -= 1,

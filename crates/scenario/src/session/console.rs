@@ -10,6 +10,7 @@ use tools::printed::{ConsoleCache, Printout, Tool};
 use tools::{Action, ConsoleHost, FirstArgument, Host, StoryCommand};
 
 use super::Session;
+use crate::language::command::Group;
 use crate::language::registry::COMMANDS;
 use crate::language::value::Kind;
 use crate::runner::Done;
@@ -126,7 +127,8 @@ impl ConsoleHost for SessionHost<'_> {
     }
 
     fn story_commands(&self) -> Vec<StoryCommand> {
-        let commands = COMMANDS.iter().map(|spec| StoryCommand {
+        let commands = COMMANDS.iter().filter(|spec| !matches!(spec.group, Group::Questions | Group::Challenges));
+        let commands = commands.map(|spec| StoryCommand {
             name: spec.name,
             first_argument: match spec.words.first().map(|arg| arg.kind) {
                 Some(Kind::Broker | Kind::Server | Kind::Process) => FirstArgument::Broker,

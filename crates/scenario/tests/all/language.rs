@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use scenario::language::command::{Command, Produce};
+use scenario::language::command::{Command, Group, Produce};
 use scenario::language::error::Code;
 use scenario::language::registry::COMMANDS;
 use scenario::language::{grammar, limits};
@@ -123,6 +123,8 @@ fn every_mistake_has_its_code_and_place() {
         Code::NotSettled,
         Code::RunTooLong,
         Code::TooMuchWork,
+        Code::NotAllowed,
+        Code::LessonFailed,
     ];
     let tested: BTreeSet<Code> = table.iter().map(|row| row.1).chain(whole.iter().map(|row| row.1)).collect();
     let untested: Vec<&Code> = Code::ALL
@@ -141,7 +143,7 @@ fn sentences_say_what_would_be_right() {
             "expect orders.placed-0 lag=1",
             "line 7, column 24: this subject has no fact lag; the facts of orders.placed-0 are leader, epoch, partition-epoch, \
              isr, elr, last-known-elr, replicas, adding, removing, leo, hw, last-stable-offset, last-stable-offset-held-by, \
-             log, recovery, read-committed",
+             log, recovery, read-committed, contains, isr-size",
         ),
         (
             "crash",
@@ -229,7 +231,13 @@ fn every_command_has_an_example_that_parses() {
     let world = "cluster brokers=3 controllers=3 kraft.version=1\ntopic orders partitions=2\nproducer shop\nproducer payments transactional.id=pay\nconsumer reporting\nconsumer worker group.id=billing\nsay start Start\n";
     for spec in COMMANDS.iter() {
         assert!(spec.example.starts_with(spec.name), "{}", spec.name);
-        let before = if spec.name == "cluster" { "" } else { world };
+        let before = match (spec.name, spec.group) {
+            ("cluster", _) => String::new(),
+            ("ask" | "challenge", _) => format!("{world}begin\n"),
+            (_, Group::Questions) => format!("{world}begin\nask a Question\n"),
+            (_, Group::Challenges | Group::Finishing) => format!("{world}begin\nchallenge Task\n"),
+            _ => world.into(),
+        };
         Story::parse(&format!("{before}{}", spec.example)).unwrap_or_else(|error| panic!("{}: {error}", spec.example));
     }
 }

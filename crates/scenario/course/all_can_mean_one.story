@@ -1,0 +1,21 @@
+# acks=all waits for the ISR, however small it is.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=1
+producer producer
+produce orders value=old
+settle
+run 6s
+
+begin
+challenge "Lose an acknowledged record with acks=all and one power cut." "The topic has min.insync.replicas=1, which is Kafka's default. A power cut loses what a broker has only in memory." shortest=true
+move "produce orders value=new" "Send a record" limit=1
+move "stop b2" "Shut down broker 2" limit=1
+move "stop b3" "Shut down broker 3" limit=1
+move "power-loss b1" "Cut the power of broker 1" limit=1
+goal "The producer is told that a new record is written" "producer acknowledged=2.."
+goal "No broker has it any more" "producer lost=1.."
+hint "acks=all means all replicas that are in sync at that moment."
+hint "Shut down both followers before you send. Cut the power once the producer has its answer."
+solution "stop b2; stop b3; run 5s; produce orders value=new; run 1s; power-loss b1; run 1s"
+trap "produce orders value=new; run 1s; power-loss b1"
+closing "With an ISR of one, acks=all is no safer than acks=1. min.insync.replicas=2 would have refused the record instead of acknowledging it."

@@ -1,0 +1,21 @@
+# The order of the replicas names the preferred leader, and only an election acts on it.
+cluster brokers=3 auto.leader.rebalance.enable=false
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+
+begin
+challenge "Make broker 3 the leader without stopping anything." "The assignment is 1, 2, 3. The automatic rebalancing of leaders is off." shortest=true
+move "reassign orders-0 replicas=2,3,1" "Reassign to 2, 3, 1"
+move "reassign orders-0 replicas=3,1,2" "Reassign to 3, 1, 2"
+move "elect preferred orders-0" "Elect the preferred leader"
+move "elect unclean orders-0" "Force an unclean election"
+goal "Broker 3 leads" "orders-0 leader=3"
+goal "All three are in sync" "orders-0 isr-size=3"
+hint "The first broker of the assignment is the preferred leader."
+hint "A new order changes who is preferred. It takes an election to change who leads."
+solution "reassign orders-0 replicas=3,1,2; run 1s; elect preferred orders-0; run 1s"
+trap "reassign orders-0 replicas=3,1,2"
+closing "Reordering the same replicas copies no data and moves no leader. A preferred election then hands over to the first of them, if it is in sync."

@@ -1,0 +1,33 @@
+# Restart the next broker when the ISR is whole, not when the process is up.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+hold-replica b3
+run 1s
+produce orders value=old
+run until orders-0 isr=1,2
+settle
+
+begin
+challenge "Restart all three brokers without ever stopping writes." "Writes need two replicas in sync. Broker 3 runs, but a throttle keeps it from fetching."
+move "release-replica b3" "Lift the throttle of broker 3" limit=1
+move "stop b1" "Shut down broker 1"
+move "stop b2" "Shut down broker 2"
+move "stop b3" "Shut down broker 3"
+move "start b1" "Start broker 1"
+move "start b2" "Start broker 2"
+move "start b3" "Start broker 3"
+goal "Each broker has been restarted" "b1 restarts=1.. and b2 restarts=1.. and b3 restarts=1.."
+goal "All three are in sync" "orders-0 isr-size=3"
+goal never "Never fewer than two are in sync" "orders-0 isr-size=0..1"
+hint "Look at the ISR, not at which brokers are running."
+hint "Let broker 3 catch up first. Then restart one broker at a time, and go on only when all three are in sync again."
+solution "release-replica b3; run 2s"
+solution "stop b1; run 5s; start b1; run 10s"
+solution "stop b2; run 5s; start b2; run 10s"
+solution "stop b3; run 5s; start b3; run 10s"
+trap "stop b1; run 5s; start b1; run 5s; release-replica b3"
+closing "A broker that runs is not always a replica in sync. Before each step of a rolling restart, wait until UnderReplicatedPartitions is 0."

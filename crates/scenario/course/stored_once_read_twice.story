@@ -1,0 +1,23 @@
+# A group starts again from its last committed offset.
+cluster brokers=3 offsets.topic.num.partitions=1
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+consumer app group.id=billing auto.offset.reset=earliest session.timeout.ms=10000
+subscribe orders by=app
+settle
+run until billing.orders-0 saved=1
+
+begin
+challenge "Make the application get a record twice that is stored once." "The producer is idempotent. The consumer, app, commits its position to its group every 5 seconds." shortest=true
+move "produce orders value=new" "Send a record" limit=1
+move "crash app" "Crash the consumer" limit=1
+move "start app" "Start the consumer" limit=1
+goal "The application gets a record twice" "app duplicated=1.."
+hint "After a restart, a consumer goes on from its group's committed offset."
+hint "Crash it after it has read the record, and before its next commit. Then start it, and wait for the group to take it in."
+solution "produce orders value=new; run 1s; crash app; start app; run 20s"
+trap "produce orders value=new; run 10s; crash app; start app"
+closing "A committed record and a committed offset are two different things. What a consumer has read since its last commit comes again after a crash, whatever the producer does."

@@ -1,0 +1,22 @@
+# The next leader is the first in-sync replica in the order of the assignment.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+
+begin
+challenge "Make broker 3 the leader, with a follower in sync." "The partition's list of brokers is 1, 2, 3. After each move, let a few seconds pass to see what it does." shortest=true
+move "stop b1" "Shut down broker 1"
+move "stop b2" "Shut down broker 2"
+move "start b1" "Start broker 1"
+move "start b2" "Start broker 2"
+goal "Broker 3 leads" "orders-0 leader=3"
+goal "At least two brokers are in sync" "orders-0 isr-size=2.."
+hint "When the leader goes, the first in-sync broker of the list takes over."
+hint "Broker 3 gets its turn only when brokers 1 and 2 are both away."
+hint "A broker that comes back follows. Shut down both, then start one of them again."
+solution "stop b1; run 5s; stop b2; run 5s; start b1; run 10s"
+trap "stop b1; run 5s; start b1"
+closing "The controller takes the first in-sync replica in the list, which is called the assignment. A broker that returns does not take the lead back by returning."

@@ -1,0 +1,29 @@
+# The eligible leader replicas are those that are known to be complete.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+stop b3
+run until b3 state=down
+produce orders value=new
+settle
+stop b2
+run until b2 state=down
+power-loss b1
+run until orders-0 leader=none
+
+begin
+challenge "Bring the partition back by starting only one broker." "Broker 3 was shut down first, and then broker 2. Broker 1 led until it lost power." shortest=true
+move "start b1" "Start broker 1" limit=1
+move "start b2" "Start broker 2" limit=1
+move "start b3" "Start broker 3" limit=1
+goal "A leader has both records" "orders-0 log=old,new"
+goal never "Only one broker is started" "c1 ActiveBrokerCount=2.."
+hint "The last leader is not always the best choice. What did the power cut do to its log?"
+hint "Nothing could be committed after broker 2 left, because too few were in sync."
+solution "start b2; run 5s"
+trap "start b1"
+trap "start b3"
+closing "A replica that leaves when the ISR falls below its minimum has every committed record, and stays an eligible leader replica (ELR). Broker 1 loses that status when it reports an unclean shutdown."

@@ -1,0 +1,24 @@
+# Kafka never replaces a copy by itself; a reassignment does.
+cluster brokers=4
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+lose-disk b2 b3
+run until orders-0 isr=1
+run 1s
+
+begin
+challenge "Get a new record onto two brokers again." "Brokers 2 and 3 are gone for good, so acks=all is refused. Broker 4 is running, and empty." shortest=true
+move "produce orders value=new" "Send a record" limit=1
+move "config topic orders min.insync.replicas=1" "Set min.insync.replicas=1" limit=1
+move "elect preferred orders-0" "Elect the preferred leader" limit=1
+move "reassign orders-0 replicas=1,4" "Reassign to 1, 4" limit=1
+goal "The producer is told that a new record is written" "producer acknowledged=2.."
+goal "Two brokers have it" "b1.orders-0 contains=new and b4.orders-0 contains=new"
+hint "Waiting does not help: Kafka never moves a copy to another broker by itself."
+hint "Give broker 4 a replica. It joins the ISR when it has caught up."
+solution "reassign orders-0 replicas=1,4; run 2s; produce orders value=new; run 2s"
+trap "config topic orders min.insync.replicas=1; run 1s; produce orders value=new"
+closing "Only a reassignment replaces a lost replica. Lowering min.insync.replicas brings writes back too, but leaves each of them on one broker."

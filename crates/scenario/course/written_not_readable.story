@@ -1,0 +1,23 @@
+# The high watermark waits for every in-sync replica, not for a majority.
+cluster brokers=3
+topic orders assignment=1,2,3 min.insync.replicas=2
+producer producer
+produce orders value=old
+settle
+run 6s
+consume orders-0
+run until consumer received=1
+
+begin
+challenge "Keep a new record from the consumer, although two brokers have it." "A broker that is shut down tells the controller first. A frozen one only stops answering." shortest=true
+move "produce orders value=new" "Send a record" limit=1
+move "pause b3" "Freeze broker 3" limit=1
+move "stop b3" "Shut down broker 3" limit=1
+goal "Brokers 1 and 2 have the new record" "b1.orders-0 contains=new and b2.orders-0 contains=new"
+goal "The consumer does not get it for 5 seconds" "orders-0 contains=new and consumer received=1" for=5s
+hint "Consumers get a record when every in-sync replica has it."
+hint "A broker that is shut down leaves the in-sync replicas at once. A frozen one stays among them for up to 9 seconds."
+hint "Freeze broker 3 and send the record right away. Then let time run."
+solution "pause b3; produce orders value=new; run 6s"
+trap "stop b3; run 3s; produce orders value=new"
+closing "The high watermark waits for every in-sync replica, even if most of them have the record. It moves on once the silent broker has been taken out of the ISR."

@@ -1,0 +1,219 @@
+//! A challenge, and the judging of a player's attempt at it.
+//!
+//! The runner shows every step to the attempt, which notes where a part of the goal changes. The verdict for any position is
+//! then a lookup, and going back in time only drops notes.
+
+use std::sync::Arc;
+
+use simulation::cluster::Cluster;
+use simulation::history::{History, Position};
+
+use crate::language::command::{Command, Line};
+use crate::language::error::{Code, StoryError, choices};
+use crate::language::lesson::{Goal, GoalKind, Lines, Move};
+use crate::language::value::{At, NodeName};
+use crate::reading::{Memory, holds, node};
+use crate::runner::Mark;
+
+#[derive(Clone, Debug, Default)]
+pub struct Challenge {
+    /// Of its `challenge` line.
+    pub at: At,
+    pub title: String,
+    pub text: String,
+    /// The story claims that a search finds no solution with fewer moves.
+    pub is_shortest: bool,
+    pub moves: Vec<Move>,
+    pub goals: Vec<Goal>,
+    pub hints: Vec<String>,
+    pub solution: Lines,
+    pub traps: Vec<Lines>,
+    pub ending: Lines,
+    pub closing: String,
+}
+
+impl Challenge {
+    pub fn moves_in_solution(&self) -> usize {
+        self.solution.iter().filter(|line| line.group.acts()).count()
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum GoalState {
+    Holds,
+    Open,
+    /// It can never hold again.
+    Broken,
+}
+
+/// How an attempt stands at one position.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Verdict {
+    pub parts: Vec<GoalState>,
+    /// Made so far, or until the challenge was solved.
+    pub moves: usize,
+    /// For each move: whether it can be made now.
+    pub available: Vec<bool>,
+    pub solved_at: Option<Mark>,
+    /// It cannot be solved from here.
+    pub failed: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+struct Progress {
+    state: GoalState,
+    /// The time since which the condition of a `GoalKind::For` has held.
+    since: Option<u64>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct Attempt {
+    pub challenge: Arc<Challenge>,
+    /// The position before each move, and the move's index.
+    made: Vec<(Position, usize)>,
+    /// The progress of all parts, from each position at which one of them changed.
+    progress: Vec<(Position, Vec<Progress>)>,
+    /// The positions before and after the ending; the second is unknown while it plays.
+    ending: Option<(Position, Option<Position>)>,
+    solved_at: Option<Mark>,
+}
+
+impl Attempt {
+    pub fn new(challenge: Arc<Challenge>) -> Attempt {
+        Attempt { challenge, ..Attempt::default() }
+    }
+
+    /// Counts a line as a move, or refuses it. Lines that do not act on the cluster are free.
+    pub(crate) fn admit(&mut self, line: &Line, position: Position) -> Result<(), StoryError> {
+        if !line.group.acts() {
+            return Ok(());
+        }
+        let refuse = |why: String| Err(StoryError::new(Code::NotAllowed, line.at, &line.text, why));
+        let moves = &self.challenge.moves;
+        if self.ending.is_some() {
+            return refuse("the ending has been played; go back to try something else".into());
+        }
+        if line.command == Command::Finish {
+            if self.challenge.ending.is_empty() {
+                return refuse("it has no ending; let time run instead".into());
+            }
+            self.ending = Some((position, None));
+            return Ok(());
+        }
+        let Some(index) = moves.iter().position(|allowed| is_same_move(&allowed.line, line)) else {
+            return refuse(format!("its moves are {}", choices(moves.iter().map(|allowed| &allowed.line.text))));
+        };
+        if self.is_used_up(index, Position::MAX) {
+            return refuse(format!("this move has reached its limit of {}", moves[index].limit.unwrap_or_default()));
+        }
+        self.made.push((position, index));
+        Ok(())
+    }
+
+    fn is_used_up(&self, index: usize, position: Position) -> bool {
+        let made = self.made.iter().filter(|made| made.0 < position && made.1 == index);
+        self.challenge.moves[index].limit.is_some_and(|limit| made.count() >= limit as usize)
+    }
+
+    /// Judges the state after a step.
+    pub(crate) fn observe(&mut self, history: &History, memory: &Memory, now: Mark) {
+        let before = self.progress.last().map(|(_, parts)| parts);
+        let parts = self.challenge.goals.iter().enumerate().map(|(index, goal)| {
+            let before = before.map(|parts| parts[index]);
+            let is_met = || holds(&goal.condition, history, memory);
+            let was = |state| before.is_some_and(|before| before.state == state);
+            let (state, since) = match goal.kind {
+                GoalKind::Never if was(GoalState::Broken) || is_met() => (GoalState::Broken, None),
+                GoalKind::Never => (GoalState::Holds, None),
+                GoalKind::Once if was(GoalState::Holds) || is_met() => (GoalState::Holds, None),
+                GoalKind::For(time) if is_met() => {
+                    let since = before.and_then(|before| before.since).unwrap_or(now.time);
+                    (if now.time - since >= time { GoalState::Holds } else { GoalState::Open }, Some(since))
+                }
+                GoalKind::Once | GoalKind::For(_) => (GoalState::Open, None),
+            };
+            Progress { state, since }
+        });
+        let parts = Vec::from_iter(parts);
+        if before != Some(&parts) {
+            self.progress.push((now.position, parts));
+            if self.challenge.ending.is_empty() {
+                self.note_if_solved(now);
+            }
+        }
+    }
+
+    fn note_if_solved(&mut self, now: Mark) {
+        let parts = self.progress.last().map_or(&[][..], |(_, parts)| parts);
+        if !parts.is_empty() && parts.iter().all(|part| part.state == GoalState::Holds) {
+            self.solved_at.get_or_insert(now);
+        }
+    }
+
+    pub(crate) fn is_in_ending(&self) -> bool {
+        matches!(self.ending, Some((_, None)))
+    }
+
+    pub(crate) fn close_ending(&mut self, now: Mark) {
+        self.ending = self.ending.map(|(from, _)| (from, Some(now.position)));
+        self.note_if_solved(now);
+    }
+
+    /// Forgets what came after a position.
+    pub(crate) fn cut_at(&mut self, position: Position) {
+        self.made.retain(|(from, _)| *from < position);
+        self.progress.retain(|(at, _)| *at <= position);
+        if self.ending.take_if(|(from, _)| *from >= position).is_some() {
+            self.solved_at = None;
+        }
+        self.solved_at.take_if(|solved| solved.position > position);
+    }
+
+    /// At the position of `cluster`, which is one of this run.
+    pub fn verdict(&self, cluster: &Cluster) -> Verdict {
+        let position = cluster.steps;
+        let known = &self.progress[..self.progress.partition_point(|(at, _)| *at <= position)];
+        let parts = Vec::from_iter(known.last().into_iter().flat_map(|(_, parts)| parts).map(|part| part.state));
+        let solved_at = self.solved_at.filter(|solved| solved.position <= position);
+        let ending = self.ending.filter(|(from, _)| *from < position);
+        let is_over = ending.and_then(|(_, to)| to).is_some_and(|to| to <= position);
+        let available = self.challenge.moves.iter().enumerate().map(|(index, allowed)| {
+            ending.is_none() && !self.is_used_up(index, position) && applies(&allowed.line.command, cluster)
+        });
+        let counted_to = solved_at.map_or(position, |solved| solved.position);
+        Verdict {
+            moves: self.made.partition_point(|(from, _)| *from < counted_to),
+            available: available.collect(),
+            failed: solved_at.is_none() && (is_over || parts.contains(&GoalState::Broken)),
+            parts,
+            solved_at,
+        }
+    }
+}
+
+/// However it is spelled, and also as a call of one of Kafka's tools, which names the answer differently.
+fn is_same_move(allowed: &Line, line: &Line) -> bool {
+    match (&allowed.command, &line.command) {
+        _ if allowed.text == line.text => true,
+        (Command::Admin(allowed), Command::Admin(admin)) => allowed.request == admin.request,
+        (Command::KafkaTool, _) => false,
+        (allowed, command) => allowed == command,
+    }
+}
+
+/// Whether the processes that a move names are in a state in which it does something.
+fn applies(command: &Command, cluster: &Cluster) -> bool {
+    let all = |names: &[NodeName], is_up: bool, is_paused: Option<bool>| {
+        names.iter().all(|name| {
+            let slot = node(cluster, name).and_then(|id| cluster.slot(id));
+            slot.is_some_and(|slot| slot.process.is_some() == is_up && is_paused.is_none_or(|is| is == slot.paused))
+        })
+    };
+    match command {
+        Command::Crash(names) | Command::Stop(names) => all(names, true, None),
+        Command::Start(names) => all(names, false, None),
+        Command::Pause(names) => all(names, true, Some(false)),
+        Command::Resume(names) => all(names, true, Some(true)),
+        _ => true,
+    }
+}

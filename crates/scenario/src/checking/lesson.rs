@@ -1,0 +1,225 @@
+//! Checks what questions and challenges claim, by further runs.
+//!
+//! That a run proves the right answer is checked by `reveal` itself, whenever the story is played.
+
+use crate::challenge::{Challenge, GoalState, Verdict};
+use crate::language::command::{Command, Group, Line};
+use crate::language::declared::Declared;
+use crate::language::error::{Code, StoryError};
+use crate::language::lesson::{Answer, LessonCommand, Lines};
+use crate::language::value::{At, quoted};
+use crate::language::{limits, line};
+use crate::reading::{facts_of, holds};
+use crate::runner::Runner;
+use crate::story::Story;
+
+/// The search for a shorter solution tries these waits between two moves: none, long enough for a record to be copied, and
+/// long enough for a session to expire. Each adds to the one before.
+const WAITS: [&str; 3] = ["run 0s", "run 100ms", "run 14900ms"];
+/// An attempt has lost if it has not won so long after its last move. The ISR has shrunk by then.
+const PATIENCE: &str = "run 50s";
+
+/// Fails at the first claim that a run refutes.
+pub fn check(story: &Story) -> Result<(), StoryError> {
+    let mut open_question = None;
+    for (index, line) in story.lines.iter().enumerate() {
+        match lesson_command(line) {
+            Some(LessonCommand::Ask { .. }) => open_question = Some(line.at),
+            Some(LessonCommand::Reveal) => open_question = None,
+            Some(LessonCommand::Answer(answer)) => check_replacement(story, index, answer)?,
+            _ => {}
+        }
+    }
+    if let Some(at) = open_question {
+        return Err(refuted(at, "this question has no `reveal`", "add one where the run has shown the answer"));
+    }
+    start_of_challenge(story)?.map_or(Ok(()), |start| check_challenge(&start))
+}
+
+fn lesson_command(line: &Line) -> Option<&LessonCommand> {
+    match &line.command {
+        Command::Lesson(command) => Some(command),
+        _ => None,
+    }
+}
+
+fn refuted(at: At, found: impl Into<String>, expected: impl Into<String>) -> StoryError {
+    StoryError::new(Code::LessonFailed, at, found, expected)
+}
+
+/// Runs the story with a wrong answer's replacement, up to its `reveal`. The answer stands in the line with this index.
+fn check_replacement(story: &Story, index: usize, answer: &Answer) -> Result<(), StoryError> {
+    let Some((old, new)) = &answer.replacement else { return Ok(()) };
+    let reveal = story.lines[index..].iter().position(|line| lesson_command(line) == Some(&LessonCommand::Reveal));
+    let Some(reveal) = reveal else { return Ok(()) };
+    let lines = story.lines[..index + reveal].iter().filter(|line| {
+        line.group.acts() || line.group == Group::Time || matches!(line.command, Command::Begin | Command::Label(_))
+    });
+    let mut texts = Vec::from_iter(lines.map(|line| line.text.clone()));
+    let Some(changed) = texts.iter().position(|text| text.contains(old)) else {
+        let found = format!("no line before the reveal contains {}", quoted(old));
+        return Err(refuted(answer.at, found, "replace= names a part of a line that acts or waits"));
+    };
+    texts[changed] = texts[changed].replacen(old, &new.replace(';', "\n"), 1);
+    let fails = |error: StoryError| refuted(answer.at, "the story fails with this replacement", error.message());
+    let other = Story::parse(&texts.join("\n")).map_err(fails)?;
+    let mut runner = Runner::for_story(&other);
+    for line in &other.lines {
+        match runner.line(line, false) {
+            // What the story waits for may not happen in this run.
+            Err(error) if !matches!(error.code, Code::NeverHappened | Code::NotSettled) => return Err(fails(error)),
+            _ => {}
+        }
+    }
+    if holds(&answer.condition, &runner.history, &runner.memory) {
+        return Ok(());
+    }
+    let found =
+        format!("the run with this replacement has {}", facts_of(&answer.condition, &runner.history, &runner.memory));
+    Err(refuted(answer.at, found, format!("the answer needs {}", answer.condition)))
+}
+
+/// The run up to the last line that describes the challenge; `None` if the story is no challenge.
+pub fn start_of_challenge(story: &Story) -> Result<Option<Runner>, StoryError> {
+    let Some(last) = story.lines.iter().rposition(|line| line.group == Group::Challenges) else { return Ok(None) };
+    let mut runner = Runner::for_story(story);
+    story.lines[..=last].iter().try_for_each(|line| runner.line(line, false))?;
+    Ok(Some(runner))
+}
+
+fn challenge_of(runner: &Runner) -> &Challenge {
+    &runner.attempt.as_ref().expect("it is a challenge").challenge
+}
+
+fn verdict(runner: &Runner) -> Verdict {
+    runner.attempt.as_ref().expect("it is a challenge").verdict(&runner.history.world().cluster)
+}
+
+/// Runs `finish`, or a line that waits.
+fn run_own_line(runner: &mut Runner, text: &str) -> Result<(), StoryError> {
+    let mut declared = Declared::default();
+    declared.suppose("cluster");
+    declared.suppose("challenge");
+    let line = line(challenge_of(runner).at.0, text, &mut declared)?.expect("it is not empty");
+    runner.line(&line, true)
+}
+
+fn play(start: &Runner, lines: &Lines) -> Result<Runner, StoryError> {
+    let mut runner = start.clone();
+    lines.iter().try_for_each(|line| runner.line(line, true))?;
+    Ok(runner)
+}
+
+/// Whether an attempt wins without a further move.
+fn wins_in_the_end(runner: &mut Runner) -> Result<bool, StoryError> {
+    if !verdict(runner).failed {
+        run_own_line(runner, if challenge_of(runner).ending.is_empty() { PATIENCE } else { "finish" })?;
+    }
+    Ok(verdict(runner).solved_at.is_some())
+}
+
+fn check_challenge(start: &Runner) -> Result<(), StoryError> {
+    let challenge = challenge_of(start);
+    if challenge.goals.is_empty() || challenge.solution.is_empty() {
+        return Err(refuted(
+            challenge.at,
+            "this challenge is incomplete",
+            "it needs a `move`, a `goal` and a `solution`",
+        ));
+    }
+    check_solution(start)?;
+    if wins_in_the_end(&mut start.clone())? {
+        return Err(refuted(challenge.at, "doing nothing solves this challenge", "the goal has to need a move"));
+    }
+    for trap in &challenge.traps {
+        if wins_in_the_end(&mut play(start, trap)?)? {
+            return Err(refuted(trap[0].at, "this trap solves the challenge", "a trap has to lose"));
+        }
+    }
+    if challenge.is_shortest
+        && let Some(shorter) = shorter_solution(start, limits::SEARCH_STEPS)?
+    {
+        let expected = "make it the solution, or change the moves or the goal";
+        return Err(refuted(challenge.at, format!("there is a shorter solution: {shorter}"), expected));
+    }
+    Ok(())
+}
+
+/// Fails unless the solution wins, and needs its last move for that.
+pub fn check_solution(start: &Runner) -> Result<(), StoryError> {
+    let challenge = challenge_of(start);
+    let mut runner = play(start, &challenge.solution)?;
+    if !challenge.ending.is_empty() {
+        run_own_line(&mut runner, "finish")?;
+    }
+    let at = challenge.solution.last().map_or(challenge.at, |line| line.at);
+    let Verdict { parts, moves, solved_at, .. } = verdict(&runner);
+    let unmet = challenge.goals.iter().zip(parts).find(|(_, state)| *state != GoalState::Holds);
+    if let (None, Some((goal, _))) = (solved_at, unmet) {
+        let facts = facts_of(&goal.condition, &runner.history, &runner.memory);
+        let found = format!("the solution does not meet the goal {}", quoted(&goal.text));
+        return Err(refuted(at, found, format!("after its last line the run has {facts}")));
+    }
+    if moves < challenge.moves_in_solution() {
+        return Err(refuted(at, format!("the solution has won after {moves} of its moves"), "leave out the others"));
+    }
+    Ok(())
+}
+
+/// Tries every sequence of fewer moves than the solution has, with each of `WAITS` between them. It fails after `most_steps`.
+pub fn shorter_solution(start: &Runner, most_steps: u64) -> Result<Option<String>, StoryError> {
+    let mut search = Search { steps_left: most_steps, path: Vec::new() };
+    let most_moves = challenge_of(start).moves_in_solution().saturating_sub(1);
+    if most_moves > limits::SEARCH_MOVES {
+        return Err(too_long(challenge_of(start)));
+    }
+    Ok(search.try_moves(start, most_moves)?.then(|| search.path.join("; ")))
+}
+
+struct Search {
+    steps_left: u64,
+    /// The lines that led to the run in hand.
+    path: Vec<String>,
+}
+
+impl Search {
+    /// Whether a run can be won with one to `most` further moves, the first of them made at once.
+    fn try_moves(&mut self, from: &Runner, most: usize) -> Result<bool, StoryError> {
+        let challenge = challenge_of(from);
+        for allowed in challenge.moves.iter().filter(|_| most > 0) {
+            let mut runner = from.clone();
+            if runner.line(&allowed.line, true).is_err() {
+                continue;
+            }
+            let length = self.path.len();
+            self.path.push(allowed.line.text.clone());
+            // A player can start the ending at any time, so it is tried after each wait too.
+            let has_ending = !challenge.ending.is_empty();
+            for wait in WAITS.iter().filter(|_| most > 1 || has_ending) {
+                run_own_line(&mut runner, wait)?;
+                self.path.extend(Some(wait.to_string()).filter(|_| *wait != WAITS[0]));
+                if (has_ending && self.wins(runner.clone(), from)?) || self.try_moves(&runner, most - 1)? {
+                    return Ok(true);
+                }
+            }
+            if !has_ending && self.wins(runner, from)? {
+                return Ok(true);
+            }
+            self.path.truncate(length);
+        }
+        Ok(false)
+    }
+
+    /// Plays an attempt out, and charges its steps since `from`.
+    fn wins(&mut self, mut runner: Runner, from: &Runner) -> Result<bool, StoryError> {
+        let has_won = wins_in_the_end(&mut runner)?;
+        let left = self.steps_left.checked_sub(runner.mark().position - from.mark().position);
+        self.steps_left = left.ok_or_else(|| too_long(challenge_of(from)))?;
+        Ok(has_won)
+    }
+}
+
+fn too_long(challenge: &Challenge) -> StoryError {
+    let expected = "leave out shortest=true; the page then calls the solution the best known";
+    refuted(challenge.at, "there are too many shorter attempts to try them all", expected)
+}

@@ -1,0 +1,124 @@
+//! The parsed lines of questions and challenges, and the reading of the lines and conditions that they hold in quotes.
+
+use std::sync::Arc;
+
+use super::command::Line;
+use super::declared::Declared;
+use super::error::{Code, StoryError};
+use super::formula::Formula;
+use super::spec::Args;
+use super::token::tokens;
+use super::value::{At, Value};
+use super::{limits, line};
+
+/// None of these takes a step.
+#[derive(Clone, PartialEq, Debug)]
+pub enum LessonCommand {
+    Ask { id: String, question: String },
+    Answer(Answer),
+    Reveal,
+    Challenge { title: String, text: String, is_shortest: bool },
+    Move(Move),
+    Goal(Goal),
+    Hint(String),
+    Solution(Lines),
+    Trap(Lines),
+    Ending(Lines),
+    Closing(String),
+}
+
+pub type Lines = Vec<Arc<Line>>;
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Answer {
+    pub at: At,
+    pub text: String,
+    pub is_right: bool,
+    /// What the run would show at `reveal` if this answer were right.
+    pub condition: Formula,
+    pub explanation: String,
+    /// Of a wrong answer: a text of the story, and what has to stand in its place for the answer to be right.
+    pub replacement: Option<(String, String)>,
+}
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Move {
+    pub line: Arc<Line>,
+    pub label: String,
+    pub limit: Option<u32>,
+}
+
+/// One part of a challenge's goal.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Goal {
+    pub text: String,
+    pub condition: Formula,
+    pub kind: GoalKind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum GoalKind {
+    /// The condition holds now, and has held without a break for so many µs.
+    For(u64),
+    /// It has held at some step.
+    Once,
+    /// It has held at no step.
+    Never,
+}
+
+/// How far the questions and the challenge of a story have got.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+pub struct DeclaredLesson {
+    /// The number of answers so far, between `ask` and `reveal`.
+    pub answers: Option<usize>,
+    /// The numbers of moves and of goals so far, after `challenge`.
+    pub challenge: Option<(usize, usize)>,
+    /// A quoted line is being read, which cannot quote lines in turn.
+    pub is_quoted: bool,
+}
+
+fn quoted_text(args: &mut Args<'_>, name: &str) -> (String, At) {
+    let Some((Value::Text(text), at)) = args.take(name) else { unreachable!("{name} is a required text") };
+    (text, at)
+}
+
+/// Reads the condition that an argument holds.
+pub(super) fn quoted_formula(args: &mut Args<'_>, name: &str) -> Result<Formula, StoryError> {
+    let (text, at) = quoted_text(args, name);
+    let formula = tokens(at.0, &text).and_then(|words| Formula::read(&words, (at.0, 0), args.declared));
+    formula.map_err(|error| StoryError { column: at.1 + error.column, ..error })
+}
+
+/// Reads the lines that an argument holds, separated by `;`. `is_allowed` says which may stand there, and `allowed` words that.
+pub(super) fn quoted_lines(
+    args: &mut Args<'_>,
+    name: &str,
+    is_allowed: fn(&Line) -> bool,
+    allowed: &str,
+) -> Result<Lines, StoryError> {
+    let (text, at) = quoted_text(args, name);
+    // They may never run, so later lines cannot rely on what they declare. A goal may ask for a request's answer, though.
+    let mut declared =
+        Declared { lesson: DeclaredLesson { is_quoted: true, ..Default::default() }, ..args.declared.clone() };
+    let (mut lines, mut column) = (Vec::new(), at.1);
+    for piece in text.split(';') {
+        let read = line(at.0, piece, &mut declared);
+        if let Some(mut read) = read.map_err(|error| StoryError { column: column + error.column, ..error })? {
+            read.at.1 += column;
+            if !is_allowed(&read) {
+                return Err(StoryError::new(Code::NotPossible, read.at, format!("use {} here", read.text), allowed));
+            }
+            lines.push(Arc::new(read));
+        }
+        column += piece.chars().count() as u32 + 1;
+    }
+    if declared.records > limits::CHALLENGE_RECORDS {
+        let expected = format!("with its set-up, a line of a challenge sends at most {}", limits::CHALLENGE_RECORDS);
+        return Err(StoryError::new(Code::OutOfBounds, at, format!("{} records", declared.records), expected));
+    }
+    if lines.is_empty() {
+        return Err(StoryError::new(Code::BadValue, at, "an empty line", allowed));
+    }
+    args.declared.requests = declared.requests;
+    Ok(lines)
+}

@@ -1,0 +1,185 @@
+//! Challenges: the moves that a player may make, and the goal by which the run is judged.
+
+use super::arguments::given;
+use super::questions::misplaced;
+use crate::language::command::{Command, Group, Lab, Line};
+use crate::language::error::StoryError;
+use crate::language::lesson::{Goal, GoalKind, LessonCommand, Lines, Move, quoted_formula, quoted_lines};
+use crate::language::limits;
+use crate::language::spec::{Arg, Args, Built, Extra, Spec, count, optional, required};
+use crate::language::value::Kind;
+
+pub static COMMANDS: &[Spec] =
+    &[CHALLENGE, MOVE, GOAL, GOAL_ONCE, GOAL_NEVER, HINT, SOLUTION, TRAP, ENDING, CLOSING, FINISH];
+
+const TEXT: Arg = required("text", Kind::Text, "");
+
+const CHALLENGE: Spec = Spec {
+    name: "challenge",
+    group: Group::Challenges,
+    words: &[required("task", Kind::Text, "in one sentence"), optional("text", Kind::Text, "the situation")],
+    keys: &[optional("shortest", Kind::Bool, "true has `check` search for a solution with fewer moves")],
+    extra: Extra::Nothing,
+    help: "Makes the story a challenge. From here on only its moves can change the cluster.",
+    example: "challenge \"Make broker 2 the leader.\"",
+    menu: &[],
+    lab: Lab::Runs,
+    build: challenge,
+};
+
+fn challenge(args: &mut Args<'_>) -> Built {
+    let lesson = &mut args.declared.lesson;
+    if lesson.is_quoted || lesson.challenge.replace((0, 0)).is_some() || !args.declared.begun {
+        return Err(misplaced(args, "a story has one challenge, which comes after `begin`"));
+    }
+    let (title, text) = (given(args.text("task")), args.text("text").unwrap_or_default());
+    Ok(LessonCommand::Challenge { title, text, is_shortest: args.bool("shortest") == Some(true) }.into())
+}
+
+/// Fails outside a challenge. Counts so many more moves and goals.
+fn in_challenge(args: &mut Args<'_>, more: (usize, usize)) -> Result<(), StoryError> {
+    let Some((moves, goals)) = args.declared.lesson.challenge else {
+        let is_quoted = args.declared.lesson.is_quoted;
+        return Err(misplaced(
+            args,
+            if is_quoted { "it needs a line of its own" } else { "no `challenge` comes before it" },
+        ));
+    };
+    let counts = (moves + more.0, goals + more.1);
+    if counts.0.max(counts.1) > limits::CHALLENGE_PARTS {
+        return Err(misplaced(
+            args,
+            &format!("a challenge has at most {0} moves and {0} goals", limits::CHALLENGE_PARTS),
+        ));
+    }
+    args.declared.lesson.challenge = Some(counts);
+    Ok(())
+}
+
+const MOVE: Spec = Spec {
+    name: "move",
+    words: &[
+        required("line", Kind::Text, "one line that changes the cluster"),
+        optional("label", Kind::Text, "of its button; default: the line"),
+    ],
+    keys: &[optional("limit", count(1, 100), "how often it may be made; default: any number of times")],
+    help: "A move that the player may make. Waiting and looking are always allowed.",
+    example: "move \"crash b1\" \"Crash broker 1\" limit=1",
+    build: allowed_move,
+    ..CHALLENGE
+};
+
+fn allowed_move(args: &mut Args<'_>) -> Built {
+    const ALLOWED: &str = "a move is one line that changes the cluster, such as crash b1";
+    in_challenge(args, (1, 0))?;
+    let lines = quoted_lines(args, "line", |line| line.group.acts(), ALLOWED)?;
+    let [line] = &lines[..] else { return Err(misplaced(args, ALLOWED)) };
+    let label = args.text("label").unwrap_or_else(|| line.text.clone());
+    let limit = args.number("limit").map(|limit| limit as u32);
+    Ok(LessonCommand::Move(Move { line: line.clone(), label, limit }).into())
+}
+
+const GOAL: Spec = Spec {
+    name: "goal",
+    words: &[TEXT, required("condition", Kind::Text, "")],
+    keys: &[optional("for", Kind::Duration, "how long it must have held without a break")],
+    help: "A part of the goal. The challenge is solved when all parts hold at once.",
+    example: "goal \"Broker 2 leads\" \"orders-0 leader=2\" for=5s",
+    build: |args| {
+        let time = args.duration("for").unwrap_or(0);
+        goal(args, GoalKind::For(time))
+    },
+    ..CHALLENGE
+};
+
+const GOAL_ONCE: Spec = Spec {
+    name: "goal once",
+    keys: &[],
+    help: "A part that stays met once its condition has held.",
+    example: "goal once \"Broker 1 was down\" \"b1 state=down\"",
+    build: |args| goal(args, GoalKind::Once),
+    ..GOAL
+};
+
+const GOAL_NEVER: Spec = Spec {
+    name: "goal never",
+    help: "A part that is broken for good once its condition has held.",
+    example: "goal never \"No write fails\" \"shop failed=1..\"",
+    build: |args| goal(args, GoalKind::Never),
+    ..GOAL_ONCE
+};
+
+fn goal(args: &mut Args<'_>, kind: GoalKind) -> Built {
+    in_challenge(args, (0, 1))?;
+    let text = given(args.text("text"));
+    Ok(LessonCommand::Goal(Goal { text, condition: quoted_formula(args, "condition")?, kind }).into())
+}
+
+const HINT: Spec = Spec {
+    name: "hint",
+    words: &[TEXT],
+    keys: &[],
+    help: "A hint. The player asks for them one by one.",
+    example: "hint \"Who is next in the assignment?\"",
+    build: |args| in_challenge(args, (0, 0)).map(|()| LessonCommand::Hint(given(args.text("text"))).into()),
+    ..CHALLENGE
+};
+
+const CLOSING: Spec = Spec {
+    name: "closing",
+    help: "The explanation shown when the challenge is solved.",
+    example: "closing \"The next in-sync replica takes over.\"",
+    build: |args| in_challenge(args, (0, 0)).map(|()| LessonCommand::Closing(given(args.text("text"))).into()),
+    ..HINT
+};
+
+const SOLUTION: Spec = Spec {
+    name: "solution",
+    words: &[required("lines", Kind::Text, "separated by `;`")],
+    help: "Moves and waits that solve the challenge. A further `solution` line continues them.",
+    example: "solution \"crash b1; run 20s\"",
+    build: |args| Ok(LessonCommand::Solution(moves_and_waits(args)?).into()),
+    ..HINT
+};
+
+const TRAP: Spec = Spec {
+    name: "trap",
+    help: "A tempting attempt that must lose. Only `check` uses it.",
+    example: "trap \"crash b2\"",
+    build: |args| Ok(LessonCommand::Trap(moves_and_waits(args)?).into()),
+    ..SOLUTION
+};
+
+fn acts_or_waits(line: &Line) -> bool {
+    line.group.acts() || line.group == Group::Time
+}
+
+fn moves_and_waits(args: &mut Args<'_>) -> Result<Lines, StoryError> {
+    in_challenge(args, (0, 0))?;
+    quoted_lines(args, "lines", acts_or_waits, "expected moves, and waits such as run 5s")
+}
+
+const ENDING: Spec = Spec {
+    name: "ending",
+    help: "Lines that put the player's moves to the test; the goal is judged after them. A further `ending` line continues them.",
+    example: "ending \"crash b1; run 20s\"",
+    build: |args| {
+        in_challenge(args, (0, 0))?;
+        let is_allowed =
+            |line: &Line| acts_or_waits(line) || matches!(line.command, Command::Say { .. } | Command::Focus(_));
+        let allowed = "an ending changes the cluster, waits, and has `say` and `focus` lines";
+        Ok(LessonCommand::Ending(quoted_lines(args, "lines", is_allowed, allowed)?).into())
+    },
+    ..SOLUTION
+};
+
+const FINISH: Spec = Spec {
+    name: "finish",
+    group: Group::Finishing,
+    words: &[],
+    help: "Plays the challenge's ending. No move can follow.",
+    example: "finish",
+    lab: Lab::Refuses("the lab does not play challenges"),
+    build: |args| in_challenge(args, (0, 0)).map(|()| Command::Finish),
+    ..HINT
+};

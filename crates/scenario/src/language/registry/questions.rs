@@ -1,0 +1,101 @@
+//! Questions that ask for a prediction before the story shows the outcome.
+
+use super::arguments::given;
+use crate::language::command::{Command, Group, Lab};
+use crate::language::error::{Code, StoryError};
+use crate::language::lesson::{Answer, LessonCommand, quoted_formula};
+use crate::language::limits;
+use crate::language::spec::{Args, Built, Extra, Spec, optional, required};
+use crate::language::value::Kind;
+
+pub static COMMANDS: &[Spec] = &[ASK, ANSWER_RIGHT, ANSWER_WRONG, REVEAL];
+
+const ASK: Spec = Spec {
+    name: "ask",
+    group: Group::Questions,
+    words: &[required("id", Kind::Name, ""), required("question", Kind::Text, "")],
+    keys: &[],
+    extra: Extra::Nothing,
+    help: "Pauses the page for a prediction. Its answers follow.",
+    example: "ask next \"Who leads next?\"",
+    menu: &[],
+    lab: Lab::Runs,
+    build: ask,
+};
+
+pub(super) fn misplaced(args: &Args<'_>, why: &str) -> StoryError {
+    StoryError::new(Code::NotPossible, args.at, format!("use {} here", args.command.name), why)
+}
+
+fn ask(args: &mut Args<'_>) -> Built {
+    if !args.declared.begun || args.declared.lesson.challenge.is_some() {
+        return Err(misplaced(args, "a question comes after `begin`, in a story that is no challenge"));
+    }
+    if args.declared.lesson.answers.replace(0).is_some() {
+        return Err(misplaced(args, "the question before it has no `reveal`"));
+    }
+    let id = given(args.text("id"));
+    if !args.declared.questions.insert(id.clone()) {
+        return Err(StoryError::new(Code::NameTaken, args.at, id, "every question has an id of its own"));
+    }
+    Ok(LessonCommand::Ask { id, question: given(args.text("question")) }.into())
+}
+
+const ANSWER_RIGHT: Spec = Spec {
+    name: "answer right",
+    words: &[
+        required("text", Kind::Text, ""),
+        required("condition", Kind::Text, "what holds at `reveal` if this answer is right"),
+        required("explanation", Kind::Text, "why it is right, or what would have had to be different"),
+    ],
+    help: "The answer that the run proves.",
+    example: "answer right \"Broker 2\" \"orders-0 leader=2\" \"It is next in the assignment.\"",
+    build: |args| answer(args, true),
+    ..ASK
+};
+
+const ANSWER_WRONG: Spec = Spec {
+    name: "answer wrong",
+    keys: &[
+        optional("replace", Kind::Text, "a text of the story; `check` proves the answer in a run with it replaced"),
+        optional("with", Kind::Text, "what replaces it; `;` separates lines"),
+    ],
+    help: "An answer that the run refutes.",
+    example: "answer wrong \"Nobody\" \"orders-0 leader=none\" \"Only without another in-sync replica.\"",
+    build: |args| answer(args, false),
+    ..ANSWER_RIGHT
+};
+
+fn answer(args: &mut Args<'_>, is_right: bool) -> Built {
+    match &mut args.declared.lesson.answers {
+        Some(count @ ..limits::ANSWERS) => *count += 1,
+        Some(_) => return Err(misplaced(args, &format!("a question has at most {} answers", limits::ANSWERS))),
+        None => return Err(misplaced(args, "it belongs between `ask` and `reveal`")),
+    }
+    let replacement = match (args.text("replace"), args.text("with")) {
+        (Some(old), Some(new)) if !old.is_empty() => Some((old, new)),
+        (None, None) => None,
+        _ => return Err(misplaced(args, "replace= needs a text, and comes together with with=")),
+    };
+    let (text, explanation) = (given(args.text("text")), given(args.text("explanation")));
+    let condition = quoted_formula(args, "condition")?;
+    Ok(LessonCommand::Answer(Answer { at: args.at, text, is_right, condition, explanation, replacement }).into())
+}
+
+const REVEAL: Spec = Spec {
+    name: "reveal",
+    words: &[],
+    help: "Ends a question. It fails unless the condition of the right answer holds, and that of no other.",
+    example: "reveal",
+    build: |args| match args.declared.lesson.answers.take() {
+        Some(_) => Ok(LessonCommand::Reveal.into()),
+        None => Err(misplaced(args, "no `ask` comes before it")),
+    },
+    ..ASK
+};
+
+impl From<LessonCommand> for Command {
+    fn from(command: LessonCommand) -> Command {
+        Command::Lesson(Box::new(command))
+    }
+}

@@ -1,0 +1,118 @@
+//! Carries out the lines of questions and challenges.
+
+use std::sync::Arc;
+
+use replication::base::time::SimTime;
+use simulation::act::Act;
+use simulation::history::Position;
+
+use super::waiting::Task;
+use super::{Mark, Outcome, Runner};
+use crate::challenge::{Attempt, Challenge};
+use crate::language::error::{Code, StoryError};
+use crate::language::lesson::{Answer, LessonCommand};
+use crate::language::value::At;
+use crate::reading::{facts_of, holds};
+
+#[derive(Clone, PartialEq, Debug)]
+pub struct Question {
+    pub id: String,
+    pub text: String,
+    pub at: Mark,
+    pub answers: Vec<Answer>,
+    /// Where the run has proved the right answer; `None` until then.
+    pub reveal: Option<Mark>,
+}
+
+impl Runner {
+    pub(super) fn lesson(&mut self, command: &LessonCommand, at: At) -> Outcome {
+        match command.clone() {
+            LessonCommand::Ask { id, question } => {
+                let question = Question { id, text: question, at: self.mark(), answers: Vec::new(), reveal: None };
+                self.questions.push(question);
+            }
+            LessonCommand::Answer(answer) => self.questions.last_mut().expect("`ask` came first").answers.push(answer),
+            LessonCommand::Reveal => return self.reveal(at),
+            part => return self.add_to_challenge(part, at),
+        }
+        Ok(())
+    }
+
+    fn reveal(&mut self, at: At) -> Outcome {
+        let now = self.mark();
+        let question = self.questions.last_mut().expect("`ask` came first");
+        if question.answers.len() < 2 || question.answers.iter().filter(|answer| answer.is_right).count() != 1 {
+            let expected = "a question has one right answer, and at least one wrong one";
+            return Err(StoryError::new(Code::NotPossible, at, format!("reveal {}", question.id), expected));
+        }
+        for Answer { condition, is_right, at: answer_at, .. } in &question.answers {
+            if holds(condition, &self.history, &self.memory) != *is_right {
+                let found =
+                    format!("{} at the reveal in line {}", facts_of(condition, &self.history, &self.memory), at.0);
+                let expected = match is_right {
+                    true => format!("the right answer needs {condition}"),
+                    false => "that proves this wrong answer".into(),
+                };
+                return Err(StoryError::new(Code::ExpectationFailed, *answer_at, found, expected));
+            }
+        }
+        question.reveal = Some(now);
+        Ok(())
+    }
+
+    fn add_to_challenge(&mut self, part: LessonCommand, at: At) -> Outcome {
+        if self.begin != Some(self.mark()) {
+            let expected = "its lines follow `begin`, before any line that acts or waits";
+            return Err(StoryError::new(Code::NotPossible, at, "describe a challenge here", expected));
+        }
+        let mut shared = self.attempt.take().map(|attempt| attempt.challenge).unwrap_or_default();
+        let challenge = Arc::make_mut(&mut shared);
+        match part {
+            LessonCommand::Challenge { title, text, is_shortest } => {
+                *challenge = Challenge { at, title, text, is_shortest, ..Challenge::default() };
+            }
+            LessonCommand::Move(allowed) => challenge.moves.push(allowed),
+            LessonCommand::Goal(goal) => challenge.goals.push(goal),
+            LessonCommand::Hint(hint) => challenge.hints.push(hint),
+            LessonCommand::Solution(lines) => challenge.solution.extend(lines),
+            LessonCommand::Trap(lines) => challenge.traps.push(lines),
+            LessonCommand::Ending(lines) => challenge.ending.extend(lines),
+            LessonCommand::Closing(text) => challenge.closing = text,
+            LessonCommand::Ask { .. } | LessonCommand::Answer(_) | LessonCommand::Reveal => {}
+        }
+        self.attempt = Some(Attempt::new(shared));
+        self.judge_step();
+        Ok(())
+    }
+
+    /// Queues the ending, whose lines are all parts of the one line `finish`.
+    pub(super) fn finish(&mut self, at: At) -> Outcome {
+        // A step of its own, so that going back before it drops the ending's first caption too.
+        self.advance(&Act::Wait(SimTime(self.mark().time)), at)?;
+        let ending = self.attempt.iter().flat_map(|attempt| &attempt.challenge.ending);
+        self.tasks.extend(ending.cloned().map(Task::Line).chain([Task::CloseEnding]));
+        Ok(())
+    }
+
+    /// The player may have crashed a broker that the ending crashes, or kept away what it waits for. The ending goes on.
+    pub(super) fn is_skipped_by_ending(&self, error: &StoryError) -> bool {
+        self.attempt.as_ref().is_some_and(Attempt::is_in_ending)
+            && matches!(error.code, Code::NotPossible | Code::NeverHappened | Code::NotSettled)
+    }
+
+    /// Called after every step.
+    pub(crate) fn judge_step(&mut self) {
+        let now = self.mark();
+        if let Some(attempt) = &mut self.attempt {
+            attempt.observe(&self.history, &self.memory, now);
+        }
+    }
+
+    /// Forgets what was revealed and judged after a position.
+    pub(crate) fn cut_lesson_at(&mut self, position: Position) {
+        self.questions.retain(|question| question.reveal.is_some_and(|reveal| reveal.position <= position));
+        if let Some(attempt) = &mut self.attempt {
+            attempt.cut_at(position);
+        }
+    }
+}

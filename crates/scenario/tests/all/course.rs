@@ -1,0 +1,140 @@
+//! The course: its index, and that every challenge and question does what it says.
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::Path;
+
+use scenario::catalog;
+use scenario::checking::lesson::{check, check_solution, shorter_solution, start_of_challenge};
+use scenario::checking::unexpected;
+use scenario::language::command::Command;
+use scenario::language::error::StoryError;
+use scenario::runner::{Runner, run};
+use scenario::story::Story;
+use serde_json::Value;
+
+fn read(path: &str) -> Option<String> {
+    fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(path)).ok()
+}
+
+fn chapters() -> Vec<Value> {
+    serde_json::from_str(&read("course.json").unwrap()).unwrap()
+}
+
+fn levels() -> Vec<Value> {
+    chapters().iter().flat_map(|chapter| chapter["levels"].as_array().unwrap().clone()).collect()
+}
+
+/// The name and text of each level of a kind.
+fn texts(kind: &str) -> Vec<(String, String)> {
+    let names = levels().into_iter().filter(|level| level["kind"] == kind);
+    let with_text = names.map(|level| {
+        let name = level["name"].as_str().unwrap();
+        let text = read(&format!("course/{name}.story")).or_else(|| read(&format!("stories/{name}.story")));
+        (name.to_string(), text.unwrap_or_else(|| panic!("{name} has no file")))
+    });
+    with_text.collect()
+}
+
+fn start(text: &str) -> Result<Runner, StoryError> {
+    Ok(start_of_challenge(&Story::parse(text)?)?.expect("it is a challenge"))
+}
+
+/// Reports all levels that fail, not only the first.
+fn for_each(kind: &str, test: impl Fn(&str, &str) -> Result<(), StoryError>) {
+    let texts = texts(kind);
+    let failures = texts.iter().filter_map(|(name, text)| Some(format!("{name}: {}", test(name, text).err()?)));
+    let failures = Vec::from_iter(failures);
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn the_index_lists_every_file_once_and_covers_the_24_ideas() {
+    assert!((5..=6).contains(&chapters().len()));
+    let levels = levels();
+    let names = BTreeSet::from_iter(levels.iter().map(|level| level["name"].as_str().unwrap()));
+    assert_eq!(names.len(), levels.len());
+    for file in fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("course")).unwrap() {
+        let path = file.unwrap().path();
+        let name = path.file_stem().unwrap().to_str().unwrap();
+        assert!(names.contains(name) && catalog::find(name).is_err(), "{name}");
+    }
+    // The ideas are numbered in docs/challenges.md.
+    let ideas = levels.iter().flat_map(|level| level["ideas"].as_array().unwrap()).map(|idea| idea.as_u64().unwrap());
+    assert_eq!(BTreeSet::from_iter(ideas), BTreeSet::from_iter(1..=24));
+    assert!(texts("challenge").len() >= 24);
+}
+
+/// The solution wins, doing nothing and every trap lose, and where `shortest=true` the search finds nothing shorter.
+#[test]
+fn every_challenge_passes_check() {
+    for_each("challenge", |_, text| check(&Story::parse(text)?));
+}
+
+#[test]
+fn every_solution_wins_with_ten_seeds() {
+    // `check` has the first.
+    for seed in 2..=10 {
+        for_each("challenge", |name, text| {
+            assert!(!text.contains("seed=") && text.contains("\ncluster "), "{name}");
+            let outcome = check_solution(&start(&text.replace("\ncluster ", &format!("\ncluster seed={seed} ")))?);
+            outcome.map_err(|error| StoryError { found: format!("seed {seed}: {}", error.found), ..error })
+        });
+    }
+}
+
+#[test]
+#[ignore = "takes minutes"]
+fn a_longer_search_finds_nothing_shorter_than_the_best_known() {
+    for_each("challenge", |name, text| {
+        match shorter_solution(&start(text)?, 100_000_000) {
+            Ok(shorter) => assert_eq!(shorter, None, "{name}"),
+            Err(_) => eprintln!("{name}: the search found nothing before it gave up"),
+        }
+        Ok(())
+    });
+}
+
+/// The page has a button for each move, and for waits of 0.1 s and more.
+#[test]
+fn every_challenge_is_complete_and_can_be_played_with_buttons() {
+    for_each("challenge", |name, text| {
+        let challenge = start(text)?.attempt.unwrap().challenge;
+        assert!(!challenge.hints.is_empty() && !challenge.traps.is_empty() && !challenge.closing.is_empty(), "{name}");
+        assert!(challenge.moves.len() <= 8 && challenge.moves.iter().all(|one| one.label != one.line.text), "{name}");
+        for line in &challenge.solution {
+            let is_wait = matches!(line.command, Command::Run(time) if time % 100_000 == 0);
+            assert!(is_wait || challenge.moves.iter().any(|one| one.line.text == line.text), "{name}: {}", line.text);
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn every_story_passes_check_and_its_questions_change_no_step() {
+    for_each("story", |name, text| {
+        let story = Story::parse(text)?;
+        check(&story)?;
+        let mut runner = run(&story)?;
+        match catalog::find(name) {
+            Ok(shipped) => {
+                let without = run(&Story::parse(shipped.text)?)?;
+                assert!(without.questions.is_empty(), "{name} is shipped without questions");
+                assert_eq!(without.history.world().state_digest(), runner.history.world().state_digest(), "{name}");
+            }
+            Err(_) => assert_eq!(unexpected(&story, &mut runner.history), [], "{name}"),
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn there_are_enough_questions_and_no_place_gives_the_answer_away() {
+    let runs = texts("story").into_iter().map(|(_, text)| run(&Story::parse(&text).unwrap()).unwrap());
+    let questions = Vec::from_iter(runs.flat_map(|runner| runner.questions));
+    assert!(questions.len() >= 15);
+    for place in 0..3 {
+        let right_here = questions.iter().filter(|question| question.answers[place].is_right).count();
+        assert!((1..=questions.len() / 2).contains(&right_here), "{right_here} right answers in place {place}");
+    }
+}
